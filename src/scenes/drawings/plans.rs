@@ -6,7 +6,7 @@ use netsplit_sim::ids::ClientId;
 
 use super::houses::flame;
 use super::person::{Mood, figure};
-use super::seat::sitting;
+use super::seat::{seat, sitting};
 use super::shop::{front, plate};
 use super::ticket::pass;
 use crate::film::{Errand, Film, Reply, Shot, purchases};
@@ -18,7 +18,9 @@ const PLANS: usize = 3;
 /// The width and height of one picture in its own lengths; each plan has two.
 const SIZE: (f64, f64) = (400.0, 240.0);
 const TEAR: &str = "M193 0l-6 22l11 20l-14 26l12 24l-9 26l13 22l-14 28l10 24l-8 22l6 26H210l8 -24l-9 -24l11 -26l-13 -26l10 -24l-12 -24l13 -28l-9 -22l11 -24l-8 -18Z";
-const STUB: &str = "M-50 -17q0 -5 5 -5H-12l6 9l-9 8l8 9l-6 9l5 9H-45q-5 0 -5 -5V6a6 6 0 0 0 0 -12Z";
+/// Around the window, so that the seat in it is seen to burn.
+const FLAMES: [(f64, f64, f64); 5] =
+    [(32.0, 82.0, 0.55), (76.0, 80.0, 0.75), (120.0, 82.0, 0.5), (28.0, 216.0, 0.8), (124.0, 218.0, 0.9)];
 
 /// What came of one plan so far.
 struct Night {
@@ -28,6 +30,8 @@ struct Night {
     has_burnt: bool,
     /// A ticket that was sold, and whether anybody still knows of it.
     ticket: Option<(ClientId, bool)>,
+    /// Each shop's window: who had that ticket's seat there, as long as the shop stood.
+    windows: Vec<Option<ClientId>>,
 }
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
@@ -72,14 +76,20 @@ fn night(film: &Film, seconds: f64) -> Night {
     let cut: Vec<(ClientId, Reply)> = cut.map(|(who, purchase)| (*who, purchase.told)).collect();
     let is_told = cut.len() == shot.people.len() && cut.iter().all(|(_, told)| *told != Reply::Waits);
     let sold = all.iter().filter_map(|(who, purchase)| match purchase.told {
-        Reply::Yours(seat) => Some((*who, knows(shot, *who, seat))),
+        Reply::Yours(seat) => Some((*who, seat, knows(shot, *who, seat))),
         _ => None,
     });
+    let sold = sold.min_by_key(|(.., is_known)| *is_known);
+    let window = |shop: usize| {
+        let stood = shots.iter().rfind(|shot| shot.shops[shop].status == Status::Up)?;
+        stood.shops[shop].seats[sold?.1 as usize]
+    };
     Night {
         is_cut: shot.cut.contains(&true),
         cut: if is_told { cut } else { Vec::new() },
         has_burnt: shot.shops.iter().any(|shop| shop.status == Status::Down),
-        ticket: sold.min_by_key(|(_, is_known)| *is_known),
+        ticket: sold.map(|(who, _, is_known)| (who, is_known)),
+        windows: (0..shot.shops.len()).map(window).collect(),
     }
 }
 
@@ -121,31 +131,24 @@ fn cut(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
     shapes
 }
 
-/// The shop that burns, and who has a ticket from that night.
+/// The shop that burns, the shop that is left, and between them somebody with a ticket: does the other shop have her seat too?
 fn fire(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
-    let shop = front(stage, at(100.0, 150.0, 1.4), &stage.scene.names.nodes[0], &[]);
-    let mut shapes = vec![group(if night.has_burnt { "house burnt" } else { "" }, At::default(), vec![shop])];
-    if !night.has_burnt {
-        return shapes;
+    let mut shapes = Vec::new();
+    for ((name, holder), x) in stage.scene.names.nodes.iter().zip(&night.windows).zip([76.0, 324.0]) {
+        let class = if night.has_burnt && shapes.is_empty() { "house burnt" } else { "" };
+        shapes.push(group(class, At::default(), vec![front(stage, at(x, 158.0, 1.2), name, &[])]));
+        shapes.push(seat(stage, at(x, 170.0, 3.8), *holder));
     }
-    for (x, y, size) in
-        [(46.0, 84.0, 0.6), (98.0, 82.0, 0.8), (150.0, 84.0, 0.55), (68.0, 212.0, 0.9), (126.0, 214.0, 1.15)]
-    {
-        shapes.push(flame(at(x, y, size)));
+    if night.has_burnt {
+        shapes.extend(FLAMES.map(|(x, y, size)| flame(at(x, y, size))));
     }
     if let Some((who, is_known)) = night.ticket {
         let mood = if is_known { Mood::Glad } else { Mood::Sad };
-        shapes.push(figure(stage, who, at(296.0, 106.0, 1.4), mood, false));
-        shapes.push(ticket(stage, who, is_known));
+        shapes.push(figure(stage, who, at(200.0, 120.0, 1.15), mood, false));
+        shapes.push(pass(stage.colour(who), At { turn: -3.0, ..at(200.0, 192.0, 0.9) }));
+        if !is_known {
+            shapes.push(path("void", "M168 168L232 216M232 168L168 216"));
+        }
     }
     shapes
-}
-
-fn ticket(stage: &Stage<'_>, who: ClientId, is_whole: bool) -> Shape {
-    let place = At { turn: -3.0, ..at(296.0, 196.0, 1.3) };
-    if is_whole {
-        return pass(stage.colour(who), place);
-    }
-    let ash = path("ash", "M2 22l8 -7l9 5l10 -4l12 6Z");
-    group(stage.colour(who), place, vec![path("paper", STUB), ash, flame(at(4.0, 6.0, 0.36))])
 }
