@@ -20,7 +20,7 @@ PROBE := target/netsplit-probe.wasm
 CODE := Cargo.toml Cargo.lock $(shell find src -not -name '*.md')
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
-STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share calm older print)
+STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share map calm older print)
 
 NATIVE := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # The tests find these by their names.

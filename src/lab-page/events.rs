@@ -28,15 +28,18 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
     let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_lowercase();
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
     let key = keystroke(event);
-    if tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox")) {
-        return None;
-    }
     let command = key.find_command(|sign| match sign {
         "z" if key.shift => does(Lab::redo),
         "z" => does(Lab::undo),
         "y" => does(Lab::redo),
         _ => None,
     });
+    if tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox")) {
+        // A field keeps the focus after it has changed the run. Only words that are still being typed are the field's to undo.
+        let is_settled = on
+            .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
+        return command.filter(|_| is_settled);
+    }
     if command.is_some() || lab.page().help {
         return command;
     }
@@ -52,6 +55,7 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
     }
     let closed = key.find(|sign| match sign {
         "Escape" if lab.run().ground.menu.is_some() => does(Lab::close_menu),
+        "Escape" if lab.shown().word.is_some() => does(Lab::close_word),
         "Escape" if lab.share().is_some() => does(Lab::close_share),
         _ => None,
     });
@@ -120,7 +124,7 @@ fn focus_is_visible(element: Option<&Element>) -> bool {
 }
 
 fn target_under(element: &Element) -> Option<Target> {
-    let owner = element.closest("[data-node], [data-client], [data-link]").ok().flatten()?;
+    let owner = element.closest("[data-node], [data-client], [data-site], [data-link]").ok().flatten()?;
     platform::target_of(&owner.id())
 }
 
@@ -256,7 +260,7 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
         // away.
         listen(element, "touchstart", &stage, |_, event: &Event| {
             let is_on_endpoint =
-                |on: &Element| matches!(on.closest("[data-node], [data-client]"), Ok(Some(_)));
+                |on: &Element| matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)));
             if event.target_dyn_into().is_some_and(|on| !presses_itself(&on) && is_on_endpoint(&on)) {
                 event.prevent_default();
             }

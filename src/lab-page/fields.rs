@@ -67,9 +67,17 @@ fn Typed(TypedProps { field }: &TypedProps) -> Html {
     use_effect_with((), {
         let (place, shown) = (place.clone(), shown.clone());
         move |()| {
-            let confirm = move |_: &Event| *shown.borrow_mut() = None;
-            let listener = place.cast::<Element>().map(|field| EventListener::new(&field, "change", confirm));
-            move || drop(listener)
+            let listeners = place.cast::<Element>().map(|field| {
+                let _ = field.set_attribute("data-settled", "true");
+                [("input", false), ("change", true)].map(|(name, is_settled)| {
+                    let (own, shown) = (field.clone(), shown.clone());
+                    EventListener::new(&field, name, move |_| {
+                        shown.borrow_mut().take_if(|_| is_settled);
+                        let _ = own.set_attribute("data-settled", &is_settled.to_string());
+                    })
+                })
+            });
+            move || drop(listeners)
         }
     });
     let VNode::VTag(field) = field else { return field.clone() };
@@ -86,6 +94,19 @@ fn Typed(TypedProps { field }: &TypedProps) -> Html {
 /// An `<input>` that keeps what somebody is typing.
 pub(crate) fn typed(field: Html) -> Html {
     html! { <Typed {field} /> }
+}
+
+/// A name that is changed where it stands.
+pub(crate) fn name_field(
+    control: &'static str,
+    label: &'static str,
+    name: &str,
+    onchange: Callback<Event>,
+) -> Html {
+    typed(html! {
+        <input type="text" class="rename" data-control={control} aria-label={label} title={label} placeholder={label}
+            spellcheck="false" value={name.to_owned()} {onchange} />
+    })
 }
 
 /// The first column needs no visible heading.

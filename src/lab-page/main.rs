@@ -3,6 +3,7 @@
 //! Read first: [`live`] (how a component reads the lab and acts on it), [`shell`] (the one component with state) with
 //! [`events`], and [`platform`] (the browser behind functions). Then what is seen: [`page`], [`stage`], [`panels`].
 
+mod aftermath;
 mod chapter;
 mod chart;
 mod compare;
@@ -18,6 +19,7 @@ mod history;
 mod icons;
 mod lamps;
 mod live;
+mod map;
 mod menu;
 mod overview;
 mod pace;

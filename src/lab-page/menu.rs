@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::controls::control_row;
-use crate::fields::{Press, set_lengths, typed, use_drawn};
+use crate::fields::{Press, name_field, options, set_lengths, typed, use_drawn};
 use crate::icons::closer;
 use crate::live::act;
 use crate::platform::{element_id, stage_scale};
@@ -56,7 +56,7 @@ fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
     let left = if right { at.x + reach + 12.0 } else { at.x - reach - 12.0 - width };
     let left = left.clamp(4.0, (size.width - width - 4.0).max(4.0));
     let top = (at.y - 40.0).clamp(4.0, (size.height - height - 4.0).max(4.0));
-    set_lengths(card, &[("left", left), ("top", top)]);
+    set_lengths(card, &[("--left", left), ("--top", top)]);
 }
 
 fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html)> {
@@ -65,18 +65,27 @@ fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html
     let middle = |endpoint| lab.run().point_of(endpoint);
     let (at, reach) = match target {
         Target::Endpoint(endpoint) => (middle(endpoint), lab.run().radius_of(endpoint)),
+        Target::Site(site) => lab.run().plate(site).map(|plate| (plate.centre, plate.half_width))?,
         Target::Link(a, b) => (middle(a).towards(middle(b), 0.5), 6.0),
         Target::Message(message) => (lab.place_of_message(message)?, 10.0),
     };
     let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
+    let places = lab.places_for(target);
     let escape = live.keys(|sign, _| if sign == "Escape" { act(Lab::close_menu) } else { None });
     let html = html! {
         <div class="menu" ref={card.clone()} data-menu-of={element_id(target)} role="dialog" aria-label={menu.title.clone()} onkeydown={escape}>
             <header>
-                <h2>{ menu.title }</h2>
+                if let Some(name) = lab.name_of(target) {
+                    { name_field("name", texts::RENAME, name, live.to(To::Each).enter(move |lab, name| lab.rename(target, &name))) }
+                } else { <h2>{ menu.title }</h2> }
                 { closer(None, live.press(Lab::close_menu)) }
             </header>
             <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, live)) }</div>
+            if !places.is_empty() {
+                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, place| lab.put(target, &place))}>
+                    { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
+                </select>
+            }
             { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
             { facts(menu.facts) }
             if let (Target::Endpoint(endpoint), false) = (target, lab.is_locked(Lock::Move) || lab.run().has_sites()) {

@@ -5,6 +5,7 @@ use netsplit_lab::examples::{BEGINNINGS, place_of};
 use netsplit_lab::headline::{Choice, Part, Word};
 use netsplit_lab::sentences::Sentence;
 
+use crate::aftermath::TwoLogs;
 use crate::controls::examples;
 use crate::fields::link;
 use crate::panels::{BELOW, BESIDE};
@@ -13,13 +14,16 @@ use crate::prelude::*;
 #[component]
 pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
+    let compare = live.to(To::Page).press(Lab::begin_comparison);
     let set_up = live.press(|lab| lab.open_panel(Panel::SETUP));
     html! {
         <section class="overview" aria-label={texts::THIS_RUN}>
             { headline(lab, live) }
+            <TwoLogs live={live.clone()} />
             <h2>{ texts::WHAT_THE_CLIENTS_SAW }</h2>
             <Sentences live={live.clone()} />
             { beginnings(lab, live) }
+            <button type="button" class="way" data-control="open-compare" title={texts::COMPARE_SAYS} onclick={compare}>{ texts::COMPARE_TWO_RUNS }</button>
             <details class="closer-look" data-control="look-closer">
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
                 { examples(lab, live) }
@@ -38,7 +42,7 @@ fn headline(lab: &Lab, live: &Live) -> Html {
         let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_word(word));
         let is_open = lab.shown().word == Some(word);
         html! {
-            <span class="choose" role="button" tabindex="0" data-word={name(word)} aria-expanded={is_open.to_string()} {onclick} {onkeydown}>{ part.text }</span>
+            <span class="choose" role="button" tabindex="0" id={word.name()} aria-expanded={is_open.to_string()} {onclick} {onkeydown}>{ part.text }</span>
         }
     };
     let choice = |word: Word| {
@@ -49,23 +53,14 @@ fn headline(lab: &Lab, live: &Live) -> Html {
             }
         }
     };
-    let note = &lab.run().session.scenario().note;
+    let note = lab.note();
     html! {
         <div class="headline">
             <h1>{ for lab.headline().into_iter().map(part) }</h1>
             if let Some(word) = lab.shown().word { <ul>{ for lab.choices(word).into_iter().enumerate().map(choice(word)) }</ul> }
             <p class="small">{ lab.system() }</p>
-            if !note.is_empty() { <p class="note">{ note.clone() }</p> }
+            if !note.is_empty() { <p class="note">{ note }</p> }
         </div>
-    }
-}
-
-fn name(word: Word) -> &'static str {
-    match word {
-        Word::Machines => "machines",
-        Word::Places => "places",
-        Word::Rule => "rule",
-        Word::Event => "event",
     }
 }
 
@@ -111,15 +106,8 @@ fn tools(lab: &Lab, live: &Live) -> Vec<Html> {
         let panel = tab.panel;
         tool(panel.0, tab.shows, tab.says, live.press(move |lab| open(lab, panel)))
     };
-    let compare = live.to(To::Page).press(Lab::begin_comparison);
     let steps = live.press(|lab| lab.show_steps(true));
     let beside = BESIDE.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| of_tab(tab, Lab::open_panel));
     let below = BELOW.iter().map(|tab| of_tab(tab, |lab, panel| lab.show_view(Some(panel))));
-    (!lab.is_comparing())
-        .then(|| tool("compare", texts::TWO_RUNS_COMPARED, texts::COMPARE_SAYS, compare))
-        .into_iter()
-        .chain(beside)
-        .chain([tool("steps", texts::STEP_BY_STEP, texts::STEP_BY_STEP_SAYS, steps)])
-        .chain(below)
-        .collect()
+    beside.chain([tool("steps", texts::STEP_BY_STEP, texts::STEP_BY_STEP_SAYS, steps)]).chain(below).collect()
 }

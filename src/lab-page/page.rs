@@ -2,7 +2,7 @@
 
 use crate::compare::compare_button;
 use crate::controls::LabControls;
-use crate::fields::toggle;
+use crate::fields::{name_field, toggle};
 use crate::icons::{Icon, button, icon};
 use crate::overview::{Overview, Sentences};
 use crate::panels::{self, BELOW, BESIDE};
@@ -48,9 +48,12 @@ pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <header class="top">
             <h1><a href="./">{ texts::NETSPLIT }</a></h1>
+            if lab.is_calm() {
+                { name_field("title", texts::NAME_THIS_RUN, &lab.run().session.scenario().title, live.to(To::Each).enter(|lab, title| lab.retitle(&title))) }
+            }
             if calm {
                 <div class="tools">
-                    <a class="to-chapter" href="theatre.html#/chapter/1">{ texts::CHAPTER_1 }</a>
+                    if route.is_chapter() { <a class="to-chapter" href="theatre.html#/chapter/1">{ texts::CHAPTER_1 }</a> }
                     { share }
                     // The browser closes it on Escape and on a press elsewhere.
                     <button type="button" data-control="more" popovertarget="more">{ texts::MORE }</button>
@@ -71,7 +74,7 @@ pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <>
             if !(lab.present().hides() || lab.is_calm() && lab.clock().playing) { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
-            if let Some(words) = lab.selected_words() {
+            if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && lab.run().has_sites() && lab.shown().dock.is_none())) {
                 <button type="button" class="selected-chip" data-control="inspect" onclick={show} title={words.clone()}>
                     <span class="unseen">{ texts::SELECTED_BEFORE }</span><b>{ words }</b><span>{ texts::INSPECT }</span></button>
             }
@@ -140,7 +143,7 @@ pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
     }
     let close = live.press(|lab| lab.show_view(None));
     html! {
-        <section class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
+        <section id="dock" tabindex="-1" class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
             <div class="dock-row">
                 if calm {
                     <h2>{ open.map_or("", |tab| tab.shows) }</h2>

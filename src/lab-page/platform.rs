@@ -12,7 +12,7 @@ use netsplit_lab::stage::Target;
 use netsplit_lab::telling::Telling;
 use netsplit_lab::{Preferences, Route, Theme};
 use netsplit_scenario::limits;
-use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, MessageId, NodeId};
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, MessageId, NodeId, SiteId};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Blob, CanvasRenderingContext2d, Element, Event, HtmlAnchorElement, HtmlCanvasElement, HtmlElement,
@@ -189,6 +189,7 @@ pub(crate) fn copy(text: &str, done: Callback<bool>) {
 pub(crate) fn element_id(target: Target) -> String {
     match target {
         Target::Endpoint(endpoint) => format!("site-{}", endpoint_id(endpoint)),
+        Target::Site(site) => format!("plate-{}", site.0),
         Target::Link(a, b) => format!("link-{}-{}", endpoint_id(a), endpoint_id(b)),
         Target::Message(message) => format!("message-{}", message.0),
     }
@@ -217,6 +218,9 @@ pub(crate) fn target_of(id: &str) -> Option<Target> {
     let id = id.strip_prefix(OF_B).unwrap_or(id);
     if let Some(rest) = id.strip_prefix("site-") {
         return endpoint(rest).map(Target::Endpoint);
+    }
+    if let Some(number) = id.strip_prefix("plate-") {
+        return number.parse().ok().map(|number| Target::Site(SiteId(number)));
     }
     if let Some(number) = id.strip_prefix("message-") {
         return number.parse().ok().map(|number| Target::Message(MessageId(number)));

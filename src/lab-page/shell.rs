@@ -8,6 +8,7 @@ use netsplit_lab::effect::Effect;
 use netsplit_lab::state::Tone;
 use web_sys::Element;
 
+use crate::aftermath::Aftermath;
 use crate::chapter::Strip;
 use crate::compare::CompareBar;
 use crate::controls::LabControls;
@@ -109,8 +110,8 @@ impl Component for Shell {
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let live = &self.live;
         let page = live.to(To::Page);
+        let titles = live.look(|lab| lab.is_comparing().then(|| lab.side_titles()));
         let lab = live.read();
-        let titles = lab.is_comparing().then(|| lab.side_titles());
         let calm = lab.is_calm();
         let (route, shares) = (lab.page().route.clone(), lab.share().is_some());
         let embedded = if let Route::Embed(code) = &route { Some(embed_foot(&lab, code)) } else { None };
@@ -141,6 +142,7 @@ impl Component for Shell {
                             }) }
                         </div>
                         <div class="caption-row" hidden={route.is_chapter() && lab.page().notices.is_empty()}>
+                            <Aftermath live={page.clone()} />
                             <Caption live={live.clone()} />
                             // At the foot of the stage, where it covers nothing.
                             if !route.is_page() { { notices() } }

@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use netsplit_lab::crowd::SMALL_RADIUS;
 use netsplit_lab::flights::{Shape, outline};
-use netsplit_lab::geometry::{Point, Rect};
-use netsplit_lab::plates::Plate;
+use netsplit_lab::geometry::Point;
 use netsplit_lab::shards::ShardCopy;
 use netsplit_lab::stage::{
     BLOCK, BLOCKS_IN_ROW, CLIENT_RADIUS, ClientMark, Cut, LinkMark, MoveMark, NODE_RADIUS, NodeMark, Stage,
@@ -13,8 +12,9 @@ use netsplit_lab::stage::{
 use netsplit_sim::frame::Status;
 use netsplit_sim::trace::{REQUEST, RESPONSE};
 
-use crate::fields::options;
+use crate::fields::{options, press};
 use crate::icons::{Icon, icon};
+use crate::map::{ground, plate};
 use crate::pinch::ZOOM;
 use crate::platform::element_id;
 use crate::prelude::*;
@@ -51,6 +51,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
             <LegendRow live={live.clone()} />
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::STAGE}>
+                <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.stage) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
                     { ways(&props.stage, prefix) }
                     if let Some((from, to)) = props.stage.swipe {
@@ -61,6 +62,9 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 <svg class="layer sites" viewBox={view_box} role="group" aria-label={texts::NODES_AND_CLIENTS}>
                     { endpoints(&props.stage, prefix, Some(live)) }
                 </svg>
+                if let Some(site) = &props.stage.inside {
+                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, live.press(|lab| lab.go_inside(None))) }{ texts::inside(site) }</p>
+                }
                 if !props.stage.leaderless.is_empty() { <p class="leaderless">{ props.stage.leaderless.clone() }</p> }
                 if !calm {
                 <button type="button" class="quiet closer" data-control="closer" title={texts::ZOOM_IN_WITH_KEY}
@@ -97,29 +101,11 @@ pub(crate) fn ways(stage: &Stage, prefix: &str) -> Html {
                     </pattern>
                 </defs>
             }
-            if let Some((corner, width)) = stage.map {
-                <image href="static/land.svg" x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
-            }
-            { for stage.links.iter().map(|mark| link(mark, prefix)) }
-            { for stage.plates.iter().map(plate) }
+            { for stage.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
+            { for stage.plates.iter().map(|one| plate(one, prefix)) }
+            { for stage.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
             { for stage.moves.iter().map(moving) }
         </>
-    }
-}
-
-/// A site, below its machines.
-fn plate(plate: &Plate) -> Html {
-    let Rect { centre, half_width, half_height } = plate.ground;
-    let (x, y) = (centre.x - half_width, centre.y - half_height);
-    html! {
-        <g key={format!("plate-{}", plate.name)} class="plate" data-site={plate.name.clone()}>
-            if let Some(pin) = plate.pin {
-                <path d={format!("M{} {}L{} {}", px(centre.x), px(centre.y), px(pin.x), px(pin.y))} />
-                <circle cx={px(pin.x)} cy={px(pin.y)} r="3.5" />
-            }
-            <rect x={px(x)} y={px(y)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx="10" />
-            <text x={px(x + 10.0)} y={px(y + 17.0)}>{ plate.name.clone() }</text>
-        </g>
     }
 }
 
@@ -127,11 +113,11 @@ fn plate(plate: &Plate) -> Html {
 pub(crate) fn endpoints(stage: &Stage, prefix: &str, live: Option<&Live>) -> Html {
     html! {
         <>
-            { for stage.links.iter().filter_map(link_label) }
-            { for stage.clients.iter().map(|mark| client(mark, stage.is_theatre, prefix, live)) }
+            { for stage.links.iter().filter_map(|mark| link_label(mark, live)) }
+            { for stage.clients.iter().map(|mark| client(mark, stage.has_people, prefix, live)) }
             { for stage.nodes.iter().map(|mark| node(mark, stage, prefix, live)) }
             // A map of the world has no scale that is right everywhere.
-            if stage.plates.is_empty() { { scale(stage) } }
+            if stage.plates.is_empty() || stage.inside.is_some() { { scale(stage) } }
         </>
     }
 }
@@ -147,6 +133,8 @@ fn link(mark: &LinkMark, prefix: &str) -> Html {
         "link",
         mark.b.client().map(|_| "home"),
         cut.then_some("cut"),
+        mark.is_cable.then_some("cable"),
+        mark.frayed.then_some("frayed"),
         matches!(mark.cut, Cut::Forward | Cut::Back).then_some("half"),
         mark.lit.then_some("lit"),
     );
@@ -164,14 +152,27 @@ fn link(mark: &LinkMark, prefix: &str) -> Html {
     }
 }
 
-fn link_label(mark: &LinkMark) -> Option<Html> {
+/// The label of a cable opens it. The keyboard has the menu of the cable itself for that.
+fn link_label(mark: &LinkMark, live: Option<&Live>) -> Option<Html> {
     let (at, text) = mark.label.as_ref()?;
-    let class = classes!("link-label", (mark.cut != Cut::No).then_some("cut"), mark.lit.then_some("lit"));
+    let class = classes!(
+        "link-label",
+        (mark.cut != Cut::No || mark.frayed).then_some("cut"),
+        mark.lit.then_some("lit")
+    );
+    let target = Target::Link(mark.a, mark.b);
+    let onclick = live.filter(|_| mark.is_cable).map(|live| live.press(move |lab| lab.open_menu(target)));
+    let opens = onclick.is_some().then(|| mark.id.clone());
     Some(html! {
-        <text key={format!("label-{}", mark.id)} {class} x={px(at.x)} y={px(at.y + 4.0)} aria-hidden="true">
+        <text key={format!("label-{}", mark.id)} {class} x={px(at.x)} y={px(at.y + 4.0)} aria-hidden="true" data-menu={opens} {onclick}>
             { text.clone() }
         </text>
     })
+}
+
+/// A name that reaches beyond its shape needs paper behind it.
+fn name_class(name: &str, room: usize) -> &'static str {
+    if name.len() > room { "name long" } else { "name" }
 }
 
 fn hue_class(hue: Option<u8>) -> String {
@@ -220,7 +221,7 @@ fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Ht
         "site",
         "node",
         crowded.then_some("disc"),
-        hue_class(mark.hues.first().copied()),
+        hue_class(mark.endpoint.side.or(mark.hues.first().copied())),
         mark.leads.then_some("leads"),
         mark.endpoint.selected.then_some("selected"),
         mark.endpoint.moving.then_some("moving"),
@@ -259,7 +260,7 @@ fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Ht
                         <text class="name" y="-3">{ mark.key.clone() }</text>
                         <text class="value" y="12">{ mark.value.clone() }</text>
                     } else {
-                        <text class="name" y="-5">{ mark.endpoint.name.clone() }</text>
+                        <text class={name_class(&mark.endpoint.name, 6)} y="-5">{ mark.endpoint.name.clone() }</text>
                         { value(mark) }
                     }
                     { rank(mark, stage.has_shops) }
@@ -335,7 +336,7 @@ fn client(mark: &ClientMark, is_person: bool, prefix: &str, live: Option<&Live>)
     let class = classes!(
         "site",
         "client",
-        hue_class(mark.hue),
+        hue_class(mark.endpoint.side.or(mark.hue)),
         mark.endpoint.selected.then_some("selected"),
         mark.endpoint.moving.then_some("moving"),
         mark.waiting.then_some("waiting"),
@@ -360,7 +361,7 @@ fn client(mark: &ClientMark, is_person: bool, prefix: &str, live: Option<&Live>)
                 <path class="rim" d={rim} />
             </g>
             <g aria-hidden="true">
-                <text class="name" y={if is_person { "13" } else { "5" }}>{ mark.endpoint.name.clone() }</text>
+                <text class={name_class(&mark.endpoint.name, 4)} y={if is_person { "13" } else { "5" }}>{ mark.endpoint.name.clone() }</text>
                 <text class="badge" y={px(r + 14.0)}>{ mark.saw.clone() }</text>
             </g>
             if let Some(live) = live.filter(|_| mark.endpoint.selected && !mark.endpoint.moving) {

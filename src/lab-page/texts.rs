@@ -33,6 +33,14 @@ texts! {
     BOOKMARK_NOW = "Bookmark this moment (B)";
     CLOSE_VIEW = "Close this view";
     WHAT_THE_CLIENTS_SAW = "What the clients saw";
+    COMPARE_TWO_RUNS = "Compare two runs";
+    EACH_WAS_CONFIRMED = "Each of these was answered with “done”.";
+    MEND = "Mend the cut";
+    TO_THE_MAP = "← The map";
+    inside(site) = "Inside {site}";
+    RENAME = "Change the name";
+    NAME_THIS_RUN = "Name this run";
+    MOVE_TO = "Move to …";
     OR_BEGIN_WITH = "Or begin with";
     CHANGE_SET_UP = "Change the set-up";
     LOOK_CLOSER = "Look closer";
@@ -379,11 +387,16 @@ pub(crate) const HELP_SAYS: &[(&str, &str)] = &[
 /// What is on the stage and on the time bar besides messages.
 pub(crate) const MARKS: &[(&str, &str)] = &[
     ("circle", "A node. Hatched: it is down. Two bars: it is paused."),
-    ("diamond", "A client. Dashed: it waits for an answer."),
+    (
+        "plate",
+        "A site: a city or a data centre. Press it, or drag it. Machines and people can be dragged to another site.",
+    ),
+    ("diamond, person", "A client. Dashed: it waits for an answer."),
     (
         "colour",
         "The value that a node holds, a client last saw, or a message carries. Grey means none. The number says which write it’s from, not which is newer.",
     ),
+    ("coloured ground", "The sides of a cut. No message gets from one to the other."),
     ("crown", "The node believes that it is the leader."),
     (
         "line",

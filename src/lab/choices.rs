@@ -53,7 +53,6 @@ reads! {
 
 chooses! {
     show_panel(panel: Panel) => shown.panel;
-    show_view(view: Option<Panel>) => shown.dock;
     show_steps(steps: bool) => shown.steps;
     show_protocols(choosing: bool) => shown.choosing;
     show_help(help: bool) => page.help;

@@ -77,6 +77,9 @@ pub struct Compare {
     /// How many changes each run had at the last look.
     made: [u64; 2],
     pub(crate) opening: Option<PairOpening>,
+    titles: [String; 2],
+    /// Each run's count of changes and its parameters when the titles were made.
+    titled: Option<[(u64, Vec<u64>); 2]>,
 }
 
 impl Default for Compare {
@@ -90,6 +93,8 @@ impl Default for Compare {
             undone: Vec::new(),
             made: [0, 0],
             opening: None,
+            titles: Default::default(),
+            titled: None,
         }
     }
 }

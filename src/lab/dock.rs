@@ -1,5 +1,6 @@
 //! The dock below the stage shows one of the linked views of the run.
 
+use crate::effect::Effect;
 use crate::panel::Panel;
 use crate::state::Lab;
 
@@ -27,6 +28,14 @@ impl Lab {
     /// Whether this view is below the stage. Panels beside the stage then leave out what it shows.
     pub fn is_below(&self, view: Panel) -> bool {
         self.shown.dock == Some(view)
+    }
+
+    /// On a phone the view may be out of sight, and so may the stage when it closes.
+    pub fn show_view(&mut self, view: Option<Panel>) {
+        self.shown.dock = view;
+        if self.is_calm() {
+            self.effects.push(Effect::Show(if view.is_some() { "dock" } else { "stage" }));
+        }
     }
 
     pub fn toggle_view(&mut self, view: Panel) {

@@ -13,6 +13,7 @@ use netsplit_sim::time::Time;
 use crate::controls::{self, Control, Entry, Takes, enter, list};
 use crate::effect::Effect;
 use crate::examples;
+use crate::route::Route;
 use crate::selection::Target;
 use crate::state::{Lab, Tone};
 use crate::texts;
@@ -177,9 +178,7 @@ impl Lab {
                 actions.push(Action::SetNetwork(new.network));
             }
             if !actions.is_empty() {
-                for action in actions {
-                    self.act_in_group(action);
-                }
+                self.act_all(actions);
                 return true;
             }
             // What the script changes later stays as it was.
@@ -221,10 +220,10 @@ impl Lab {
                 let mut new = old;
                 enter(name, entry, |form| controls::network(&mut new, form));
                 if new != old {
-                    self.act_in_group(Action::SetLink(a, b, new));
+                    self.act_all(self.run.for_cable(a, b, &|a, b| Action::SetLink(a, b, new)));
                 }
             }
-            Target::Message(_) => {}
+            Target::Site(_) | Target::Message(_) => {}
         }
     }
 
@@ -282,11 +281,14 @@ impl Lab {
         let Some(example) = examples::ALL.get(number) else { return };
         if self.load(example.scenario()) {
             self.example = Some(number);
+            self.warm_up();
             // The browser's Back button leads to the run before.
             if self.page.route.is_lab() {
                 self.tell_address();
             }
-            self.play_at(example.ms_per_second as f64 / 1_000.0);
+            if self.is_calm() {
+                self.effects.push(Effect::Show("stage"));
+            }
             self.say(texts::opened(example.title));
         }
     }
@@ -294,11 +296,11 @@ impl Lab {
     /// Opens what a newcomer finds, if nothing else is open.
     pub fn welcome(&mut self) {
         let welcome = examples::place_of(examples::WELCOME);
-        if self.is_calm() && self.example == Some(0) && self.at_start() {
+        if self.is_calm() && self.example == Some(0) && self.at_start() && self.page.route == Route::Lab {
             let example = &examples::ALL[welcome];
             self.replace(example.scenario(), |_| {});
             self.example = Some(welcome);
-            self.play_at(example.ms_per_second as f64 / 1_000.0);
+            self.warm_up();
         }
     }
 

@@ -71,7 +71,8 @@ pub const ALL: &[Example] = &[
         title: texts::CONTINENTS,
         note: texts::CONTINENTS_NOTE,
         ms_per_second: 200,
-        run: three_continents,
+        // Whichever continent is lost, a majority is left.
+        run: || layouts::dealt("raft", layouts::THREE_CONTINENTS, 5),
     },
     Example { title: texts::SHOPPERS, note: texts::SHOPPERS_NOTE, ms_per_second: 20, run: two_shoppers },
     split::THREE_BLOCKS,
@@ -88,15 +89,15 @@ pub const ALL: &[Example] = &[
         title: texts::THREE_CITIES,
         note: texts::THREE_CITIES_NOTE,
         ms_per_second: 200,
-        run: three_cities,
+        run: || three_cities(2),
     },
     Example {
         title: texts::FIRST_FAILS,
         note: texts::FIRST_FAILS_NOTE,
-        ms_per_second: 10,
+        ms_per_second: 200,
         run: first_one_fails,
     },
-    Example { title: texts::TWO_SHOPS, note: texts::TWO_SHOPS_NOTE, ms_per_second: 50, run: two_shops },
+    Example { title: texts::TWO_SHOPS, note: texts::TWO_SHOPS_NOTE, ms_per_second: 200, run: two_shops },
 ];
 
 /// What a newcomer finds, and three other ways to begin.
@@ -146,37 +147,20 @@ fn script(actions: impl IntoIterator<Item = (u64, Action)>) -> Vec<Step> {
     actions.into_iter().map(step).collect()
 }
 
-/// A cluster in cities, at a pace that fits the distances.
-fn abroad(mut scenario: Scenario, parameters: &[(&str, ParameterValue)]) -> Scenario {
-    layouts::wait_for_the_farthest(&mut scenario);
-    scenario.nodes.iter_mut().for_each(|node| node.service = Span::from_us(150));
-    scenario.clients.iter_mut().for_each(|client| client.mix = Mix { read: 1, write: 1, ..Mix::default() });
-    scenario
-        .protocol
-        .parameters
-        .extend(parameters.iter().map(|(id, value)| ((*id).to_owned(), value.clone())));
-    (scenario.seed, scenario.network.jitter) = (7, Jitter::Exponential { mean_ms: 0.3 });
+/// One machine on each of three continents, and a primary that waits for this many of the others.
+fn three_cities(acks: u64) -> Scenario {
+    let mut scenario = layouts::dealt("primary-backup", layouts::THREE_CONTINENTS, 3);
+    scenario.protocol.parameters.insert("acks".to_owned(), Count(acks));
     scenario
 }
 
-fn three_cities() -> Scenario {
-    abroad(layouts::dealt("primary-backup", layouts::THREE_CONTINENTS, 3), &[("acks", Count(2))])
-}
-
-/// Five machines: whichever continent is lost, a majority is left.
-fn three_continents() -> Scenario {
-    abroad(layouts::dealt("raft", layouts::THREE_CONTINENTS, 5), &[])
-}
-
-/// The first one goes on taking writes while its line is down, and somebody makes the second one the primary.
+/// The first one goes on taking writes while its line is down, and somebody makes the second one the primary. The repair is
+/// left to the reader.
 fn first_one_fails() -> Scenario {
-    let mut scenario =
-        abroad(layouts::over("primary-backup", &[("london", 1), ("frankfurt", 2)]), &[("acks", Count(0))]);
-    let line = |what| Action::Site(SiteId(0), what);
-    scenario.script = script([(30, line(Together::CutOff)), (80, line(Together::Rejoin))]);
+    let mut script = script([(2_600, Action::Site(SiteId(0), Together::CutOff))]);
     let takes_over = StepAction::Command { node: NodeId(1), command: "force".to_owned(), target: None };
-    scenario.script.insert(1, Step { at: Time::ZERO + Span::from_ms(50), action: takes_over });
-    scenario
+    script.push(Step { at: Time::ZERO + Span::from_ms(3_200), action: takes_over });
+    Scenario { script, ..three_cities(0) }
 }
 
 /// Three nodes some hundreds of kilometres apart, with a client near each.

@@ -102,13 +102,14 @@ pub fn flights(context: &Context<'_>, flights: &mut Vec<Flight>) {
         arriving(context, eyes.into(), flights);
         return;
     }
-    for flight in &frame.flights {
+    for flight in frame.flights.iter().filter(|flight| is_seen(context.run, flight.from, flight.to)) {
         let whole = flight.arrives.since(flight.sent).0;
         let until = flight.held.unwrap_or(frame.now);
         let share = if whole == 0 { 1.0 } else { until.since(flight.sent).0 as f64 / whole as f64 };
         let fills = flight.version.is_some_and(|(key, _)| key == context.watched);
         let fill = if fills { writer(context.run, flight) } else { None };
-        let fill = fill.map(|op| context.run.versions.hue(op));
+        let fill =
+            fill.map(|op| context.run.worn_side(flight.from).unwrap_or_else(|| context.run.versions.hue(op)));
         let mut seen = on_the_way(context, flight.from, flight.to, share.min(1.0), flight.label, fill);
         seen.message = Some(flight.message);
         seen.held = flight.held.is_some();
@@ -200,14 +201,11 @@ fn on_the_way(
     label: u8,
     fill: Option<u8>,
 ) -> Flight {
-    let start = context.run.point_of(from);
-    let end = context.run.point_of(to);
+    // Nothing can be seen under a node, so messages travel from rim to rim.
+    let [start, end] = context.run.way(from, to, rim);
     let length = start.distance(end).max(1e-6);
     let way = Point::new((end.x - start.x) / length, (end.y - start.y) / length);
-    // Nothing can be seen under a node, so messages travel from rim to rim.
-    let rim = |endpoint| rim(context.run, endpoint).min(length / 2.0);
-    let (leave, reach) = (rim(from), rim(to));
-    let along = leave + (length - leave - reach) * share;
+    let along = length * share;
     Flight {
         at: Point::new(start.x + way.x * along - way.y * LANE, start.y + way.y * along + way.x * LANE),
         way,
@@ -220,6 +218,11 @@ fn on_the_way(
         held: false,
         lit: false,
     }
+}
+
+/// From inside a site, what other sites tell each other is out of sight.
+fn is_seen(run: &Run, from: Endpoint, to: Endpoint) -> bool {
+    run.is_drawn(from) || run.is_drawn(to)
 }
 
 fn rim(run: &Run, endpoint: Endpoint) -> f64 {
@@ -237,6 +240,9 @@ fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
             break;
         }
         let EventKind::Dropped { from, to, why, .. } = event.kind else { continue };
+        if !is_seen(context.run, from, to) {
+            continue;
+        }
         let Some(sent) = trace.get(event.cause.index()) else { continue };
         let EventKind::Sent { label, .. } = sent.kind else { continue };
         let needs = link_floor(context.run, from, to).0.max(1) as f64;

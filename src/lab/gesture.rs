@@ -2,7 +2,7 @@
 
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Together;
 
@@ -30,6 +30,7 @@ impl Lab {
     /// A pointer went down. Only a finger or a pen can press long.
     pub fn press(&mut self, on: Option<Target>, at: Point, touch: bool) {
         self.drop_endpoint();
+        self.shown.word = None;
         let on = self.meant(on, at, touch);
         match on {
             None => self.drop_menu(),
@@ -38,7 +39,7 @@ impl Lab {
                 self.run.ground.resumes |= self.clock.playing;
                 self.clock.playing = false;
             }
-            Some(Target::Endpoint(_) | Target::Link(..)) => {}
+            Some(Target::Endpoint(_) | Target::Site(_) | Target::Link(..)) => {}
         }
         self.run.ground.hold = Hold::Press { on, at, since_ms: self.clock.clock_ms, touch };
     }
@@ -47,7 +48,13 @@ impl Lab {
     fn meant(&self, on: Option<Target>, at: Point, touch: bool) -> Option<Target> {
         let reach = if touch { FINGER_REACH } else { MOUSE_REACH };
         match on {
-            Some(Target::Endpoint(_)) => on,
+            Some(Target::Endpoint(_) | Target::Site(_)) => on,
+            // A busy cable could never be cut.
+            Some(Target::Link(..))
+                if self.clock.playing && (self.run.is_on_the_map() || self.run.has_shops()) =>
+            {
+                on
+            }
             _ => self.message_at(at, reach).map(Target::Message).or(on),
         }
     }
@@ -70,20 +77,28 @@ impl Lab {
                 if began.distance(at) < SLACK {
                     return;
                 }
-                match on {
-                    Some(Target::Endpoint(endpoint)) => {
-                        let centre = self.run.held_at(endpoint);
-                        self.drop_menu();
-                        self.take(endpoint, Point::new(centre.x - began.x, centre.y - began.y));
-                        self.moved(at);
+                // The run goes on if a message under the finger had paused it.
+                self.drop_menu();
+                let run = &self.run;
+                let held = match on {
+                    Some(Target::Endpoint(endpoint)) => Some((endpoint, run.is_its_site(endpoint))),
+                    Some(Target::Site(site)) if run.is_on_the_map() => {
+                        run.session.scenario().members(site).first().map(|first| (*first, true))
                     }
-                    Some(Target::Link(..) | Target::Message(_)) | None => {
-                        // The run goes on if a message under the finger had paused it.
-                        self.drop_menu();
-                        self.run.ground.hold = Hold::Swipe(began);
-                        self.moved(at);
-                    }
+                    _ => None,
+                };
+                if let Some((endpoint, with_site)) = held {
+                    // A site is carried by its place on the map, wherever its plate has stepped to.
+                    let centre = if with_site {
+                        run.ground.view.point(run.place_of(endpoint))
+                    } else {
+                        run.point_of(endpoint)
+                    };
+                    self.take(endpoint, Point::new(centre.x - began.x, centre.y - began.y), with_site);
+                } else {
+                    self.run.ground.hold = Hold::Swipe(began);
                 }
+                self.moved(at);
             }
             Hold::Endpoint(held) => {
                 let place = self.run.ground.view.place(Point::new(at.x + held.grip.x, at.y + held.grip.y));
@@ -111,9 +126,13 @@ impl Lab {
                 match on {
                     Some(Target::Endpoint(endpoint)) => self.click_endpoint(endpoint),
                     Some(Target::Link(a, b)) => self.toggle_link(a, b),
-                    Some(Target::Message(message)) => self.open_menu(Target::Message(message)),
+                    Some(target @ (Target::Site(_) | Target::Message(_))) => self.open_menu(target),
                     None => self.select(None),
                 }
+            }
+            Hold::Endpoint(held) if held.site.is_none() && self.run.is_on_the_map() => {
+                self.restore();
+                self.drop_on_the_map(held.endpoint, at);
             }
             Hold::Endpoint(_) => self.drop_endpoint(),
             Hold::Swipe(began) => {
@@ -125,7 +144,7 @@ impl Lab {
                 }
                 self.group += 1;
                 for (a, b) in links {
-                    self.cut(a, b);
+                    self.act_all(self.run.to_cut(a, b, true));
                 }
             }
         }
@@ -146,7 +165,11 @@ impl Lab {
 
     fn click_endpoint(&mut self, endpoint: Endpoint) {
         self.run.ground.attention.endpoint_stop = Some(endpoint);
-        if self.run.selected_endpoint() == Some(endpoint) {
+        // On the map and among shops a selection shows nothing new.
+        let opens = self.is_calm()
+            && self.shown.panel == Panel::OVERVIEW
+            && (self.run.has_sites() || self.run.has_shops());
+        if opens || self.run.selected_endpoint() == Some(endpoint) {
             self.open_menu(Target::Endpoint(endpoint));
         } else {
             self.select(Some(Selected::Target(Target::Endpoint(endpoint))));
@@ -158,50 +181,30 @@ impl Lab {
     }
 
     pub(crate) fn toggle_link(&mut self, a: Endpoint, b: Endpoint) {
-        let shown = shown_links(&self.run).into_iter().find(|link| (link.a, link.b) == (a, b));
-        let Some(link) = shown.or_else(|| self.run.link(a, b)) else { return };
+        let Some(link) = self.run.cable(a, b) else { return };
         let whole = !link.cut_forward && !link.cut_back;
         self.run.ground.attention.link_stop = Some((a, b));
         self.drop_menu();
         self.group += 1;
-        if whole { self.cut(a, b) } else { self.mend(a, b) }
+        self.act_all(self.run.to_cut(a, b, whole));
     }
 
-    /// Cuts a link, or the cable that it stands for: in one step, unless that would mend what is cut within a site.
-    fn cut(&mut self, a: Endpoint, b: Endpoint) {
-        let links = self.run.in_cable(a, b);
-        if links.len() > 1 && !self.run.is_cut_within_a_site() {
-            let sides = [a, b].map(|end| self.run.neighbours(end));
-            self.act_in_group(Action::Partition(sides.into()));
-            return;
-        }
-        for (a, b) in links {
-            self.act_in_group(Action::Cut(a, b));
-        }
-    }
-
-    fn mend(&mut self, a: Endpoint, b: Endpoint) {
-        for (a, b) in self.run.in_cable(a, b) {
-            if self.run.link(a, b).is_some_and(|link| link.cut_forward || link.cut_back) {
-                self.act_in_group(Action::Heal(a, b));
-            }
-        }
-    }
-
-    fn take(&mut self, endpoint: Endpoint, grip: Point) {
+    fn take(&mut self, endpoint: Endpoint, grip: Point, with_site: bool) {
         if !self.allows(Lock::Move) {
             self.run.ground.hold = Hold::Nothing;
             return;
         }
         self.group += 1;
         let origin = self.run.place_of(endpoint);
+        let site = self.run.site_of(endpoint).filter(|_| with_site);
+        self.run.ground.attention.carries_site = site.is_some();
         self.run.ground.attention.moving = Some((endpoint, origin));
         self.run.ground.attention.endpoint_stop = Some(endpoint);
         self.run.ground.hold = Hold::Endpoint(Drag {
             endpoint,
             grip,
             origin,
-            site: self.run.to_put_back(endpoint),
+            site: site.map(|site| (site, self.run.frame.sites[site.index()])),
             committed: origin,
             committed_ms: self.clock.clock_ms,
         });
@@ -218,10 +221,10 @@ impl Lab {
             return;
         }
         let action = match held.site {
-            Some((site, before)) if place == held.origin => Action::Site(site, Together::Move(before)),
+            Some((site, before)) if place == held.origin => Some(Action::Site(site, Together::Move(before))),
             _ => self.run.to_move(endpoint, place),
         };
-        if !self.act_in_group(action) {
+        if !action.is_some_and(|action| self.act_in_group(action)) {
             return;
         }
         held.committed = place;
@@ -278,7 +281,7 @@ impl Lab {
                 self.run.ground.attention.pointed.node = endpoint.node().filter(|_| self.is_split());
             }
             Target::Link(a, b) => self.run.ground.attention.link_stop = Some((a, b)),
-            Target::Message(_) => {}
+            Target::Site(_) | Target::Message(_) => {}
         }
     }
 
@@ -289,7 +292,7 @@ impl Lab {
             (StageKey::Escape, _) => self.escape(),
             (StageKey::Enter, Target::Link(a, b)) => self.toggle_link(a, b),
             (StageKey::Enter, Target::Endpoint(endpoint)) => self.grab_or_drop(endpoint),
-            (StageKey::Enter, Target::Message(_)) => self.open_menu(on),
+            (StageKey::Enter, Target::Site(_) | Target::Message(_)) => self.open_menu(on),
             (_, Target::Endpoint(endpoint)) if self.run.ground.attention.grabbed => {
                 self.move_by_key(endpoint, key, fine);
             }
@@ -320,7 +323,7 @@ impl Lab {
             self.drop_endpoint();
             self.say(texts::dropped(&name, self.distances(endpoint)));
         } else {
-            self.take(endpoint, Point::default());
+            self.take(endpoint, Point::default(), self.run.is_on_the_map());
             if self.run.ground.hold == Hold::Nothing {
                 return;
             }
@@ -348,25 +351,23 @@ impl Lab {
     }
 
     fn distances(&self, endpoint: Endpoint) -> String {
-        let to_nodes = shown_links(&self.run)
-            .into_iter()
-            .filter(|link| link.a == endpoint || link.b == endpoint)
-            .take(4);
+        let to_nodes =
+            shown_links(&self.run).into_iter().filter(|link| self.run.is_end(endpoint, link)).take(4);
         let words = to_nodes.map(|link| {
-            let other = if link.a == endpoint { link.b } else { link.a };
+            let other = self.run.end_names(link.a, link.b)[usize::from(self.run.is_with(link.a, endpoint))];
             let km = self.run.km(&link);
             let delay = units::span(link.quality.floor(km));
-            texts::away_from(units::km(km), &delay, self.run.names.endpoint(other))
+            texts::away_from(units::km(km), &delay, other)
         });
         words.collect::<Vec<_>>().join("; ")
     }
 
     fn move_focus(&mut self, on: Target, key: StageKey) {
         let targets: Vec<Target> = match on {
-            Target::Endpoint(_) => {
-                let nodes = (0..self.run.frame.nodes.len()).map(|n| Endpoint::from(NodeId(n as u16)));
-                let clients = (0..self.run.frame.clients.len()).map(|c| Endpoint::from(ClientId(c as u16)));
-                nodes.chain(clients).map(Target::Endpoint).collect()
+            Target::Endpoint(_) | Target::Site(_) => {
+                let (layout, all) = (self.run.layout(), self.run.names.endpoints());
+                let drawn = all.into_iter().filter(|one| self.run.is_drawn(*one)).map(Target::Endpoint);
+                drawn.chain(layout.plates.iter().map(|plate| Target::Site(plate.site))).collect()
             }
             Target::Link(..) => {
                 shown_links(&self.run).iter().map(|link| Target::Link(link.a, link.b)).collect()

@@ -23,7 +23,7 @@ pub(crate) fn told(run: &Run, events: &[Action]) -> String {
     joined(events.iter().filter_map(|event| done(run, event)).collect())
 }
 
-/// What says the same, such as cuts of the links of one cable, is told once.
+/// What says the same, such as the steps of a drag, is told once.
 fn joined(mut all: Vec<String>) -> String {
     all.dedup();
     let Some(last) = all.pop() else { return texts::NOTHING.to_owned() };
@@ -34,18 +34,16 @@ fn joined(mut all: Vec<String>) -> String {
     }
 }
 
-/// The ends of the cable that a partition cuts, if it cuts just one.
+/// The ends of the cable that a partition cuts or heals, if it is just one.
 fn sites<'r>(run: &'r Run, groups: &[Vec<Endpoint>]) -> Option<[&'r str; 2]> {
-    let whole = |group: &Vec<Endpoint>| {
-        let site = run.site_of(*group.first()?)?;
-        group.iter().all(|one| run.site_of(*one) == Some(site)).then(|| run.names.site(site))
-    };
-    let [one, other] = groups else { return None };
-    Some([whole(one)?, whole(other)?])
+    let sites: Option<Vec<_>> =
+        groups.iter().map(|group| run.session.scenario().whole_sites(group)).collect();
+    let [one, other] = sites?.concat()[..] else { return None };
+    Some([one, other].map(|site| run.names.site(site)))
 }
 
 /// `None` for what clients do, and for what happens to a single message.
-fn words(run: &Run, step: &StepAction) -> Option<String> {
+pub(crate) fn words(run: &Run, step: &StepAction) -> Option<String> {
     match step {
         StepAction::Do(action) => done(run, action),
         StepAction::Command { node, command, .. } if matches!(command.as_str(), "force" | "promote") => {
@@ -57,24 +55,17 @@ fn words(run: &Run, step: &StepAction) -> Option<String> {
 
 fn done(run: &Run, action: &Action) -> Option<String> {
     let name = |endpoint: Endpoint| run.names.endpoint(endpoint);
-    let ends = |a: Endpoint, b: Endpoint| match (run.site_of(a), run.site_of(b)) {
-        (Some(here), Some(there)) if here != there => (run.names.site(here), run.names.site(there)),
-        _ => (name(a), name(b)),
-    };
     Some(match *action {
-        Action::Cut(a, b) | Action::CutOneWay(a, b) => {
-            let (one, other) = ends(a, b);
-            texts::line_is_cut(one, other)
-        }
-        Action::Heal(a, b) => {
-            let (one, other) = ends(a, b);
-            texts::line_is_mended(one, other)
-        }
+        Action::Cut(a, b) => texts::line_is_cut(name(a), name(b)),
+        Action::CutOneWay(a, b) => texts::line_is_cut_one_way(name(a), name(b)),
+        Action::Heal(a, b) => texts::line_is_mended(name(a), name(b)),
+        Action::Command(node, ..) => texts::takes_over(name(node.into())),
         Action::HealAll => texts::ALL_IS_MENDED.to_owned(),
-        Action::Partition(ref groups) if groups.len() < 2 => texts::ALL_IS_MENDED.to_owned(),
-        Action::Partition(ref groups) => match sites(run, groups) {
-            Some([one, other]) => texts::line_is_cut(one, other),
-            None => texts::CUT_IN_TWO.to_owned(),
+        Action::Partition(ref groups) => match (groups.len() > 1, sites(run, groups)) {
+            (true, Some([one, other])) => texts::line_is_cut(one, other),
+            (false, Some([one, other])) => texts::line_is_mended(one, other),
+            (true, None) => texts::CUT_IN_TWO.to_owned(),
+            (false, None) => texts::ALL_IS_MENDED.to_owned(),
         },
         Action::Isolate(endpoint) => texts::is_cut_off(name(endpoint)),
         Action::Crash(node) | Action::CrashUnsynced(node) => texts::crashes(name(node.into())),
@@ -106,4 +97,10 @@ fn done(run: &Run, action: &Action) -> Option<String> {
         | Action::ReleaseMessage(_) => return None,
         _ => texts::THE_RUN_CHANGES.to_owned(),
     })
+}
+
+pub(crate) fn listed(names: &[String]) -> String {
+    let (last, first) = names.split_last().map_or((None, names), |(last, first)| (Some(last), first));
+    let (first, last) = (first.join(", "), last.cloned().unwrap_or_default());
+    if first.is_empty() { last } else { format!("{first}{}{last}", texts::AND) }
 }

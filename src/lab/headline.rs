@@ -2,15 +2,16 @@
 
 use netsplit_scenario::cities::City;
 use netsplit_scenario::layouts;
-use netsplit_scenario::model::{Node, Scenario, Step, StepAction};
-use netsplit_scenario::names::Names;
+use netsplit_scenario::model::{Lock, Node, Scenario, Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::frame::ClientFrame;
+use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Endpoint, Key, NodeId, SiteId, Value};
+use netsplit_sim::ids::{Endpoint, Key, NodeId, Value};
 use netsplit_sim::sites::{Site, Together};
 
-use crate::happening::{happened, told};
+use crate::effect::Effect;
+use crate::examples;
+use crate::happening::{happened, listed, told, words};
 use crate::rules::{self, Rule};
 use crate::state::Lab;
 use crate::texts::headline as texts;
@@ -23,6 +24,18 @@ pub enum Word {
     Places,
     Rule,
     Event,
+}
+
+impl Word {
+    /// The id of its element.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Machines => "word-machines",
+            Self::Places => "word-places",
+            Self::Rule => "word-rule",
+            Self::Event => "word-event",
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,10 +54,13 @@ pub struct Choice {
 }
 
 enum Change {
-    Cluster(&'static [&'static str], usize),
+    Machines(usize),
+    Places(&'static [&'static str]),
     Rule(&'static Rule),
-    /// Empty: nothing happens.
+    /// In place of what has happened. Empty: nothing happens.
     Event(Vec<Action>),
+    /// After what has happened.
+    Next(Action),
 }
 
 const PLACES: [(&str, &[&str]); 4] = [
@@ -53,7 +69,7 @@ const PLACES: [(&str, &[&str]); 4] = [
     (texts::ON_THREE_CONTINENTS, layouts::THREE_CONTINENTS),
     (texts::AROUND_THE_WORLD, layouts::THE_WORLD),
 ];
-const MACHINES: [usize; 4] = [3, 5, 9, 25];
+const MACHINES: [usize; 4] = [3, 5, 9, 32];
 /// More sites than this aren't listed by their names.
 const NAMED: usize = 3;
 
@@ -63,12 +79,6 @@ fn number(of: usize) -> String {
 
 fn machines(of: usize) -> String {
     if of == 1 { texts::ONE_MACHINE.to_owned() } else { texts::machines(number(of)) }
-}
-
-fn listed(names: &[String]) -> String {
-    let (last, first) = names.split_last().map_or((None, names), |(last, first)| (Some(last), first));
-    let (first, last) = (first.join(", "), last.cloned().unwrap_or_default());
-    if first.is_empty() { last } else { format!("{first}{}{last}", texts::AND) }
 }
 
 /// The cities of a built-in layout, if the sites are just those.
@@ -126,6 +136,14 @@ impl Lab {
         parts
     }
 
+    /// An example's hint has done its work once something has happened.
+    pub fn note(&self) -> &str {
+        let scenario = self.run.session.scenario();
+        let mut hints = examples::BEGINNINGS.into_iter().chain([examples::WELCOME]);
+        let is_hint = hints.any(|title| examples::ALL[examples::place_of(title)].describes(scenario));
+        if is_hint && happened(&self.run) != texts::NOTHING { "" } else { &scenario.note }
+    }
+
     /// The proper name of what runs, such as `Raft, as in etcd and Consul`.
     pub fn system(&self) -> &'static str {
         rules::words(&self.run.session).1
@@ -137,15 +155,13 @@ impl Lab {
         let choice = |says: String, is_chosen, change| Choice { says, explains: "", is_chosen, change };
         match word {
             Word::Machines => {
-                let cities = PLACES[here.unwrap_or(2)].1;
-                let enough = MACHINES.into_iter().filter(|of| *of >= cities.len());
-                enough.map(|of| choice(machines(of), of == count, Change::Cluster(cities, of))).collect()
+                let enough = MACHINES.into_iter().filter(|of| *of >= scenario.sites.len());
+                enough.map(|of| choice(machines(of), of == count, Change::Machines(of))).collect()
             }
             Word::Places => {
                 let places = PLACES.iter().enumerate();
                 let all = places.map(|(place, (says, cities))| {
-                    let change = Change::Cluster(cities, count.max(cities.len()).max(3));
-                    choice((*says).to_owned(), here == Some(place), change)
+                    choice((*says).to_owned(), here == Some(place), Change::Places(cities))
                 });
                 all.collect()
             }
@@ -161,14 +177,47 @@ impl Lab {
             }
             Word::Event => {
                 let happened = happened(&self.run);
+                let is_first = happened == texts::NOTHING;
+                let leads = self.run.leader().and_then(|leader| self.run.site_of(leader.into()));
                 let event = |events: Vec<Action>| {
                     let says = told(&self.run, &events);
-                    let is_chosen = says == happened;
-                    choice(says, is_chosen, Change::Event(events))
+                    let explains = match events[..] {
+                        _ if !is_first && says != happened => texts::INSTEAD,
+                        [Action::Site(site, _)] if Some(site) == leads => texts::WHERE_THE_LEADER_IS,
+                        _ => "",
+                    };
+                    Choice { is_chosen: says == happened, says, explains, change: Change::Event(events) }
                 };
-                self.events().into_iter().map(event).collect()
+                let next = |action: Action| {
+                    let says = told(&self.run, std::slice::from_ref(&action));
+                    Choice { says, explains: texts::NEXT, is_chosen: false, change: Change::Next(action) }
+                };
+                self.sequels().into_iter().map(next).chain(self.events().into_iter().map(event)).collect()
             }
         }
+    }
+
+    /// What people do about a fault: make another node the primary, or repair it.
+    fn sequels(&self) -> Vec<Action> {
+        let (run, mut all) = (&self.run, Vec::new());
+        let nodes = || run.frame.nodes.iter();
+        let is_led = |one: &NodeFrame| {
+            let is_near = |other: &NodeFrame| run.sides.of_node(other.id) == run.sides.of_node(one.id);
+            nodes().any(|other| other.replica.leads && other.status == Status::Up && is_near(other))
+        };
+        let force = run.session.about().commands.iter().position(|command| command.id == "force");
+        let orphan =
+            nodes().find(|node| node.status == Status::Up && !is_led(node) && !run.session.is_split());
+        all.extend(force.zip(orphan).map(|(force, node)| Action::Command(node.id, force as u8, None)));
+        all.extend(run.cut_links().next().map(|_| Action::HealAll));
+        let is_down = |node: NodeId| run.frame.nodes[node.index()].status == Status::Down;
+        all.extend(nodes().find(|node| is_down(node.id)).map(|node| match run.site_of(node.id.into()) {
+            Some(site) if run.session.scenario().nodes_at(site).all(is_down) => {
+                Action::Site(site, Together::BringBack)
+            }
+            _ => Action::Restart(node.id),
+        }));
+        all
     }
 
     fn events(&self) -> Vec<Vec<Action>> {
@@ -181,14 +230,22 @@ impl Lab {
             let sold = [cut.clone()].into_iter().chain(people.map(buys)).collect();
             return vec![Vec::new(), vec![cut], sold];
         }
-        let sites = (0..self.run.names.sites.len().min(NAMED) as u16).map(SiteId);
+        let leader = self.run.leader().unwrap_or(NodeId(0));
+        let leads = self.run.site_of(leader.into()).filter(|_| self.run.names.sites.len() > 1);
+        let others =
+            self.run.session.scenario().site_ids().filter(|site| leads.is_some_and(|leads| leads != *site));
         let mut events = vec![Vec::new()];
-        events.extend(sites.clone().map(|site| vec![Action::Site(site, Together::CutOff)]));
-        events.extend(sites.last().map(|site| vec![Action::Site(site, Together::Lose)]));
+        events.extend(
+            leads
+                .into_iter()
+                .chain(others)
+                .take(NAMED)
+                .map(|site| vec![Action::Site(site, Together::CutOff)]),
+        );
+        events.extend(leads.map(|site| vec![Action::Site(site, Together::Lose)]));
         if events.len() == 1 {
             events.extend(all.iter().map(|node| vec![Action::Isolate(*node)]));
         }
-        let leader = nodes.iter().find(|node| node.replica.leads).map_or(NodeId(0), |node| node.id);
         events.push(vec![Action::Crash(leader)]);
         events
     }
@@ -197,50 +254,51 @@ impl Lab {
         self.shown.word = if self.shown.word == Some(word) { None } else { Some(word) };
     }
 
+    /// The focus goes back to the word.
+    pub fn close_word(&mut self) {
+        self.effects.extend(self.shown.word.take().map(|word| Effect::Show(word.name())));
+    }
+
     pub fn choose_word(&mut self, word: Word, number: usize) {
-        self.shown.word = None;
+        self.close_word();
         let mut choices = self.choices(word);
         if number >= choices.len() || choices[number].is_chosen {
             return;
         }
         self.group += 1;
         match choices.swap_remove(number).change {
-            Change::Cluster(cities, machines) => self.build_cluster(cities, machines),
+            Change::Machines(count) => self.rebuild(&|scenario| scenario.spread_nodes(count)),
+            Change::Places(cities) => self.move_to(cities),
+            Change::Next(action) => _ = self.act(action),
             Change::Rule(rule) => self.follow_rule(rule),
             Change::Event(event) => self.let_happen(event),
         }
     }
 
-    /// The same system and habits on another cluster. What happened to a site happens there too, if it has that site.
-    fn build_cluster(&mut self, cities: &[&str], machines: usize) {
-        let old = self.run.session.scenario().clone();
-        let mut new = layouts::dealt(&old.protocol.name, cities, machines);
-        let names = Names::of(&new);
-        let same = |step: &Step| {
-            let StepAction::Do(Action::Site(site, what)) = &step.action else { return None };
-            let site = names.find_site(&old.sites.get(site.index())?.name)?;
-            Some(Step { at: step.at, action: StepAction::Do(Action::Site(site, *what)) })
-        };
-        new.script = old.script.iter().filter_map(same).collect();
-        (new.title, new.seed, new.keys) = (old.title, old.seed, old.keys);
-        (new.protocol, new.network) = (old.protocol, old.network);
+    /// A new run under the same rule. The browser's Back button leads to the old one.
+    fn move_to(&mut self, cities: &[&str]) {
+        let old = self.run.session.scenario();
+        let mut new = layouts::dealt(&old.protocol.name, cities, old.nodes.len().max(cities.len()));
+        (new.protocol, new.locked) = (old.protocol.clone(), old.locked.clone());
+        rules::current(&self.run.session).into_iter().for_each(|rule| rule.apply(&mut new));
         new.clamp_counts();
         layouts::wait_for_the_farthest(&mut new);
-        if self.load(new) {
+        if self.allows(Lock::Protocol) && self.allows(Lock::Move) && self.load(new) {
             self.example = None;
-            self.play_at(layouts::speed(self.run.session.scenario()));
+            self.warm_up();
             self.tell_address();
-            self.clock.playing = true;
         }
     }
 
     fn follow_rule(&mut self, rule: &Rule) {
-        let (mut scenario, dropped) = self.run.session.scenario().with_protocol(rule.protocol);
-        rule.apply(&mut scenario);
-        if !scenario.sites.is_empty() {
-            layouts::wait_for_the_farthest(&mut scenario);
+        let (mut scenario, dropped) = rule.over(self.run.session.scenario());
+        // What an example says of itself no longer holds. What somebody wrote stays.
+        if let Some(example) = examples::ALL.iter().find(|example| example.describes(&scenario)) {
+            scenario.note.clear();
+            if scenario.title == example.title {
+                scenario.title.clear();
+            }
         }
-        (scenario.title, scenario.note) = (rule.system.to_owned(), String::new());
         let before = self.run.session.about().clone();
         if self.edit_from_start(scenario) {
             self.example = None;
@@ -251,15 +309,16 @@ impl Lab {
     /// In place of what has happened so far, and at the same moment; after nothing, now.
     fn let_happen(&mut self, events: Vec<Action>) {
         let mut scenario = self.run.session.scenario().clone();
-        let before = scenario.script.first().map(|step| step.at).filter(|at| *at <= self.run.session.goal());
-        let Some(at) = before else {
-            events.into_iter().for_each(|event| {
-                self.act_in_group(event);
-            });
-            return;
+        let is_told = |step: &Step| words(&self.run, &step.action).is_some();
+        let before = scenario.script.iter().find(|step| is_told(step)).map(|step| step.at);
+        let Some(at) = before.filter(|at| *at <= self.run.session.goal()) else {
+            return self.act_all(events);
         };
-        scenario.script =
-            events.into_iter().map(|event| Step { at, action: StepAction::Do(event) }).collect();
+        scenario.script.retain(|step| !is_told(step));
+        let place = scenario.script.partition_point(|step| step.at <= at);
+        scenario
+            .script
+            .splice(place..place, events.into_iter().map(|event| Step { at, action: StepAction::Do(event) }));
         self.edit_from_start(scenario);
     }
 }

@@ -11,6 +11,8 @@ use crate::shards::Pointed;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Attention {
     pub moving: Option<(Endpoint, Position)>,
+    /// Whether its whole site moves with it.
+    pub carries_site: bool,
     pub grabbed: bool,
     /// Where Tab enters the group of endpoints.
     pub endpoint_stop: Option<Endpoint>,
@@ -53,7 +55,7 @@ pub(crate) struct Drag {
     /// From the pointer to the endpoint's centre.
     pub(crate) grip: Point,
     pub(crate) origin: Position,
-    /// Where its site was, if it has one.
+    /// Where its site was, if that moves too.
     pub(crate) site: Option<(SiteId, Coordinates)>,
     /// Where the run has it.
     pub(crate) committed: Position,

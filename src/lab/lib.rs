@@ -7,6 +7,8 @@
 //! Long work is listed in [`desk`], and all words are in `texts`.
 
 pub mod branches;
+mod building;
+mod cables;
 pub mod causality;
 pub mod chapter;
 pub mod charts;
@@ -38,6 +40,7 @@ mod judging;
 pub mod keystroke;
 pub mod latency;
 pub mod layout;
+pub mod lost;
 pub mod markup;
 pub mod menu;
 pub mod messages;
@@ -46,6 +49,8 @@ pub mod opening;
 pub mod operations;
 pub mod panel;
 pub mod panels;
+pub mod parting;
+mod placing;
 pub mod plan;
 pub mod plates;
 pub mod playback;
@@ -63,6 +68,7 @@ pub mod sentences;
 pub mod shards;
 pub mod share;
 mod sharing;
+mod sides;
 mod sites;
 pub mod spacetime;
 pub mod split;

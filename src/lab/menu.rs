@@ -5,7 +5,7 @@ use netsplit_scenario::model::Lock;
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::{LinkFrame, NodeFrame, Status};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, MessageId, NodeId, Value};
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, MessageId, NodeId, SiteId, Value};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
 use netsplit_sim::time::Span;
@@ -23,6 +23,8 @@ use crate::words;
 
 /// The most elements of a set that can be removed from the menu.
 const ELEMENTS: usize = 8;
+/// The most links of a cable that are listed: those between two sites of 16 machines.
+const STRANDS: usize = 256;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
@@ -39,6 +41,8 @@ pub enum Does {
     /// All of these, undone together.
     All(Vec<Action>),
     LookInto(NodeId),
+    GoInside(SiteId),
+    AddNode(SiteId),
     /// Moves the playhead to just after this event.
     GoTo(EventId),
 }
@@ -49,7 +53,8 @@ impl Does {
             Self::One(action) => Some(lock_of(action)),
             Self::OneOf(choices) => choices.first().map(|(_, action)| lock_of(action)),
             Self::All(actions) => actions.first().map(lock_of),
-            Self::LookInto(_) => None,
+            Self::LookInto(_) | Self::GoInside(_) => None,
+            Self::AddNode(_) => Some(Lock::Protocol),
             Self::GoTo(_) => Some(Lock::Time),
         }
     }
@@ -163,11 +168,11 @@ impl Lab {
             Does::All(actions) => {
                 self.close_menu();
                 self.group += 1;
-                for action in actions {
-                    self.act_in_group(action.clone());
-                }
+                self.act_all(actions.clone());
             }
             Does::LookInto(node) => self.look_into(Some(*node)),
+            Does::GoInside(site) => self.go_inside(Some(*site)),
+            Does::AddNode(site) => self.rebuild(&|scenario| scenario.add_node_at(*site)),
             Does::GoTo(event) => self.go_to(*event),
             Does::OneOf(_) => {}
         }
@@ -179,6 +184,7 @@ impl Lab {
                 EndpointKind::Node(node) => self.node_menu(node),
                 EndpointKind::Client(client) => self.client_menu(client),
             },
+            Target::Site(site) => Some(self.site_menu(site)),
             Target::Link(a, b) => Some(self.link_menu(a, b)),
             Target::Message(message) => self.message_menu(message),
         }
@@ -212,7 +218,6 @@ impl Lab {
         }
         menu.items.extend(self.membership(id));
         self.isolation(id.into(), &mut menu);
-        self.site(id.into(), &mut menu);
         menu.item("look", texts::LOOK, texts::LOOK_HINT, Does::LookInto(id));
         menu.fact(texts::ROLE, node.replica.role);
         if let Some(term) = node.replica.term {
@@ -279,19 +284,18 @@ impl Lab {
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());
     }
 
-    /// What happens to the site of a node or client, if there are several.
-    fn site(&self, endpoint: Endpoint, menu: &mut Menu) {
+    fn site_menu(&self, site: SiteId) -> Menu {
         let scenario = self.run.session.scenario();
-        let Some(site) = self.run.site_of(endpoint).filter(|_| scenario.sites.len() > 1) else { return };
         let (name, does) = (self.run.names.site(site), |what| Action::Site(site, what));
-        let links: Vec<LinkFrame> = (self.run.cables(&self.run.frame.links).into_iter())
-            .filter(|cable| self.run.is_end(endpoint, cable))
-            .collect();
-        if links.iter().any(|cable| !(cable.cut_forward && cable.cut_back)) {
+        let mut menu = Menu::new(texts::site(name));
+        let mut links: Vec<LinkFrame> =
+            scenario.members(site).into_iter().flat_map(|one| self.run.links_of(one)).collect();
+        links.retain(|link| self.run.site_of(link.a) != self.run.site_of(link.b));
+        if links.iter().any(|link| !(link.cut_forward && link.cut_back)) {
             let hint = texts::CUT_SITE_OFF_HINT;
             menu.item("cut-site-off", texts::cut_site_off(name), hint, does(Together::CutOff));
         }
-        if links.iter().any(|cable| cable.cut_forward || cable.cut_back) {
+        if links.iter().any(|link| link.cut_forward || link.cut_back) {
             menu.item(
                 "rejoin-site",
                 texts::rejoin_site(name),
@@ -299,7 +303,7 @@ impl Lab {
                 does(Together::Rejoin),
             );
         }
-        let here = scenario.members(site).into_iter().filter_map(Endpoint::node);
+        let here = scenario.nodes_at(site);
         let (down, up): (Vec<NodeId>, Vec<NodeId>) =
             here.partition(|node| self.run.frame.nodes[node.index()].status == Status::Down);
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
@@ -311,6 +315,9 @@ impl Lab {
             let hint = texts::restart_region_hint(count(&down));
             menu.item("bring-site-back", texts::bring_site_back(name), hint, does(Together::BringBack));
         }
+        menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Does::AddNode(site));
+        menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Does::GoInside(site));
+        menu
     }
 
     /// What happens to a whole region, if there are several.
@@ -353,6 +360,21 @@ impl Lab {
     fn client_menu(&self, id: ClientId) -> Option<Menu> {
         let client = self.run.frame.clients.get(id.index())?;
         let mut menu = Menu::new(texts::client(self.run.names.client(id)));
+        if self.run.has_shops() && self.is_calm() {
+            let (key, seat) = (self.shown.watched, self.run.shown_key(self.shown.watched));
+            // No shop sells a seat that it knows to be sold.
+            if self.run.frame.nodes[client.home.index()].replica.keys.iter().all(|held| held.key != key) {
+                let buy = Action::Operate(id, Call::Write { key, value: Value::FRESH });
+                menu.item("write", texts::buy(&seat), texts::BUY_HINT, buy);
+            }
+            menu.item(
+                "read",
+                texts::look_at(&seat),
+                texts::LOOK_AT_HINT,
+                Action::Operate(id, Call::Read { key }),
+            );
+            return Some(menu);
+        }
         self.operations(id, &mut menu);
         menu.items.extend(self.asks(Some(id)));
         if self.scenario_now().clients[id.index()].pace == Pace::Silent {
@@ -404,22 +426,26 @@ impl Lab {
     }
 
     fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
-        let (from, to) = (self.run.names.endpoint(a), self.run.names.endpoint(b));
-        let mut menu = Menu::new(texts::link(from, to));
-        let link = self.run.link(a, b);
+        let ([from, to], link) = (self.run.end_names(a, b), self.run.cable(a, b));
+        let is_cable = self.run.is_cable(a, b);
+        let mut menu = Menu::new(if is_cable { texts::cable(from, to) } else { texts::link(from, to) });
+        let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Does::All(self.run.for_cable(a, b, what));
         let cut = link.map_or(Cut::No, |link| Cut::of(&self.run, &link));
         if cut != Cut::No {
-            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Action::Heal(a, b));
+            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Does::All(self.run.to_cut(a, b, false)));
         }
         if cut != Cut::Both {
-            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Action::Cut(a, b));
+            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Does::All(self.run.to_cut(a, b, true)));
+        }
+        if is_cable && (2..=STRANDS).contains(&self.run.strands(a, b)) {
+            self.strands(a, b, &mut menu);
         }
         if cut == Cut::No {
             let hint = texts::CUT_ONE_WAY_HINT;
-            menu.item("cut-forward", texts::cut_one_way(from, to), hint, Action::CutOneWay(a, b));
-            menu.item("cut-back", texts::cut_one_way(to, from), hint, Action::CutOneWay(b, a));
+            menu.item("cut-forward", texts::cut_one_way(from, to), hint, each(&Action::CutOneWay));
+            menu.item("cut-back", texts::cut_one_way(to, from), hint, each(&|a, b| Action::CutOneWay(b, a)));
         }
-        if self.run.frame.links.iter().any(|link| link.cut_forward || link.cut_back) {
+        if self.run.cut_links().next().is_some() {
             menu.item("heal-all", texts::HEAL_ALL, texts::HEAL_ALL_HINT, Action::HealAll);
         }
         if let Some(link) = link {
@@ -431,11 +457,27 @@ impl Lab {
                 (menu.group("quality", texts::QUALITY, fields), self.scenario_now().network);
             if link.quality != network {
                 quality.now = texts::ITS_OWN.to_owned();
-                let reset = Action::SetLink(a, b, network);
+                let reset = each(&|a, b| Action::SetLink(a, b, network));
                 quality.item("as-network", texts::AS_NETWORK, texts::AS_NETWORK_HINT, reset);
             }
         }
         menu
+    }
+
+    /// The single links of a cable, each to cut or to heal.
+    fn strands(&self, a: Endpoint, b: Endpoint, menu: &mut Menu) {
+        let (mut whole, mut cut) = (Vec::new(), Vec::new());
+        let links = self.run.in_cable(a, b).into_iter().filter_map(|(a, b)| self.run.link(a, b));
+        for LinkFrame { a, b, cut_forward, cut_back, .. } in links.filter(|link| link.b.node().is_some()) {
+            let name = format!("{}–{}", self.run.names.endpoint(a), self.run.names.endpoint(b));
+            if cut_forward || cut_back {
+                cut.push((name, Action::Heal(a, b)))
+            } else {
+                whole.push((name, Action::Cut(a, b)))
+            }
+        }
+        menu.item("cut-one", texts::CUT_ONE, "", Does::OneOf(whole));
+        menu.item("heal-one", texts::HEAL_ONE, "", Does::OneOf(cut));
     }
 
     fn message_menu(&self, id: MessageId) -> Option<Menu> {

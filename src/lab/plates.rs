@@ -1,42 +1,42 @@
 //! The plates on which the machines of a site stand, and how they make room for each other.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sorting::InOrder;
 
 use crate::geometry::{Point, Rect, Size, View};
 
 /// Between two plates, and between a plate and the edge of the stage.
-const APART: f64 = 6.0;
-const EDGE: f64 = 2.0;
+const APART: f64 = 10.0;
+const EDGE: f64 = 6.0;
 /// How often plates give way to each other.
 const STEPS: usize = 80;
 
+/// The height of the sign with a site's name.
+pub const SIGN: f64 = 24.0;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plate {
+    pub site: SiteId,
     pub name: String,
-    /// Where its machines stand.
+    /// Where its machines stand. Seen from inside another site it is only a sign.
     pub ground: Rect,
     /// Its true place on the map, if it had to step aside.
     pub pin: Option<Point>,
+    /// The colour of its side, while the cluster is cut apart.
+    pub side: Option<u8>,
 }
 
-/// A site with everybody there.
+/// Where everything is drawn.
 #[derive(Debug)]
-pub(crate) struct Lot {
-    pub(crate) plate: Plate,
-    pub(crate) members: Vec<(Endpoint, Point)>,
+pub(crate) struct Layout {
+    /// Nodes, then clients.
+    pub(crate) points: Vec<Point>,
+    pub(crate) plates: Vec<Plate>,
+    /// What it was made for.
+    pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>),
+    pub(crate) places: Vec<Position>,
 }
-
-/// What the places of the lots depend on.
-pub(crate) type Asked = (Size, View, Vec<Position>, Vec<String>);
-
-/// The lots as they were laid out last: every message on its way asks for them.
-#[derive(Default)]
-pub struct Lots(pub(crate) RefCell<Option<(Asked, Rc<[Lot]>)>>);
 
 pub(crate) fn sum(a: Position, b: Position) -> Position {
     Position { x_km: a.x_km + b.x_km, y_km: a.y_km + b.y_km }

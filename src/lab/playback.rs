@@ -1,5 +1,6 @@
 //! Playing: wall-clock time becomes virtual time at the chosen speed, within what one frame may cost.
 
+use netsplit_scenario::layouts;
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::session::Stride;
 use netsplit_sim::cluster::Progress;
@@ -9,8 +10,10 @@ use netsplit_sim::trace::EventKind;
 
 use crate::clock::SEEK;
 use crate::compare::Side;
+use crate::crowd::longest_way;
 use crate::desk::Desk;
 use crate::effect::Effect;
+use crate::examples;
 use crate::panel::Panel;
 use crate::selection::Selected;
 use crate::sentences::answered_so_far;
@@ -20,6 +23,10 @@ use crate::texts;
 use crate::units::{self, SPEEDS};
 
 const SLICE: u64 = 400;
+/// Virtual milliseconds per second. Slower than this, one waits too long for timers.
+const SLOWEST_MS: f64 = 20.0;
+/// In ways between the farthest sites: two elections.
+const WARM_UP: u64 = 36;
 /// The most wall-clock time that a frame stands for. After a hidden tab the run goes on instead of jumping.
 const LONGEST_FRAME_MS: f64 = 100.0;
 /// The fastest speed, in virtual milliseconds per second, at which single events are put into words.
@@ -103,6 +110,22 @@ impl Lab {
     pub fn pause(&mut self) {
         self.clock.playing = false;
         self.run.ground.resumes = false;
+    }
+
+    /// An example has a speed. Any other run plays so that its longest way takes a quarter of a second, or quicker.
+    pub(crate) fn play_at_its_speed(&mut self) {
+        let example = examples::ALL.iter().find(|example| example.describes(self.run.session.scenario()));
+        let by_distance = (4.0 * longest_way(&self.run.session, &self.run.frame).as_ms()).max(SLOWEST_MS);
+        self.play_at(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0);
+    }
+
+    /// A new cluster on the map is met at work: it has a leader, and has given its first answers.
+    pub(crate) fn warm_up(&mut self) {
+        if self.run.has_sites() {
+            let until = Time::ZERO + layouts::longest_way(self.run.session.scenario()) * WARM_UP;
+            self.run.session.seek(until, SEEK);
+            self.rewritten();
+        }
     }
 
     pub fn choose_speed(&mut self, speed: usize) {

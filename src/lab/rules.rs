@@ -1,6 +1,7 @@
 //! Who decides, in plain words: protocols with the settings that people know them by, and a system that works like that.
 
-use netsplit_scenario::{Scenario, Session};
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_scenario::{Scenario, Session, layouts};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Parameter;
 
@@ -87,6 +88,16 @@ impl Rule {
             && (shards || scenario.partitioning.is_none())
     }
 
+    /// The same run under this rule, and the steps that make no sense there.
+    pub(crate) fn over(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
+        let (mut scenario, dropped) = old.with_protocol(self.protocol);
+        self.apply(&mut scenario);
+        if !old.sites.is_empty() && old.protocol.name != self.protocol {
+            layouts::wait_for_the_farthest(&mut scenario);
+        }
+        (scenario, dropped)
+    }
+
     pub(crate) fn apply(&self, scenario: &mut Scenario) {
         let Some(entry) = netsplit_protocols::find(self.protocol) else { return };
         let nodes = scenario.group();
@@ -120,4 +131,14 @@ pub(crate) fn current(session: &Session) -> Option<&'static Rule> {
 pub(crate) fn words(session: &Session) -> (&'static str, &'static str) {
     let about = session.about();
     current(session).map_or((about.summary, about.title), |rule| (rule.says, rule.system))
+}
+
+/// Whether nothing is decided without more than half of all nodes: Raft, unless somebody has chosen its members.
+pub(crate) fn needs_most_nodes(session: &Session) -> bool {
+    let Scenario { protocol, script, partitioning, .. } = session.scenario();
+    let is_told = script.iter().any(|step| matches!(step.action, StepAction::Command { .. }));
+    protocol.name == "raft"
+        && !protocol.parameters.contains_key("members")
+        && partitioning.is_none()
+        && !is_told
 }

@@ -1,34 +1,37 @@
 //! An open run: its session, what is on the screen, and the state of each view. A comparison has two.
 
-use std::f64::consts::{PI, TAU};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::measure::is_noticed;
 use netsplit_scenario::trouble::{Band, Mark, bands};
 use netsplit_scenario::{Problem, Scenario, Session};
-use netsplit_sim::frame::{Frame, LinkFrame};
-use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, Key, MessageId, NodeId, OpId};
+use netsplit_sim::frame::{Frame, LinkFrame, Status};
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, Key, MessageId, NodeId, OpId, SiteId};
 use netsplit_sim::setup::Position;
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::charts::measure::Charts;
 use crate::code::Code;
 use crate::controls::Entry;
-use crate::crowd::{IN_FULL, SMALL_RADIUS, is_crowd, links_of, seed};
+use crate::crowd::{IN_FULL, SMALL_RADIUS, is_crowd, links_of};
 use crate::data::Data;
 use crate::flights::on_the_stage;
 use crate::geometry::{Point, Size, View};
 use crate::happened::{self, Happened};
 use crate::hold::{Attention, Hold};
 use crate::operations::Operations;
-use crate::plates::{Lots, sum};
+use crate::plates::Layout;
 use crate::selection::{Selected, Target};
 use crate::shards::{PendingChange, Pointed, SplitDrag};
+use crate::sides::Sides;
 use crate::spacetime::SpaceTime;
 use crate::stage::{CLIENT_RADIUS, NODE_RADIUS};
 use crate::texts::runs as texts;
 use crate::timebar::{self, Moments};
-use crate::versions::Versions;
+use crate::versions::{HUES, Versions};
 use crate::words::{self, Names};
 
 /// The stage of a run, and what a person does there.
@@ -42,7 +45,10 @@ pub struct Ground {
     pub menu: Option<Target>,
     /// Whether the run goes on when the menu closes.
     pub resumes: bool,
-    pub(crate) lots: Lots,
+    /// The site that fills the stage, in place of the map.
+    pub inside: Option<SiteId>,
+    /// As it was made last: every message on its way asks for it.
+    pub(crate) layout: RefCell<Option<Rc<Layout>>>,
 }
 
 #[derive(Default)]
@@ -67,6 +73,9 @@ pub struct Run {
     pub frame: Frame,
     pub names: Names,
     pub versions: Versions,
+    pub(crate) sides: Sides,
+    /// When a node's log was seen to part from the leader's, and at which entry.
+    pub(crate) parted: Option<(Time, NodeId, u64)>,
     /// Events that are marked on the time bar.
     pub moments: Moments,
     /// The node whose inside is shown; `None`: the whole cluster.
@@ -82,6 +91,10 @@ pub struct Run {
     pub views: Views,
 }
 
+fn draws_all_links(scenario: &Scenario) -> bool {
+    !is_crowd(scenario.nodes.len()) && scenario.sites.is_empty()
+}
+
 impl Run {
     /// A new run, on a stage of this size.
     pub fn new(scenario: Scenario, size: Size) -> Result<Self, Vec<Problem>> {
@@ -91,9 +104,11 @@ impl Run {
     pub(crate) fn of(session: Session, size: Size) -> Self {
         Self {
             names: Names::of(session.scenario()),
-            frame: Frame { all_links: !is_crowd(session.scenario().nodes.len()), ..Frame::default() },
+            frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             session,
             versions: Versions::default(),
+            sides: Sides::default(),
+            parted: None,
             moments: Moments::default(),
             inspected: None,
             pointed_write: None,
@@ -108,7 +123,8 @@ impl Run {
                 attention: Attention::default(),
                 menu: None,
                 resumes: false,
-                lots: Lots::default(),
+                inside: None,
+                layout: RefCell::default(),
             },
             split: Splitting::default(),
             views: Views::default(),
@@ -129,9 +145,10 @@ impl Run {
     }
 
     pub(crate) fn take_in(&mut self, watched: Key) {
-        self.frame.all_links = !is_crowd(self.session.scenario().nodes.len());
+        self.frame.all_links = draws_all_links(self.session.scenario());
         self.session.frame(&mut self.frame);
         self.put_on_the_map();
+        self.sides = Sides::of(&self.frame);
         let machine = self.session.machine();
         let cast = self.cast();
         self.versions.follow(machine.history(), &cast);
@@ -165,6 +182,10 @@ impl Run {
         self.pointed_write = None;
         (self.split.shift, self.split.asked) = (None, None);
         self.names = Names::of(self.session.scenario());
+        self.parted = None;
+        self.ground.layout.take();
+        let sites = self.names.sites.len();
+        self.ground.inside = self.ground.inside.filter(|site| site.index() < sites);
         let (nodes, clients) = (self.names.nodes.len(), self.names.clients.len());
         let exists = |endpoint: Endpoint| match endpoint.kind() {
             EndpointKind::Node(node) => node.index() < nodes,
@@ -182,6 +203,7 @@ impl Run {
         }
         let is_gone = |target: &Target| match target {
             Target::Endpoint(endpoint) => !exists(*endpoint),
+            Target::Site(site) => site.index() >= sites,
             Target::Link(a, b) => !exists(*a) || !exists(*b),
             // The replay may still reach this message.
             Target::Message(_) => false,
@@ -225,19 +247,16 @@ impl Run {
     pub fn shown_at(&self, endpoint: Endpoint) -> Position {
         match self.ground.attention.moving {
             Some((moving, place)) if moving == endpoint => place,
-            _ => sum(
-                self.place_of(endpoint),
-                self.site_of(endpoint).map(|site| self.carried(site)).unwrap_or_default(),
-            ),
+            _ => self.place_of(endpoint),
         }
     }
 
     /// How long a link is shown to be: on a stage without sites as it is drawn, also while an end is dragged.
     pub fn km(&self, link: &LinkFrame) -> f64 {
-        if self.has_sites() {
-            self.km_between(link)
-        } else {
-            self.shown_at(link.a).distance_km(self.shown_at(link.b))
+        match self.site_of(link.a).zip(self.site_of(link.b)) {
+            Some((a, b)) if a != b => self.site_shown_at(a).distance_km(self.site_shown_at(b)),
+            _ if self.is_on_the_map() => link.distance_km,
+            _ => self.shown_at(link.a).distance_km(self.shown_at(link.b)),
         }
     }
 
@@ -245,48 +264,34 @@ impl Run {
     pub fn point_of(&self, endpoint: Endpoint) -> Point {
         let is_moving = self.ground.attention.moving.is_some_and(|(moving, _)| moving == endpoint);
         match endpoint.client().filter(|client| self.is_on_stage(*client) && !is_moving) {
-            Some(client) if self.is_theatre() => self.stands(client),
+            Some(client) if self.is_theatre() && !self.has_sites() => self.stands(client),
             _ => self.lies(endpoint),
         }
     }
 
-    /// Where an endpoint lies on the map. Endpoints at the same place are spread around it, because a file without positions has all of
-    /// them at one.
-    pub(crate) fn lies(&self, endpoint: Endpoint) -> Point {
-        if let Some(at) = self.on_the_plate(endpoint) {
-            return at;
-        }
-        let at = self.ground.view.point(self.shown_at(endpoint));
-        let place = self.place_of(endpoint);
-        let nodes = || self.frame.nodes.iter().filter(|node| node.position == place);
-        let clients = || self.frame.clients.iter().filter(|client| client.position == place);
-        let (node_count, client_count) = (nodes().count(), clients().count());
-        if node_count + client_count < 2 {
-            return at;
-        }
-        let room = self.ground.size.width.min(self.ground.size.height) / 2.0 - 45.0;
-        if let Some(node) = endpoint.node().filter(|_| is_crowd(node_count)) {
-            let place = nodes().take_while(|one| one.id != node).count();
-            return seed(at, place, node_count, room - 50.0);
-        }
-        // The radius at which neighbours on a ring are `apart` pixels from each other.
-        let ring = |of, apart: f64| if of > 1 { apart / 2.0 / libm::sin(PI / of as f64) } else { 0.0 };
-        let nodes_at = ring(node_count, 110.0);
-        let around = if node_count == 0 { 0.0 } else { nodes_at + 85.0 };
-        let clients_at = ring(client_count, 85.0).max(around);
-        let turn = match endpoint.kind() {
-            EndpointKind::Node(id) => {
-                nodes().take_while(|one| one.id != id).count() as f64 / node_count as f64
-            }
-            // Between the nodes, so that links don't cover each other.
-            EndpointKind::Client(id) => {
-                (clients().take_while(|one| one.id != id).count() as f64 + 0.5) / client_count as f64
+    /// Of the running nodes that believe that they lead, the one with the newest term.
+    pub(crate) fn leader(&self) -> Option<NodeId> {
+        let leaders =
+            self.frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
+        leaders.rev().max_by_key(|node| node.replica.term).map(|node| node.id)
+    }
+
+    /// The colour of somebody's side while the cluster is cut apart. Guided runs explain colours in their own way.
+    pub(crate) fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
+        let node = match endpoint.kind() {
+            EndpointKind::Node(node) => node,
+            EndpointKind::Client(client) => {
+                let near =
+                    self.site_of(endpoint).and_then(|site| self.session.scenario().nodes_at(site).next());
+                near.unwrap_or(self.frame.clients.get(client.index())?.home)
             }
         };
-        let radius = if endpoint.node().is_some() { nodes_at } else { clients_at };
-        let radius = radius * (room / nodes_at.max(clients_at)).clamp(0.3, 1.0);
-        let angle = TAU * turn - PI / 2.0;
-        Point::new(at.x + radius * libm::cos(angle), at.y + radius * libm::sin(angle))
+        self.sides.of_node(node).filter(|_| !self.ground.attention.guided).map(|side| side % HUES)
+    }
+
+    /// On the map, machines, people and messages wear the colour of their side in place of that of their value.
+    pub(crate) fn worn_side(&self, endpoint: Endpoint) -> Option<u8> {
+        self.is_on_the_map().then(|| self.side_of(endpoint))?
     }
 
     pub fn selected_endpoint(&self) -> Option<Endpoint> {
@@ -351,7 +356,10 @@ impl Run {
 impl Run {
     /// Whether there are too many nodes to draw them in full.
     pub fn is_crowded(&self) -> bool {
-        is_crowd(self.frame.nodes.len())
+        match self.ground.inside {
+            Some(site) => is_crowd(self.session.scenario().nodes_at(site).count()),
+            None => is_crowd(self.frame.nodes.len()) || self.has_sites() && !self.has_room_for_plates(),
+        }
     }
 
     pub fn radius_of(&self, endpoint: Endpoint) -> f64 {

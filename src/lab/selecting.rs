@@ -15,7 +15,14 @@ impl Lab {
         let machine = self.run.session.machine();
         Some(match self.run.selected? {
             Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),
-            Selected::Target(Target::Link(a, b)) => texts::link(self.run.names.link(a, b)),
+            Selected::Target(Target::Site(site)) => self.run.names.site(site).to_owned(),
+            Selected::Target(Target::Link(a, b)) => {
+                if self.run.is_cable(a, b) {
+                    self.run.end_names(a, b).join("–")
+                } else {
+                    texts::link(self.run.names.link(a, b))
+                }
+            }
             Selected::Target(Target::Message(_)) | Selected::Message(_) => texts::A_MESSAGE.to_owned(),
             Selected::Operation(op) => {
                 let operation = machine.history().operations.get(op.index())?;

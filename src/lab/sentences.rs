@@ -2,10 +2,12 @@
 //! are the first thing that people read about a run.
 
 mod change;
+mod seat;
 
 use std::collections::BTreeSet;
 
 use netsplit_checkers::Verdict;
+use netsplit_scenario::layouts::longest_way;
 use netsplit_scenario::metrics::Ended;
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation};
@@ -13,7 +15,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use crate::state::Lab;
-use crate::texts::runs as texts;
+use crate::texts::{aftermath, runs as texts};
 use crate::units;
 use change::{Change, changes};
 
@@ -54,6 +56,9 @@ fn stopped(changes: &[Change], latest: Option<Time>) -> Option<&Change> {
 
 impl Lab {
     pub fn sentences(&mut self) -> Vec<Sentence> {
+        if let Some(told) = seat::told(&self.run, self.shown.watched) {
+            return told.into_iter().map(|(text, bad)| Sentence { text, bad }).collect();
+        }
         let Some(answered) = self.answered() else {
             let text = if self.clock.playing { texts::NO_ANSWERS_YET } else { texts::PRESS_PLAY };
             return vec![plain(text.to_owned())];
@@ -109,8 +114,12 @@ impl Lab {
         let reads = |operation: &Operation| operation.call.kind() == CallKind::Read;
         let usual = |read| median(self.asked().filter(|one| one.outcome.is_success() && reads(one) == read));
         let (now, usual) = (self.run.session.now(), [usual(false), usual(true)]);
+        // Where most answers come from next door, one from overseas is not late.
+        let far =
+            if self.run.has_sites() { longest_way(self.run.session.scenario()) * 2 } else { Span::ZERO };
         move |operation| {
-            let usual = usual[usize::from(reads(operation))].or(usual[0]).or(usual[1]);
+            let usual =
+                usual[usize::from(reads(operation))].or(usual[0]).or(usual[1]).map(|usual| usual.max(far));
             let waits = now.since(operation.invoked);
             operation.returned.is_none() && usual.is_some_and(|usual| waits > usual * LONG)
         }
@@ -130,7 +139,22 @@ impl Lab {
             let in_time = move |one: &&Operation| one.returned.is_some_and(|at| at <= to);
             asked(kind, from).filter(|one| one.outcome.is_success()).filter(in_time)
         };
+        // Between cities one median would hide what matters, and get better when the farthest is cut off.
+        let by_site = |from: Time| {
+            let took = |site| {
+                let there =
+                    answered(kind, from, now).filter(|one| self.run.site_of(one.client.into()) == Some(site));
+                Some((median(there)?, self.run.names.site(site)))
+            };
+            let all: Vec<_> = self.run.session.scenario().site_ids().filter_map(took).collect();
+            let [near, far] = [all.iter().min()?, all.iter().max()?]
+                .map(|(took, site)| texts::from_site(units::span(*took), site));
+            Some(if near == far { near } else { format!("{near}, {far}") })
+        };
         let Some(last) = changes.last() else {
+            if let Some(took) = by_site(Time::ZERO) {
+                return Some(plain(texts::takes_about(what, took, "")));
+            }
             let other = median(answered(CallKind::Read, Time::ZERO, now)).filter(|_| kind != CallKind::Read);
             let reads = other.map_or_else(String::new, |took| texts::and_a_read(units::span(took)));
             let took = units::span(median(answered(kind, Time::ZERO, now))?);
@@ -165,6 +189,9 @@ impl Lab {
         if let Some(lost) = asking.find(|client| had.contains(client) && !served.contains(client)) {
             return none_since(last, &texts::from_client(self.run.names.client(lost)));
         }
+        if let Some(took) = by_site(last.to) {
+            return Some(plain(texts::since(self.took_over(), &last.what, what, texts::now_takes(took))));
+        }
         let was = median(answered(kind, before, last.from));
         let Some(is) =
             median(answered(kind, last.to, now).filter(|one| had.is_empty() || had.contains(&one.client)))
@@ -197,6 +224,12 @@ impl Lab {
     }
 
     fn right(&mut self) -> Sentence {
+        if let Some((leader, writes)) =
+            self.run.doomed().filter(|_| self.run.session.machine().losses().is_empty())
+        {
+            let writes = units::count(writes.len() as u64, texts::WRITE);
+            return Sentence { text: aftermath::doomed(self.run.names.node(leader), writes), bad: true };
+        }
         let verdicts = self.run.session.verdicts();
         let broken = |name: &str| {
             verdicts.iter().find_map(|(known, verdict)| match verdict {

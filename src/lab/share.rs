@@ -1,5 +1,6 @@
 //! The card that shares a run: its link with a QR code, and a frame for other pages.
 
+pub(crate) mod captioned;
 pub mod code;
 pub mod locks;
 

@@ -11,6 +11,7 @@ use crate::effect::Effect;
 use crate::flights::Flight;
 use crate::geometry::Size;
 use crate::route::Route;
+use crate::share::captioned::captioned;
 use crate::share::{Card, hex};
 use crate::spacetime::{drawing, telling};
 use crate::stage::Stage;
@@ -98,7 +99,12 @@ impl Lab {
         self.save_picture("-space-time", form, svg, diagram.size);
     }
 
-    fn save_picture(&mut self, of: &str, form: &str, svg: String, Size { width, height }: Size) {
+    fn save_picture(&mut self, of: &str, form: &str, svg: String, size: Size) {
+        let title = Some(self.run.session.scenario().title.as_str()).filter(|title| !title.is_empty());
+        let title = texts::step_at(title.unwrap_or(self.system()), units::playhead(self.run.session.now()));
+        let sentence = || self.headline().into_iter().map(|part| part.text).collect();
+        let caption = self.bookmark_here().map_or_else(sentence, str::to_owned);
+        let (svg, Size { width, height }) = captioned(&svg, size, &title, &caption);
         let name = format!("{}{of}.{form}", self.file_name());
         self.effects.push(match form {
             "svg" => Effect::Save { name, text: svg },

@@ -8,6 +8,7 @@ use crate::geometry::{Line, Margin, Point, Rect, Size, cross, place_labels};
 use crate::plates::Plate;
 use crate::run::Run;
 use crate::shards::{ShardCopy, Split};
+use crate::sides::land;
 use crate::texts::runs as texts;
 use crate::units;
 use crate::versions::{Seen, last_seen};
@@ -54,8 +55,12 @@ pub struct Stage {
     /// Its length in pixels and in words.
     pub scale: (f64, String),
     pub swipe: Option<(Point, Point)>,
-    /// In a run from the theatre: whether clients are drawn as people, and nodes as shops, if there is room for their signs.
-    pub is_theatre: bool,
+    /// Whether clients are drawn as people: at sites, and in a run from the theatre.
+    pub has_people: bool,
+    /// While the cluster is cut apart: pieces of the ground, each with the colour of its side.
+    pub lands: Vec<(u8, Vec<Point>)>,
+    /// The name of the site that fills the stage.
+    pub inside: Option<String>,
     pub plates: Vec<Plate>,
     /// The map's upper left corner and its width, if there is one.
     pub map: Option<(Point, f64)>,
@@ -94,6 +99,9 @@ pub struct LinkMark {
     pub from: Point,
     pub to: Point,
     pub cut: Cut,
+    /// Whether it stands for all links to a site, and whether only some of those are cut.
+    pub is_cable: bool,
+    pub frayed: bool,
     pub label: Option<(Point, String)>,
     /// Whether it belongs to the endpoint that is dragged or selected.
     pub lit: bool,
@@ -105,6 +113,8 @@ pub struct LinkMark {
 pub struct EndpointMark {
     pub name: String,
     pub at: Point,
+    /// The colour of its side, if it wears that.
+    pub side: Option<u8>,
     pub selected: bool,
     pub moving: bool,
     pub tab_stop: bool,
@@ -162,16 +172,14 @@ pub(crate) fn shown_links(run: &Run) -> Vec<LinkFrame> {
         }
         _ => true,
     };
+    if run.has_sites() {
+        return run.cables();
+    }
     if run.is_crowded() {
         let links = run.chosen_endpoint().map_or_else(Vec::new, |endpoint| run.links_of(endpoint));
         return links.into_iter().filter(is_shown).collect();
     }
-    let shown = run.frame.links.iter().copied().filter(is_shown);
-    if run.has_sites() {
-        let (homes, between): (Vec<_>, Vec<_>) = shown.partition(|link| link.b.client().is_some());
-        return run.cables(&between).into_iter().chain(homes).collect();
-    }
-    shown.collect()
+    run.frame.links.iter().copied().filter(is_shown).collect()
 }
 
 /// The stage, with the replicas of this key.
@@ -181,9 +189,15 @@ pub fn stage(run: &Run, watched: Key) -> Stage {
     let (scale_km, scale_pixels) = run.ground.view.scale_bar();
     let split = Split::of(frame, attention.pointed).filter(|_| sees_all);
     let crowded = run.is_crowded();
-    let mut nodes: Vec<NodeMark> = frame.nodes.iter().map(|node| node_mark(run, watched, node)).collect();
+    let drawn = frame.nodes.iter().filter(|node| run.is_drawn(node.id.into()));
+    let mut nodes: Vec<NodeMark> = drawn.map(|node| node_mark(run, watched, node)).collect();
     if let Some(split) = &split {
         nodes.iter_mut().for_each(|mark| add_copies(mark, split));
+    }
+    let mut plates = run.layout().plates.clone();
+    for plate in &mut plates {
+        let mut sides = run.session.scenario().nodes_at(plate.site).map(|node| run.side_of(node.into()));
+        plate.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
     }
     // No node knows that.
     let leaderless = frame.leaderless.filter(|_| sees_all);
@@ -196,17 +210,33 @@ pub fn stage(run: &Run, watched: Key) -> Stage {
         clients: frame
             .clients
             .iter()
-            .filter(|client| run.is_on_stage(client.id))
+            .filter(|client| run.is_drawn(client.id.into()))
             .map(|client| client_mark(run, watched, client))
             .collect(),
-        plates: run.plates(),
+        lands: lands(run, &plates),
+        plates,
+        inside: run.ground.inside.map(|site| run.names.site(site).to_owned()),
         map: run.map(),
-        is_theatre: run.is_theatre(),
+        has_people: run.is_theatre() || run.has_sites(),
         has_shops: run.has_shops(),
         leaderless: leaderless.map_or_else(String::new, |why| words::leaderless(why, &run.names)),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: attention.swipe,
     }
+}
+
+/// Around each plate, or each node. There is none if the cut runs through a plate or a crowd.
+fn lands(run: &Run, plates: &[Plate]) -> Vec<(u8, Vec<Point>)> {
+    let loose = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
+    let loose = loose.filter(|node| run.plate_of(*node).is_none() && !run.is_crowded());
+    let mut owners: Vec<_> =
+        loose.filter_map(|node| Some((run.side_of(node)?, run.point_of(node)))).collect();
+    owners.extend(plates.iter().filter_map(|plate| Some((plate.side?, plate.ground.centre))));
+    if owners.iter().all(|(side, _)| *side == owners[0].0) {
+        return Vec::new();
+    }
+    let all = || owners.iter().map(|(_, at)| *at);
+    owners.iter().map(|(side, at)| (*side, land(*at, all(), run.ground.size))).collect()
 }
 
 fn add_copies(mark: &mut NodeMark, split: &Split<'_>) {
@@ -248,19 +278,22 @@ fn links(run: &Run) -> Vec<LinkMark> {
     let stop = stop.or(shown.first().map(ends));
     let mark = |link: &LinkFrame| {
         let (a, b) = (link.a, link.b);
-        let (from, to) = (run.point_of(a), run.point_of(b));
         let km = run.km(link);
         let (length, delay) = (units::km(km), units::span(link.quality.floor(km)));
         let cut = Cut::of(run, link);
-        let [(from, one), (to, other)] = run.cable(a, b).unwrap_or_else(|| {
-            let name = |endpoint| run.names.endpoint(endpoint).to_owned();
-            [(from.step(to, rim(run, a)), name(a)), (to.step(from, rim(run, b)), name(b))]
-        });
+        let ([from, to], [one, other]) = (run.way(a, b, rim), run.end_names(a, b));
+        let is_cable = run.is_cable(a, b);
+        let torn = if is_cable && cut == Cut::No { run.cut_in(a, b).count() } else { 0 };
         let (label, state) = match cut {
+            Cut::No if torn > 0 => {
+                let some = texts::some_are_cut(torn, run.strands(a, b));
+                (some.clone(), some)
+            }
+            Cut::No if is_cable => (format!("{delay}{}", texts::ONE_WAY), texts::LINK_IS_WHOLE.to_owned()),
             Cut::No => (format!("{length} · {delay}"), texts::LINK_IS_WHOLE.to_owned()),
             Cut::Both => (texts::LINK_CUT.to_owned(), texts::LINK_IS_CUT.to_owned()),
-            Cut::Forward => one_way(&one, &other),
-            Cut::Back => one_way(&other, &one),
+            Cut::Forward => one_way(one, other),
+            Cut::Back => one_way(other, one),
         };
         LinkMark {
             a,
@@ -269,14 +302,16 @@ fn links(run: &Run) -> Vec<LinkMark> {
             from,
             to,
             cut,
+            is_cable,
+            frayed: torn > 0,
             label: Some((from.towards(to, 0.5), label)),
             lit: chosen.is_some_and(|endpoint| run.is_end(endpoint, link)),
             tab_stop: stop == Some((a, b)),
-            spoken: texts::spoken_link(&one, &other, &length, &delay, &state),
+            spoken: texts::spoken_link(one, other, &length, &delay, &state),
         }
     };
     let mut marks: Vec<LinkMark> = shown.iter().map(mark).collect();
-    if run.is_crowded() {
+    if run.is_crowded() && !run.is_on_the_map() {
         marks.iter_mut().for_each(|mark| mark.label = None);
     } else {
         label(&mut marks, run);
@@ -309,7 +344,10 @@ fn label(marks: &mut [LinkMark], run: &Run) {
         let todo: Vec<usize> = order.iter().copied().filter(|&i| texts[i].is_some()).collect();
         if short {
             for &i in &todo {
-                texts[i] = texts[i].take().and_then(|text| text.split(" · ").nth(1).map(str::to_owned));
+                let delay = |text: String| {
+                    Some(text.strip_suffix(texts::ONE_WAY).or(text.split(" · ").nth(1))?.to_owned())
+                };
+                texts[i] = texts[i].take().and_then(delay);
             }
         }
         let line = |&i: &usize| Line {
@@ -317,7 +355,7 @@ fn label(marks: &mut [LinkMark], run: &Run) {
             to: marks[i].to,
             half_width: half_width(texts[i].as_deref().unwrap_or_default()),
             half_height: HALF_HEIGHT,
-            must: marks[i].lit && is_moving,
+            must: marks[i].lit && is_moving || marks[i].frayed,
         };
         let lines: Vec<Line> = todo.iter().map(line).collect();
         for (&i, place) in todo.iter().zip(place_labels(&lines, &ways, &taken, run.ground.size)) {
@@ -336,7 +374,7 @@ fn half_width(text: &str) -> f64 {
 
 /// The endpoints with their badges, which labels may not cover.
 fn obstacles(run: &Run) -> Vec<Rect> {
-    let nodes = run.frame.nodes.iter().map(|node| {
+    let nodes = run.frame.nodes.iter().filter(|node| run.plate_of(node.id.into()).is_none()).map(|node| {
         let at = run.point_of(node.id.into());
         // The circle, and about two lines of badge below it.
         let above =
@@ -352,7 +390,7 @@ fn obstacles(run: &Run) -> Vec<Rect> {
         let at = run.point_of(client.id.into());
         Rect::around(Point::new(at.x, at.y + 8.0), CLIENT_RADIUS + 8.0, CLIENT_RADIUS + 10.0)
     });
-    nodes.chain(clients).collect()
+    nodes.chain(clients).chain(run.layout().plates.iter().map(|plate| plate.ground)).collect()
 }
 
 fn endpoint_mark(run: &Run, endpoint: Endpoint, spoken: String) -> EndpointMark {
@@ -360,6 +398,7 @@ fn endpoint_mark(run: &Run, endpoint: Endpoint, spoken: String) -> EndpointMark 
     EndpointMark {
         name: run.names.endpoint(endpoint).to_owned(),
         at: run.point_of(endpoint),
+        side: run.worn_side(endpoint),
         selected: run.selected_endpoint() == Some(endpoint),
         moving: attention.moving.is_some_and(|(moving, _)| moving == endpoint),
         tab_stop: attention.endpoint_stop == Some(endpoint),
@@ -409,7 +448,7 @@ fn node_mark(run: &Run, watched: Key, node: &NodeFrame) -> NodeMark {
         }
     };
     let state = match node.status {
-        Status::Up if run.ground.attention.guided => "",
+        Status::Up if run.ground.attention.guided || run.has_shops() => "",
         Status::Up => node.replica.role,
         Status::Down => texts::CRASHED,
         Status::Paused => texts::PAUSED,
@@ -482,111 +521,4 @@ pub fn crossed(stage: &Stage, from: Point, to: Point) -> Vec<(Endpoint, Endpoint
 }
 
 #[cfg(test)]
-mod tests {
-    use netsplit_scenario::Scenario;
-    use netsplit_scenario::model::{Client, Node};
-    use netsplit_sim::frame::{KeyView, ReplicaView};
-    use netsplit_sim::ids::{OpId, Value, Version};
-    use netsplit_sim::setup::Position;
-
-    use super::*;
-    use crate::geometry::View;
-
-    /// Three nodes and a client; n1 holds a value, n2 is down.
-    fn run() -> Run {
-        let at = |x_km, y_km| Position { x_km, y_km };
-        let nodes = [("n1", at(0, 0)), ("n2", at(800, 0)), ("n3", at(400, 600))];
-        let nodes = nodes.map(|(name, place)| Node::new(name, place)).into();
-        let clients = vec![Client::new("c1", at(-300, 300))];
-        let size = Size { width: 600.0, height: 560.0 };
-        let scenario = Scenario { nodes, clients, ..Scenario::empty("primary-backup") };
-        let mut run = Run::new(scenario, size).expect("it is valid");
-        run.session.frame(&mut run.frame);
-        run.ground.view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin(size));
-        let version = Version { counter: 1, node: NodeId(0) };
-        let held = KeyView { key: Key(0), value: Value(5), version, op: OpId(0) };
-        run.frame.nodes[1].status = Status::Down;
-        for (n, node) in run.frame.nodes.iter_mut().enumerate() {
-            node.replica = ReplicaView {
-                role: "backup",
-                leads: n != 2,
-                term: (n != 2).then_some(3),
-                keys: if n == 0 { vec![held] } else { vec![] },
-                sharding: None,
-                part: None,
-            };
-        }
-        run
-    }
-
-    fn lay_out(run: &Run) -> Stage {
-        stage(run, Key(0))
-    }
-
-    #[test]
-    fn a_client_is_joined_to_its_home_only() {
-        let ids: Vec<_> = lay_out(&run()).links.into_iter().map(|link| link.id).collect();
-        assert_eq!(ids, ["n1-n2", "n1-n3", "c1-n1", "n2-n3"]);
-    }
-
-    #[test]
-    fn a_copy_shows_its_value_in_text_and_hue() {
-        let stage = lay_out(&run());
-        assert_eq!((stage.nodes[0].value.as_str(), stage.nodes[0].hues.as_slice()), ("v5", &[0][..]));
-        assert_eq!((stage.nodes[1].value.as_str(), stage.nodes[1].hues.len()), ("–", 0));
-        assert_eq!(stage.nodes[1].badge, "crashed");
-        assert_eq!(stage.nodes[0].endpoint.spoken, "Node n1, backup, leads, term 3, k1 is v5");
-    }
-
-    #[test]
-    fn two_values_of_a_key_are_both_seen() {
-        let mut run = run();
-        let mut other = run.frame.nodes[0].replica.keys[0];
-        other.value = Value(8);
-        run.frame.nodes[0].replica.keys.push(other);
-        let node = &lay_out(&run).nodes[0];
-        assert_eq!((node.value.as_str(), node.hues.len()), ("2 values", 2));
-        assert!(node.endpoint.spoken.ends_with("k1 has 2 values: v5 and v8"), "{}", node.endpoint.spoken);
-    }
-
-    #[test]
-    fn only_a_running_node_wears_the_leaders_mark() {
-        let mut run = run();
-        run.frame.nodes[2].lie = Some(netsplit_sim::action::Lie::TwoFaced);
-        let stage = lay_out(&run);
-        let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term)).collect();
-        assert_eq!(leads, [(true, Some(3)), (false, Some(3)), (false, None)]);
-        assert_eq!(stage.nodes[2].badge, "backup · lies");
-    }
-
-    #[test]
-    fn a_endpoint_in_the_hand_carries_its_links_along_live() {
-        let n2 = Endpoint::from(NodeId(1));
-        let mut run = run();
-        run.ground.attention.moving = Some((n2, Position { x_km: 2_000, y_km: 0 }));
-        let stage = lay_out(&run);
-        let link = &stage.links[0];
-        assert_eq!(link.label.as_ref().expect("a moving link is labelled").1, "2,000 km · 10.1 ms");
-        assert!(stage.nodes[1].endpoint.moving);
-    }
-
-    #[test]
-    fn a_swipe_crosses_the_links_between_its_ends() {
-        let stage = lay_out(&run());
-        let (n1, n2) = (stage.nodes[0].endpoint.at, stage.nodes[1].endpoint.at);
-        let middle = n1.towards(n2, 0.5);
-        let above = Point::new(middle.x, middle.y - 40.0);
-        let below = Point::new(middle.x, middle.y + 40.0);
-        assert_eq!(crossed(&stage, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
-        assert_eq!(crossed(&stage, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
-    }
-
-    #[test]
-    fn a_one_way_cut_says_its_direction() {
-        let mut run = run();
-        run.frame.links[0].cut_back = true;
-        let stage = lay_out(&run);
-        assert_eq!(stage.links[0].cut, Cut::Back);
-        assert_eq!(stage.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
-    }
-}
+mod tests;

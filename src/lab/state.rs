@@ -197,6 +197,7 @@ impl Lab {
         };
         lab.refresh();
         lab.fit();
+        lab.play_at_its_speed();
         lab.tell_number();
         if let Some(opening) = opening {
             lab.play_to(opening);
@@ -274,7 +275,10 @@ impl Lab {
         match self.shown.panel {
             Panel::COMPARE => self.end_comparison(Side::A),
             _ if self.is_comparing() => self.open_panel(Panel::COMPARE),
-            _ => self.open_panel(Panel::OVERVIEW),
+            _ => self.shown.panel = Panel::OVERVIEW,
+        }
+        if !self.is_comparing() {
+            self.effects.push(Effect::Show("stage"));
         }
     }
 
@@ -299,6 +303,12 @@ impl Lab {
     pub fn act(&mut self, action: Action) -> bool {
         self.group += 1;
         self.act_in_group(action)
+    }
+
+    pub(crate) fn act_all(&mut self, actions: Vec<Action>) {
+        for action in actions {
+            self.act_in_group(action);
+        }
     }
 
     /// Does one of several things that are undone together.
@@ -406,8 +416,10 @@ impl Lab {
         self.shown.copying = false;
         self.page.opening = None;
         self.plan = Plan::default();
+        self.shown.word = None;
         self.rewritten();
         self.fit();
+        self.play_at_its_speed();
     }
 
     /// The run has another past, so everything that was derived from it is dropped.

@@ -63,6 +63,8 @@ impl Lab {
         } else if let Some(number) = self.branches.fork(&mut self.run.session) {
             self.rewritten();
             self.say(texts::forked(number));
+            // The list of branches shows that both are kept.
+            self.show_view(Some(Panel::STORY));
         } else {
             self.notice(Tone::Plain, texts::too_many_branches(MOST));
         }

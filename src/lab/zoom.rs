@@ -1,10 +1,12 @@
 //! Which part of the map the stage shows: everything, or a closer look around a point.
 
+use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::time::Span;
 
+use crate::effect::Effect;
 use crate::flights::{Context, Flight, flights};
 use crate::geometry::{Point, Size, View};
-use crate::stage::{BLOCK, Stage, margin, stage};
+use crate::stage::{BLOCK, Stage, Target, margin, stage};
 use crate::state::Lab;
 use crate::units;
 
@@ -12,6 +14,10 @@ use crate::units;
 const AFTERGLOW_S: f64 = 0.9;
 
 const SCALE: (f64, f64) = (0.002, 400.0);
+/// Pixels for a kilometre at which coasts can still be recognised.
+const CLOSEST_MAP: f64 = 0.45;
+/// A plate reaches this much higher than a node.
+const PLATE: f64 = 30.0;
 
 impl Lab {
     /// In pixels.
@@ -69,16 +75,38 @@ impl Lab {
         if self.run.ground.attention.moving.is_some() {
             return;
         }
-        let nodes = self.run.frame.nodes.iter().map(|node| node.position);
-        let clients = self.run.frame.clients.iter().filter(|client| self.run.is_placed(client));
-        let clients = clients.map(|client| client.position);
+        let run = &self.run;
+        let nodes = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
+        let clients =
+            run.frame.clients.iter().filter(|client| run.is_placed(client)).map(|client| client.id.into());
+        let places = nodes.chain(clients).filter(|one| run.is_drawn(*one)).map(|one| run.place_of(one));
         let mut margin = margin(self.run.ground.size);
         if self.is_split() {
             // For the shards' blocks below the nodes.
             margin.bottom += 2.0 * BLOCK.1;
         }
-        self.run.ground.view = View::fit(nodes.chain(clients), self.run.ground.size, margin);
-        self.run.ground.fitted = true;
+        if run.is_on_the_map() && run.is_crowded() {
+            (margin.top, margin.bottom) = (PLATE, PLATE);
+        } else if run.has_sites() {
+            (margin.top, margin.bottom) = (margin.top + PLATE, margin.bottom + PLATE / 2.0);
+        }
+        let mut view = View::fit(places, run.ground.size, margin);
+        if run.is_on_the_map() {
+            view.scale = view.scale.min(CLOSEST_MAP);
+        }
+        (self.run.ground.view, self.run.ground.fitted) = (view, true);
+    }
+
+    /// Lets a site fill the stage; `None` leads back to the map.
+    pub fn go_inside(&mut self, site: Option<SiteId>) {
+        self.cancel();
+        self.drop_menu();
+        self.select(None);
+        self.run.ground.inside = site;
+        let first = self.run.names.endpoints().into_iter().find(|one| self.run.is_drawn(*one));
+        self.run.ground.attention.endpoint_stop = first;
+        self.effects.extend(first.map(|first| Effect::Focus(Target::Endpoint(first))));
+        self.fit();
     }
 
     pub fn stage(&self) -> Stage {

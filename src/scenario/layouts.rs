@@ -1,7 +1,7 @@
 //! Clusters as people build them: machines over sites, with a client at each site.
 
-use netsplit_sim::ids::SiteId;
-use netsplit_sim::setup::{Pace, Position};
+use netsplit_sim::random::Jitter;
+use netsplit_sim::setup::{Mix, Pace, Position};
 use netsplit_sim::time::Span;
 
 use crate::cities::City;
@@ -16,11 +16,26 @@ pub const THREE_CONTINENTS: &[&str] = &["ashburn", "london", "tokyo"];
 pub const THE_WORLD: &[&str] =
     &["boardman", "ashburn", "sao-paulo", "london", "frankfurt", "cape-town", "mumbai", "singapore", "tokyo"];
 
-/// This many machines, dealt out to these cities; the first ones get what is left over.
+/// The people of the theatre come first.
+const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
+
+/// A cluster that is ready to be watched: machines dealt out to these cities in turn, and in each city somebody who reads and
+/// writes at a pace that fits the distances.
 pub fn dealt(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
-    let of = |place: usize| machines / cities.len() + usize::from(place < machines % cities.len());
-    let dealt: Vec<_> = cities.iter().enumerate().map(|(place, city)| (*city, of(place))).collect();
-    over(protocol, &dealt)
+    let mut scenario = over(protocol, &cities.iter().map(|city| (*city, 1)).collect::<Vec<_>>());
+    scenario.spread_nodes(machines);
+    (scenario.seed, scenario.network.jitter) = (7, Jitter::Exponential { mean_ms: 0.3 });
+    scenario.nodes.iter_mut().for_each(|node| node.service = Span::from_us(150));
+    let way = longest_way(&scenario);
+    for (client, name) in scenario.clients.iter_mut().zip(PEOPLE) {
+        client.name = name.to_owned();
+        client.mix = Mix { read: 1, write: 2, ..Mix::default() };
+        // They don't wait for answers, so a leader that is cut off goes on filling its log.
+        client.pace = Pace::Open { per_second: libm::ceil(200.0 / way.as_ms()) };
+        client.timeout = way * 30;
+    }
+    wait_for_the_farthest(&mut scenario);
+    scenario
 }
 
 /// Machines in each of these cities ([`City::find`]; unknown ones are left out), named n1, n2 and so on, and one client in
@@ -41,30 +56,28 @@ pub fn over(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
 }
 
 /// What a protocol waits for, as multiples of the longest way: long enough for an answer, and not much longer.
-const WAITS: [(&str, &str, u64); 5] = [
+const WAITS: [(&str, &str, u64); 7] = [
     ("raft", "timeout", 10),
     ("raft", "spread", 10),
     ("raft", "heartbeat", 3),
     ("primary-backup", "suspect_after", 8),
     ("primary-backup", "heartbeat", 2),
+    ("primary-backup", "resend", 4),
+    ("quorum", "timeout", 8),
 ];
-/// Within a city, processing takes longer than the way.
-const SHORTEST: Span = Span::from_ms(1);
+/// Within a city, work and jitter take longer than the way.
+const SHORTEST: Span = Span::from_ms(3);
 
-/// The longest way between two sites.
-fn longest_way(scenario: &Scenario) -> Span {
-    let sites = || (0..scenario.sites.len() as u16).map(SiteId);
-    let ways = sites().flat_map(|one| sites().map(move |other| scenario.sites_apart(one, other)));
-    ways.max().unwrap_or_default().max(SHORTEST)
+/// The longest way between two sites, in whole milliseconds.
+pub fn longest_way(scenario: &Scenario) -> Span {
+    let from = |one| scenario.site_ids().map(move |other| scenario.sites_apart(one, other));
+    let longest = scenario.site_ids().flat_map(from).max().unwrap_or_default();
+    Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
 }
 
-/// Fits what clients and the protocol wait for to the distances.
+/// Fits what the protocol waits for to the distances.
 pub fn wait_for_the_farthest(scenario: &mut Scenario) {
     let (way, nodes) = (longest_way(scenario), scenario.group());
-    for client in &mut scenario.clients {
-        client.pace = Pace::Closed { think: way * 2 };
-        client.timeout = way * 50;
-    }
     let about = netsplit_protocols::find(&scenario.protocol.name).map(|entry| (entry.about)());
     for parameter in about.map(|about| about.parameters).unwrap_or_default() {
         let same = |(protocol, id, _): &&(&str, &str, u64)| {
@@ -74,11 +87,6 @@ pub fn wait_for_the_farthest(scenario: &mut Scenario) {
             scenario.protocol.set(&parameter, (way * *times).0, nodes);
         }
     }
-}
-
-/// At which a message between the farthest sites takes a quarter of a second to watch: seconds of the run in each second.
-pub fn speed(scenario: &Scenario) -> f64 {
-    longest_way(scenario).as_ms() * 4.0 / 1_000.0
 }
 
 #[cfg(test)]
@@ -97,8 +105,7 @@ mod tests {
             ] {
                 let layout = dealt(id, cities, machines.iter().sum());
                 crate::build(&layout).unwrap_or_else(|problems| panic!("{id}: {problems:?}"));
-                let at = |site| layout.members(SiteId(site)).iter().filter_map(|one| one.node()).count();
-                let found: Vec<usize> = (0..layout.sites.len() as u16).map(at).collect();
+                let found: Vec<usize> = layout.site_ids().map(|site| layout.nodes_at(site).count()).collect();
                 assert_eq!(found, machines);
             }
         }

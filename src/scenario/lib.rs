@@ -40,6 +40,7 @@ pub mod problem;
 pub mod queries;
 pub mod queueing;
 pub mod read;
+mod relocate;
 mod resize;
 mod samples;
 mod script;

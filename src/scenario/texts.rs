@@ -12,6 +12,7 @@ texts! {
     cut_one_way(from, to) = "cut {from} to {to}, one way";
     healed(a, b) = "healed {a}–{b}";
     HEALED_ALL = "healed every link";
+    healed_among(names) = "healed the links between {names}";
     partitioned(groups) = "partitioned the network: {groups}";
     isolated(endpoint) = "isolated {endpoint}";
     rejoined(site) = "reconnected {site} to the rest";

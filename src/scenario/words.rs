@@ -110,7 +110,10 @@ fn done(names: &Names, action: &Action) -> String {
         Action::HealAll => texts::HEALED_ALL.to_owned(),
         Action::Partition(groups) => {
             let groups = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>().join(", "));
-            texts::partitioned(groups.collect::<Vec<_>>().join(" | "))
+            match &groups.collect::<Vec<_>>()[..] {
+                [one] => texts::healed_among(one),
+                several => texts::partitioned(several.join(" | ")),
+            }
         }
         Action::Isolate(one) => texts::isolated(endpoint(one)),
         Action::Crash(one) => texts::crashed(node(one)),

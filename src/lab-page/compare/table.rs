@@ -19,17 +19,21 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
     }
     let table = lab.compare_table();
     let [latency, spread] = &table.charts;
+    // Two protocols differ in every setting.
+    let is_long = table.differs.len() > 3;
     let changes = Sides::ALL
         .into_iter()
         .find(|(sides, ..)| *sides == lab.compare().sides)
         .map_or("", |(.., words)| words);
     html! {
         <div class="compare-panel">
+            { gist(&table) }
             <Sentences live={live.clone()} />
             { offered(&table.presets, table.differs.is_empty(), changes, live) }
-            { differs(&table.differs) }
+            if !is_long { { differs(&table.differs) } }
             <details data-control="compare-all" open={!lab.is_calm()}>
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
+                if is_long { { differs(&table.differs) } }
                 { verdicts(&table.verdicts) }
                 { figures(&table) }
                 <Chart figure={Rc::new(latency.clone())} />
@@ -38,6 +42,22 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
             </details>
         </div>
     }
+}
+
+pub(crate) fn gist(table: &CompareTable) -> Html {
+    let figure = |row: &FigureRow| {
+        let side = |place: usize, letter: &str, worse: Trend| {
+            html! {
+                <p class={(row.trend == worse).then_some("compare-worse")}>{ letter }{ " " }<b>{ row.texts[place].clone() }</b>{ " " }{ row.figure.unit.to_owned() }</p>
+            }
+        };
+        html! {
+            <div class="gist" data-gist={row.figure.metric.name.clone()}>
+                <h3>{ row.figure.metric.title.clone() }</h3>{ side(0, "A", Trend::Better) }{ side(1, "B", Trend::Worse) }
+            </div>
+        }
+    };
+    table.gist().into_iter().map(figure).collect()
 }
 
 /// Unfolded while B is still a copy.

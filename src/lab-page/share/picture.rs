@@ -8,6 +8,7 @@ use netsplit_lab::spacetime::drawing::{COLOURS, PAPER, drawn};
 use netsplit_lab::stage::Stage;
 use yew::virtual_dom::VNode;
 
+use crate::map::ground;
 use crate::paint::message;
 use crate::stage::{endpoints, ways};
 use crate::texts;
@@ -19,9 +20,9 @@ const STYLE: &str = "svg{font:13px 'Source Serif 4',Charter,Georgia,serif}text{t
 .under{fill:var(--paper)}.body{fill:currentColor;fill-opacity:.26;stroke:currentColor;stroke-width:5}.client .body{stroke-width:4}.waiting .body{stroke-dasharray:7 4}\
 .share{fill:none;stroke:currentColor;stroke-width:5}.rim{fill:none;stroke:var(--ink-3)}.down .body,.standing-by .body{fill:none;stroke:var(--ink-3);stroke-width:3;stroke-dasharray:4 4}\
 .hatched{fill:url(#hatch)}.hatch{stroke:var(--ink-3)}.pause-bars{stroke:var(--ink);stroke-width:3}.paused .value{display:none}.name{font-weight:600}.value{font-family:'IBM Plex Mono',monospace}\
-.link-label,.badge,.rank text,.down .name,.down .value{paint-order:stroke;stroke:var(--paper);stroke-width:4;stroke-linejoin:round}.link-label,.badge,.rank text,.scale text{font-size:12px}\
+.long,.link-label,.badge,.rank text,.down .name,.down .value{paint-order:stroke;stroke:var(--paper);stroke-width:4;stroke-linejoin:round}.link-label,.badge,.rank text,.scale text{font-size:12px}\
 .link-label.cut,.down .badge,.paused .badge,.failed .badge{fill:var(--bad)}.scale text{text-anchor:start}\
-.plate rect{fill:none;stroke:var(--ink-3)}.plate text{text-anchor:start;font-weight:600;fill:var(--ink-3)}.awning{fill:var(--paper);stroke:var(--ink)}.area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--accent);opacity:.38}.stage-block text{font-size:10.5px;font-weight:600}\
+.plate rect,.plate path{fill:var(--paper);stroke:var(--ink-3)}.plate text{font-weight:600}.land{fill:currentColor;opacity:.14}.awning{fill:var(--paper);stroke:var(--ink)}.area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--accent);opacity:.38}.stage-block text{font-size:10.5px;font-weight:600}\
 .version-none{color:var(--ink-3)}.version-0{color:var(--version-0)}.version-1{color:var(--version-1)}.version-2{color:var(--version-2)}\
 .version-3{color:var(--version-3)}.version-4{color:var(--version-4)}.version-5{color:var(--version-5)}.version-6{color:var(--version-6)}";
 
@@ -38,6 +39,7 @@ pub(super) fn svg(stage: &Stage, flights: &[Flight]) -> String {
         texts::A_CLUSTER,
         COLOURS[PAPER].1
     );
+    write(&ground(stage), &mut out);
     write(&ways(stage, ""), &mut out);
     out.push_str("<g stroke-linejoin=\"round\" stroke-linecap=\"round\">");
     out.push_str(&drawn(|pen| flights.iter().for_each(|flight| message(flight, pen))));

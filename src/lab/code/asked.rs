@@ -42,7 +42,7 @@ pub fn event(run: &Run) -> Option<EventId> {
         Some(Selected::Target(Target::Endpoint(endpoint))) => {
             endpoint.node().and_then(|node| latest(&|kind| handler(kind) == Some(node)))
         }
-        Some(Selected::Target(Target::Link(..))) | None => None,
+        Some(Selected::Target(Target::Link(..) | Target::Site(_))) | None => None,
     };
     let in_sight = |id: &EventId| trace.get(id.index()).is_some_and(|event| run.is_in_sight(event));
     selected.filter(in_sight).or_else(|| latest(&|kind| handler(kind).is_some()))

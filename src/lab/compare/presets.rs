@@ -9,6 +9,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::Side;
+use crate::rules;
 use crate::state::Lab;
 use crate::texts;
 use crate::units;
@@ -23,7 +24,23 @@ pub struct Preset {
 }
 
 impl Lab {
+    /// On the map and among shops, runs differ by the plain words of the headline.
+    pub(super) fn speaks_of_rules(&self) -> bool {
+        self.run.has_sites() || self.run.has_shops()
+    }
+
     pub(super) fn presets(&self) -> Vec<Preset> {
+        if self.speaks_of_rules() {
+            let (scenario, own) = (self.run.session.scenario(), rules::words(&self.run.session).0);
+            let others = rules::offered(scenario).into_iter().filter(|rule| rule.says != own);
+            return others
+                .map(|rule| Preset {
+                    text: rule.says.to_owned(),
+                    hint: rule.system.to_owned(),
+                    scenario: rule.over(scenario).0,
+                })
+                .collect();
+        }
         let about = self.run.session.about();
         let values = self.run.session.parameters(NodeId(0));
         let nodes = self.run.session.group();

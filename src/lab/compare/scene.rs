@@ -8,6 +8,7 @@ use super::differences::Difference;
 use super::presets::{Preset, in_words};
 use crate::latency;
 use crate::panels::{self, Figure, Lamp, Trend};
+use crate::rules;
 use crate::run::Run;
 use crate::spread;
 use crate::state::Lab;
@@ -45,6 +46,29 @@ pub struct FigureRow {
     pub first: bool,
 }
 
+/// What a comparison can be about, the weightiest first, each with the least difference that counts, as a share.
+const ABOUT: [(&str, f64); 7] = [
+    ("thrown_away_writes", 0.1),
+    ("moved.keys", 0.1),
+    ("overwritten_writes", 0.1),
+    ("stale_reads", 0.1),
+    ("availability", 0.02),
+    ("write.p50_ms", 0.1),
+    ("read.p50_ms", 0.1),
+];
+
+impl CompareTable {
+    /// The figure that the comparison is about, and its price: the weightiest one that goes the other way.
+    pub fn gist(&self) -> Vec<&FigureRow> {
+        let mut differ = ABOUT.iter().filter_map(|(name, least)| {
+            let row = self.figures.iter().find(|row| row.figure.metric.name == *name)?;
+            (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
+        });
+        let Some(first) = differ.next() else { return Vec::new() };
+        [first].into_iter().chain(differ.find(|row| row.trend != first.trend)).collect()
+    }
+}
+
 impl Lab {
     pub fn is_same_run(&self) -> bool {
         self.run.both().is_some_and(|[a, b]| a.session.hash() == b.session.hash())
@@ -73,16 +97,38 @@ impl Lab {
     }
 
     /// A short title for each run, such as `A: Quorum, R = 1`: its protocol and the parameters that differ. If only the
-    /// sharding differs, that is the title.
-    pub fn side_titles(&self) -> [String; 2] {
+    /// sharding or another setting differs, that is the title.
+    pub fn side_titles(&mut self) -> [String; 2] {
         if let Some([a, b]) = self.chapter.open().map(|(scene, _)| scene.sides.as_slice()) {
             return [a.clone(), b.clone()];
         }
+        // The page asks at every frame.
+        let asked = self
+            .run
+            .both()
+            .map(|runs| runs.map(|run| (run.session.changes_touched(), run.session.parameters(NodeId(0)))));
+        if self.compare.titled != asked {
+            (self.compare.titles, self.compare.titled) = (self.titles(), asked);
+        }
+        self.compare.titles.clone()
+    }
+
+    fn titles(&mut self) -> [String; 2] {
+        let differences = self.differences();
         let Some(runs) = self.run.both() else { return Default::default() };
+        let [one, other] = runs.map(|run| rules::words(&run.session).1);
+        if self.speaks_of_rules() && (one != other || differences.is_empty()) {
+            return [format!("A: {one}"), format!("B: {other}")];
+        }
         let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));
         let schemes = runs.map(|run| run.scheme().map_or(texts::NOT_SHARDED, |about| about.title));
         if (a.0.id, &a.1) == (b.0.id, &b.1) && schemes[0] != schemes[1] {
             return [format!("A: {}", schemes[0]), format!("B: {}", schemes[1])];
+        }
+        if let Some(Difference { what, a, b }) =
+            differences.first().filter(|_| (a.0.id, &a.1) == (b.0.id, &b.1))
+        {
+            return [format!("A: {what} = {a}"), format!("B: {what} = {b}")];
         }
         let title = |side: Side, (about, values): &(About, Vec<u64>), others: &[u64]| {
             let mut text = format!("{}: {}", side.letter(), about.title);

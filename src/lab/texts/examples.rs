@@ -5,11 +5,11 @@ use netsplit_texts::texts;
 texts! {
     // What newcomers find first
     THREE_CITIES = "Three cities";
-    THREE_CITIES_NOTE = "Press the line between two cities to cut it. Who still gets an answer? Then let somebody else decide.";
+    THREE_CITIES_NOTE = "Press a line to cut it. Who still gets an answer?";
     TWO_SHOPS = "Two ticket shops";
-    TWO_SHOPS_NOTE = "The shops of the start page are machines now, and a seat is a line in their lists. Cut the line between them, and let Ada and Chie both buy seat 7. Mend it: who loses the seat?";
+    TWO_SHOPS_NOTE = "Each shop is a machine: a computer with its own list of seats. Press the line to cut it, and let Ada and Chie both buy seat 7.";
     FIRST_FAILS = "PostgreSQL, and the first one fails";
-    FIRST_FAILS_NOTE = "n1 says “done” before the others have a write. Its line fails, and n2 takes over. Then the line comes back: what becomes of the writes that n1 took meanwhile?";
+    FIRST_FAILS_NOTE = "n1 says “done” before the others have a write. In a moment its lines will fail.";
 
     // Replication
     EVERY_COPY = "Every copy must answer";
@@ -30,7 +30,7 @@ texts! {
         term. Then heal the links: what happens to the writes that the old leader could not commit? “What is inside” \
         shows the logs.";
     CONTINENTS = "Raft over three continents";
-    CONTINENTS_NOTE = "Five machines in three cities keep the same list, and a majority decides. Select a machine and press its menu: what happens when Tokyo is cut off, and what when the city with the crown is?";
+    CONTINENTS_NOTE = "The crown shows the leader. What if its city is cut off?";
     MAJORITY = "A majority without a leader";
     MAJORITY_NOTE = "n1 crashes at 0.5 s and misses some writes. At 1 s the links between the others are cut, and at \
         2 s n1 comes back. n1 reaches everybody. Still nobody leads, because n1 has the oldest log. Heal a \

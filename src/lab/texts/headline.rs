@@ -44,16 +44,20 @@ texts! {
     CRDTS = "Gossip with CRDTs, as in Riak";
 
     // What happens
+    NEXT = "next";
+    INSTEAD = "instead";
+    WHERE_THE_LEADER_IS = "that’s where the leader is";
+    line_is_cut_one_way(from, to) = "nothing gets from {from} to {to}";
     buys(name, seat) = "{name} buys seat {seat}";
     NOTHING = "nothing happens";
     is_cut_off(name) = "{name} is cut off";
-    is_joined_again(name) = "{name} is joined again";
+    is_joined_again(name) = "{name} is reconnected";
     is_lost(name) = "{name} is lost";
     comes_back(name) = "{name} comes back";
     line_is_cut(one, other) = "the line between {one} and {other} is cut";
     line_is_mended(one, other) = "the line between {one} and {other} is mended";
     CUT_IN_TWO = "the cluster is cut apart";
-    ALL_IS_MENDED = "everything is mended";
+    ALL_IS_MENDED = "the lines are mended";
     crashes(name) = "{name} crashes";
     loses_its_disk(name) = "{name} loses its disk";
     is_paused(name) = "{name} is paused";
@@ -64,7 +68,7 @@ texts! {
     takes_over(name) = "{name} takes over";
     THE_RUN_CHANGES = "the set-up is changed";
     both(first, last) = "{first}, and {last}";
-    after_much(last) = "much happens, and {last}";
+    after_much(last) = "a lot happens, and finally {last}";
 }
 
 pub(crate) const NUMBERS: [&str; 10] =

@@ -9,6 +9,12 @@ texts! {
     RECONNECT = "Reconnect";
     RECONNECT_HINT = "heal all its links";
 
+    // Somebody at a ticket shop
+    buy(seat) = "Buy {seat}";
+    BUY_HINT = "at the nearest shop";
+    look_at(seat) = "Look at {seat}";
+    LOOK_AT_HINT = "is it still free?";
+
     // A node
     node(name) = "Node {name}";
     RESUME = "Resume";
@@ -55,6 +61,14 @@ texts! {
     crash_region_hint(nodes) = "{nodes} at once, as in a power cut";
     RESTART_REGION = "Restart its region";
     restart_region_hint(nodes) = "{nodes}, with what is on their disks";
+    site(name) = "Site {name}";
+    cable(one, other) = "Cable from {one} to {other}";
+    CUT_ONE = "Cut one of its links";
+    HEAL_ONE = "Heal one of its links";
+    ADD_NODE = "Add a machine";
+    FROM_THE_START = "from the start of the run";
+    GO_INSIDE = "Go inside";
+    GO_INSIDE_HINT = "its machines and their links";
     cut_site_off(site) = "Cut {site} off";
     CUT_SITE_OFF_HINT = "all links between it and the rest";
     rejoin_site(site) = "Reconnect {site}";

@@ -20,6 +20,7 @@ texts! {
     takes_about(what, took, reads) = "A {what} takes about {took}{reads}.";
     none_since(change, what, client) = "Since {change}, no new {what}{client} has been answered.";
     none_yet_since(change, what, client) = "Since {change}, no new {what}{client} has been answered yet.";
+    from_site(took, site) = "{took} from {site}";
     from_client(client) = " from {client}";
     before(change, what, took) = "Before {change}, a {what} took about {took}.";
     now_takes(took) = "takes about {took}";
@@ -183,6 +184,8 @@ texts! {
     SAW_IT_FREE = "saw it free";
     SAW_IT_SOLD = "saw it sold";
     LINK_IS_WHOLE = "whole; press to cut";
+    ONE_WAY = " one way";
+    some_are_cut(cut, links) = "{cut} of {links} links cut";
     LINK_CUT = "cut";
     LINK_IS_CUT = "cut; press to heal";
     spoken_link(one, other, length, delay, state) = "Link {one} to {other}, {length}, {delay} one way, {state}";

@@ -18,6 +18,21 @@ impl Scenario {
         self.endpoints().filter(|endpoint| self.site_of(*endpoint) == Some(site)).collect()
     }
 
+    /// The sites that a group consists of; `None` if it has only a part of one.
+    pub fn whole_sites(&self, group: &[Endpoint]) -> Option<Vec<SiteId>> {
+        let is_in = |site: &SiteId| group.iter().any(|one| self.site_of(*one) == Some(*site));
+        let sites: Vec<SiteId> = self.site_ids().filter(is_in).collect();
+        (sites.iter().map(|site| self.members(*site).len()).sum::<usize>() == group.len()).then_some(sites)
+    }
+
+    pub fn site_ids(&self) -> impl Iterator<Item = SiteId> + use<> {
+        (0..self.sites.len() as u16).map(SiteId)
+    }
+
+    pub fn nodes_at(&self, site: SiteId) -> impl Iterator<Item = NodeId> {
+        (0..).zip(&self.nodes).filter(move |(_, node)| node.region == site.0).map(|(id, _)| NodeId(id))
+    }
+
     /// The nodes, then the clients.
     fn endpoints(&self) -> impl Iterator<Item = Endpoint> + use<> {
         let clients = (0..self.clients.len() as u16).map(|client| ClientId(client).into());

@@ -9,6 +9,13 @@ use crate::protocol::Fates;
 use crate::trace::EventKind;
 
 impl Cluster {
+    /// The acknowledged writes that a node doesn't keep.
+    pub fn lacks(&self, node: NodeId) -> Vec<OpId> {
+        let mut writes = self.history.operations.iter().filter_map(|one| self.written(one.id)).collect();
+        self.state.replicas.take_out_kept(node, &self.state.nodes[node.index()].parameters, &mut writes);
+        writes.iter().map(|written| written.op).collect()
+    }
+
     /// Records what a handler did to earlier writes.
     pub(super) fn enter_fates(&mut self, node: NodeId, event: EventId, fates: &mut Fates) {
         for (op, by, stood) in fates.overwrites.drain(..) {

@@ -136,7 +136,7 @@ fn under(at: Point) -> Option<(Element, Place)> {
         Some(node) => Place::Node(NodeId(node.strip_prefix("node:")?.parse().ok()?)),
         None => match target_of(&found.id())? {
             Target::Endpoint(endpoint) => Place::Node(endpoint.node()?),
-            Target::Link(..) | Target::Message(_) => return None,
+            Target::Site(_) | Target::Link(..) | Target::Message(_) => return None,
         },
     };
     Some((found, place))

@@ -250,7 +250,7 @@ fn links_are_short() {
     let five = generate::world(5, 10);
     println!("3 nodes, 0 steps: {}; 5 nodes, 10 steps: {}", length(&three), length(&five));
     println!("7 nodes, 150 steps: {}", length(&generate::world(7, 150)));
-    let abroad = layouts::dealt("raft", layouts::ONE_REGION, 5);
+    let abroad = layouts::over("raft", &[("frankfurt", 2), ("paris", 2), ("london", 1)]);
     println!("three sites: {}", length(&abroad));
     assert!(length(&abroad) <= 280);
     println!("playable: {}", length(&generate::playable(1, "quorum")));

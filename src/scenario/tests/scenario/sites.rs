@@ -1,6 +1,6 @@
 //! Sites: who is where, how far apart they are, and what happens to them as a whole.
 
-use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt, over};
+use netsplit_scenario::layouts::over;
 use netsplit_scenario::model::{Coordinates, StepAction};
 use netsplit_scenario::{Scenario, Session, text};
 use netsplit_sim::action::Action;
@@ -187,7 +187,7 @@ fn a_cut_off_site_can_work_on_by_itself() {
 
 #[test]
 fn a_program_that_names_no_site_is_told() {
-    let mut scenario = dealt("raft", THREE_CONTINENTS, 3);
+    let mut scenario = over("raft", &[("ashburn", 1), ("london", 1), ("tokyo", 1)]);
     scenario.clients[1].region = 7;
     let problems = Session::new(scenario.clone()).err().expect("there is no such site");
     assert_eq!(problems[0].to_string(), "clients[2].site: there is no site 7 in this scenario");

@@ -1,0 +1,148 @@
+//! Writes that were told “done” and are gone, or will be: their number, their list, and their branch of the time bar.
+
+use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+
+use crate::run::Run;
+use crate::state::Lab;
+use crate::texts::aftermath as texts;
+use crate::{units, words};
+
+/// The most reasons that are listed, the latest, and the most writes for each client and reason.
+const LISTED: (usize, usize) = (12, 60);
+/// The time bar has room for this many crosses.
+const CROSSES: f64 = 120.0;
+
+/// Writes that go for one reason.
+struct Loss {
+    /// `None`: it is still to come.
+    at: Option<Time>,
+    why: String,
+    writes: Vec<OpId>,
+}
+
+pub struct Lost {
+    /// Such as `18 writes will be lost`.
+    pub title: String,
+    pub count: usize,
+    losses: Vec<Loss>,
+}
+
+/// In shares of the time bar.
+#[derive(Debug, Default, PartialEq)]
+pub struct Fork {
+    /// Each from the first write that was lost to the moment when the last one went.
+    pub branches: Vec<(f64, f64)>,
+    /// When each was told “done”.
+    pub crosses: Vec<f64>,
+}
+
+impl Run {
+    /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other node
+    /// will take its log for its own.
+    pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
+        let leader = self.leader().filter(|_| !self.session.is_split())?;
+        let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
+        let others = self.frame.nodes.iter().filter(|node| node.id != leader);
+        if others
+            .map(|node| &node.replica)
+            .any(|other| other.term > Some(term) || other.leads && other.term == Some(term))
+        {
+            return None;
+        }
+        let machine = self.session.machine();
+        let mut gone: Vec<OpId> = machine.losses().iter().map(|loss| loss.op).collect();
+        gone.put_in_order();
+        let mut writes = machine.lacks(leader);
+        writes.retain(|op| gone.binary_search(op).is_err());
+        (!writes.is_empty()).then_some((leader, writes))
+    }
+}
+
+impl Lab {
+    /// Whether the page may say what a fault has done: not before a class has guessed, and not where a guide does the talking.
+    pub fn tells_aftermath(&self) -> bool {
+        !(self.present.hides() || self.page.route.is_chapter()) && self.run.ground.attention.eyes.is_none()
+    }
+
+    pub fn lost(&mut self) -> Option<Lost> {
+        let [thrown_away, overwritten] =
+            (self.tells_aftermath() && !self.is_comparing()).then(|| self.gone())?;
+        let doomed = self.run.doomed();
+        let is_overwritten = thrown_away.is_empty() && doomed.is_none();
+        let gone = if is_overwritten { overwritten } else { thrown_away };
+        let mut losses: Vec<Loss> =
+            gone.into_iter().map(|one| Loss { at: Some(one.at), why: one.why, writes: one.writes }).collect();
+        let gone: usize = losses.iter().map(|loss| loss.writes.len()).sum();
+        let coming = doomed.as_ref().map_or(0, |(_, writes)| writes.len());
+        losses.extend(doomed.map(|(leader, writes)| Loss {
+            at: None,
+            why: texts::leader_lacks(self.run.names.node(leader)),
+            writes,
+        }));
+        let writes = |count: usize| {
+            units::count(count as u64, if self.run.has_shops() { texts::SALE } else { texts::WRITE })
+        };
+        let title = match (gone, coming) {
+            (0, 0) => return None,
+            (0, _) => texts::will_be_lost(writes(coming)),
+            (_, 0) if is_overwritten => texts::overwritten(writes(gone)),
+            (_, 0) => texts::lost(writes(gone)),
+            _ => texts::lost_and_more(writes(gone), coming),
+        };
+        Some(Lost { title, count: gone + coming, losses })
+    }
+}
+
+impl Lost {
+    /// The latest first: each reason, and under it what each client lost.
+    pub fn list(&self, run: &Run) -> Vec<(String, Vec<(String, String)>)> {
+        let operations = &run.session.machine().history().operations;
+        let told = |loss: &Loss| {
+            let of_client = |(client, name): (usize, &String)| {
+                let own = loss
+                    .writes
+                    .iter()
+                    .map(|op| &operations[op.index()])
+                    .filter(|one| one.client.index() == client);
+                let mut own = own.map(|one| match one.call.writes() {
+                    _ if run.has_shops() => run.shown_key(one.call.key()),
+                    Some(value) => words::value(value),
+                    None => words::call(one.call),
+                });
+                let listed = own.by_ref().take(LISTED.1).collect::<Vec<_>>().join(", ");
+                (!listed.is_empty())
+                    .then(|| (name.clone(), listed + if own.next().is_some() { " …" } else { "" }))
+            };
+            let why =
+                loss.at.map_or_else(|| loss.why.clone(), |at| texts::at(units::playhead(at), &loss.why));
+            (why, run.names.clients.iter().enumerate().filter_map(of_client).collect())
+        };
+        let mut list: Vec<_> = self.losses.iter().rev().take(LISTED.0).map(told).collect();
+        list.extend((self.losses.len() > LISTED.0).then(|| (texts::EARLIER_ONES.to_owned(), Vec::new())));
+        list
+    }
+
+    pub fn fork(&self, run: &Run) -> Fork {
+        let (operations, now) = (&run.session.machine().history().operations, run.session.now());
+        let share = |at: Time| at.0 as f64 / run.session.horizon().max(now).0.max(1) as f64;
+        let mut lives = Vec::new();
+        for loss in &self.losses {
+            let told = loss.writes.iter().filter_map(|op| operations[op.index()].returned);
+            lives.extend(told.map(|told| (told, loss.at.unwrap_or(now).max(told))));
+        }
+        lives.put_in_order();
+        let mut fork = Fork::default();
+        for (told, gone) in lives.into_iter().map(|(told, gone)| (share(told), share(gone))) {
+            match fork.branches.last_mut() {
+                Some((_, end)) if told <= *end + 1.0 / CROSSES => *end = end.max(gone),
+                _ => fork.branches.push((told, gone)),
+            }
+            if fork.crosses.last().is_none_or(|last| told - last >= 1.0 / CROSSES) {
+                fork.crosses.push(told);
+            }
+        }
+        fork
+    }
+}

@@ -1,0 +1,64 @@
+//! The sides of a cluster that is cut apart, and the land that is nearest to each.
+
+use netsplit_sim::frame::Frame;
+use netsplit_sim::ids::NodeId;
+
+use crate::geometry::{Point, Size};
+
+/// For each node its side, counted in the order of their first nodes. Empty while the cluster hangs together.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Sides(Vec<u8>);
+
+impl Sides {
+    /// Nodes are on one side if news can pass between them, even one way or by a detour.
+    pub(crate) fn of(frame: &Frame) -> Self {
+        let cut = frame.links.iter().filter(|link| link.cut_forward && link.cut_back);
+        let cut = cut.filter_map(|link| Some((link.a.node()?.index(), link.b.node()?.index())));
+        let count = frame.nodes.len();
+        if cut.clone().count() + 1 < count {
+            return Self::default();
+        }
+        let mut is_cut = vec![false; count * count];
+        cut.for_each(|(a, b)| (is_cut[a * count + b], is_cut[b * count + a]) = (true, true));
+        let (mut sides, mut found) = (vec![None; count], 0);
+        while let Some(first) = sides.iter().position(Option::is_none) {
+            let mut open = vec![first];
+            while let Some(node) = open.pop() {
+                for (other, side) in sides.iter_mut().enumerate() {
+                    if side.is_none() && !is_cut[node * count + other] {
+                        *side = Some(found as u8);
+                        open.push(other);
+                    }
+                }
+            }
+            found += 1usize;
+        }
+        Self(sides.into_iter().flatten().filter(|_| found > 1).collect())
+    }
+
+    pub(crate) fn of_node(&self, node: NodeId) -> Option<u8> {
+        self.0.get(node.index()).copied()
+    }
+}
+
+/// The corners of the part of the stage that is nearer to a point than to any of the others: its Voronoi cell, cut out with one
+/// half-plane after another (Sutherland and Hodgman).
+pub(crate) fn land(
+    at: Point,
+    others: impl Iterator<Item = Point>,
+    Size { width, height }: Size,
+) -> Vec<Point> {
+    let stage = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point::new(x, y));
+    others.fold(stage.into(), |corners: Vec<Point>, other| {
+        let half = at.towards(other, 0.5);
+        let beyond =
+            |point: Point| (point.x - half.x) * (other.x - at.x) + (point.y - half.y) * (other.y - at.y);
+        let mut kept = Vec::new();
+        for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+            let (first, second) = (beyond(from), beyond(to));
+            kept.extend((first <= 0.0).then_some(from));
+            kept.extend((first * second < 0.0).then(|| from.towards(to, first / (first - second))));
+        }
+        kept
+    })
+}

@@ -1,0 +1,108 @@
+//! What the stage shows of a small cluster.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::{Client, Node};
+use netsplit_sim::frame::{KeyView, ReplicaView};
+use netsplit_sim::ids::{OpId, Value, Version};
+use netsplit_sim::setup::Position;
+
+use super::*;
+use crate::geometry::View;
+
+/// Three nodes and a client; n1 holds a value, n2 is down.
+fn run() -> Run {
+    let at = |x_km, y_km| Position { x_km, y_km };
+    let nodes = [("n1", at(0, 0)), ("n2", at(800, 0)), ("n3", at(400, 600))];
+    let nodes = nodes.map(|(name, place)| Node::new(name, place)).into();
+    let clients = vec![Client::new("c1", at(-300, 300))];
+    let size = Size { width: 600.0, height: 560.0 };
+    let scenario = Scenario { nodes, clients, ..Scenario::empty("primary-backup") };
+    let mut run = Run::new(scenario, size).expect("it is valid");
+    run.session.frame(&mut run.frame);
+    run.ground.view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin(size));
+    let version = Version { counter: 1, node: NodeId(0) };
+    let held = KeyView { key: Key(0), value: Value(5), version, op: OpId(0) };
+    run.frame.nodes[1].status = Status::Down;
+    for (n, node) in run.frame.nodes.iter_mut().enumerate() {
+        node.replica = ReplicaView {
+            role: "backup",
+            leads: n != 2,
+            term: (n != 2).then_some(3),
+            keys: if n == 0 { vec![held] } else { vec![] },
+            sharding: None,
+            part: None,
+        };
+    }
+    run
+}
+
+fn lay_out(run: &Run) -> Stage {
+    stage(run, Key(0))
+}
+
+#[test]
+fn a_client_is_joined_to_its_home_only() {
+    let ids: Vec<_> = lay_out(&run()).links.into_iter().map(|link| link.id).collect();
+    assert_eq!(ids, ["n1-n2", "n1-n3", "c1-n1", "n2-n3"]);
+}
+
+#[test]
+fn a_copy_shows_its_value_in_text_and_hue() {
+    let stage = lay_out(&run());
+    assert_eq!((stage.nodes[0].value.as_str(), stage.nodes[0].hues.as_slice()), ("v5", &[0][..]));
+    assert_eq!((stage.nodes[1].value.as_str(), stage.nodes[1].hues.len()), ("–", 0));
+    assert_eq!(stage.nodes[1].badge, "crashed");
+    assert_eq!(stage.nodes[0].endpoint.spoken, "Node n1, backup, leads, term 3, k1 is v5");
+}
+
+#[test]
+fn two_values_of_a_key_are_both_seen() {
+    let mut run = run();
+    let mut other = run.frame.nodes[0].replica.keys[0];
+    other.value = Value(8);
+    run.frame.nodes[0].replica.keys.push(other);
+    let node = &lay_out(&run).nodes[0];
+    assert_eq!((node.value.as_str(), node.hues.len()), ("2 values", 2));
+    assert!(node.endpoint.spoken.ends_with("k1 has 2 values: v5 and v8"), "{}", node.endpoint.spoken);
+}
+
+#[test]
+fn only_a_running_node_wears_the_leaders_mark() {
+    let mut run = run();
+    run.frame.nodes[2].lie = Some(netsplit_sim::action::Lie::TwoFaced);
+    let stage = lay_out(&run);
+    let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term)).collect();
+    assert_eq!(leads, [(true, Some(3)), (false, Some(3)), (false, None)]);
+    assert_eq!(stage.nodes[2].badge, "backup · lies");
+}
+
+#[test]
+fn a_endpoint_in_the_hand_carries_its_links_along_live() {
+    let n2 = Endpoint::from(NodeId(1));
+    let mut run = run();
+    run.ground.attention.moving = Some((n2, Position { x_km: 2_000, y_km: 0 }));
+    let stage = lay_out(&run);
+    let link = &stage.links[0];
+    assert_eq!(link.label.as_ref().expect("a moving link is labelled").1, "2,000 km · 10.1 ms");
+    assert!(stage.nodes[1].endpoint.moving);
+}
+
+#[test]
+fn a_swipe_crosses_the_links_between_its_ends() {
+    let stage = lay_out(&run());
+    let (n1, n2) = (stage.nodes[0].endpoint.at, stage.nodes[1].endpoint.at);
+    let middle = n1.towards(n2, 0.5);
+    let above = Point::new(middle.x, middle.y - 40.0);
+    let below = Point::new(middle.x, middle.y + 40.0);
+    assert_eq!(crossed(&stage, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
+    assert_eq!(crossed(&stage, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
+}
+
+#[test]
+fn a_one_way_cut_says_its_direction() {
+    let mut run = run();
+    run.frame.links[0].cut_back = true;
+    let stage = lay_out(&run);
+    assert_eq!(stage.links[0].cut, Cut::Back);
+    assert_eq!(stage.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
+}

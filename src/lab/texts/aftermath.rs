@@ -1,0 +1,39 @@
+//! What a fault has done: sides, lost writes, logs that part, and a seat that was sold twice.
+
+use netsplit_texts::texts;
+
+texts! {
+    // Sides
+    side(who, count, all, stuck) = "{who}: {count} of {all} machines{stuck}";
+    NO_MAJORITY = ", no majority";
+    and_others(name) = "{name} and others";
+
+    // Lost writes
+    WRITE = "write";
+    SALE = "sale";
+    will_be_lost(writes) = "{writes} will be lost";
+    lost(writes) = "{writes} lost";
+    overwritten(writes) = "{writes} overwritten";
+    lost_and_more(writes, more) = "{writes} lost, {more} more will be";
+    leader_lacks(leader) = "{leader} leads now, and doesn’t have these. When the others copy its log, they are gone.";
+    at(time, why) = "At {time} {why}.";
+    EARLIER_ONES = "Earlier ones are under “Look closer”, with what the clients saw.";
+    doomed(leader, writes) = "The new leader, {leader}, lacks {writes} that had been confirmed.";
+
+    // Two logs
+    ONE_ENTRY = "1 entry";
+    entries(count) = "{count} entries";
+    will_drop(node, entries, leader) = "{node}’s log has {entries} that the new leader, {leader}, will replace.";
+    has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
+
+    // The seat
+    is_free(seat) = "Nobody has bought {seat} yet. Press a person to buy it.";
+    has_bought(name, seat) = "{name} has bought {seat}.";
+    have_bought(names, seat) = "{names} were each sold {seat}.";
+    waits(name) = "{name} is waiting for an answer.";
+    got_no_ticket(name) = "{name} got no ticket.";
+    SHOPS_DISAGREE = "Each shop has its own buyer’s name on the seat. Who keeps it when they can talk again?";
+    has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free.";
+    shops_agree(name) = "The shops agree: the seat is {name}’s.";
+    loses(name, winner) = "{name} has a ticket and no seat. The sale to {winner} was written over it, and nobody told {name}.";
+}
