@@ -13,7 +13,7 @@ use crate::prelude::*;
 pub(crate) fn Aftermath(LiveProps { live }: &LiveProps) -> Html {
     let lab = &mut *live.write();
     let (lost, sides) = (lab.lost(), lab.sides());
-    if lost.is_none() && sides.is_empty() {
+    if lost.is_none() && !lab.can_mend() {
         return Html::default();
     }
     html! {
@@ -28,7 +28,7 @@ pub(crate) fn Aftermath(LiveProps { live }: &LiveProps) -> Html {
                     </div>
                 </details>
             }
-            if !sides.is_empty() { { press("mend", texts::MEND, live.press(|lab| _ = lab.act(Action::HealAll))) } }
+            if lab.can_mend() { { press("mend", texts::MEND, live.press(|lab| _ = lab.act(Action::HealAll))) } }
         </div>
     }
 }

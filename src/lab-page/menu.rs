@@ -88,7 +88,7 @@ fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html
             }
             { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
             { facts(menu.facts) }
-            if let (Target::Endpoint(endpoint), false) = (target, lab.is_locked(Lock::Move) || lab.run().has_sites()) {
+            if let (Target::Endpoint(endpoint), false) = (target, lab.is_locked(Lock::Move) || lab.run().has_sites() || lab.is_calm() && lab.run().is_theatre()) {
                 <div class="place">
                     { coordinate(lab, endpoint, false, live) }
                     { coordinate(lab, endpoint, true, live) }

@@ -9,6 +9,7 @@ use crate::aftermath::TwoLogs;
 use crate::controls::examples;
 use crate::fields::link;
 use crate::panels::{BELOW, BESIDE};
+use crate::platform;
 use crate::prelude::*;
 
 #[component]
@@ -22,15 +23,15 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
             <TwoLogs live={live.clone()} />
             <h2>{ texts::WHAT_THE_CLIENTS_SAW }</h2>
             <Sentences live={live.clone()} />
-            { beginnings(lab, live) }
             <button type="button" class="way" data-control="open-compare" title={texts::COMPARE_SAYS} onclick={compare}>{ texts::COMPARE_TWO_RUNS }</button>
-            <details class="closer-look" data-control="look-closer">
+            <details class="closer-look" id="closer" data-control="look-closer" ontoggle={|_| platform::show("closer")}>
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
-                { examples(lab, live) }
                 <button type="button" class="way" data-control="panel-setup" onclick={set_up}>{ texts::CHANGE_SET_UP }</button>
                 <ul>{ for tools(lab, live) }</ul>
+                { examples(lab, live) }
                 { link("tools", texts::SHOW_TOOLS, live.press(Lab::toggle_tools)) }
             </details>
+            { beginnings(lab, live) }
         </section>
     }
 }
@@ -68,7 +69,7 @@ fn beginnings(lab: &Lab, live: &Live) -> Html {
     let others = BEGINNINGS.iter().filter(|title| lab.run().session.scenario().title != **title);
     let begin = |title: &&'static str| {
         let number = place_of(title);
-        html! { <li><button type="button" data-control={format!("begin-{number}")} onclick={live.to(To::Page).press(move |lab| lab.choose_example(number))}><b>{ *title }</b></button></li> }
+        html! { <li><button type="button" data-control={format!("begin-{number}")} onclick={live.to(To::Page).press(move |lab| lab.begin_with(number))}><b>{ *title }</b></button></li> }
     };
     html! { <div class="beginnings"><h2>{ texts::OR_BEGIN_WITH }</h2><ul>{ for others.map(begin) }</ul></div> }
 }

@@ -73,7 +73,7 @@ pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
     let show = live.press(|lab| lab.show_panel(Panel::INSIDE));
     html! {
         <>
-            if !(lab.present().hides() || lab.is_calm() && lab.clock().playing) { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
+            if lab.has_caption() { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
             if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && lab.run().has_sites() && lab.shown().dock.is_none())) {
                 <button type="button" class="selected-chip" data-control="inspect" onclick={show} title={words.clone()}>
                     <span class="unseen">{ texts::SELECTED_BEFORE }</span><b>{ words }</b><span>{ texts::INSPECT }</span></button>

@@ -68,7 +68,7 @@ impl Component for Shell {
         let preferences = platform::preferences();
         let mut lab = Lab::new(&platform::base(), &platform::hash(), &preferences);
         if preferences.left.number.is_none() {
-            lab.welcome();
+            lab.welcome(&platform::hash());
         }
         let effects = lab.does(To::Page, &|lab| lab.take_stored(platform::stored));
         let live = Live::new(lab, ctx.link().callback(Msg::Do));

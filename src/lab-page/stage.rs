@@ -236,6 +236,8 @@ fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Ht
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.node.into()));
     let at = format!("translate({} {})", px(mark.endpoint.at.x), px(mark.endpoint.at.y));
     let wide = if crowded { SMALL_RADIUS } else { NODE_RADIUS };
+    // Neighbours on a plate stand close.
+    let squeezed = (stage.map.is_some() && badge(mark).len() > 11).then_some("62");
     let radius = px(wide);
     html! {
         <g key={id.clone()} {class} transform={at}>
@@ -264,7 +266,7 @@ fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Ht
                         { value(mark) }
                     }
                     { rank(mark, stage.has_shops) }
-                    <text class="badge" y={px(NODE_RADIUS + 17.0)}>{ badge(mark) }</text>
+                    <text class="badge" y={px(NODE_RADIUS + 17.0)} textLength={squeezed} lengthAdjust={squeezed.and(Some("spacingAndGlyphs"))}>{ badge(mark) }</text>
                     { blocks(mark) }
                 </g>
             }

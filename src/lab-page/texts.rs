@@ -394,7 +394,7 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
     ("diamond, person", "A client. Dashed: it waits for an answer."),
     (
         "colour",
-        "The value that a node holds, a client last saw, or a message carries. Grey means none. The number says which write it’s from, not which is newer.",
+        "The value that a node holds, a client last saw, or a message carries. Grey means none. The number names the write; a higher one isn’t always newer.",
     ),
     ("coloured ground", "The sides of a cut. No message gets from one to the other."),
     ("crown", "The node believes that it is the leader."),
@@ -409,7 +409,7 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
     ),
     (
         "strokes",
-        "Marks on the time bar: your changes. Short ones, below: what the protocol decided. Thick ones: bookmarks.",
+        "Marks on the time bar: your changes. Short marks below the bar show what the protocol decided. Thick ones: bookmarks.",
     ),
     ("shapes", "Messages, by kind:"),
 ];

@@ -64,11 +64,16 @@ impl Lab {
         };
         let others = names.sites.iter().filter(|name| own.is_some_and(|own| names.site(own) != *name));
         let cities = CITIES.iter().filter(|city| names.find_site(&city.site_name()).is_none());
-        let mut cities: Vec<_> = cities
-            .map(|city| (city.site_name(), format!("{} · {}", city.name, city.regions.join(", "))))
-            .collect();
-        cities.put_in_order();
-        others.map(|name| (name.clone(), name.clone())).chain(cities).collect()
+        // A list finds what is typed by its first letters, so regions are listed too.
+        let mut all = Vec::new();
+        for city in cities {
+            all.push((city.site_name(), city.name.to_owned()));
+            all.extend(
+                city.regions.iter().map(|region| ((*region).to_owned(), format!("{region} · {}", city.name))),
+            );
+        }
+        all.put_in_order();
+        others.map(|name| (name.clone(), name.clone())).chain(all).collect()
     }
 
     pub fn put(&mut self, target: Target, place: &str) {

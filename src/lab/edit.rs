@@ -135,7 +135,8 @@ impl Lab {
         let known = enter(name, entry, |form| controls::parameters(&about, &mut new, nodes, form));
         match (0..new.len()).find(|place| new[*place] != old[*place]) {
             None => {}
-            Some(place) if of.is_none() && self.at_start() => {
+            // A newcomer compares whole runs: their figures would hardly show a change from now on.
+            Some(place) if of.is_none() && (self.at_start() || self.is_calm() && self.is_comparing()) => {
                 let mut scenario = self.run.session.scenario().clone();
                 scenario.protocol.set(&about.parameters[place], new[place], nodes);
                 self.edit(scenario);
@@ -293,9 +294,15 @@ impl Lab {
         }
     }
 
-    /// Opens what a newcomer finds, if nothing else is open.
-    pub fn welcome(&mut self) {
-        let welcome = examples::place_of(examples::WELCOME);
+    pub fn begin_with(&mut self, example: usize) {
+        self.choose_example(example);
+        self.clock.playing = true;
+    }
+
+    /// Opens what a newcomer finds, if nothing else is open. The theatre's link leads to its shops.
+    pub fn welcome(&mut self, hash: &str) {
+        let welcome =
+            examples::place_of(if hash == "#/shops" { examples::BEGINNINGS[0] } else { examples::WELCOME });
         if self.is_calm() && self.example == Some(0) && self.at_start() && self.page.route == Route::Lab {
             let example = &examples::ALL[welcome];
             self.replace(example.scenario(), |_| {});

@@ -30,7 +30,7 @@ fn joined(mut all: Vec<String>) -> String {
     match all.len() {
         0 => last,
         1..TOLD => texts::both(all.join(", "), last),
-        _ => texts::after_much(last),
+        _ => texts::after_much(&all[0], last),
     }
 }
 

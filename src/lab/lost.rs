@@ -106,14 +106,14 @@ impl Lost {
                     .iter()
                     .map(|op| &operations[op.index()])
                     .filter(|one| one.client.index() == client);
+                let name = texts::confirmed_from(name, units::playhead(own.clone().next()?.returned?));
                 let mut own = own.map(|one| match one.call.writes() {
                     _ if run.has_shops() => run.shown_key(one.call.key()),
                     Some(value) => words::value(value),
                     None => words::call(one.call),
                 });
                 let listed = own.by_ref().take(LISTED.1).collect::<Vec<_>>().join(", ");
-                (!listed.is_empty())
-                    .then(|| (name.clone(), listed + if own.next().is_some() { " …" } else { "" }))
+                Some((name, listed + if own.next().is_some() { " …" } else { "" }))
             };
             let why =
                 loss.at.map_or_else(|| loss.why.clone(), |at| texts::at(units::playhead(at), &loss.why));

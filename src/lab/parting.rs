@@ -1,6 +1,7 @@
 //! A cluster that is cut apart: who is on which side, and two logs at the entry where they part. The logs stay in sight after the
 //! repair, so that the old entries are seen to go.
 
+use netsplit_scenario::model::Lock;
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
@@ -57,9 +58,14 @@ impl Lab {
         (0..FEW as u8).map_while(side).filter(|_| self.tells_aftermath()).collect()
     }
 
+    /// Whether one press should offer to heal every link.
+    pub fn can_mend(&self) -> bool {
+        self.is_calm() && !self.is_locked(Lock::Faults) && self.run.cut_links().next().is_some()
+    }
+
     pub fn parting(&mut self) -> Option<Parting> {
         let run = &mut *self.run;
-        let (leader, now) = (run.leader()?, run.session.now());
+        let (leader, now) = (run.leader().filter(|_| !self.clock.rebuilding)?, run.session.now());
         let node = |id: NodeId| &run.frame.nodes[id.index()];
         let logs = |id: NodeId| Logs::of(run, &[node(id), node(leader)]);
         let behind = run.frame.nodes.iter().filter(|other| other.replica.term < node(leader).replica.term);

@@ -116,7 +116,9 @@ impl Run {
     fn give_way(&self, points: &mut [Point]) {
         let held = self.ground.attention.moving.map(|(held, _)| held);
         let mut loose = self.names.endpoints();
-        loose.retain(|one| !self.is_crowded() && self.plate_of(*one).is_none() && Some(*one) != held);
+        // The theatre finds places for its own people.
+        let is_fixed = self.is_crowded() || self.is_theatre();
+        loose.retain(|one| !is_fixed && self.plate_of(*one).is_none() && Some(*one) != held);
         for _ in 0..STEPS {
             let mut is_calm = true;
             for (place, &one) in loose.iter().enumerate() {

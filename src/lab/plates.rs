@@ -7,8 +7,10 @@ use netsplit_sim::sorting::InOrder;
 use crate::geometry::{Point, Rect, Size, View};
 
 /// Between two plates, and between a plate and the edge of the stage.
-const APART: f64 = 10.0;
-const EDGE: f64 = 6.0;
+const APART: f64 = 4.0;
+const EDGE: f64 = 4.0;
+/// Between two plates where there is room: enough cable for a finger.
+const CABLE: f64 = 44.0;
 /// How often plates give way to each other.
 const STEPS: usize = 80;
 
@@ -49,6 +51,17 @@ pub(crate) fn difference(a: Position, b: Position) -> Position {
 /// Pushes rectangles apart, each time along the shorter way, and keeps them on the stage. If that does not end, they stand in
 /// rows.
 pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
+    let wanted = rects.to_vec();
+    for apart in [CABLE, APART] {
+        if push_apart(rects, size, apart) {
+            return;
+        }
+        rects.copy_from_slice(&wanted);
+    }
+    stand_in_rows(rects, size);
+}
+
+fn push_apart(rects: &mut [Rect], size: Size, apart: f64) -> bool {
     for _ in 0..STEPS {
         for rect in &mut *rects {
             rect.centre.x = within(rect.centre.x, rect.half_width, size.width);
@@ -59,8 +72,8 @@ pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
             for other in 0..one {
                 let (a, b) = (rects[other], rects[one]);
                 let (x, y) = (b.centre.x - a.centre.x, b.centre.y - a.centre.y);
-                let wide = a.half_width + b.half_width + APART - x.abs();
-                let high = a.half_height + b.half_height + APART - y.abs();
+                let wide = a.half_width + b.half_width + apart - x.abs();
+                let high = a.half_height + b.half_height + apart - y.abs();
                 if wide <= 0.5 || high <= 0.5 {
                     continue;
                 }
@@ -77,10 +90,10 @@ pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
             }
         }
         if is_calm {
-            return;
+            return true;
         }
     }
-    stand_in_rows(rects, size);
+    false
 }
 
 fn within(at: f64, half: f64, whole: f64) -> f64 {

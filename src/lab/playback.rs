@@ -237,6 +237,13 @@ impl Lab {
         self.stepped();
     }
 
+    /// Single events are told to those who ask for them.
+    pub fn has_caption(&self) -> bool {
+        let asks = self.shown.steps || self.shown.dock.is_some() || self.run.pointed_message().is_some();
+        let has_news = self.clock.rebuilding || self.bookmark_here().is_some();
+        !self.present.on && (!self.is_calm() || !self.clock.playing && (asks || has_news))
+    }
+
     pub fn caption(&self) -> String {
         if self.clock.rebuilding {
             return texts::replaying(units::percent(libm::floor(self.replayed() * 100.0) / 100.0));

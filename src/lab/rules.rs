@@ -40,6 +40,7 @@ const fn rule(
 pub(crate) static RULES: &[Rule] = &[
     rule("primary-backup", &[("acks", To::All)], texts::EVERY_COPY, texts::SYNCHRONOUS),
     rule("primary-backup", &[("acks", To::Exactly(0))], texts::ONE_FIRST, texts::ASYNCHRONOUS),
+    rule("primary-backup", &[("acks", To::Exactly(1))], texts::ONE_COPY, texts::ANY_ONE),
     Rule { offered: false, ..rule("primary-backup", &[], texts::SOME_COPIES, texts::SEMISYNCHRONOUS) },
     rule("raft", &[], texts::MAJORITY, texts::RAFT),
     Rule {
@@ -84,6 +85,8 @@ impl Rule {
     fn is_offered(&self, scenario: &Scenario) -> bool {
         let shards = netsplit_protocols::find(self.protocol).is_some_and(|entry| entry.sharded.is_some());
         self.offered
+// Of two machines, one copy is every copy.
+&& (self.says != texts::ONE_COPY || scenario.group() > 2)
             && (!self.needs_sites || !scenario.sites.is_empty())
             && (shards || scenario.partitioning.is_none())
     }

@@ -16,7 +16,7 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::state::Lab;
 use crate::texts::{aftermath, runs as texts};
-use crate::units;
+use crate::{units, words};
 use change::{Change, changes};
 
 /// Report requests that wait this many times the median.
@@ -63,10 +63,20 @@ impl Lab {
             let text = if self.clock.playing { texts::NO_ANSWERS_YET } else { texts::PRESS_PLAY };
             return vec![plain(text.to_owned())];
         };
-        let mut all = vec![answered];
+        let stuck = self.run.frame.leaderless.filter(|_| self.tells_why_beside());
+        let mut all =
+            vec![stuck.map_or(answered, |why| Sentence {
+                text: words::leaderless(why, &self.run.names),
+                bad: true,
+            })];
         all.extend(self.took());
         all.push(self.right());
         all
+    }
+
+    /// On the map, the reason why nobody leads would cover a plate.
+    pub(crate) fn tells_why_beside(&self) -> bool {
+        self.is_calm() && self.run.has_sites()
     }
 
     fn answered(&self) -> Option<Sentence> {
@@ -140,10 +150,12 @@ impl Lab {
             asked(kind, from).filter(|one| one.outcome.is_success()).filter(in_time)
         };
         // Between cities one median would hide what matters, and get better when the farthest is cut off.
-        let by_site = |from: Time| {
+        let doomed: BTreeSet<_> = self.run.doomed().into_iter().flat_map(|(_, writes)| writes).collect();
+        let by_site = |from: Time, to: Time| {
             let took = |site| {
-                let there =
-                    answered(kind, from, now).filter(|one| self.run.site_of(one.client.into()) == Some(site));
+                let there = answered(kind, from, to)
+                    .filter(|one| !doomed.contains(&one.id))
+                    .filter(|one| self.run.site_of(one.client.into()) == Some(site));
                 Some((median(there)?, self.run.names.site(site)))
             };
             let all: Vec<_> = self.run.session.scenario().site_ids().filter_map(took).collect();
@@ -152,7 +164,7 @@ impl Lab {
             Some(if near == far { near } else { format!("{near}, {far}") })
         };
         let Some(last) = changes.last() else {
-            if let Some(took) = by_site(Time::ZERO) {
+            if let Some(took) = by_site(Time::ZERO, now) {
                 return Some(plain(texts::takes_about(what, took, "")));
             }
             let other = median(answered(CallKind::Read, Time::ZERO, now)).filter(|_| kind != CallKind::Read);
@@ -185,18 +197,24 @@ impl Lab {
         let before = changes.iter().rev().nth(1).map_or(Time::ZERO, |change| change.to);
         let served: BTreeSet<_> = answered(kind, last.to, now).map(|one| one.client).collect();
         let had: BTreeSet<_> = answered(kind, before, last.from).map(|one| one.client).collect();
-        let mut asking = unanswered(last.to).map(|one| one.client);
-        if let Some(lost) = asking.find(|client| had.contains(client) && !served.contains(client)) {
-            return none_since(last, &texts::from_client(self.run.names.client(lost)));
+        let asking: BTreeSet<_> = unanswered(last.to).map(|one| one.client).collect();
+        let lost = asking.into_iter().filter(|client| had.contains(client) && !served.contains(client));
+        let lost: Vec<&str> = lost.take(3).map(|client| self.run.names.client(client)).collect();
+        if !lost.is_empty() {
+            return none_since(last, &texts::from_client(lost.join(texts::OR)));
         }
-        if let Some(took) = by_site(last.to) {
+        if let Some(took) = by_site(last.to, now) {
             return Some(plain(texts::since(self.took_over(), &last.what, what, texts::now_takes(took))));
         }
         let was = median(answered(kind, before, last.from));
         let Some(is) =
             median(answered(kind, last.to, now).filter(|one| had.is_empty() || had.contains(&one.client)))
         else {
-            return Some(plain(texts::before(&last.what, what, units::span(was?))));
+            return Some(plain(texts::before(
+                &last.what,
+                what,
+                by_site(before, last.from).or(was.map(units::span))?,
+            )));
         };
         let (is_ms, is) = (is.as_ms(), units::span(is));
         // A client that still waits may be the farthest. Without it, writes would look faster than they are.

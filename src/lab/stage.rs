@@ -355,7 +355,9 @@ fn label(marks: &mut [LinkMark], run: &Run) {
             to: marks[i].to,
             half_width: half_width(texts[i].as_deref().unwrap_or_default()),
             half_height: HALF_HEIGHT,
-            must: marks[i].lit && is_moving || marks[i].frayed,
+            must: marks[i].lit && is_moving
+                || marks[i].frayed
+                || marks[i].is_cable && marks[i].cut != Cut::No,
         };
         let lines: Vec<Line> = todo.iter().map(line).collect();
         for (&i, place) in todo.iter().zip(place_labels(&lines, &ways, &taken, run.ground.size)) {

@@ -19,6 +19,8 @@ use crate::panels;
 use crate::stage::{Cut, Target};
 use crate::state::{Lab, Preferences, Tone};
 
+mod aftermath;
+
 mod by_hand;
 
 pub(crate) mod faulty;

@@ -110,7 +110,11 @@ impl Lab {
     }
 
     pub fn stage(&self) -> Stage {
-        stage(&self.run, self.shown.watched)
+        let mut stage = stage(&self.run, self.shown.watched);
+        if self.present.on || self.tells_why_beside() {
+            stage.leaderless.clear();
+        }
+        stage
     }
 
     /// The messages on their way. `into` is reused.

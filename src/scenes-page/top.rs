@@ -64,7 +64,7 @@ pub(crate) fn Top(props: &Props) -> Html {
                 { texts::NETSPLIT }
             </a>
             <a class="shelf" href={browser::CHAPTER}>{ texts::CHAPTER }if cards > 0 { <span>{ texts::done(cards) }</span> }</a>
-            <a class="lab" href="lab.html">{ texts::THE_LAB }</a>
+            <a class="lab" href="lab.html#/shops">{ texts::THE_LAB }</a>
             <button class="menu" aria-label={texts::MENU} aria-expanded={is_open.to_string()} onclick={turn(!*is_open)}>
                 <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M3 6h14M3 10h14M3 14h14" /></svg>
             </button>

@@ -12,19 +12,18 @@ async function open(options = {}) {
   const page = await openPage(site.browser, `${site.url}#/lab`, { newcomer: true, ...options });
   await waitForApp(page);
   await play(page, true);
-  // By then each client has had an answer.
-  await page.waitForFunction(() => Number(document.querySelector('[data-run-hash]')?.dataset.runTimeNs) > 60e6);
+  await page.locator('.sentences li').nth(2).waitFor();
   return page;
 }
 
 const sentences = (page) => page.locator('.sentences li').allTextContents();
 
-test('a first visitor meets the stage, play, three sentences, and at most twenty things to press', async () => {
+test('a first visitor meets the stage, play, three sentences, and at most eighteen things to press', async () => {
   const page = await open();
   assert.equal((await sentences(page)).length, 3);
   const pressed = await page.locator('a[href], button, select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
-  assert.ok(pressed.length <= 20, `${pressed.length} things: ${pressed.join(', ')}`);
+  assert.ok(pressed.length <= 18, `${pressed.length} things: ${pressed.join(', ')}`);
   await play(page, false);
   assert.deepEqual(await accessibilityProblems(page), []);
   assert.deepEqual(await overlappingTexts(page), []);
@@ -37,7 +36,7 @@ test('what a hand does to the cluster is told in the sentences', async () => {
   const writes = async () => Number(/a write takes about ([\d.]+)/i.exec((await sentences(page)).join(' '))?.[1]);
   const before = await writes();
   const node = await centre(page.locator('[data-node="n3"] circle').first());
-  await drag(page, node, { x: node.x + 250, y: node.y + 60 });
+  await drag(page, node, { x: node.x + 30, y: node.y + 380 });
   await page.waitForFunction((before) => {
     const told = /a write takes about ([\d.]+)/i.exec(document.querySelector('.sentences').textContent);
     return told && Number(told[1]) > before;
@@ -55,9 +54,9 @@ test('every panel and view is one press away, says what it is for, and closes ag
   await control(page, 'look-closer').locator('summary').click();
   const tools = page.locator('.closer-look li button');
   const names = await tools.evaluateAll((buttons) => buttons.map((button) => button.dataset.control));
-  assert.ok(names.length >= 12, names.join(', '));
+  assert.ok(names.length >= 11, names.join(', '));
   for (const words of await tools.locator('span').allTextContents()) assert.match(words, /^[A-Z“].{15,}[.?]$/);
-  for (const name of names.filter((name) => !['open-compare', 'open-steps'].includes(name))) {
+  for (const name of names.filter((name) => name !== 'open-steps')) {
     if (!(await control(page, name).isVisible())) await control(page, 'look-closer').locator('summary').click();
     const title = await control(page, name).locator('b').textContent();
     await control(page, name).click();
@@ -118,7 +117,7 @@ test('a phone and a page enlarged four times scroll one way only', async () => {
     const page = await open({ viewport, touch: true });
     await play(page, false);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width);
-    await control(page, 'panel-setup').scrollIntoViewIfNeeded();
+    await control(page, 'look-closer').locator('summary').click();
     await control(page, 'panel-setup').click();
     await page.locator('.panels .opened').waitFor();
     assert.deepEqual(await overlappingTexts(page), []);

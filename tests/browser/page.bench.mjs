@@ -27,6 +27,16 @@ function crowded(perSecond) {
   return `${lines.join('\n\n')}\n`;
 }
 
+/** Raft with 32 machines at 9 sites, and a client at each. */
+function worldwide(perSecond) {
+  const places = [[46, -120], [39, -77], [-24, -47], [52, 0], [50, 9], [-34, 18], [19, 73], [1, 104], [36, 140]];
+  const sites = places.map(([north, east], n) =>
+    `[[sites]]\nname = "site${n}"\nlatitude = ${north}\nlongitude = ${east}\n` +
+    `[[clients]]\nname = "c${n}"\nsite = "site${n}"\npace = { kind = "open", per_second = ${perSecond} }`);
+  const nodes = Array.from({ length: 32 }, (_, n) => `[[nodes]]\nname = "n${n}"\nsite = "site${n % 9}"`);
+  return ['[protocol]\nname = "raft"\ntimeout_ms = 900\nspread_ms = 900', ...sites, ...nodes].join('\n');
+}
+
 const LONG = `
 [protocol]
 name = "quorum"
@@ -89,10 +99,11 @@ async function files(folder) {
 const server = await startServer();
 const browser = await launch();
 try {
-  for (const [perSecond, view] of [[240, null], [620, null], [620, 'spacetime']]) {
-    const page = await openLab(browser, server.url, crowded(perSecond), { viewport: { width: 1280, height: 720 } });
-    // The link opens at ten seconds; from the start there is less of a past.
-    await control(page, 'start').click();
+  const runs = [['9 nodes', crowded(240)], ['9 nodes', crowded(620)], ['9 nodes', crowded(620), 'spacetime'], ['32 nodes at 9 sites', worldwide(3)]];
+  for (const [name, scenario, view] of runs) {
+    const page = await openLab(browser, server.url, scenario, { viewport: { width: 1280, height: 720 } });
+    // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
+    if (!scenario.includes('raft')) await control(page, 'start').click();
     if (view) await control(page, `dock-${view}`).click();
     await play(page, true);
     await page.waitForTimeout(3000);
@@ -103,7 +114,7 @@ try {
     }
     const { fps, median, p95, busy } = await frames(page);
     console.log(
-      `9 nodes, ${Math.min(...inFlight)} to ${Math.max(...inFlight)} messages in flight, ${view ?? 'no view'} open, 1280x720: ` +
+      `${name}, ${Math.min(...inFlight)} to ${Math.max(...inFlight)} messages in flight, ${view ?? 'no view'} open, 1280x720: ` +
         `${fps.toFixed(1)} frames per second, interval median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms, ` +
         `main thread busy ${busy.toFixed(1)} ms a frame`,
     );

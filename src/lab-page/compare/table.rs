@@ -18,6 +18,7 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
         return html! { <p class="nothing">{ texts::PRESS_COMPARE }</p> };
     }
     let table = lab.compare_table();
+    let titles = lab.side_titles();
     let [latency, spread] = &table.charts;
     // Two protocols differ in every setting.
     let is_long = table.differs.len() > 3;
@@ -27,7 +28,7 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
         .map_or("", |(.., words)| words);
     html! {
         <div class="compare-panel">
-            { gist(&table) }
+            { gist(&table, &titles) }
             <Sentences live={live.clone()} />
             { offered(&table.presets, table.differs.is_empty(), changes, live) }
             if !is_long { { differs(&table.differs) } }
@@ -44,16 +45,16 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-pub(crate) fn gist(table: &CompareTable) -> Html {
+pub(crate) fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
     let figure = |row: &FigureRow| {
-        let side = |place: usize, letter: &str, worse: Trend| {
+        let side = |place: usize, worse: Trend| {
             html! {
-                <p class={(row.trend == worse).then_some("compare-worse")}>{ letter }{ " " }<b>{ row.texts[place].clone() }</b>{ " " }{ row.figure.unit.to_owned() }</p>
+                <p class={(row.trend == worse).then_some("compare-worse")}><b>{ row.texts[place].clone() }</b>{ " " }{ row.figure.unit.to_owned() }<small>{ titles[place].clone() }</small></p>
             }
         };
         html! {
             <div class="gist" data-gist={row.figure.metric.name.clone()}>
-                <h3>{ row.figure.metric.title.clone() }</h3>{ side(0, "A", Trend::Better) }{ side(1, "B", Trend::Worse) }
+                <h3>{ row.figure.metric.title.clone() }</h3>{ side(0, Trend::Better) }{ side(1, Trend::Worse) }
             </div>
         }
     };

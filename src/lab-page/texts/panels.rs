@@ -66,7 +66,7 @@ pub(crate) const WORDS: &[(&str, &str, &str)] = &[
     (
         "",
         "[p50, p99](tail-latency)",
-        "Half of all requests took at most the p50; 99 of 100 took at most the p99.",
+        "Half of all requests finish within the p50 time, and 99 % within the p99 time.",
     ),
     (
         "primary-backup",
@@ -76,7 +76,7 @@ pub(crate) const WORDS: &[(&str, &str, &str)] = &[
     (
         "primary-backup",
         "[epoch]",
-        "Counts the primaries. A node that hears of a higher epoch stops following the old primary.",
+        "Goes up with each new primary. A node that hears of a higher epoch stops following the old primary.",
     ),
     ("quorum", "[N, R, W](r-w-n)", "Each key has N replicas. A write waits for W of them, a read for R."),
     ("quorum", "[sibling]", "One of several values whose writers did not know of each other. All are kept."),
@@ -198,8 +198,8 @@ texts! {
     IF_STICKY = " possible if clients stay with their replicas";
     ALWAYS = " always possible";
     UNAVAILABLE = "In a partition some clients must wait or be refused: nobody can promise this and answer everybody.";
-    STICKY = "It can be promised even during a partition, as long as clients still reach the replicas they used before.";
-    AVAILABLE = "It can be promised even in a partition, to anyone who can reach a replica.";
+    STICKY = "This holds even during a partition, as long as clients still reach the replicas they used before.";
+    AVAILABLE = "This holds even in a partition, to anyone who can reach a replica.";
     KEPT_BY_THIS_RUN = "kept by this run";
     BROKEN_BY_THIS_RUN = "broken by this run";
     UNKNOWN_FOR_THIS_RUN = "unknown for this run";

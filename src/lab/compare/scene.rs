@@ -51,8 +51,8 @@ const ABOUT: [(&str, f64); 7] = [
     ("thrown_away_writes", 0.1),
     ("moved.keys", 0.1),
     ("overwritten_writes", 0.1),
+    ("availability_by_time", 0.02),
     ("stale_reads", 0.1),
-    ("availability", 0.02),
     ("write.p50_ms", 0.1),
     ("read.p50_ms", 0.1),
 ];

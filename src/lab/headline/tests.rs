@@ -1,7 +1,7 @@
-use netsplit_sim::time::Time;
+//! The sentence says what was chosen, and what was done on the stage.
 
 use super::*;
-use crate::examples::{ALL, BEGINNINGS, WELCOME, place_of};
+use crate::examples::{ALL, WELCOME, place_of};
 use crate::tests::{lab, play_on};
 
 fn said(lab: &Lab) -> String {
@@ -20,7 +20,7 @@ fn choose(lab: &mut Lab, word: Word, says: &str) {
     let found = choices.iter().position(|choice| choice.says == says);
     let all: Vec<&String> = choices.iter().map(|choice| &choice.says).collect();
     lab.choose_word(word, found.unwrap_or_else(|| panic!("{says} is not among {all:?}")));
-    play_on(lab, 0);
+    crate::tests::settle(lab);
 }
 
 #[test]
@@ -76,12 +76,13 @@ fn a_cut_cable_is_told_and_another_rule_keeps_it() {
 #[test]
 fn one_event_takes_the_place_of_another_at_the_same_moment() {
     let mut lab = begun("Raft over three continents", 2_000);
+    let at = lab.run.session.now();
     choose(&mut lab, Word::Event, "Tokyo is cut off");
     play_on(&mut lab, 500);
     choose(&mut lab, Word::Event, "London is cut off");
     let script = &lab.run.session.scenario().script;
     assert_eq!(script.len(), 1);
-    assert_eq!(script[0].at, Time(2_000_000_000));
+    assert_eq!(script[0].at, at);
     choose(&mut lab, Word::Event, "nothing happens");
     assert!(lab.run.session.scenario().script.is_empty());
     lab.undo();
@@ -94,24 +95,17 @@ fn a_larger_cluster_keeps_what_happened_to_a_city() {
     choose(&mut lab, Word::Event, "Tokyo is cut off");
     choose(&mut lab, Word::Machines, "Five machines");
     play_on(&mut lab, 1_500);
-    assert!(said(&lab).starts_with("Five machines on three continents"));
+    assert!(said(&lab).starts_with("Five machines on three continents keep the same list. Every copy"));
     assert!(said(&lab).ends_with("Then Tokyo is cut off."), "{}", said(&lab));
 }
 
 #[test]
-fn each_beginning_shows_what_it_is_about() {
-    let mut lab = begun(BEGINNINGS[0], 1_000);
-    choose(
-        &mut lab,
-        Word::Event,
-        "the line between London and Tokyo is cut, Ada buys seat 7, and Chie buys seat 7",
-    );
-    play_on(&mut lab, 500);
-    assert_eq!(lab.ended()[1], 2, "both are told that the seat is theirs");
-
-    let mut lab = begun(BEGINNINGS[1], 400);
-    let lost = lab.run.session.verdicts().iter().any(|(id, verdict)| {
-        *id == "no-lost-writes" && matches!(verdict, netsplit_checkers::Verdict::Broken(_))
-    });
-    assert!(lost, "{:?}", lab.sentences());
+fn no_word_gets_around_a_lock() {
+    let mut lab = begun(WELCOME, 0);
+    let locked = Scenario { locked: Lock::ALL.into_iter().collect(), ..lab.run.session.scenario().clone() };
+    lab.load(locked.clone());
+    for word in [Word::Machines, Word::Places, Word::Rule, Word::Event] {
+        lab.choose_word(word, 1);
+        assert!(*lab.run.session.scenario() == locked, "{word:?}");
+    }
 }

@@ -3,10 +3,12 @@
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, Key};
 use netsplit_sim::setup::Pace;
+use netsplit_sim::time::Span;
 
 use crate::happening::listed;
 use crate::run::Run;
 use crate::texts::aftermath as texts;
+use crate::units;
 
 /// Each with whether it is bad news. `None` if the run is about more than one seat.
 pub(super) fn told(run: &Run, key: Key) -> Option<Vec<(String, bool)>> {
@@ -17,9 +19,11 @@ pub(super) fn told(run: &Run, key: Key) -> Option<Vec<(String, bool)>> {
         return None;
     }
     let (seat, mut buyers, mut all) = (run.shown_key(key), Vec::new(), Vec::new());
+    let mut waited = Span::ZERO;
     for (client, name) in (0..).map(ClientId).zip(&run.names.clients) {
         let tries = || own().filter(|one| one.client == client && one.call.writes().is_some());
-        if tries().any(|one| matches!(one.outcome, Outcome::Written | Outcome::Swapped)) {
+        if let Some(sale) = tries().find(|one| matches!(one.outcome, Outcome::Written | Outcome::Swapped)) {
+            waited = sale.returned?.since(sale.invoked);
             buyers.push(name.clone());
         } else if let Some(last) = tries().next_back() {
             all.push((
@@ -36,7 +40,7 @@ pub(super) fn told(run: &Run, key: Key) -> Option<Vec<(String, bool)>> {
             return holders.iter().all(Option::is_none).then(|| vec![(texts::is_free(seat), false)]);
         }
         [] => return Some(all),
-        [one] => all.insert(0, (texts::has_bought(one, seat), false)),
+        [one] => all.insert(0, (texts::has_bought(one, seat, units::span(waited)), false)),
         several => all.insert(0, (texts::have_bought(listed(several), seat), true)),
     }
     if let Some(shop) = holders.iter().position(Option::is_none) {

@@ -3,8 +3,9 @@
 use netsplit_scenario::cities::CITIES;
 use netsplit_scenario::layouts;
 use netsplit_scenario::link::{Shared, encode};
+use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::time::Time;
 
 use super::{c, cut, drag, n, page, place, press_item, push, script};
@@ -12,6 +13,8 @@ use crate::Lab;
 use crate::geometry::{Point, Rect, Size};
 use crate::keystroke::StageKey;
 use crate::stage::{Cut, Target};
+
+const LONDON: Target = Target::Site(SiteId(1));
 
 /// n1 and n2 are in Ashburn, n3 and n4 in London, and n5 is in Tokyo; each city has a client.
 fn lab() -> Lab {
@@ -31,13 +34,13 @@ fn up(lab: &Lab) -> Vec<bool> {
 }
 
 #[test]
-fn a_machine_takes_its_site_along() {
+fn a_site_is_dragged_as_one() {
     let mut lab = lab();
     let places = |lab: &Lab| [n(3), n(4), c(2)].map(|endpoint| place(lab, endpoint));
     let label = |lab: &Lab| lab.stage().links[0].label.clone().expect("it has room").1;
     let (before, far) = (places(&lab), label(&lab));
     let (from, to) = (before[0], Point::new(before[0].x + 60.0, before[0].y - 40.0));
-    drag(&mut lab, Some(Target::Endpoint(n(3))), from, to);
+    drag(&mut lab, Some(LONDON), from, to);
     let after = places(&lab);
     for (before, after) in before.iter().zip(after) {
         assert!(Point::new(before.x + 60.0, before.y - 40.0).distance(after) < 2.0, "{before:?}, {after:?}");
@@ -72,7 +75,7 @@ fn a_cable_is_all_links_between_two_sites() {
     assert_eq!(cut(&lab, n(1), n(3)), Cut::No);
     assert!(carries(&lab, n(2), n(4)) && carries(&lab, n(4), c(1)));
     // A link within a site that is cut stays cut.
-    lab.act(netsplit_sim::action::Action::Cut(n(1), n(2)));
+    lab.act(Action::Cut(n(1), n(2)));
     lab.toggle_link(n(1), n(3));
     assert!(!carries(&lab, n(1), n(2)) && !carries(&lab, n(2), n(4)));
 }
@@ -81,7 +84,7 @@ fn a_cable_is_all_links_between_two_sites() {
 fn a_site_is_lost_and_comes_back_as_one() {
     let mut lab = lab();
     let mut menu = |name: &str| {
-        lab.open_menu(Target::Endpoint(n(3)));
+        lab.open_menu(LONDON);
         press_item(&mut lab, name, 0);
         (up(&lab), script(&lab).len(), [n(1), n(3)].map(|other| cut(&lab, other, n(5))))
     };
@@ -96,8 +99,9 @@ fn a_site_is_lost_and_comes_back_as_one() {
 #[test]
 fn plates_make_room_for_each_other() {
     let near = [("paris", 2), ("london", 2), ("frankfurt", 1)];
-    let nine: Vec<(&str, usize)> = CITIES.iter().step_by(8).take(9).map(|city| (city.name, 2)).collect();
-    for (cities, width, height) in [(&near[..], 390.0, 359.0), (&near, 880.0, 560.0), (&nine, 1_240.0, 840.0)]
+    let nine: Vec<(&str, usize)> = CITIES.iter().step_by(8).take(9).map(|city| (city.name, 4)).collect();
+    for (cities, width, height) in
+        [(&near[..], 390.0, 359.0), (&near, 880.0, 560.0), (&nine, 880.0, 560.0), (&nine, 390.0, 420.0)]
     {
         let mut lab = over(cities);
         lab.resize(Size { width, height });
@@ -112,4 +116,101 @@ fn plates_make_room_for_each_other() {
             );
         }
     }
+}
+
+#[test]
+fn a_link_that_is_cut_shows_on_its_cable() {
+    let mut lab = lab();
+    lab.open_menu(Target::Link(n(1), n(3)));
+    press_item(&mut lab, "cut-one", 3);
+    let cable = &lab.stage().links[0];
+    assert!(cable.frayed && cable.cut == Cut::No);
+    assert_eq!(cable.label.as_ref().expect("it must be shown").1, "1 of 4 links cut");
+    assert_eq!(lab.run.cut_links().map(|link| (link.a, link.b)).collect::<Vec<_>>(), [(n(2), n(4))]);
+    lab.open_menu(Target::Link(n(1), n(3)));
+    press_item(&mut lab, "cut-back", 0);
+    assert_eq!(cut(&lab, n(1), n(3)), Cut::Back);
+}
+
+#[test]
+fn a_machine_moves_to_another_site_and_shares_its_fate() {
+    let mut lab = lab();
+    lab.toggle_link(n(1), n(3));
+    let mut carry = |one, to: &dyn Fn(&Lab) -> Point| {
+        let (from, to) = (place(&lab, one), to(&lab));
+        drag(&mut lab, Some(Target::Endpoint(one)), from, to);
+        super::play_on(&mut lab, 1);
+        (lab.run.site_of(one), lab.run.link(n(1), one).is_some_and(|link| link.cut_forward))
+    };
+    assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
+    let city = crate::globe::on_the_map(netsplit_scenario::cities::City::find("Delhi").expect("known").place);
+    assert_eq!(carry(n(2), &|lab| lab.run.ground.view.point(city)), (Some(SiteId(3)), false));
+    assert_eq!(lab.run.names.sites[3], "Delhi");
+}
+
+#[test]
+fn a_site_that_everybody_has_left_is_gone() {
+    let mut lab = lab();
+    for site in [0, 2] {
+        lab.open_menu(Target::Site(SiteId(site)));
+        press_item(&mut lab, "lose-site", 0);
+    }
+    [n(1), n(2), c(1)].into_iter().for_each(|one| lab.put(Target::Endpoint(one), "London"));
+    super::play_on(&mut lab, 1);
+    assert_eq!(lab.run.names.sites, ["London", "Tokyo"]);
+    assert_eq!(up(&lab), [true, true, true, true, false]);
+}
+
+#[test]
+fn inside_a_site_machines_are_to_scale_and_have_their_own_cables() {
+    let mut lab = lab();
+    lab.go_inside(Some(SiteId(1)));
+    let stage = lab.stage();
+    assert_eq!((stage.nodes.len(), stage.clients.len(), stage.plates.len(), stage.map), (2, 1, 2, None));
+    let (from, middle) = (lab.run.point_of(n(4)), lab.run.ground.view.point(lab.run.place_of(n(4))));
+    let to = Point::new(middle.x + 20.0 * lab.run.ground.view.scale, middle.y);
+    drag(&mut lab, Some(Target::Endpoint(n(4))), from, to);
+    assert_eq!(lab.run.link(n(3), n(4)).expect("there").distance_km, 20.0);
+    lab.toggle_link(n(1), n(4));
+    lab.go_inside(None);
+    assert_eq!(lab.run.cut_in(n(1), n(3)).count(), 2);
+}
+
+#[test]
+fn names_change_nothing_else_and_bad_ones_are_refused() {
+    let mut lab = lab();
+    super::play_on(&mut lab, 500);
+    let hash = lab.run.session.hash();
+    lab.rename(Target::Endpoint(n(1)), " pg main ");
+    lab.rename(LONDON, "dc2");
+    lab.retitle("Last Friday");
+    for bad in ["", "n2", "<b>"] {
+        lab.page.notices.clear();
+        lab.rename(Target::Endpoint(c(1)), bad);
+        assert_eq!(lab.page.notices.len(), 1, "{bad}");
+    }
+    super::settle(&mut lab);
+    let opened = page(&lab.own_route().expect("short").print());
+    let names = &opened.run.names;
+    assert_eq!([&names.nodes[0], &names.sites[1], &names.clients[0]], ["pg-main", "dc2", "c1"]);
+    assert_eq!(
+        (opened.run.session.scenario().title.as_str(), opened.run.session.hash()),
+        ("Last Friday", hash)
+    );
+}
+
+#[test]
+fn machines_without_sites_step_aside() {
+    let mut lab = super::lab();
+    lab.act(Action::Move(n(2), netsplit_sim::setup::Position { x_km: 5, y_km: 0 }));
+    assert!(place(&lab, n(1)).distance(place(&lab, n(2))) > 2.0 * crate::stage::NODE_RADIUS);
+}
+
+#[test]
+fn a_link_has_its_own_speed() {
+    let (abroad, mut other) = (lab(), super::lab());
+    assert!(abroad.clock.speed > other.clock.speed);
+    other.choose_speed(0);
+    other.navigate(&abroad.own_route().expect("short").print());
+    assert_eq!(other.clock.speed, abroad.clock.speed);
 }

@@ -16,6 +16,7 @@ texts! {
     overwritten(writes) = "{writes} overwritten";
     lost_and_more(writes, more) = "{writes} lost, {more} more will be";
     leader_lacks(leader) = "{leader} leads now, and doesn’t have these. When the others copy its log, they are gone.";
+    confirmed_from(name, time) = "{name}, from {time}";
     at(time, why) = "At {time} {why}.";
     EARLIER_ONES = "Earlier ones are under “Look closer”, with what the clients saw.";
     doomed(leader, writes) = "The new leader, {leader}, lacks {writes} that had been confirmed.";
@@ -27,13 +28,13 @@ texts! {
     has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
 
     // The seat
-    is_free(seat) = "Nobody has bought {seat} yet. Press a person to buy it.";
-    has_bought(name, seat) = "{name} has bought {seat}.";
+    is_free(seat) = "Nobody has bought {seat} yet. Press a person, then “Buy”.";
+    has_bought(name, seat, took) = "{name} has bought {seat}, after waiting {took}.";
     have_bought(names, seat) = "{names} were each sold {seat}.";
     waits(name) = "{name} is waiting for an answer.";
-    got_no_ticket(name) = "{name} got no ticket.";
-    SHOPS_DISAGREE = "Each shop has its own buyer’s name on the seat. Who keeps it when they can talk again?";
-    has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free.";
+    got_no_ticket(name) = "{name} got no ticket: the shop couldn’t confirm the sale.";
+    SHOPS_DISAGREE = "Each shop has its own buyer’s name on the seat. Who keeps it once they compare their lists?";
+    has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free. Let somebody buy it!";
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
-    loses(name, winner) = "{name} has a ticket and no seat. The sale to {winner} was written over it, and nobody told {name}.";
+    loses(name, winner) = "{name} has a ticket and no seat. {winner}’s sale counted as the later one and replaced it, and nobody told {name}.";
 }

@@ -37,8 +37,8 @@ texts! {
     TO = "to";
     MEANWHILE = "meanwhile";
     spoken(title, about) = "{title}. {about}";
-    NEEDS_WORK = "Nothing was measured in this time. Give the nodes a service time.";
-    NOTHING_MEASURED = "Nothing was measured in this time. Play on, or show more of the run.";
+    NEEDS_WORK = "There is no data for this period. Give the nodes a service time.";
+    NOTHING_MEASURED = "There is no data for this period. Play on, or show more of the run.";
     LATENCY_MS = "Latency, ms";
     OPERATIONS = "operations";
     SUCCEEDED = "succeeded";
@@ -104,7 +104,7 @@ texts! {
     spoken_latency(count, failed) = "Latency of {count} operations over time, in milliseconds; {failed} got no \
         result.";
     from_to(from, to) = "{from} to {to}";
-    MEDIANS = "Median latency in each slice of this time.";
+    MEDIANS = "Median latency in each interval.";
     WHEN = "when";
 
     // Time to visible
@@ -115,7 +115,7 @@ texts! {
     written(key, value) = "{key} = {value}";
     LATEST_WRITES = "How long the latest writes took to be acknowledged, and to show on each replica.";
     VISIBLE_ABOUT = "ms from a write’s call until each replica shows it";
-    VISIBLE_SPOKEN = "When each replica showed the latest writes, the newest first.";
+    VISIBLE_SPOKEN = "When each write became visible on each replica. The newest write comes first.";
     NO_WRITE_YET = "No replica shows a write yet.";
 
     // Percentiles and nines

@@ -28,8 +28,10 @@ texts! {
     SYNCHRONOUS = "PostgreSQL, synchronous";
     ONE_FIRST = "One answers at once, and the copies follow.";
     ASYNCHRONOUS = "PostgreSQL, asynchronous";
+    ONE_COPY = "One decides, and one copy must answer.";
+    ANY_ONE = "PostgreSQL with ANY 1";
     SOME_COPIES = "One decides, and some copies must answer.";
-    SEMISYNCHRONOUS = "MySQL, semisynchronous";
+    SEMISYNCHRONOUS = "Semisynchronous replication";
     MAJORITY = "The majority decides.";
     RAFT = "Raft, as in etcd and Consul";
     EACH_FIRST = "Each answers at once, and tells the others later.";
@@ -68,7 +70,7 @@ texts! {
     takes_over(name) = "{name} takes over";
     THE_RUN_CHANGES = "the set-up is changed";
     both(first, last) = "{first}, and {last}";
-    after_much(last) = "a lot happens, and finally {last}";
+    after_much(first, last) = "{first}, more happens, and finally {last}";
 }
 
 pub(crate) const NUMBERS: [&str; 10] =

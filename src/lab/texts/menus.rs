@@ -165,7 +165,7 @@ texts! {
     KEYS = "Keys";
     KEYS_HELP = "How many keys the store has.";
     SEED = "Seed";
-    SEED_HELP = "Everything random follows from it. The same seed gives the same run on every machine.";
+    SEED_HELP = "The seed decides every random choice. The same seed gives the same run on every machine.";
     SHARDING = "Sharding";
     SHARDING_HELP = "Which nodes hold which keys.";
     NO_SHARDING = "off: every node has all keys";
@@ -184,7 +184,7 @@ texts! {
     FAULTS_FROM = "From";
     FAULTS_FROM_HELP = "When the first one may start. Left blank: now.";
     FAULTS_FOR = "For";
-    FAULTS_FOR_HELP = "After this time everything is repaired.";
+    FAULTS_FOR_HELP = "All faults end at this time.";
     FAULTS_SEED_HELP = "Another seed gives different faults of the same kind.";
     RUNS_FOR = "Runs for";
     RUNS_FOR_HELP = "Average time between two crashes of a node (MTBF).";

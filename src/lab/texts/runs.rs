@@ -21,6 +21,7 @@ texts! {
     none_since(change, what, client) = "Since {change}, no new {what}{client} has been answered.";
     none_yet_since(change, what, client) = "Since {change}, no new {what}{client} has been answered yet.";
     from_site(took, site) = "{took} from {site}";
+    OR = " or ";
     from_client(client) = " from {client}";
     before(change, what, took) = "Before {change}, a {what} took about {took}.";
     now_takes(took) = "takes about {took}";

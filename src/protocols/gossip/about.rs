@@ -85,7 +85,7 @@ pub(super) fn about() -> About {
         messages: kinds(&[
             ("Offer", "The sender says what it knows, so that the other node can ask for the rest."),
             ("Ask", "Says what the sender knows, and asks for what it lacks."),
-            ("Compare", "Says what the sender knows. Both nodes then get what they lack."),
+            ("Compare", "Lists what the sender has, so that the two can swap what is missing."),
             ("News", "The changes the other node is missing."),
             ("Rumours", "The sender passes on changes that may still be news."),
             ("Ask rumours", "Asks the other node for its rumours."),

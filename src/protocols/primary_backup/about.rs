@@ -112,7 +112,7 @@ fn parameters() -> Vec<Parameter> {
         count(
             "phi",
             "Suspect at phi",
-            "How unusual a delay has to be for phi accrual: at 1 it is wrong about once in 10 heartbeats, at 2 once in 100.",
+            "How late a heartbeat must be to raise suspicion. 1 gives about one false alarm in 10 heartbeats, and 2 gives one in 100.",
             [1, 16, 8],
         ),
         time(

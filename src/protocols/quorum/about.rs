@@ -51,7 +51,7 @@ pub(super) fn about() -> About {
         notes: kinds(&[
             ("read repaired", "A read found stale replicas, and sends them the newest version."),
             ("sloppy write", "Another node stands in for a silent replica."),
-            ("hint stored", "A stand-in keeps a write for the silent owner."),
+            ("hint stored", "The key’s owner isn’t answering, so another node holds the write for it."),
             ("hint handed over", "The owner has the write that was kept for it."),
             ("siblings made", "This copy now holds concurrent values of a key."),
             ("siblings resolved", "This copy holds a single value for the key again."),

@@ -24,12 +24,12 @@ const NOTES: &[(&str, &str)] = &[
     ("map changed", "There is a new version of the shard map."),
     ("refused a change", "The data can't be sharded like that."),
     ("sealed", "This copy stops serving, because its shard is being replaced."),
-    ("installed", "This copy has all the data that its shard starts with."),
+    ("installed", "This copy has received its shard’s initial data."),
     ("took over", "The new shard now serves its keys."),
     ("stale map", "A request used an old version of the shard map."),
     ("waits for its shard", "A request waits until its shard is ready here."),
     ("partial answer", "Some shards were too slow, so the query was answered without them."),
-    ("split a range", "A range was too large or too hot."),
+    ("split a range", "A range of keys had too much data or traffic."),
     ("joined ranges", "Two small neighbouring ranges became one."),
     ("took a node out", "A node was silent for too long, so others take over its shards."),
     ("resumed a transfer", "After a crash, a transfer carries on from where it stopped."),
@@ -40,7 +40,7 @@ const TIMERS: &[(&str, &str)] = &[
     ("Step", "Take the next step of a move."),
     ("Retry", "Send again whatever got no answer."),
     ("Linger", "Send the messages gathered so far."),
-    ("Deadline", "Answer a query with what has arrived."),
+    ("Deadline", "Answer a query from the replies so far."),
 ];
 
 const MESSAGES: &[(&str, &str)] = &[
@@ -51,7 +51,7 @@ const MESSAGES: &[(&str, &str)] = &[
     ("Map", "The shard map says which nodes hold which keys."),
     ("Want map", "Asks for a newer shard map."),
     ("Report", "Tells the map keeper that a node is running, and what it has served."),
-    ("Alive", "The map keeper says which nodes it thinks are running."),
+    ("Alive", "The node that keeps the shard map lists the nodes that seem to be up."),
     ("Pull", "A new member of a shard asks an old one for the next keys."),
     ("Parcels", "An old member of a shard sends keys to a new one."),
     ("Seal", "Tells an old member to stop serving a shard."),

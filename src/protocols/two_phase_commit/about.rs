@@ -81,7 +81,7 @@ pub(super) fn about() -> About {
         notes: kinds(&[
             ("waits for a key", "A transaction holds the key, so the request has to wait."),
             ("aborted", "The coordinator decides that nothing is written."),
-            ("in doubt", "It has said yes and does not know the verdict, so it asks."),
+            ("in doubt", "It voted yes, and now asks whether the transaction committed."),
             ("settled a doubt", "It tells another participant the verdict."),
             ("read its log", "After a crash it goes on with the transactions that its log says are open."),
         ]),

@@ -1,12 +1,21 @@
 //! What one answer's time was spent on: a bar for each part, one behind the other. A coin on a bar halves it.
 
+use super::clock;
 use crate::film::Parts;
 use crate::picture::Stage;
-use crate::shape::{At, Shape, Touch, at, circle, group, rect, text};
+use crate::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 use crate::talk::Press;
 use crate::texts;
 
 const NAMES: [&str; 4] = [texts::MACHINE, texts::DISK, texts::LINE, texts::DISTANCE];
+
+/// In front of each bar: a computer, a disk, a funnel, the globe.
+const SIGNS: [&str; 4] = [
+    "M-12 -10H12V6H-12ZM0 6V11M-7 11H7",
+    "M-11 -11H7L11 -7V11H-11ZM-6 -11V-4H5V-11M-6 11V2H6V11",
+    "M-12 -11H12L3 1V12L-3 9V1Z",
+    "M0 -12A12 12 0 0 0 0 12A12 12 0 0 0 0 -12Q-11 0 0 12Q11 0 0 -12M-11 -4H11M-11 4H11",
+];
 
 /// An answer that is shorter than this looks short.
 const SHORT_MS: f64 = 150.0;
@@ -16,8 +25,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.below;
     let row = (bottom - top) / 4.0;
     let (from, to) =
-        if stage.places.wide { (left + 150.0, right - 170.0) } else { (left + 96.0, right - 84.0) };
+        if stage.places.wide { (left + 190.0, right - 170.0) } else { (left + 118.0, right - 84.0) };
     let scale = (to - from) / stage.player.longest.max(SHORT_MS);
+    let sign = if stage.places.wide { 1.5 } else { 0.85 };
     let (mut begins, mut sum) = (0.0, 0.0);
     let mut shapes = Vec::new();
     for (index, ms) in Parts::all(parts).into_iter().enumerate() {
@@ -25,7 +35,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let (start, width) = (from + begins * scale, (ms * scale).max(2.0));
         let mut bar = vec![
             rect("hit", ((left + right) / 2.0, middle), (right - left, row), 0.0),
-            text("part-name", (left + (from - left) / 2.0, middle + 6.0), NAMES[index]),
+            text("part-name", ((left + from) / 2.0 - 14.0 * sign, middle + 6.0), NAMES[index]),
+            group("", at(start - 17.0 * sign, middle, sign), vec![path("outline", SIGNS[index])]),
             rect("bar", (start + width / 2.0, middle), (width, row * 0.66), 4.0),
             text(
                 "ms",
@@ -33,6 +44,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
                 format!("{:.0}", ms.round()),
             ),
         ];
+        if NAMES[index] == texts::DISTANCE {
+            bar.push(path("road-line", format!("M{start:.0} {middle:.0}h{width:.0}")));
+        }
         let knob = stage.scene.knobs.iter().position(|knob| knob.at == Some(index));
         let touch = knob
             .filter(|_| stage.player.can_turn())
@@ -58,6 +72,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     }
     let middle =
         if stage.places.wide { (640.0, top - 14.0) } else { ((left + right) / 2.0 + 30.0, top - 8.0) };
+    let beside = at(middle.0 + if stage.places.wide { -130.0 } else { 100.0 }, middle.1 - 8.0, 0.6 * sign);
+    shapes.push(clock::draw("ada", beside, 0.9 * sum * scale / (to - from)));
     shapes.push(text("sum", middle, texts::in_milliseconds(format_args!("{sum:.0}"))));
     shapes
 }

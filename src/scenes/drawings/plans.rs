@@ -20,7 +20,7 @@ const SIZE: (f64, f64) = (400.0, 240.0);
 const TEAR: &str = "M193 0l-6 22l11 20l-14 26l12 24l-9 26l13 22l-14 28l10 24l-8 22l6 26H210l8 -24l-9 -24l11 -26l-13 -26l10 -24l-12 -24l13 -28l-9 -22l11 -24l-8 -18Z";
 /// Around the window, so that the seat in it is seen to burn.
 const FLAMES: [(f64, f64, f64); 5] =
-    [(32.0, 82.0, 0.55), (76.0, 80.0, 0.75), (120.0, 82.0, 0.5), (28.0, 216.0, 0.8), (124.0, 218.0, 0.9)];
+    [(32.0, 102.0, 0.55), (76.0, 100.0, 0.75), (120.0, 102.0, 0.5), (28.0, 216.0, 0.8), (124.0, 218.0, 0.9)];
 
 /// What came of one plan so far.
 struct Night {
@@ -147,7 +147,7 @@ fn fire(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
         shapes.push(figure(stage, who, at(200.0, 120.0, 1.15), mood, false));
         shapes.push(pass(stage.colour(who), At { turn: -3.0, ..at(200.0, 192.0, 0.9) }));
         if !is_known {
-            shapes.push(path("void", "M168 168L232 216M232 168L168 216"));
+            shapes.push(group("void", At::default(), vec![path("rip", "M168 168L232 216M232 168L168 216")]));
         }
     }
     shapes

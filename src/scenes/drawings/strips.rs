@@ -4,11 +4,11 @@ use netsplit_sim::ids::ClientId;
 
 use super::machine;
 use super::person::{Mood, figure};
-use super::shop::plate;
+use super::shop::{front, plate};
 use crate::film::{Film, Shot, gaps, share};
 use crate::picture::Stage;
 use crate::scene::Below;
-use crate::shape::{Shape, at, rect, text};
+use crate::shape::{Shape, at, circle, rect, text};
 use crate::texts;
 
 /// How many rules fit.
@@ -65,8 +65,24 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let (x, y) = middle(area(number, 0.0));
         shapes.push(machine::draw(stage.shot, number, at(x, y, if wide { 1.3 } else { 0.95 })));
     }
-    for (number, (words, ..)) in tried.iter().enumerate() {
+    for (number, (words, film, _)) in tried.iter().enumerate() {
         let (x, y) = middle(area(machines + number, 20.0));
+        // Under the shop's awning, a lamp for each machine that it needs. On a phone the words take all the room.
+        let needed = needed(film).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
+        let x = if let Some(needed) = needed {
+            shapes.push(front(stage, at(x + 60.0, y, 0.56), "", &[]));
+            let lamp = |lamp| {
+                circle(
+                    if lamp < needed { "lamp" } else { "lamp out" },
+                    (x + 42.0 + 18.0 * lamp as f64, y + 10.0),
+                    7.0,
+                )
+            };
+            shapes.extend((0..machines).map(lamp));
+            x - 32.0
+        } else {
+            x
+        };
         let first = y + 6.0 - 8.5 * (words.len() as f64 - 1.0);
         let line = |(line, word): (usize, &&str)| text("row-name", (x, first + 17.0 * line as f64), *word);
         shapes.extend(words.iter().enumerate().map(line));
@@ -84,6 +100,15 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         shapes.push(plate(sign, if is_open { texts::SIGN_OPEN } else { texts::SIGN_CLOSED }, is_open));
     }
     shapes
+}
+
+/// The fewest running machines with which the shop was mostly open.
+fn needed(film: &Film) -> Option<usize> {
+    let (machines, whole) = (film.shots[0].shops.len(), shown_ns(film, f64::INFINITY));
+    let running = |shot: &Shot| (0..machines).filter(|number| machine::runs(shot, *number)).count();
+    let time =
+        |count, open| share(&film.shots, whole, |shot| running(shot) == count && is_open(shot) == open);
+    (1..=machines).find(|count| whole > 0.0 && time(*count, true) > time(*count, false))
 }
 
 /// How much of the run has been shown.

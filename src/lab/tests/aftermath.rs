@@ -1,0 +1,152 @@
+//! What the page says of a cut is what then happens.
+
+use netsplit_scenario::{Scenario, layouts};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::OpId;
+
+use super::{c, lab, n, play_on, press_item, settle};
+use crate::compare::To;
+use crate::examples::{BEGINNINGS, place_of};
+use crate::headline::Word;
+use crate::stage::Target;
+use crate::{Effect, Lab, rules};
+
+fn begun(number: usize) -> Lab {
+    let mut lab = lab();
+    lab.choose_example(place_of(BEGINNINGS[number]));
+    lab
+}
+
+/// Under every rule the leader's city is cut off, and where a person can, one makes another node the primary.
+#[test]
+fn exactly_the_writes_that_will_be_lost_are_lost() {
+    let mut foreseen = 0;
+    for rule in rules::RULES {
+        for seed in 0..25 {
+            let mut lab = lab();
+            let cluster = layouts::dealt("single-copy", layouts::THREE_CONTINENTS, 3 + seed as usize % 3);
+            assert!(lab.load(Scenario { seed, ..rule.over(&cluster).0 }));
+            play_on(&mut lab, 2_000 + 37 * seed);
+            lab.choose_word(Word::Event, 1);
+            play_on(&mut lab, 300);
+            if lab.choices(Word::Event)[0].says.ends_with("takes over") {
+                lab.choose_word(Word::Event, 0);
+            }
+            let mut doomed: Vec<OpId> = Vec::new();
+            for step in 0..60 {
+                if step == 20 {
+                    lab.act(Action::HealAll);
+                }
+                play_on(&mut lab, 100);
+                doomed.extend(lab.run.doomed().into_iter().flat_map(|(_, writes)| writes));
+            }
+            let machine = lab.run.session.machine();
+            let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);
+            assert!(doomed.iter().all(is_lost), "{}, seed {seed}", rule.system);
+            // What is confirmed and lost between two looks can't have been foreseen.
+            for loss in machine.losses().iter().filter(|loss| !doomed.contains(&loss.op)) {
+                let told = machine.history().operations[loss.op.index()].returned.expect("acknowledged");
+                assert!(loss.certain.since(told).as_ms() < 100.0, "{}, seed {seed}", rule.system);
+            }
+            assert!(rule.protocol != "raft" || doomed.is_empty());
+            foreseen += machine.losses().len();
+        }
+    }
+    assert!(foreseen > 100, "{foreseen}");
+}
+
+#[test]
+fn the_list_and_the_fork_stay_after_the_repair() {
+    let mut lab = begun(1);
+    assert!(lab.lost().is_none() && lab.stage().lands.is_empty());
+    play_on(&mut lab, 3_000);
+    let stage = lab.stage();
+    assert_eq!(stage.plates.iter().map(|plate| plate.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
+    let coming = lab.lost().expect("there are two primaries");
+    assert!(coming.title.ends_with("writes will be lost"), "{}", coming.title);
+    let (who, values) = coming.list(&lab.run)[0].1[0].clone();
+    assert_eq!((&who[..3], values.split(", ").count()), ("Ada", coming.count));
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 3_000);
+    let lost = lab.lost().expect("they stay lost");
+    assert!(lost.title.ends_with("writes lost") && lost.list(&lab.run)[0].1[0].1.starts_with(&values));
+    let [(from, to)] = lost.fork(&lab.run).branches[..] else { panic!("one branch") };
+    assert!(0.3 < from && from < to && to < 0.9, "{from} to {to}");
+    assert!(lab.sides().is_empty());
+    lab.present_run();
+    assert!(lab.lost().is_none(), "the class guesses first");
+}
+
+#[test]
+fn one_cut_cable_of_three_makes_no_sides() {
+    let mut lab = begun(2);
+    lab.toggle_link(n(1), n(3));
+    assert!(lab.sides().is_empty());
+    lab.toggle_link(n(2), n(3));
+    assert_eq!(lab.sides()[1], (1, "Tokyo: 1 of 5 machines, no majority".to_owned()));
+}
+
+#[test]
+fn the_entries_of_a_leader_that_was_cut_off_are_seen_to_go() {
+    let mut lab = begun(2);
+    lab.choose_word(Word::Event, 1);
+    play_on(&mut lab, 3_000);
+    let [(_, old), (_, new)] = lab.parting().expect("the logs part").logs;
+    assert!(old[0] == new[0] && old[1].is_doomed && old[1].term < new[1].term, "{old:?} {new:?}");
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 1_000);
+    let [(_, replaced), _] = lab.parting().expect("they stay in sight").logs;
+    assert_eq!(replaced, new);
+    assert!(lab.lost().is_none());
+}
+
+#[test]
+fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
+    let mut lab = begun(0);
+    let said = |lab: &mut Lab| lab.sentences().into_iter().map(|one| one.text).collect::<Vec<_>>().join(" ");
+    lab.toggle_link(n(1), n(2));
+    for person in [c(2), c(1)] {
+        lab.open_menu(Target::Endpoint(person));
+        press_item(&mut lab, "write", 0);
+        play_on(&mut lab, 2_000);
+    }
+    assert!(said(&mut lab).starts_with("Ada and Chie were each sold seat 7. Each shop"));
+    lab.toggle_link(n(1), n(2));
+    play_on(&mut lab, 2_000);
+    assert!(
+        said(&mut lab).contains("the seat is Ada’s. Chie has a ticket and no seat"),
+        "{}",
+        said(&mut lab)
+    );
+    lab.choose_word(Word::Rule, 0);
+    settle(&mut lab);
+    assert!(said(&mut lab).contains("Chie got no ticket"), "{}", said(&mut lab));
+}
+
+#[test]
+fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
+    let mut lab = begun(1);
+    play_on(&mut lab, 3_000);
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 3_000);
+    lab.begin_comparison();
+    assert_eq!(lab.side_titles()[1], "B: PostgreSQL, asynchronous");
+    lab.does(To::Page, &|lab| lab.make_preset(0));
+    settle(&mut lab);
+    assert_eq!(lab.side_titles(), ["A: PostgreSQL, asynchronous", "B: PostgreSQL, synchronous"]);
+    let table = lab.compare_table();
+    let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
+    assert_eq!(gist, ["thrown_away_writes", "availability_by_time"]);
+}
+
+#[test]
+fn a_saved_picture_says_what_it_shows() {
+    let mut lab = begun(2);
+    lab.caption_moment(lab.run.session.now(), "Before <the> cut");
+    let effects = lab.does(To::Page, &|lab| lab.save_diagram("svg"));
+    let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
+    assert!(
+        text.contains(">Raft over three continents at 1.980 s</text>")
+            && text.contains("Before &lt;the&gt; cut")
+    );
+}
