@@ -165,7 +165,8 @@ assets: $(NETSPLIT_CLI)
 	@cp -R static/fonts static/*.js static/*.svg $(INTO)/static
 	@cp -R src/protocols/. $(INTO)/source
 	@cat $(STYLES) > $(INTO)/style.css
-	@cp theatre.html lab.html 404.html static/front.css $(INTO)/
+	@cp theatre.html lab.html 404.html static/front.css static/course.css static/ticket.html $(INTO)/
+	@$(NETSPLIT_CLI) course static/course > $(INTO)/course.html
 	@$(NETSPLIT_CLI) lessons static/scenes > $(INTO)/lessons.new
 	@$(NETSPLIT_CLI) scenes static/scenes > $(INTO)/theatre.new
 	@$(NETSPLIT_CLI) scenes static/scenes --first > $(INTO)/scenes.new

@@ -114,6 +114,9 @@ Examples:
     /// Pack the terms of a folder for the theatre, with the runs that show them.
     #[command(after_help = "Example:\n  netsplit terms static/terms")]
     Terms { folder: String },
+    /// Check a folder of ready lessons for a class, and print their page.
+    #[command(after_help = "Example:\n  netsplit course static/course")]
+    Course { folder: String },
     /// Print the link of a scenario.
     #[command(after_help = "Example:\n  netsplit link my.toml --until 3s")]
     Link {

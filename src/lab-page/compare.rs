@@ -7,7 +7,7 @@ use netsplit_lab::compare::{Side, Sides};
 use crate::fields::toggle;
 use crate::prelude::*;
 
-pub(crate) use table::ComparePanel;
+pub(crate) use table::{ComparePanel, gist};
 
 pub(crate) const PANEL: Tab =
     Tab { is_there: Lab::is_comparing, ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB) };

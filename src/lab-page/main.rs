@@ -39,6 +39,7 @@ mod texts;
 mod timebar;
 mod timeline;
 mod voice;
+mod wall;
 mod workers;
 
 #[cfg(test)]

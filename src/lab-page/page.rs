@@ -7,7 +7,7 @@ use crate::icons::{Icon, button, icon};
 use crate::overview::{Overview, Sentences};
 use crate::panels::{self, BELOW, BESIDE};
 use crate::prelude::*;
-use crate::present;
+use crate::wall;
 
 /// Newcomers see only the ways out and sharing; the rest is in a menu.
 #[component]
@@ -105,6 +105,11 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         };
     }
     let shown = shown.unwrap_or(&BESIDE[0]);
+    let present = lab.present();
+    let is_talk = present.on
+        && (present.hides()
+            || !present.showing.stops.is_empty()
+            || present.entry().is_some_and(|slide| slide.has_bet()));
     let choice = |tab: &Tab| {
         let (panel, is_on) = (tab.panel, shown.panel == tab.panel);
         toggle(format!("panel-{}", panel.0), tab.title, is_on, live.press(move |lab| lab.show_panel(panel)))
@@ -115,12 +120,11 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         <aside class="panels" id="inside" tabindex="-1" aria-label={shown.shows}>
             <h2 class="unseen">{ shown.shows }</h2>
             <div {class} role="group" aria-label={texts::PANELS}>{ for BESIDE.iter().filter(is_there).map(choice) }</div>
-            if lab.present().hides() {
-                { present::hidden_outcome(lab) }
-            } else if lab.present().on && !lab.page().tools && lab.shown().panel == Panel::OVERVIEW {
-                <Sentences live={live.clone()} />
-            } else {
-                { (shown.view)(live) }
+            if is_talk { { wall::talk(lab, live) } }
+            if !present.hides() && (present.showing.is_live || !is_talk) {
+                if present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE) {
+                    <Sentences live={live.clone()} />
+                } else { { (shown.view)(live) } }
             }
         </aside>
     }

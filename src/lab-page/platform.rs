@@ -7,6 +7,7 @@ use js_sys::Promise;
 use js_sys::futures::spawn_local;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
+use netsplit_lab::present;
 use netsplit_lab::saved::{self, StoredRuns};
 use netsplit_lab::stage::Target;
 use netsplit_lab::telling::Telling;
@@ -65,7 +66,11 @@ fn matches(query: &str) -> bool {
 
 /// Runs are kept for this tab only, preferences for all tabs.
 fn storage(key: &str) -> Option<web_sys::Storage> {
-    let storage = if key == saved::STORED { window().session_storage() } else { window().local_storage() };
+    let storage = if matches!(key, saved::STORED | present::ON_THE_WALL) {
+        window().session_storage()
+    } else {
+        window().local_storage()
+    };
     storage.ok().flatten()
 }
 
@@ -132,7 +137,8 @@ pub(crate) fn stage_scale(stage: &Element) -> f64 {
     if matches!(stage.closest(".in-embed"), Ok(Some(_))) {
         (width / 420.0).min(height / 300.0).clamp(0.45, 1.0)
     } else if matches!(stage.closest("[data-present]"), Ok(Some(_))) {
-        (width / 560.0).clamp(1.0, 2.0)
+        // By the wall and not by the stage: the back row is no nearer when two runs share it.
+        document().document_element().map_or(1.0, |wall| f64::from(wall.client_width()) / 960.0).max(1.0)
     } else if matches!(stage.closest(".crowd"), Ok(Some(_))) {
         // Dozens of nodes have to fit; their names don't matter.
         (width / 1100.0).min(height / 720.0).clamp(0.36, 2.0)

@@ -1,15 +1,15 @@
-//! In front of a class: the panel that prepares a list of runs, and the bar and the hidden outcome while presenting.
+//! In front of a class: the panel that prepares a list of runs, and the bar while presenting.
 
 #[cfg(test)]
 mod tests;
 
 use netsplit_lab::keystroke::Keystroke;
 use netsplit_lab::present::Step;
-use netsplit_lab::present::list::{self, Entry, RUNS, WORDS};
+use netsplit_lab::present::list::{self, ANSWERS, RUNS, Slide, View, WORDS};
 use netsplit_lab::{Effect, Route};
 use web_sys::{HtmlElement, HtmlInputElement};
 
-use crate::fields::{press, use_drawn};
+use crate::fields::{options, press, toggle, use_drawn};
 use crate::icons::{Icon, button, closer, sign};
 use crate::prelude::*;
 
@@ -25,6 +25,12 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "PageDown" if presents => Some(Lab::tell_on),
             "PageUp" if presents => Some(Lab::tell_back),
             "b" | "." if presents && !types => Some(Lab::toggle_black),
+            "1" if presents && !types => Some(|lab| lab.count_hands(Some(0))),
+            "2" if presents && !types => Some(|lab| lab.count_hands(Some(1))),
+            "3" if presents && !types => Some(|lab| lab.count_hands(Some(2))),
+            "0" if presents && !types && lab.present().showing.tally != [0; ANSWERS] => {
+                Some(|lab| lab.count_hands(None))
+            }
             "F5" if presents => Some(Lab::leave_wall),
             "F5" => Some(Lab::present_list),
             // The menu closes first.
@@ -62,25 +68,30 @@ fn bar(lab: &Lab, live: &Live) -> Html {
     let present = lab.present();
     let (at, question) = (present.at, present.question());
     let title = present.entry().map_or(&lab.run().session.scenario().title, |entry| &entry.title);
-    let is_last = present.step == Step::Revealed && present.next_run().is_none();
+    let is_last = lab.is_decided() && present.next_run().is_none();
     let (step, forward) = match present.step {
         Step::Hidden if !question.is_empty() => ("hidden", texts::ASK),
         Step::Hidden => ("hidden", texts::REVEAL),
         Step::Asked => ("asked", texts::REVEAL),
+        Step::Revealed if !lab.is_decided() => ("revealed", texts::PLAY_ON),
         Step::Revealed => ("revealed", if is_last { texts::THE_END } else { texts::NEXT_RUN }),
     };
+    let forward = if present.showing.is_live { texts::BACK_TO_THE_LESSON } else { forward };
+    let view = present.entry().map(|slide| slide.view).filter(|view| *view != View::Cluster);
+    let other = view.map(|view| if view == present.showing.view { View::Cluster } else { view });
     let is_start = present.step == Step::Hidden && at.is_none_or(|at| at == 0);
     html! {
         <section class="present-bar" aria-label={texts::PRESENTATION} data-step={step} data-blank={present.blank.to_string()}>
             <h1>{ if title.is_empty() { texts::THIS_RUN } else { title } }
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list.len()) }</span> }
             </h1>
-            if present.step == Step::Hidden {
+            if present.step == Step::Hidden && !present.entry().is_some_and(Slide::has_bet) {
                 { words(live, ("present-question", texts::QUESTION.to_owned(), question), move |lab, text| lab.ask_class(at, &text)) }
             }
             <div class="present-keys">
+                { for other.map(|view| press("present-view", texts::WALL_VIEWS[view as usize], live.press(Lab::toggle_wall_view))) }
                 <button type="button" data-control="present-back" disabled={is_start} onclick={live.press(Lab::tell_back)}>{ texts::BACK }</button>
-                <button type="button" class="present-next" data-control="present-next" disabled={is_last}
+                <button type="button" class="present-next" data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
                     onclick={live.press(Lab::tell_on)}>{ forward }</button>
                 { press("present-blank", texts::BLACK, live.press(Lab::toggle_black)) }
                 { press("present-fullscreen", texts::FULL_SCREEN, live.press(|lab| lab.ask(Effect::FullScreen))) }
@@ -90,20 +101,6 @@ fn bar(lab: &Lab, live: &Live) -> Html {
                 <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={live.press(Lab::toggle_black)}></button>
             }
         </section>
-    }
-}
-
-/// Shown instead of verdicts, charts and figures until they are revealed.
-pub(crate) fn hidden_outcome(lab: &Lab) -> Html {
-    let question = lab.present().question();
-    html! {
-        <div class="present-hidden" data-hidden="outcome" role="status">
-            if lab.present().step == Step::Asked && !question.is_empty() {
-                <p class="present-question">{ question }</p>
-            } else {
-                <p>{ texts::OUTCOME_HIDDEN }</p>
-            }
-        </div>
     }
 }
 
@@ -142,6 +139,7 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
                 { press("present-run", texts::PRESENT_RUN, live.press(Lab::present_run)) }
                 <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={live.press(Lab::present_list)}>{ texts::PRESENT_LIST }</button>
             </p>
+            <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a></p>
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
             <ol class="present-list">{ for list.iter().enumerate().map(|(index, one)| row(index, list.len(), one, live)) }</ol>
@@ -161,12 +159,35 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn row(index: usize, of: usize, entry: &Entry, live: &Live) -> Html {
-    let (place, address) = (index + 1, entry.route().print());
+fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
+    let (place, address) = (index + 1, list::route(entry).print());
+    let answer = |(number, text): (usize, &String)| {
+        let write = move |lab: &mut Lab, text: String| {
+            lab.change_entry(index, |slide| slide.answers[number] = list::shortened(&text))
+        };
+        let mark = live.press(move |lab| {
+            lab.change_entry(index, |slide| {
+                slide.right = Some(number).filter(|_| slide.right != Some(number))
+            })
+        });
+        html! {
+            <p class="row">{ words(live, ("entry-answer", texts::answer_number(number + 1), text), write) }
+                { toggle("entry-right", texts::IS_RIGHT, entry.right == Some(number), mark) }</p>
+        }
+    };
     html! {
         <li key={format!("{index}-{address}")} data-entry={place.to_string()}>
             { words(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, text| lab.title_listed(index, &text)) }
             { words(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, text| lab.ask_class(Some(index), &text)) }
+            <details data-control="entry-more">
+                <summary>{ texts::ANSWERS_AND_VIEW }</summary>
+                { for entry.answers.iter().enumerate().map(answer) }
+                <select data-control="entry-view" aria-label={texts::ON_THE_WALL}
+                    onchange={live.enter(move |lab, name| lab.change_entry(index, |slide| slide.view = View::find(&name).unwrap_or_default()))}>
+                    { options(View::ALL.map(|view| (view.name(), texts::WALL_VIEWS[view as usize])), entry.view.name()) }
+                </select>
+                <p class="small">{ texts::STOPS_AT_BOOKMARKS }</p>
+            </details>
             <div class="present-tools">
                 { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, live.press(move |lab| lab.swap_listed(index.saturating_sub(1)))) }
                 { sign("↓".into(), texts::move_down(place), "entry-down", place == of, live.press(move |lab| lab.swap_listed(index))) }

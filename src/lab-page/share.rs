@@ -112,7 +112,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
 }
 
 /// Always dark on white, or a reader can't read it.
-fn squares(code: &Code) -> Html {
+pub(crate) fn squares(code: &Code) -> Html {
     html! {
         <svg class="squares" viewBox={format!("0 0 {0} {0}", code.side)} shape-rendering="crispEdges" role="img"
             aria-label={texts::QR_CODE_OF_LINK}>

@@ -5,6 +5,8 @@ use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use netsplit_lab::Route;
 use netsplit_lab::effect::Effect;
+use netsplit_lab::present::ON_THE_WALL;
+use netsplit_lab::present::list::View;
 use netsplit_lab::state::Tone;
 use web_sys::Element;
 
@@ -28,6 +30,7 @@ use crate::share::{self, LockedLine, ShareCard, embed_foot};
 use crate::stage_host::StageHost;
 use crate::timebar::{Moving, TimeBar};
 use crate::voice::Voice;
+use crate::wall::WallView;
 use crate::workers::Workers;
 
 const FRAME_BUDGET_MS: f64 = 6.0;
@@ -70,7 +73,13 @@ impl Component for Shell {
         if preferences.left.number.is_none() {
             lab.welcome(&platform::hash());
         }
-        let effects = lab.does(To::Page, &|lab| lab.take_stored(platform::stored));
+        let effects = lab.does(To::Page, &|lab| {
+            lab.take_stored(platform::stored);
+            if let Some(stored) = platform::stored(ON_THE_WALL).filter(|_| preferences.left.number.is_some())
+            {
+                lab.return_to_wall(&stored);
+            }
+        });
         let live = Live::new(lab, ctx.link().callback(Msg::Do));
         let page = live.to(To::Page);
         let mut shell = Self {
@@ -121,6 +130,8 @@ impl Component for Shell {
             lab.chapter().is_crowded().then_some("crowd"),
             route.is_embed().then_some("in-embed"),
             titles.is_some().then_some("comparing"),
+            (lab.present().on && lab.present().showing.view != View::Cluster).then_some("other-view"),
+            lab.present().hides().then_some("hides"),
             calm.then_some("calm")
         );
         let notices = || html! { <Notices live={page.clone()} /> };
@@ -141,6 +152,7 @@ impl Component for Shell {
                                 stage.view(live, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
+                        if lab.present().on { <WallView live={page.clone()} /> }
                         <div class="caption-row" hidden={route.is_chapter() && lab.page().notices.is_empty()}>
                             <Aftermath live={page.clone()} />
                             <Caption live={live.clone()} />

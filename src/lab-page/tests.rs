@@ -28,7 +28,7 @@ use crate::live::Live;
 use crate::menu::MenuView;
 use crate::page::{Below, Beside, Caption, Top};
 use crate::panels::{BELOW, BESIDE, find};
-use crate::present::{PresentView, hidden_outcome};
+use crate::present::PresentView;
 use crate::share::{LockedLine, ShareCard};
 use crate::stage_host::StageHost;
 use crate::timebar::TimeBar;
@@ -132,7 +132,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("share", |live| html! { <ShareCard live={live.to(To::Page)} /> }),
     ("locked", |live| html! { <LockedLine live={live.to(To::Page)} /> }),
     ("present", |live| html! { <PresentView live={live.to(To::Page)} /> }),
-    ("hidden", |live| hidden_outcome(&live.read())),
+    ("hidden", |live| crate::wall::talk(&live.read(), &live)),
     ("notices", |live| html! { <Notices live={live.to(To::Page)} /> }),
     ("help", |live| html! { <Help live={live.to(To::Page)} /> }),
     ("compare-bar", |live| html! { <CompareBar live={live.clone()} /> }),

@@ -265,6 +265,20 @@ texts! {
     WALL_IS_BLACK = "The screen is black: bring it back";
     OUTCOME_HIDDEN = "What the clients saw is hidden.";
     PRESENT_SAYS = "Large type for a projector. What the clients saw stays hidden: ask your question, let the class guess, then reveal it. Slide remotes work: Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
+    PLAY_ON = "Go on";
+    BACK_TO_THE_LESSON = "Back to the lesson";
+    GET_A_TICKET = "In a moment you’ll bet. Get a ticket on your phone, or use your fingers.";
+    HOLD_IT_UP = "Hold up your ticket, or your fingers.";
+    READY_LESSONS = "Ready lessons, week by week";
+    ANSWERS_AND_VIEW = "Answers to bet on, and the view";
+    answer_number(number) = "Answer {number}";
+    IS_RIGHT = "Right";
+    ON_THE_WALL = "What the wall shows";
+    STOPS_AT_BOOKMARKS = "The run begins where it stood when you added it, and stops at each later bookmark.";
+    LOG_INDEX = "log index";
+    HOW_TO_READ_LOGS = "Each box is an entry, with its term. Filled: the node knows that it is committed.";
+    HAS_NO_LOGS = "This run has no logs to show.";
+    HAS_NO_SHARDS = "This run isn’t sharded, so no keys move.";
     PRESENT_RUN = "Present this run";
     PRESENT_LIST = "Present the list (F5)";
     THE_LIST = "The list";
@@ -417,3 +431,5 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
 /// The messages between clients and nodes, which every protocol has.
 pub(crate) const REQUEST_AND_ANSWER: [(&str, &str); 2] =
     [("request", "A client asks a node."), ("answer", "A node answers a client.")];
+
+pub(crate) const WALL_VIEWS: [&str; 3] = ["Cluster", "Logs", "Keys"];

@@ -82,7 +82,8 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
     let words = units::speed(SPEEDS[speed]);
     // A newcomer needs only play and the slider.
-    let few = lab.is_calm() && !lab.shown().steps;
+    let few =
+        lab.is_calm() && !lab.shown().steps || lab.present().on && !lab.present().showing.stops.is_empty();
     html! {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">

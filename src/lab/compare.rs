@@ -122,7 +122,7 @@ impl Lab {
     }
 
     pub fn is_holding(&self) -> bool {
-        self.run.is_held() || self.run.other().is_some_and(Run::is_held)
+        self.present.is_guarded() || self.run.is_held() || self.run.other().is_some_and(Run::is_held)
     }
 
     pub fn can_undo(&self) -> bool {

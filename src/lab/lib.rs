@@ -41,7 +41,6 @@ pub mod keystroke;
 pub mod latency;
 pub mod layout;
 pub mod lost;
-pub mod markup;
 pub mod menu;
 pub mod messages;
 pub mod models;
@@ -84,12 +83,14 @@ mod theatre;
 pub mod timebar;
 pub mod versions;
 mod viewing;
+pub mod wall;
 pub mod window;
 mod working;
 pub mod writes;
 pub mod zoom;
 
 pub use netsplit_scenario::{queries, units, words};
+pub use netsplit_scenes::markup;
 
 pub use effect::{Effect, Theme};
 pub use route::Route;

@@ -54,6 +54,7 @@ impl Lab {
         ) {
             self.say(told);
         }
+        self.follow_wall();
         self.follow_split();
         self.follow_scene();
         if self.shown.panel == Panel::MODELS && !self.page.route.is_page() && !self.clock.rebuilding {
@@ -70,6 +71,8 @@ impl Lab {
         let ahead = wall_ms / 1_000.0 * speed + self.clock.remainder;
         let known = self.run.session.machine().trace().len();
         let target = self.scene_limit(Time(self.run.session.now().0.saturating_add(ahead as u64)));
+        let target =
+            self.present.stop().map_or(target, |stop| target.min(stop.at.max(self.run.session.now())));
         self.clock.remainder = ahead - ahead as u64 as f64;
         loop {
             match self.advance(target, SLICE) {
@@ -144,12 +147,16 @@ impl Lab {
 
     pub fn scrub_anywhere(&mut self, to: Time) {
         if self.allows(Lock::Time) {
-            (self.clock.playing, self.clock.rebuilding) = (false, true);
-            self.clock.remainder = 0.0;
-            // The next frames do the rest.
-            self.run.session.seek(to, SEEK);
-            self.refresh();
+            self.stand_at(to);
         }
+    }
+
+    pub(crate) fn stand_at(&mut self, to: Time) {
+        (self.clock.playing, self.clock.rebuilding) = (false, true);
+        self.clock.remainder = 0.0;
+        // The next frames do the rest.
+        self.run.session.seek(to, SEEK);
+        self.refresh();
     }
 
     /// Moves the playhead by hundredths of the time bar.

@@ -1,25 +1,31 @@
 //! Presenting to a class: how the list is prepared, and what the remote control does.
 
+use netsplit_sim::time::Time;
+
 use crate::effect::Effect;
 use crate::panel::Panel;
-use crate::present::list::{self, Entry, RUNS};
-use crate::present::{STORED, Step};
+use crate::present::list::{self, RUNS, Slide, View};
+use crate::present::{ON_THE_WALL, STORED, Showing, Step};
 use crate::state::{Lab, Tone};
 use crate::texts;
+
+/// How long the way to the next bookmark takes to watch, whatever its virtual time.
+const WATCH_S: f64 = 4.0;
+const BOUNCE_MS: f64 = 600.0;
 
 impl Lab {
     pub fn toggle_preparing(&mut self) {
         self.present.preparing = !self.present.preparing;
     }
 
-    fn change_list(&mut self, change: impl FnOnce(&mut Vec<Entry>)) {
+    fn change_list(&mut self, change: impl FnOnce(&mut Vec<Slide>)) {
         change(&mut self.present.list);
         self.present.lent = false;
         self.effects.push(Effect::Store(STORED, list::write(&self.present.list)));
     }
 
     /// Changes an entry. Another tab may have removed it meanwhile.
-    fn change_entry(&mut self, index: usize, change: impl FnOnce(&mut Entry)) {
+    pub fn change_entry(&mut self, index: usize, change: impl FnOnce(&mut Slide)) {
         self.change_list(|list| list.get_mut(index).map_or((), change));
     }
 
@@ -71,6 +77,7 @@ impl Lab {
             Some(at) => self.change_entry(at, |entry| entry.question = question),
             None => self.present.question = question,
         }
+        self.store_wall();
     }
 
     pub fn present_run(&mut self) {
@@ -84,6 +91,7 @@ impl Lab {
         let present = &mut self.present;
         (present.preparing, present.on, present.blank) = (false, true, false);
         (present.at, present.step) = (None, Step::Hidden);
+        self.begin_showing();
         self.effects.push(Effect::Projector(true));
         self.say(texts::PRESENTING);
     }
@@ -94,6 +102,7 @@ impl Lab {
         }
         self.present.blank = false;
         self.clock.playing = false;
+        self.store_wall();
         self.effects.push(Effect::Projector(false));
         self.say(texts::BACK_IN_THE_LAB);
     }
@@ -107,45 +116,177 @@ impl Lab {
     fn put_on_wall(&mut self, index: usize, step: Step) {
         let Some(entry) = self.present.list.get(index).cloned() else { return };
         (self.present.at, self.present.step) = (Some(index), step);
-        self.navigate(&entry.route().print());
+        self.navigate(&list::route(&entry).print());
         self.effects.push(Effect::Address(self.page.route.print()));
+        self.begin_showing();
+        if step == Step::Revealed {
+            self.present.showing.stop = self.present.showing.stops.len().saturating_sub(1);
+            self.stand_as_planned();
+        }
         self.say(texts::presented(&entry.title, index + 1, self.present.list.len()));
     }
 
-    pub fn tell_on(&mut self) {
-        let present = &mut self.present;
-        if std::mem::take(&mut present.blank) {
+    fn begin_showing(&mut self) {
+        let (begins, scenario) = (self.run.session.goal(), self.run.session.scenario().clone());
+        self.present.showing = Showing {
+            view: self.present.entry().map(|slide| slide.view).unwrap_or_default(),
+            stops: scenario.bookmarks.iter().filter(|mark| mark.at > begins).cloned().collect(),
+            begins,
+            planned: Some(scenario),
+            ..Showing::default()
+        };
+        if self.present.showing.view != View::Cluster {
+            self.note_the_beginning();
+        }
+        self.store_wall();
+    }
+
+    fn store_wall(&mut self) {
+        let stored = match self.present.at {
+            _ if !self.present.on => String::new(),
+            Some(at) => format!("{at} {}", list::write(&self.present.list)),
+            None => format!("-{} {}", self.present.showing.begins.0, self.present.question),
+        };
+        self.effects.push(Effect::Store(ON_THE_WALL, stored));
+    }
+
+    /// After a reload the same run is on the wall, at its beginning and with its answer hidden.
+    pub fn return_to_wall(&mut self, stored: &str) {
+        let Some((place, rest)) = stored.split_once(' ').filter(|_| self.page.route.is_lab()) else { return };
+        if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
+            self.page.opening = None;
+            self.stand_at(Time(begins).min(self.run.session.goal()));
+            self.present.question = list::shortened(rest);
+            self.present_run();
+        } else if let Ok(at) = place.parse() {
+            let list = list::read(rest).0;
+            self.present.lent = list != self.present.list;
+            self.present.list = list;
+            self.present_run();
+            self.put_on_wall(at, Step::Hidden);
+        }
+    }
+
+    /// Takes back what was done at the wall, and goes to the moment that the lesson is at.
+    fn stand_as_planned(&mut self) {
+        if self.present.showing.stops.is_empty() {
             return;
         }
-        match present.step {
-            Step::Hidden if !present.question().is_empty() => {
-                present.step = Step::Asked;
-                let question = present.question().to_owned();
-                self.say(question);
+        while self.is_changed_live() && self.retrace(true) {}
+        self.present.showing.is_live = false;
+        self.stand_at(self.present.stop().map_or(self.present.showing.begins, |stop| stop.at));
+        self.level();
+    }
+
+    fn is_changed_live(&self) -> bool {
+        self.present.showing.planned.as_ref() != Some(self.run.session.scenario())
+    }
+
+    /// In every frame. What somebody does to a revealed run plays on freely, since the bookmarks no longer tell of it.
+    pub(crate) fn follow_wall(&mut self) {
+        let now_ms = self.clock.clock_ms;
+        if self.present.showing.bets_until_ms.take_if(|until| *until <= now_ms).is_some() {
+            self.say(texts::PLACE_YOUR_BETS);
+        }
+        if !self.present.on || self.present.showing.stops.is_empty() {
+            return;
+        }
+        let is_live = self.is_changed_live();
+        if is_live && !self.present.showing.is_live {
+            self.present.showing.is_live = true;
+            self.play_at_its_speed();
+            self.clock.playing = !self.present.hides();
+        } else if !is_live && self.present.showing.is_live {
+            self.stand_as_planned();
+        } else if let Some(caption) = self.wall_caption().filter(|_| self.clock.playing).map(str::to_owned) {
+            self.clock.playing = false;
+            self.say(caption);
+        }
+    }
+
+    /// Of the bookmark that the run has reached.
+    pub fn wall_caption(&self) -> Option<&str> {
+        self.present
+            .stop()
+            .filter(|stop| stop.at <= self.run.session.goal())
+            .map(|stop| stop.caption.as_str())
+    }
+
+    /// Whether the run has answered the question.
+    pub fn is_decided(&self) -> bool {
+        let Showing { stops, stop, .. } = &self.present.showing;
+        !self.present.hides()
+            && (stops.is_empty() || stop + 1 == stops.len() && self.wall_caption().is_some())
+    }
+
+    fn play_to_stop(&mut self, stop: usize) {
+        (self.present.step, self.present.showing.stop, self.clock.playing) = (Step::Revealed, stop, true);
+        if let Some(stop) = self.present.stop() {
+            self.play_at(stop.at.since(self.run.session.goal().min(stop.at)).as_ms() / 1_000.0 / WATCH_S);
+        }
+    }
+
+    pub fn tell_on(&mut self) {
+        if std::mem::take(&mut self.present.blank) || self.present.is_guarded() {
+            return;
+        }
+        let has_bet = self.present.entry().is_some_and(Slide::has_bet);
+        match self.present.step {
+            _ if self.present.showing.is_live => self.stand_as_planned(),
+            Step::Hidden if has_bet || !self.present.question().is_empty() => {
+                self.present.step = Step::Asked;
+                self.present.showing.bets_until_ms = has_bet.then_some(self.clock.clock_ms + BOUNCE_MS);
+                self.say(self.present.question().to_owned());
             }
             Step::Hidden | Step::Asked => {
-                present.step = Step::Revealed;
-                self.clock.playing = true;
+                self.stand_as_planned();
+                self.play_to_stop(0);
                 self.say(texts::OUTCOME_IS_SHOWN);
             }
-            Step::Revealed => match present.next_run() {
+            Step::Revealed if self.is_decided() => match self.present.next_run() {
                 Some(next) => self.put_on_wall(next, Step::Hidden),
                 None => self.say(texts::LAST_RUN),
             },
+            Step::Revealed if self.wall_caption().is_some() => {
+                self.play_to_stop(self.present.showing.stop + 1)
+            }
+            // A press on the way ends it at once.
+            Step::Revealed => self.stand_as_planned(),
         }
     }
 
     pub fn tell_back(&mut self) {
         let present = &mut self.present;
         match present.step {
-            Step::Revealed if !present.question().is_empty() => present.step = Step::Asked,
-            Step::Revealed | Step::Asked => present.step = Step::Hidden,
+            _ if present.showing.is_live => {}
+            Step::Revealed if present.showing.stop > 0 => present.showing.stop -= 1,
+            Step::Revealed => {
+                present.step = if present.question().is_empty() { Step::Hidden } else { Step::Asked };
+                self.stand_at(self.present.showing.begins);
+            }
+            Step::Asked => present.step = Step::Hidden,
             Step::Hidden => {
                 if let Some(before) = present.at.and_then(|at| at.checked_sub(1)) {
                     self.put_on_wall(before, Step::Revealed);
                 }
             }
         }
+        self.stand_as_planned();
+    }
+
+    /// One more share of the hands for an answer; `None` clears them all.
+    pub fn count_hands(&mut self, answer: Option<usize>) {
+        let tally = &mut self.present.showing.tally;
+        match answer.and_then(|answer| tally.get_mut(answer)) {
+            Some(hands) => *hands = hands.saturating_add(1),
+            None => tally.fill(0),
+        }
+    }
+
+    /// Between the view of the run on the wall and its cluster, where cables can be cut.
+    pub fn toggle_wall_view(&mut self) {
+        let own = self.present.entry().map(|slide| slide.view).unwrap_or_default();
+        self.present.showing.view = if self.present.showing.view == own { View::Cluster } else { own };
     }
 
     pub fn toggle_black(&mut self) {

@@ -74,9 +74,9 @@ impl Lab {
         all
     }
 
-    /// On the map, the reason why nobody leads would cover a plate.
+    /// On the map, the reason why nobody leads would cover a plate. On the wall it would give the answer away.
     pub(crate) fn tells_why_beside(&self) -> bool {
-        self.is_calm() && self.run.has_sites()
+        self.present.on || self.is_calm() && self.run.has_sites()
     }
 
     fn answered(&self) -> Option<Sentence> {

@@ -121,6 +121,9 @@ texts! {
     // Presenting
     too_many_runs(most) = "expected at most {most} runs; the rest is left out";
     run_has_problem(number, problem) = "run {number}: {problem}";
+    NEWER_SLIDE = "its answers were written by a newer version of this page";
+    PLACE_YOUR_BETS = "Let the class bet. Page Down plays the run";
+    keys_moved(moved, all) = "{moved} of {all} keys moved";
     list_is_full(most) = "The list is full: it holds at most {most} runs.";
     untitled_run(number) = "Run {number}";
     is_listed(title) = "{title} is on the list";

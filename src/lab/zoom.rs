@@ -111,7 +111,7 @@ impl Lab {
 
     pub fn stage(&self) -> Stage {
         let mut stage = stage(&self.run, self.shown.watched);
-        if self.present.on || self.tells_why_beside() {
+        if self.tells_why_beside() {
             stage.leaderless.clear();
         }
         stage

@@ -12,12 +12,14 @@
 //! The index of terms ([`terms`]) leads into all of it.
 
 mod check;
+pub mod course;
 pub mod cover;
 pub mod curves;
 mod drawings;
 mod facts;
 pub mod film;
 pub mod guide;
+pub mod markup;
 pub mod pace;
 pub mod picture;
 pub mod places;
@@ -27,6 +29,7 @@ pub mod read;
 pub mod repertoire;
 pub mod scene;
 pub mod shape;
+pub mod slide;
 pub mod take;
 pub mod talk;
 pub mod terms;

@@ -6,7 +6,7 @@
 //! a term by any name that it has here ([`linked()`]).
 
 mod linked;
-mod pack;
+pub(crate) mod pack;
 mod search;
 
 use netsplit_scenario::fields::{Fields, Reader};

@@ -134,3 +134,19 @@ texts! {
     nothing_is_called(name, near) = "nothing is called {name}{near}";
     claim_is_false(values) = "this is not true at that moment: {values}";
 }
+
+// Ready lessons, and what can be wrong with one.
+texts! {
+    FIVE_MINUTES = "5 minutes: one question";
+    TWENTY_MINUTES = "20 minutes: all questions";
+    NOTES_AND_EXERCISES = "Your notes, with the answers, and exercises";
+    FOR_A_WHOLE_LECTURE = "For 90 minutes: more to show, and exercises";
+    SOLUTION = "Solution";
+    OFTEN_WRONG = "A common mistake:";
+    SOME_WORDS = "a sentence or a few";
+    at_most_characters(most) = "a text of at most {most} characters";
+    TWO_OR_THREE = "a list of two or three answers";
+    THE_RIGHT_ONE = "the number of the right answer, from 1";
+    A_VIEW = "cluster, logs or keys";
+    STOP_TOO_EARLY = "expected a moment after the beginning, and after the stop before";
+}

@@ -88,7 +88,7 @@ impl Lab {
             }
         }
         if differs.is_empty() {
-            if !opening.is_back {
+            if !opening.is_back && !self.present.on {
                 self.notice(Tone::Good, texts::SAME_RUNS);
             }
         } else {

@@ -34,7 +34,7 @@ impl Side {
 pub(crate) struct Runs {
     a: Run,
     b: Option<Box<Run>>,
-    pub(super) meant: Side,
+    pub(crate) meant: Side,
 }
 
 impl Runs {

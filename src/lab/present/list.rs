@@ -1,42 +1,23 @@
-//! A prepared list of runs, as it is stored and shared. Each run has its link, a title and a question, joined by `~`,
-//! and runs are joined by `,`. Titles and questions are percent-encoded (RFC 3986), so that the list can end an
-//! address.
+//! Reads a prepared list of runs, in the forms that [`netsplit_scenes::slide`] describes.
 
 use netsplit_scenario::link::{self, percent_decoded};
+pub use netsplit_scenes::slide::{ANSWERS, Slide, View, WORDS, write};
 
 use crate::route::Route;
 use crate::texts;
 
 /// More runs than a class has time for.
 pub const RUNS: usize = 50;
-pub const WORDS: usize = 200;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Entry {
-    /// The payload of its link. A comparison has two, joined by `!`.
-    pub code: String,
-    pub title: String,
-    pub question: String,
-}
-
-impl Entry {
-    pub fn route(&self) -> Route {
-        match self.code.split_once('!') {
-            Some((a, b)) => Route::Compare(a.to_owned(), b.to_owned()),
-            None => Route::Run(self.code.clone()),
-        }
+pub fn route(slide: &Slide) -> Route {
+    match slide.code.split_once('!') {
+        Some((a, b)) => Route::Compare(a.to_owned(), b.to_owned()),
+        None => Route::Run(slide.code.clone()),
     }
 }
 
-pub fn write(list: &[Entry]) -> String {
-    let one = |entry: &Entry| {
-        format!("{}~{}~{}", entry.code, percent_encoded(&entry.title), percent_encoded(&entry.question))
-    };
-    list.iter().map(one).collect::<Vec<_>>().join(",")
-}
-
 /// Reads a list. Runs that can't be opened are left out, with a sentence for each.
-pub fn read(text: &str) -> (Vec<Entry>, Vec<String>) {
+pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
     let mut list = Vec::new();
     let mut problems = Vec::new();
     for (place, one) in text.split(',').filter(|one| !one.is_empty()).enumerate() {
@@ -48,7 +29,22 @@ pub fn read(text: &str) -> (Vec<Entry>, Vec<String>) {
         let code = parts.next().unwrap_or_default();
         let mut words = || shortened(&percent_decoded(parts.next().unwrap_or_default()));
         match entry(code, words(), words()) {
-            Ok(entry) => list.push(entry),
+            Ok(mut slide) => {
+                match words().as_str() {
+                    "" => {}
+                    "2" => {
+                        slide.view = View::find(&words()).unwrap_or_default();
+                        slide.right = words()
+                            .parse()
+                            .ok()
+                            .filter(|number| (1..=ANSWERS).contains(number))
+                            .map(|number: usize| number - 1);
+                        slide.answers = [(); ANSWERS].map(|()| words());
+                    }
+                    _ => problems.push(texts::run_has_problem(place + 1, texts::NEWER_SLIDE)),
+                }
+                list.push(slide);
+            }
             Err(problem) => problems.push(texts::run_has_problem(place + 1, &problem)),
         }
     }
@@ -56,7 +52,7 @@ pub fn read(text: &str) -> (Vec<Entry>, Vec<String>) {
 }
 
 /// An entry for a pasted link to a run or a comparison. An empty title is replaced by the scenario's.
-pub fn entry(address: &str, title: String, question: String) -> Result<Entry, String> {
+pub fn entry(address: &str, title: String, question: String) -> Result<Slide, String> {
     let runs: Vec<&str> = match address.split_once("#/compare/") {
         Some((_, pair)) => pair.splitn(2, '/').collect(),
         None => address.splitn(2, '!').collect(),
@@ -69,21 +65,12 @@ pub fn entry(address: &str, title: String, question: String) -> Result<Entry, St
         own_title = shared.scenario.title;
     }
     let title = if title.is_empty() { own_title } else { title };
-    Ok(Entry { code: codes.join("!"), title, question })
+    Ok(Slide { code: codes.join("!"), title, question, ..Slide::default() })
 }
 
 /// The text, cut to the longest title.
 pub fn shortened(text: &str) -> String {
     text.chars().filter(|c| !c.is_control()).take(WORDS).collect()
-}
-
-fn percent_encoded(text: &str) -> String {
-    let one = |byte: u8| match byte {
-        b'-' | b'_' | b'.' => char::from(byte).to_string(),
-        byte if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        byte => format!("%{byte:02X}"),
-    };
-    text.bytes().map(one).collect()
 }
 
 #[cfg(test)]
@@ -100,17 +87,16 @@ mod tests {
     #[test]
     fn a_list_survives_its_form() {
         let list = vec![
-            Entry {
+            Slide {
                 code: code(1),
                 title: "A, b ~ c / 100 %".to_owned(),
                 question: "Was? \u{1F980} é".to_owned(),
+                answers: ["a ~ b", "", "c, d"].map(str::to_owned),
+                right: Some(2),
+                view: View::Logs,
             },
-            Entry { code: code(2), title: "%41".to_owned(), question: String::new() },
-            Entry {
-                code: format!("{}!{}", code(3), code(4)),
-                title: "Two".to_owned(),
-                question: String::new(),
-            },
+            Slide { code: code(2), title: "%41".to_owned(), ..Slide::default() },
+            Slide { code: format!("{}!{}", code(3), code(4)), title: "Two".to_owned(), ..Slide::default() },
         ];
         let text = write(&list);
         assert!(
@@ -118,6 +104,18 @@ mod tests {
             "{text}"
         );
         assert_eq!(read(&text), (list, Vec::new()));
+    }
+
+    #[test]
+    fn form_1_is_read_whole_and_stays_as_it_is() {
+        let old = format!("{}~A%20cut~Who%20waits%3F", code(1));
+        let (list, problems) = read(&old);
+        assert_eq!(
+            (list[0].title.as_str(), list[0].question.as_str(), problems.len()),
+            ("A cut", "Who waits?", 0)
+        );
+        assert_eq!(write(&list), old);
+        assert_eq!(read(&format!("{old}~3~more")).1.len(), 1);
     }
 
     #[test]

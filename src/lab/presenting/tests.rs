@@ -80,7 +80,7 @@ fn a_comparison_stays_one_on_the_list_and_revealing_lets_it_run() {
     let mut lab = prepared();
     lab.begin_comparison();
     say(&mut lab, Lab::list_this_run);
-    assert!(matches!(lab.present.list[2].route(), Route::Compare(..)));
+    assert!(matches!(list::route(&lab.present.list[2]), Route::Compare(..)));
     say(&mut lab, Lab::present_list);
     assert!(!lab.is_comparing(), "the first run of the list is alone");
     for _ in 0..5 {

@@ -91,7 +91,7 @@ impl Space {
 }
 
 /// A hash value as a share of the ring.
-fn turn(place: u64) -> f64 {
+pub(crate) fn turn(place: u64) -> f64 {
     place as f64 / 18_446_744_073_709_551_616.0
 }
 

@@ -71,14 +71,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let needed = needed(film).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
         let x = if let Some(needed) = needed {
             shapes.push(front(stage, at(x + 60.0, y, 0.56), "", &[]));
-            let lamp = |lamp| {
-                circle(
-                    if lamp < needed { "lamp" } else { "lamp out" },
-                    (x + 42.0 + 18.0 * lamp as f64, y + 10.0),
-                    7.0,
-                )
-            };
-            shapes.extend((0..machines).map(lamp));
+            let lamp = |lamp| circle("lamp", (x + 42.0 + 18.0 * lamp as f64, y + 10.0), 7.0);
+            shapes.extend((0..needed).map(lamp));
             x - 32.0
         } else {
             x

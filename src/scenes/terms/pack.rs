@@ -24,14 +24,7 @@ pub(super) const RUN: &str = "lab.html#/lab/";
 
 /// Packs a folder of terms, as text for [`super::unpack`]. The guided runs that they lead to are in `scenes` beside it.
 pub fn pack(folder: &Path) -> Result<String, Vec<FileProblem>> {
-    let scenes = folder.with_file_name("scenes");
-    let scene = |file: &str, text: &str| read::scene(file, &toml_text::read(text)?);
-    let places = Places {
-        scenes: if scenes.is_dir() { read_folder(&scenes, "toml", scene)? } else { Vec::new() },
-        runs: read_folder(&folder.join("runs"), "toml", |file, text| {
-            Ok((file.trim_end_matches(".toml").to_owned(), text::parse(text)?))
-        })?,
-    };
+    let places = Places::around(folder)?;
     let known: RefCell<Vec<Term>> = RefCell::default();
     let topics = read_folder(folder, "toml", |_, text| {
         let mut tree = toml_text::read(text)?;
@@ -76,14 +69,26 @@ fn dead_links(terms: &[Term], scenes: &[Scene]) -> Vec<FileProblem> {
 }
 
 /// Where a term may be seen.
-pub(super) struct Places {
+pub(crate) struct Places {
     pub(super) scenes: Vec<Scene>,
     /// By the names of their files.
-    pub(super) runs: Vec<(String, Scenario)>,
+    pub(crate) runs: Vec<(String, Scenario)>,
 }
 
 impl Places {
-    pub(super) fn see(&self, fields: &mut Fields<'_>) -> Option<See> {
+    /// The runs in a folder's `runs`, and the scenes beside it.
+    pub(crate) fn around(folder: &Path) -> Result<Self, Vec<FileProblem>> {
+        let scenes = folder.with_file_name("scenes");
+        let scene = |file: &str, text: &str| read::scene(file, &toml_text::read(text)?);
+        Ok(Self {
+            scenes: if scenes.is_dir() { read_folder(&scenes, "toml", scene)? } else { Vec::new() },
+            runs: read_folder(&folder.join("runs"), "toml", |file, text| {
+                Ok((file.trim_end_matches(".toml").to_owned(), text::parse(text)?))
+            })?,
+        })
+    }
+
+    pub(crate) fn see(&self, fields: &mut Fields<'_>) -> Option<See> {
         let Some(tree) = fields.get("scene") else { return self.moment(fields) };
         let scene = one(fields, "scene", tree, &self.scenes, |scene| &scene.slug)?;
         let page = if scene.stage == Stage::Theatre { "#/scene/" } else { "lab.html#/chapter/1/" };
@@ -97,9 +102,7 @@ impl Places {
         let (at, say) = (fields.need_time("at_ms"), fields.need_text("say", texts::WHAT_TO_SEE));
         let line = fields.need("claims", texts::CLAIMS).and_then(|tree| tree.line);
         let mut session = Session::new(run?.1.clone()).ok()?;
-        session.seek(at, u64::MAX);
-        let window = RefCell::new(Window::since(&mut session, Time::ZERO));
-        items_of(fields, "claims", |reader, path, tree| hold(reader, path, tree, &mut window.borrow_mut()));
+        hold_at(fields, "claims", &mut session, at);
         let link = session.bookmark(at, &say).and_then(|()| session.link());
         match link {
             Ok(link) => Some(See { address: format!("{RUN}{link}"), say }),
@@ -112,7 +115,7 @@ impl Places {
 }
 
 /// The one that a field names; reports an unknown name.
-fn one<'a, T>(
+pub(crate) fn one<'a, T>(
     fields: &Fields<'_>,
     field: &str,
     tree: &Tree,
@@ -127,6 +130,13 @@ fn one<'a, T>(
         reader.add(tree.line, &path, texts::nothing_is_called(format_args!("{wanted:?}"), near));
     }
     found
+}
+
+/// Plays a run to a moment, and holds it to the claims in a field.
+pub(crate) fn hold_at(fields: &mut Fields<'_>, field: &'static str, session: &mut Session, at: Time) {
+    session.seek(at, u64::MAX);
+    let window = RefCell::new(Window::since(session, Time::ZERO));
+    items_of(fields, field, |reader, path, tree| hold(reader, path, tree, &mut window.borrow_mut()));
 }
 
 /// Reports a claim that is not true at the end of the window, with what was measured.
