@@ -53,8 +53,7 @@ pub(crate) fn Fork(LiveProps { live }: &LiveProps) -> Html {
 pub(crate) fn TwoLogs(LiveProps { live }: &LiveProps) -> Html {
     let Some(Parting { says, logs }) = live.write().parting() else { return Html::default() };
     let entry = |Entry { term, value, is_doomed }| {
-        let hue = format!("version-{}", (term.unwrap_or(0) + 2) % u64::from(HUES));
-        html! { <td class={classes!(hue, is_doomed.then_some("doomed"))}><small>{ term.map(texts::term) }</small>{ value }</td> }
+        html! { <td class={classes!(term_hue(term), is_doomed.then_some("doomed"))}><small>{ term.map(texts::term) }</small>{ value }</td> }
     };
     html! {
         <table class="two-logs">
@@ -62,4 +61,9 @@ pub(crate) fn TwoLogs(LiveProps { live }: &LiveProps) -> Html {
             { for logs.map(|(node, entries)| html! { <tr><th scope="row">{ node }</th>{ for entries.into_iter().map(entry) }</tr> }) }
         </table>
     }
+}
+
+/// The first terms keep clear of the colours of tickets.
+pub(crate) fn term_hue(term: Option<u64>) -> String {
+    format!("version-{}", 2 * term.unwrap_or(0) % u64::from(HUES))
 }

@@ -139,7 +139,8 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
                 { press("present-run", texts::PRESENT_RUN, live.press(Lab::present_run)) }
                 <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={live.press(Lab::present_list)}>{ texts::PRESENT_LIST }</button>
             </p>
-            <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a></p>
+            <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a>
+                if lab.present().lent { { press("present-keep", texts::ADD_TO_MY_LIST, live.press(Lab::keep_lent_list)) } }</p>
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
             <ol class="present-list">{ for list.iter().enumerate().map(|(index, one)| row(index, list.len(), one, live)) }</ol>

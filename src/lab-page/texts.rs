@@ -265,6 +265,7 @@ texts! {
     WALL_IS_BLACK = "The screen is black: bring it back";
     OUTCOME_HIDDEN = "What the clients saw is hidden.";
     PRESENT_SAYS = "Large type for a projector. What the clients saw stays hidden: ask your question, let the class guess, then reveal it. Slide remotes work: Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
+    ADD_TO_MY_LIST = "Add these to my list";
     PLAY_ON = "Go on";
     BACK_TO_THE_LESSON = "Back to the lesson";
     GET_A_TICKET = "In a moment you’ll bet. Get a ticket on your phone, or use your fingers.";

@@ -7,6 +7,7 @@ use netsplit_lab::share::code::code;
 use netsplit_lab::versions::HUES;
 use netsplit_lab::wall::{Cell, Log};
 
+use crate::aftermath::term_hue;
 use crate::compare::gist;
 use crate::prelude::*;
 use crate::share::squares;
@@ -89,7 +90,7 @@ fn logs(lab: &Lab) -> Html {
     let Some(count) = logs.first().map(|log| log.cells.len()) else { return texts::HAS_NO_LOGS.into() };
     let cell = |cell: Option<Cell>| match cell {
         Some(Cell { term, is_committed, is_doomed }) => html! {
-            <td class={classes!(hue(term.unwrap_or(0) + 2), is_committed.then_some("committed"), is_doomed.then_some("doomed"))}>{ term }</td>
+            <td class={classes!(term_hue(term), is_committed.then_some("committed"), is_doomed.then_some("doomed"))}>{ term }</td>
         },
         None => html! { <td></td> },
     };

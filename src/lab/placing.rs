@@ -119,6 +119,7 @@ impl Run {
         // The theatre finds places for its own people.
         let is_fixed = self.is_crowded() || self.is_theatre();
         loose.retain(|one| !is_fixed && self.plate_of(*one).is_none() && Some(*one) != held);
+        let (wanted, size) = (points.to_vec(), self.ground.size);
         for _ in 0..STEPS {
             let mut is_calm = true;
             for (place, &one) in loose.iter().enumerate() {
@@ -134,6 +135,13 @@ impl Run {
                         is_calm = false;
                     }
                 }
+            }
+            for (point, was) in points.iter_mut().zip(&wanted) {
+                // Nobody is pushed off the stage.
+                let within = |at: f64, was: f64, whole: f64| {
+                    at.clamp(was.min(CLIENT.0 / 2.0), was.max(whole - CLIENT.0 / 2.0))
+                };
+                *point = Point::new(within(point.x, was.x, size.width), within(point.y, was.y, size.height));
             }
             if is_calm {
                 return;

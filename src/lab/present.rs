@@ -31,6 +31,8 @@ pub struct Present {
     pub list: Vec<Slide>,
     /// Whether the list came with a link and is unchanged, so that the stored list is another one.
     pub lent: bool,
+    /// The list as it is stored.
+    pub(crate) stored: String,
     pub on: bool,
     pub at: Option<usize>,
     pub step: Step,
@@ -91,6 +93,7 @@ impl Present {
 
     /// Takes in the stored list, from the last visit or from another tab.
     pub fn remember(&mut self, stored: &str) {
+        stored.clone_into(&mut self.stored);
         if self.lent {
             return;
         }

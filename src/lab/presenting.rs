@@ -21,7 +21,17 @@ impl Lab {
     fn change_list(&mut self, change: impl FnOnce(&mut Vec<Slide>)) {
         change(&mut self.present.list);
         self.present.lent = false;
-        self.effects.push(Effect::Store(STORED, list::write(&self.present.list)));
+        self.present.stored = list::write(&self.present.list);
+        self.effects.push(Effect::Store(STORED, self.present.stored.clone()));
+    }
+
+    /// Puts a list that came with a link behind the stored one.
+    pub fn keep_lent_list(&mut self) {
+        let own = list::read(&self.present.stored).0;
+        if own.len() + self.present.list.len() > RUNS {
+            return self.notice(Tone::Bad, texts::list_is_full(RUNS));
+        }
+        self.change_list(|list| drop(list.splice(..0, own)));
     }
 
     /// Changes an entry. Another tab may have removed it meanwhile.

@@ -132,3 +132,67 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
     say(&mut lab, |lab| lab.list_run(Ok("nonsense".to_owned())));
     assert!(lab.page.notices.last().is_some_and(|notice| notice.text.contains("can’t be put on the list")));
 }
+
+/// The addresses of the ready lessons, each with all its questions.
+fn lessons() -> Vec<String> {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/course");
+    let html = netsplit_scenes::course::page(&folder).expect("every claim holds");
+    let lists = html.split('"').filter_map(|part| part.strip_prefix("lab.html#/present/"));
+    lists.skip(1).step_by(2).map(|list| format!("#/present/{list}")).collect()
+}
+
+/// A press of the remote, and the frames until the wall stands still.
+fn click(lab: &mut Lab, key: fn(&mut Lab)) -> (Option<usize>, Step, u64, bool) {
+    say(lab, key);
+    for frame in 0.. {
+        lab.tick(100.0, &mut || true);
+        if !(lab.is_playing() || lab.is_rebuilding() || lab.is_holding()) {
+            break;
+        }
+        assert!(frame < 70, "no stop within seven seconds");
+    }
+    (lab.present.at, lab.present.step, lab.run.session.hash(), lab.is_decided())
+}
+
+#[test]
+fn every_lesson_is_given_with_the_remote_and_back_is_really_back() {
+    for lesson in lessons() {
+        let mut lab = page(&lesson);
+        let mut seen = vec![click(&mut lab, Lab::present_list)];
+        while !(lab.is_decided() && lab.present.next_run().is_none()) {
+            seen.push(click(&mut lab, Lab::tell_on));
+            assert_eq!(lab.wall_caption().is_some(), !lab.present.hides());
+            assert_eq!(lab.page.notices, []);
+        }
+        assert_eq!(seen.iter().filter(|(.., is_decided)| *is_decided).count(), lab.present.list.len());
+        for expected in seen.into_iter().rev().skip(1) {
+            assert_eq!(click(&mut lab, Lab::tell_back), expected);
+        }
+    }
+}
+
+#[test]
+fn a_bounce_gives_nothing_away_and_a_live_cut_is_taken_back() {
+    for lesson in lessons() {
+        let mut lab = page(&lesson);
+        click(&mut lab, Lab::present_list);
+        say(&mut lab, Lab::tell_on);
+        assert_eq!(click(&mut lab, Lab::tell_on).1, Step::Asked);
+        let planned = click(&mut lab, Lab::tell_on);
+        say(&mut lab, |lab| {
+            _ = lab.act(netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into()))
+        });
+        (0..5).for_each(|_| drop(lab.tick(100.0, &mut || true)));
+        assert!(lab.is_playing() && lab.wall_caption().is_none() && !lab.is_decided());
+        assert_eq!(click(&mut lab, Lab::tell_on), planned);
+    }
+}
+
+#[test]
+fn a_lesson_goes_behind_ones_own_list() {
+    let mut lab = prepared();
+    lab.navigate(&lessons()[0]);
+    let lent = lab.present.list.clone();
+    lab.keep_lent_list();
+    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &lent[..]));
+}
