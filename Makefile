@@ -41,7 +41,7 @@ STEP = @printf '\n== %s\n'
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-.PHONY: fuzz help serve site build assets size test engines swarm bench setup format lint test-native test-browser test-release clean have-rust have-node
+.PHONY: fuzz help serve site build single assets size test engines swarm bench setup format lint test-native test-browser test-release clean have-rust have-node
 
 help: ## Say what can be made (the default)
 	@echo 'Netsplit: make one of'
@@ -53,10 +53,16 @@ serve: site | have-node ## Build the site, serve it on this machine (PORT=8080),
 
 build: $(DIST)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
 	@$(MAKE) --no-print-directory assets INTO=$(DIST)
+	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(DIST)/
+	@rm -f $(DIST)/service-worker.js
 # A host may let browsers keep files for a while: what has changed has another address.
 	@version=$$(cat $(DIST)/*.js $(DIST)/*.wasm $(DIST)/*.css $(DIST)/static/*.js | cksum | cut -d' ' -f1) && for page in index.html theatre.html lab.html; do \
 	  sed -E -e '/data-trunk/d' -e '/For Trunk/d' -e "s/(\.css|boot\.js|netsplit-[a-z]+\.js|_bg\.wasm)\"/\1?v=$$version\"/" $$page > $(DIST)/$$page; done
+	@node tests/browser/pack.mjs $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
+
+single: build ## Build the whole site as one file that opens by a double click
+	@echo 'The one file is $(DIST)/netsplit.html.'
 
 size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, file by file and crate by crate
 	@node tests/browser/size.mjs
@@ -65,7 +71,7 @@ size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, fi
 IS_NATIVE := $(if $(wildcard tests/browser/$(ONLY).test.mjs),,$(ONLY))
 test: have-rust ## Run every check and test but that of the deployed site (ONLY=lab: one file)
 ifdef ONLY
-	@$(MAKE) --no-print-directory test-$(if $(IS_NATIVE),native,$(if $(filter release,$(ONLY)),release,browser))
+	@$(MAKE) --no-print-directory test-$(if $(IS_NATIVE),native,$(if $(filter release offline,$(ONLY)),release,browser))
 else
 	@$(MAKE) --no-print-directory format
 	@$(MAKE) --no-print-directory lint
@@ -92,7 +98,7 @@ test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
 	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe $(ONLY)
 
-RELEASE_TEST := tests/browser/release.test.mjs
+RELEASE_TEST := tests/browser/release.test.mjs tests/browser/offline.test.mjs
 test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) ## Run the tests of the built site in Chromium
 	$(STEP) 'browser tests'
 	@$(NODE_TEST) $(if $(ONLY),tests/browser/$(ONLY).test.mjs,$(filter-out $(RELEASE_TEST),$(wildcard tests/browser/*.test.mjs)))

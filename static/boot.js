@@ -8,15 +8,20 @@
   const seen = location.hash.replace(/%(E2%80%8B|E2%80%8C|E2%80%8D|E2%81%A0|EF%BB%BF|C2%AD)/gi, '');
   if (seen !== location.hash) history.replaceState(history.state, '', seen);
 
+  // In the one file (single.js), a page's name stands behind the `?`.
+  const { single } = document.documentElement.dataset;
+  const needsServer = location.protocol === 'file:' && !single;
+  const go = (page, hash) => location.replace((single ? `?${page}` : page + location.search) + hash);
+
   // All addresses were once the front door's, and people have them. It plays only its own scenes; the theatre has the others.
   const { door, scenes = '' } = document.currentScript.dataset;
   const isLab = /^#(\/|%2F)(lab|chapter(\/|%2F)\d+(\/|%2F)\w|compare|embed|present|evidence|history)/i;
   const isOther = (hash) => /^#\/(scene|cards|chapter|term)/.test(hash) && !scenes.split(' ').includes(hash.slice(8));
   const leave = () => {
-    const { search, hash } = location;
-    const isStart = door === 'theatre' && location.protocol !== 'file:' && /^(#\/?)?$/.test(hash);
+    const { hash } = location;
+    const isStart = door === 'theatre' && !needsServer && /^(#\/?)?$/.test(hash);
     const to = isLab.test(hash) ? 'lab.html' : door === 'front' && isOther(hash) ? 'theatre.html' : isStart ? './' : '';
-    if (to) location.replace(to + search + hash);
+    if (to) go(to, hash);
     return Boolean(to);
   };
   if (door) {
@@ -32,11 +37,11 @@
     addEventListener('keydown', ({ key }) => /^(Enter| )$/.test(key) && cut());
   } else if (!door && /^#\/(chapter\/\d+\/?$|term)/.test(location.hash)) {
     // The theatre has the list of all guided runs, and the index.
-    location.replace(`theatre.html${location.search}${/term/.test(location.hash) ? location.hash : '#/chapter/1'}`);
+    go('theatre.html', /term/.test(location.hash) ? location.hash : '#/chapter/1');
     return;
   }
   // People who play a scene may want the other pages next: they come while nothing else is asked for.
-  if (door) {
+  if (door && !single) {
     addEventListener('click', () => setTimeout(() => fetchPages(door === 'front' ? ['theatre.html', 'lab.html'] : ['lab.html']), 15000), { once: true });
   }
 
@@ -103,7 +108,7 @@
   }
 
   async function start() {
-    if (location.protocol === 'file:') {
+    if (needsServer) {
       explain('Browsers don’t run Netsplit from a file. Type “python3 -m http.server” in its folder, and open http://localhost:8000.');
       return;
     }

@@ -1,0 +1,48 @@
+// The service worker: it keeps one whole version of the site, and answers from that alone. pack.mjs writes it to
+// service-worker.js, with a call that names the files. It never calls skipWaiting(): an open run fetches its worker and its
+// sources late, and they must be of its own version.
+
+/* exported keepSite */
+/** @param {Record<string, string>} files each path with its digest, or with '' where any content will do */
+function keepSite(worker, version, files) {
+  const { scope } = worker.registration;
+  const prefix = `netsplit ${scope} `;
+  const cacheName = prefix + version;
+
+  async function download([path, integrity]) {
+    const response = await fetch(`${path}?v=${version}`, { cache: 'no-store', integrity });
+    if (!response.ok) throw new Error(`${path}: the host answered ${response.status}`);
+    // Made anew: some hosts redirect lab.html to lab, and browsers refuse a saved redirect as a page.
+    return { path, response: new Response(await response.blob(), { headers: response.headers }) };
+  }
+
+  async function save() {
+    const all = await Promise.all(Object.entries(files).map(download));
+    const cache = await caches.open(cacheName);
+    await Promise.all(all.map(({ path, response }) => cache.put(path, response)));
+  }
+
+  async function takeOver() {
+    // They come oldest first. A newer one belongs to a version that is on its way.
+    for (const name of await caches.keys()) {
+      if (name === cacheName) break;
+      if (name.startsWith(prefix)) await caches.delete(name);
+    }
+    await worker.clients.claim();
+  }
+
+  // A copy that was removed may have been saved again since, in a newer version.
+  async function answer(path, request) {
+    return (await caches.match(path, { cacheName })) || (await caches.match(path)) || fetch(request);
+  }
+
+  worker.addEventListener('install', (event) => event.waitUntil(save()));
+  worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+  worker.addEventListener('fetch', (event) => {
+    const { request } = event;
+    if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
+    const asked = request.url.slice(scope.length).replace(/[?#].*/, '') || 'index.html';
+    const path = [asked, `${asked}.html`].find((name) => name in files);
+    if (path) event.respondWith(answer(path, request));
+  });
+}
