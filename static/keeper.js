@@ -17,9 +17,16 @@ function keepSite(worker, version, files) {
   }
 
   async function save() {
+    const isNew = !(await caches.has(cacheName));
     const all = await Promise.all(Object.entries(files).map(download));
     const cache = await caches.open(cacheName);
-    await Promise.all(all.map(({ path, response }) => cache.put(path, response)));
+    try {
+      await Promise.all(all.map(({ path, response }) => cache.put(path, response)));
+    } catch (error) {
+      // The disk is full: half a copy must not pass for a whole one.
+      if (isNew) await caches.delete(cacheName);
+      throw error;
+    }
   }
 
   async function takeOver() {

@@ -77,7 +77,8 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
 
 test('half an upload is not saved, an update waits for the last open page, and the copy can be removed', async (t) => {
   const folder = join(scratch, 'site');
-  cpSync(deployed, folder, { recursive: true });
+  // It is packed and saved several times, so it has only what this test opens.
+  cpSync(deployed, folder, { recursive: true, filter: (path) => !/source\/.|netsplit-(front|theatre|worker)/.test(path.slice(deployed.length)) });
   const change = (words) => appendFileSync(join(folder, 'source/raft.rs'), words);
   const pack = () => execFileSync(process.execPath, [fileURLToPath(new URL('pack.mjs', import.meta.url)), folder]);
   const lastLine = (page) => page.evaluate(async () => (await (await fetch('source/raft.rs')).text()).split('\n').pop());
