@@ -20,7 +20,7 @@ PROBE := target/netsplit-probe.wasm
 CODE := Cargo.toml Cargo.lock $(shell find src -not -name '*.md')
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
-STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share map calm older print)
+STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share task map calm older print)
 
 NATIVE := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # The tests find these by their names.
@@ -53,7 +53,6 @@ serve: site | have-node ## Build the site, serve it on this machine (PORT=8080),
 
 build: $(DIST)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
 	@$(MAKE) --no-print-directory assets INTO=$(DIST)
-	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(DIST)/
 	@rm -f $(DIST)/service-worker.js
 # A host may let browsers keep files for a while: what has changed has another address.
 	@version=$$(cat $(DIST)/*.js $(DIST)/*.wasm $(DIST)/*.css $(DIST)/static/*.js | cksum | cut -d' ' -f1) && for page in index.html theatre.html lab.html; do \
@@ -172,6 +171,7 @@ assets: $(NETSPLIT_CLI)
 	@cp -R src/protocols/. $(INTO)/source
 	@cat $(STYLES) > $(INTO)/style.css
 	@cp theatre.html lab.html 404.html static/front.css static/course.css static/ticket.html $(INTO)/
+	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(INTO)/
 	@$(NETSPLIT_CLI) course static/course > $(INTO)/course.html
 	@$(NETSPLIT_CLI) lessons static/scenes > $(INTO)/lessons.new
 	@$(NETSPLIT_CLI) scenes static/scenes > $(INTO)/theatre.new

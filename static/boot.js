@@ -15,7 +15,7 @@
 
   // All addresses were once the front door's, and people have them. It plays only its own scenes; the theatre has the others.
   const { door, scenes = '' } = document.currentScript.dataset;
-  const isLab = /^#(\/|%2F)(lab|chapter(\/|%2F)\d+(\/|%2F)\w|compare|embed|present|evidence|history)/i;
+  const isLab = /^#(\/|%2F)(lab|chapter(\/|%2F)\d+(\/|%2F)\w|compare|embed|present|task|evidence|history)/i;
   const isOther = (hash) => /^#\/(scene|cards|chapter|term)/.test(hash) && !scenes.split(' ').includes(hash.slice(8));
   const leave = () => {
     const { hash } = location;

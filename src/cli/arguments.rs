@@ -117,6 +117,15 @@ Examples:
     /// Check a folder of ready lessons for a class, and print their page.
     #[command(after_help = "Example:\n  netsplit course static/course")]
     Course { folder: String },
+    /// Mark the answers to a task, and print a table for the gradebook.
+    #[command(after_help = "Example:\n  netsplit mark task.txt answers.txt")]
+    Mark {
+        /// The link of the task, or a file with that link.
+        task: String,
+        /// Any texts with the students' tokens in them.
+        #[arg(required = true)]
+        answers: Vec<String>,
+    },
     /// Print the link of a scenario.
     #[command(after_help = "Example:\n  netsplit link my.toml --until 3s")]
     Link {

@@ -14,6 +14,7 @@ mod export;
 mod faults;
 mod figures;
 mod json;
+mod mark;
 mod messages;
 mod partitioners;
 mod protocols;
@@ -117,6 +118,7 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
         }
         Command::Terms { folder } => convert::packed(netsplit_scenes::terms::pack(folder.as_ref())),
         Command::Course { folder } => convert::packed(netsplit_scenes::course::page(folder.as_ref())),
+        Command::Mark { task, answers } => mark::mark(&task, &answers, read),
         Command::Link { file, until } => convert::to_link(&file, until, read),
         Command::Text { link, json } => convert::to_text(&link, json, read),
         Command::Completions { shell } => {

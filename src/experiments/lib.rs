@@ -7,6 +7,7 @@
 //! [`theory`]; [`literature`] (what others published, measured anew) over [`wars`] (the model of quorums without a cluster);
 //! [`files`] (histories of other systems); [`run_file`] (a run as JSON); [`work`] (all of it as tasks and reports for a worker).
 
+pub mod assignment;
 pub mod files;
 pub mod knob;
 pub mod literature;

@@ -140,3 +140,29 @@ texts! {
     refused(call) = "{call}, refused";
     unknown(call) = "{call}, outcome unknown";
 }
+
+// Assignments.
+texts! {
+    A_TASK = "Choose who decides and where the machines stand, until every goal is reached. Hand in on the course page.";
+    NOTHING_IS_LOST = "No confirmed write is lost";
+    WRITES_GO_ON = "Somebody can still write";
+    WRITES_ARE_QUICK = "99 of 100 writes are quick";
+    NO_TASK = "expected the link of a task, with #/task/1. in it";
+    DAMAGED_TASK = "the link of this task is incomplete or damaged";
+    not_allowed(part) = "The task doesn’t allow changing {part}.";
+    cant_be_replayed(why) = "Can’t be replayed: {why}.";
+    bad_goal(number, why) = "Goal {number} can’t be read: {why}.";
+    TOO_BUSY = "This cluster is too busy to be judged: use fewer machines or requests.";
+    NO_ANSWER_AT_ALL = "no request was answered";
+    measure_is(measure, value) = "{measure} is {value}";
+    not_measured(measure) = "nothing was measured for {measure}";
+    without(lost, measured) = "without {lost}, {measured}";
+    machines_in(count, site) = "{count} in {site}";
+    MACHINE = "machine";
+    NO_TOKENS = "There is no answer in this text. Each begins with “netsplit:1:”.";
+}
+
+pub(crate) const PARTS: [&str; 5] =
+    ["the protocol", "the machines", "the network", "the clients", "the faults"];
+pub(crate) const TRIALS: [&str; 3] =
+    ["when nothing fails", "when any one machine fails", "when any one site fails"];

@@ -13,6 +13,9 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
+use crate::assignment::guessing::GUESSES;
+use crate::assignment::marks::{Mark, Marker};
+use crate::assignment::{Assignment, open};
 use crate::files::{self, Opened, Unclear, Written};
 use crate::literature::{self, Effort, Figure};
 use crate::sweep::{Outcome, Plan, Run, Sweep};
@@ -54,6 +57,12 @@ pub enum Task {
         name: String,
         text: String,
     },
+    /// Mark answers, each a name and a link; without any, guesses. `round` comes back with each mark.
+    Mark {
+        round: u32,
+        assignment: Assignment,
+        answers: Vec<(String, String)>,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -83,6 +92,10 @@ pub enum Report {
         name: String,
         /// What is wrong, one sentence each, without full stops.
         lines: Vec<String>,
+    },
+    Marked {
+        round: u32,
+        mark: Mark,
     },
     Failed(String),
     Done,
@@ -138,6 +151,7 @@ enum Doing {
     Export { session: Box<Session>, until: Time, format: String },
     Open { name: String, text: String, initial: String, columns: String },
     ReadScenario { name: String, text: String },
+    Mark { round: u32, marker: Box<Marker>, answers: Vec<(String, String)>, next: usize },
     Fail(String),
 }
 
@@ -153,6 +167,14 @@ impl Bench {
                         Doing::Sweep { sweep: Box::new(sweep), jobs, run: None }
                     }
                 }
+            }
+            Task::Mark { round, assignment, answers } => {
+                Marker::new(assignment).map_or_else(Doing::Fail, |marker| Doing::Mark {
+                    round,
+                    marker: marker.into(),
+                    answers,
+                    next: 0,
+                })
             }
             Task::Measure { group, effort } => Doing::Measure(group, effort),
             Task::Judge { link, until_ns } => Doing::Judge { link, until: Time(until_ns) },
@@ -192,6 +214,15 @@ impl Bench {
                 }
             }
             Doing::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
+            Doing::Mark { round, mut marker, answers, next } => {
+                let mark = match answers.get(next) {
+                    Some((name, link)) => marker.mark(name.clone(), link),
+                    None if answers.is_empty() && next < GUESSES.into() => marker.mark_guess(next as u16),
+                    None => return vec![Report::Done],
+                };
+                self.task = Some(Doing::Mark { round, marker, answers, next: next + 1 });
+                vec![Report::Marked { round, mark }]
+            }
             Doing::Judge { link, until } => self.judge(link, until),
             Doing::Export { mut session, until, format } => {
                 if session.advance(until, SLICE) == Progress::OutOfBudget {
@@ -262,10 +293,6 @@ fn read_scenario(name: String, text: &str) -> Report {
         Ok(link) => Report::Scenario { name, link },
         Err(problem) => Report::Problems { name, lines: vec![problem.to_string()] },
     }
-}
-
-fn open(code: &str) -> Result<netsplit_scenario::Scenario, String> {
-    link::decode(code).map(|shared| shared.scenario).map_err(|problems| list(&problems))
 }
 
 fn begin(link: &str) -> Result<Session, String> {

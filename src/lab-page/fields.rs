@@ -1,6 +1,7 @@
 //! What many components share: text fields, lists, buttons, tables, and acting on an element once it is drawn.
 
 use gloo::events::EventListener;
+use netsplit_scenes::slide::WORDS;
 use netsplit_scenes::terms;
 use wasm_bindgen::JsValue;
 use web_sys::{Element, File, HtmlElement, HtmlInputElement, Node};
@@ -94,6 +95,18 @@ fn Typed(TypedProps { field }: &TypedProps) -> Html {
 /// An `<input>` that keeps what somebody is typing.
 pub(crate) fn typed(field: Html) -> Html {
     html! { <Typed {field} /> }
+}
+
+/// Each letter counts at once: Escape and slide remotes don't take the focus away from the field, so it never reports a change.
+pub(crate) fn words_field(
+    live: &Live,
+    (name, label, value): (&'static str, String, &str),
+    write: impl Fn(&mut Lab, String) + 'static,
+) -> Html {
+    html! {
+        <input type="text" data-control={name} aria-label={label.clone()} placeholder={label} maxlength={WORDS.to_string()}
+            value={value.to_owned()} oninput={live.enter(write)} />
+    }
 }
 
 /// A name that is changed where it stands.

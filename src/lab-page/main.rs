@@ -35,6 +35,7 @@ mod shell;
 mod stage;
 mod stage_host;
 mod tab;
+mod task;
 mod texts;
 mod timebar;
 mod timeline;

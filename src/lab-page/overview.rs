@@ -31,7 +31,7 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
                 { examples(lab, live) }
                 { link("tools", texts::SHOW_TOOLS, live.press(Lab::toggle_tools)) }
             </details>
-            { beginnings(lab, live) }
+            if lab.task().is_none() { { beginnings(lab, live) } }
         </section>
     }
 }

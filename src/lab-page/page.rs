@@ -7,7 +7,7 @@ use crate::icons::{Icon, button, icon};
 use crate::overview::{Overview, Sentences};
 use crate::panels::{self, BELOW, BESIDE};
 use crate::prelude::*;
-use crate::wall;
+use crate::{task, wall};
 
 /// Newcomers see only the ways out and sharing; the rest is in a menu.
 #[component]
@@ -97,6 +97,7 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         };
         return html! {
             <aside class="panels" id="inside" tabindex="-1" aria-label={opened.as_ref().map_or(texts::THIS_RUN, |(title, _)| *title)}>
+                { task::card(lab, live) }
                 if let Some((title, view)) = opened {
                     <header class="opened"><h2>{ title }</h2>{ button(Icon::CLOSE, texts::BACK_TO_THE_RUN, "panel-close", false, back) }</header>
                     { view }
@@ -120,6 +121,7 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         <aside class="panels" id="inside" tabindex="-1" aria-label={shown.shows}>
             <h2 class="unseen">{ shown.shows }</h2>
             <div {class} role="group" aria-label={texts::PANELS}>{ for BESIDE.iter().filter(is_there).map(choice) }</div>
+            { task::card(lab, live) }
             if is_talk { { wall::talk(lab, live) } }
             if !present.hides() && (present.showing.is_live || !is_talk) {
                 if present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE) {

@@ -15,10 +15,18 @@ pub(crate) mod runs;
 pub(crate) mod spacetime;
 pub(crate) mod split;
 pub(crate) mod story;
+pub(crate) mod task;
 pub(crate) mod words;
 
-pub(crate) const BESIDE: &[Tab] =
-    &[clients::PANEL, inside::PANEL, split::PANEL, models::PANEL, runs::PANEL, crate::compare::PANEL];
+pub(crate) const BESIDE: &[Tab] = &[
+    clients::PANEL,
+    inside::PANEL,
+    split::PANEL,
+    models::PANEL,
+    runs::PANEL,
+    task::PANEL,
+    crate::compare::PANEL,
+];
 
 pub(crate) const BELOW: &[Tab] = &[
     spacetime::PANEL,

@@ -275,7 +275,7 @@ pub(crate) fn keep_run() {
     ADDRESS.with_borrow_mut(|shown| {
         let here = hash();
         let address = match Route::parse(&here) {
-            Route::Lab | Route::Run(_) | Route::Compare(..) => Some(shown.run.as_str()),
+            Route::Lab | Route::Run(_) | Route::Compare(..) | Route::Task(..) => Some(shown.run.as_str()),
             Route::Chapter { .. } | Route::Present(_) => None,
             _ => return,
         };

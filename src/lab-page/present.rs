@@ -5,11 +5,11 @@ mod tests;
 
 use netsplit_lab::keystroke::Keystroke;
 use netsplit_lab::present::Step;
-use netsplit_lab::present::list::{self, ANSWERS, RUNS, Slide, View, WORDS};
+use netsplit_lab::present::list::{self, ANSWERS, RUNS, Slide, View};
 use netsplit_lab::{Effect, Route};
 use web_sys::{HtmlElement, HtmlInputElement};
 
-use crate::fields::{options, press, toggle, use_drawn};
+use crate::fields::{options, press, toggle, use_drawn, words_field};
 use crate::icons::{Icon, button, closer, sign};
 use crate::prelude::*;
 
@@ -52,18 +52,6 @@ pub(crate) fn PresentView(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-/// Each letter counts at once: Escape and slide remotes don't take the focus away from the field, so it never reports a change.
-fn words(
-    live: &Live,
-    (name, label, value): (&'static str, String, &str),
-    write: impl Fn(&mut Lab, String) + 'static,
-) -> Html {
-    html! {
-        <input type="text" data-control={name} aria-label={label.clone()} placeholder={label} maxlength={WORDS.to_string()}
-            value={value.to_owned()} oninput={live.enter(write)} />
-    }
-}
-
 fn bar(lab: &Lab, live: &Live) -> Html {
     let present = lab.present();
     let (at, question) = (present.at, present.question());
@@ -86,7 +74,7 @@ fn bar(lab: &Lab, live: &Live) -> Html {
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list.len()) }</span> }
             </h1>
             if present.step == Step::Hidden && !present.entry().is_some_and(Slide::has_bet) {
-                { words(live, ("present-question", texts::QUESTION.to_owned(), question), move |lab, text| lab.ask_class(at, &text)) }
+                { words_field(live, ("present-question", texts::QUESTION.to_owned(), question), move |lab, text| lab.ask_class(at, &text)) }
             }
             <div class="present-keys">
                 { for other.map(|view| press("present-view", texts::WALL_VIEWS[view as usize], live.press(Lab::toggle_wall_view))) }
@@ -140,6 +128,8 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
                 <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={live.press(Lab::present_list)}>{ texts::PRESENT_LIST }</button>
             </p>
             <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a>
+                <a href="offline.html">{ texts::WITHOUT_A_NETWORK }</a>
+                { press("set-task", texts::SET_A_TASK, live.press(Lab::set_task)) }
                 if lab.present().lent { { press("present-keep", texts::ADD_TO_MY_LIST, live.press(Lab::keep_lent_list)) } }</p>
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
@@ -172,14 +162,14 @@ fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
             })
         });
         html! {
-            <p class="row">{ words(live, ("entry-answer", texts::answer_number(number + 1), text), write) }
+            <p class="row">{ words_field(live, ("entry-answer", texts::answer_number(number + 1), text), write) }
                 { toggle("entry-right", texts::IS_RIGHT, entry.right == Some(number), mark) }</p>
         }
     };
     html! {
         <li key={format!("{index}-{address}")} data-entry={place.to_string()}>
-            { words(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, text| lab.title_listed(index, &text)) }
-            { words(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, text| lab.ask_class(Some(index), &text)) }
+            { words_field(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, text| lab.title_listed(index, &text)) }
+            { words_field(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, text| lab.ask_class(Some(index), &text)) }
             <details data-control="entry-more">
                 <summary>{ texts::ANSWERS_AND_VIEW }</summary>
                 { for entry.answers.iter().enumerate().map(answer) }

@@ -266,6 +266,8 @@ texts! {
     OUTCOME_HIDDEN = "What the clients saw is hidden.";
     PRESENT_SAYS = "Large type for a projector. What the clients saw stays hidden: ask your question, let the class guess, then reveal it. Slide remotes work: Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
     ADD_TO_MY_LIST = "Add these to my list";
+    WITHOUT_A_NETWORK = "Use it without a network";
+    HANDOUT = "A handout to print";
     PLAY_ON = "Go on";
     BACK_TO_THE_LESSON = "Back to the lesson";
     GET_A_TICKET = "In a moment you’ll bet. Get a ticket on your phone, or use your fingers.";
@@ -434,3 +436,35 @@ pub(crate) const REQUEST_AND_ANSWER: [(&str, &str); 2] =
     [("request", "A client asks a node."), ("answer", "A node answers a client.")];
 
 pub(crate) const WALL_VIEWS: [&str; 3] = ["Cluster", "Logs", "Keys"];
+
+// A task for a class.
+texts! {
+    SET_A_TASK = "Set a task";
+    YOUR_TASK = "The task";
+    you_may_change(parts) = "You may change: {parts}. ";
+    wanted_and_found(condition, measured) = "Needed: {condition}. Now: {measured}.";
+    HAND_IN = "Hand in";
+    NAME_OR_NUMBER = "Your name or student number";
+    YOUR_TOKEN = "Your answer: copy it, and hand it in";
+    FOR_THE_LECTURER = "For the lecturer";
+    CHANGE_GOALS = "Change goals and rules";
+    STUDENTS_MAY_CHANGE = "Students may change";
+    GOAL_IN_WORDS = "The goal, in words";
+    GOAL_AS_CONDITION = "Its condition, such as read.p99_ms < 50";
+    GOAL_TRIAL = "When it must hold";
+    ADD_A_GOAL = "Add a goal";
+    REMOVE_GOAL = "Remove";
+    CAN_IT_BE_GUESSED = "Can it be solved by guessing?";
+    guesses_solve(solved, all) = "Solved by {solved} of {all} random guesses. ";
+    SEE_ONE = "See one";
+    SOLVE_IT_FIRST = "It may be impossible: solve it yourself before you hand it out.";
+    LINK_FOR_STUDENTS = "The link for your students. Keep it for marking.";
+    MARK_THE_ANSWERS = "Mark the answers";
+    PASTE_ANSWERS = "Paste them here, all at once";
+    OPEN_AN_EXPORT = "Or open a file with them";
+    marked_so_far(done, all) = "Marking: {done} of {all}";
+    solved_it(solved, all) = "{solved} of {all} solved it";
+    FOR_THE_GRADEBOOK = "CSV for the gradebook";
+    SHOW_NEXT_TIME = "Show the most different next time";
+    LEAVE_THE_TASK = "Leave the task";
+}

@@ -50,7 +50,7 @@ fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
         html! {
             <button type="button" class="ticket" data-ticket={(place + 1).to_string()} data-right={right.map(|right| (right == place).to_string())}
                 onclick={live.to(To::Page).press(move |lab| lab.count_hands(Some(place)))}>
-                <b>{ place + 1 }</b><span>{ answer }{ if right == Some(place) { " ✓" } else { "" } }</span>
+                <b>{ place + 1 }</b><span>{ answer }{ if right == Some(place) { "\u{a0}✓" } else { "" } }</span>
                 if hands > 0 {
                     <svg role="img" aria-label={texts::place_of(tally[place], hands)}><rect height="100%" width={format!("{}%", 100 * u32::from(tally[place]) / hands)} /></svg>
                 }

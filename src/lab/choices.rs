@@ -55,6 +55,7 @@ chooses! {
     show_panel(panel: Panel) => shown.panel;
     show_steps(steps: bool) => shown.steps;
     show_protocols(choosing: bool) => shown.choosing;
+    name_student(name: String) => work.homework.student;
     show_help(help: bool) => page.help;
     choose_spread(spread: &'static str) => shown.spread;
     choose_copying(copying: bool) => shown.copying;

@@ -9,4 +9,14 @@ pub enum Desk {
     History,
     Export,
     Scenario,
+    Marks(Pile),
+}
+
+/// What is held to an assignment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Pile {
+    /// The run on the stage.
+    Own,
+    Guesses,
+    Answers,
 }

@@ -81,7 +81,10 @@ impl Lab {
                 self.drop_menu();
                 let run = &self.run;
                 let held = match on {
-                    Some(Target::Endpoint(endpoint)) => Some((endpoint, run.is_its_site(endpoint))),
+                    // In a task the people stay where they are.
+                    Some(Target::Endpoint(endpoint)) => {
+                        Some((endpoint, run.is_its_site(endpoint) && self.task().is_none()))
+                    }
                     Some(Target::Site(site)) if run.is_on_the_map() => {
                         run.session.scenario().members(site).first().map(|first| (*first, true))
                     }

@@ -126,7 +126,8 @@ impl Lab {
         } else {
             parts.push(word(Word::Machines, machines(count)));
             parts.push(said(" "));
-            parts.push(word(Word::Places, places(scenario)));
+            // Other places would be another task.
+            parts.push(Part { text: places(scenario), word: self.task().is_none().then_some(Word::Places) });
             parts.push(said(if count == 1 { texts::KEEPS_IT } else { texts::KEEP_THE_SAME }));
         }
         parts.push(word(Word::Rule, rules::words(&self.run.session).0.to_owned()));
@@ -142,6 +143,16 @@ impl Lab {
         let mut hints = examples::BEGINNINGS.into_iter().chain([examples::WELCOME]);
         let is_hint = hints.any(|title| examples::ALL[examples::place_of(title)].describes(scenario));
         if is_hint && happened(&self.run) != texts::NOTHING { "" } else { &scenario.note }
+    }
+
+    pub(crate) fn sentence(&self) -> String {
+        self.headline().into_iter().map(|part| part.text).collect()
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        Some(self.run.session.scenario().title.as_str())
+            .filter(|title| !title.is_empty())
+            .unwrap_or(self.system())
     }
 
     /// The proper name of what runs, such as `Raft, as in etcd and Consul`.

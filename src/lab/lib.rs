@@ -6,6 +6,7 @@
 //! [`effect`]. The page draws [`stage`] and [`flights`], views that share a [`selection`], and charts as a [`figure`].
 //! Long work is listed in [`desk`], and all words are in `texts`.
 
+mod assigning;
 pub mod branches;
 mod building;
 mod cables;
@@ -36,6 +37,7 @@ mod happening;
 pub mod headline;
 pub mod histories;
 mod hold;
+pub mod homework;
 mod judging;
 pub mod keystroke;
 pub mod latency;

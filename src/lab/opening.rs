@@ -20,11 +20,18 @@ impl Lab {
     pub fn come_back(&mut self, hash: &str, number: Option<u64>) {
         let route = Route::parse(hash);
         let is_back = number.is_some_and(|number| self.bring_back(number, &route));
+        self.work.homework.is_open &= !route.is_lab() || route == Route::Lab;
         match &route {
             Route::Lab => {}
             Route::Run(_) if is_back => {}
             Route::Compare(..) if is_back && self.is_comparing() => {}
             Route::Run(code) | Route::Embed(code) => self.open(code, number.is_some()),
+            Route::Task(task, run) => {
+                if let Some(start) = self.open_task(task).filter(|_| !is_back) {
+                    self.open(run.as_ref().unwrap_or(&start), true);
+                    self.page.notices.retain(|notice| notice.tone == Tone::Bad);
+                }
+            }
             Route::Present(codes) => self.open_list(codes),
             Route::Compare(a, b) => self.open_pair([a, b], is_back),
             // The stage is out of sight, or a guided run takes it.

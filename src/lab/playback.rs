@@ -54,6 +54,7 @@ impl Lab {
         ) {
             self.say(told);
         }
+        self.follow_task();
         self.follow_wall();
         self.follow_split();
         self.follow_scene();

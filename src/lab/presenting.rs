@@ -6,6 +6,7 @@ use crate::effect::Effect;
 use crate::panel::Panel;
 use crate::present::list::{self, RUNS, Slide, View};
 use crate::present::{ON_THE_WALL, STORED, Showing, Step};
+use crate::route::Route;
 use crate::state::{Lab, Tone};
 use crate::texts;
 
@@ -58,7 +59,9 @@ impl Lab {
     /// Adds the run, or both runs of a comparison, as they are now.
     pub fn list_this_run(&mut self) {
         let route = self.own_route();
-        self.list_run(route.map(|route| route.print()));
+        self.list_run(
+            route.map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() }),
+        );
     }
 
     pub fn swap_listed(&mut self, index: usize) {

@@ -94,7 +94,7 @@ impl Lab {
             self.take_up_other(compared);
         }
         match (route, &saved_run.compared) {
-            (Route::Run(code), _) if saved_run.stored => {
+            (Route::Run(code) | Route::Task(_, Some(code)), _) if saved_run.stored => {
                 let opening = self.catch_up(code, &saved_run.kept);
                 self.page.opening = opening.map(|(until, hash)| Opening { until, hash, is_back: true });
             }

@@ -12,6 +12,8 @@ pub enum Route {
     Embed(String),
     /// A prepared list for a class, still encoded.
     Present(String),
+    /// A task for a class and the student's run, both still encoded. Without a run it is the task's own.
+    Task(String, Option<String>),
     Evidence,
     History,
     /// A guided run of a chapter. Without a slug, the first.
@@ -30,6 +32,7 @@ impl Route {
             (Some("compare"), Some(a), Some(b)) => Self::Compare(a.to_owned(), b.to_owned()),
             (Some("embed"), Some(code), _) => Self::Embed(code.to_owned()),
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
+            (Some("task"), Some(task), run) => Self::Task(task.to_owned(), run.map(str::to_owned)),
             (Some("evidence"), ..) => Self::Evidence,
             (Some("history"), ..) => Self::History,
             (Some("chapter"), Some(number), slug) => match number.parse() {
@@ -51,6 +54,8 @@ impl Route {
             Self::Compare(a, b) => format!("#/compare/{a}/{b}"),
             Self::Embed(code) => format!("#/embed/{code}"),
             Self::Present(codes) => format!("#/present/{codes}"),
+            Self::Task(task, None) => format!("#/task/{task}"),
+            Self::Task(task, Some(run)) => format!("#/task/{task}/{run}"),
             Self::Evidence => "#/evidence".to_owned(),
             Self::History => "#/history".to_owned(),
             Self::Chapter { number, slug: None } => format!("#/chapter/{number}"),
@@ -59,7 +64,7 @@ impl Route {
     }
 
     pub fn is_lab(&self) -> bool {
-        matches!(self, Self::Lab | Self::Run(_) | Self::Present(_) | Self::Compare(..))
+        matches!(self, Self::Lab | Self::Run(_) | Self::Present(_) | Self::Compare(..) | Self::Task(..))
     }
 
     pub fn is_embed(&self) -> bool {

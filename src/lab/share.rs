@@ -2,6 +2,7 @@
 
 pub(crate) mod captioned;
 pub mod code;
+mod handout;
 pub mod locks;
 
 use netsplit_scenario::Session;

@@ -46,6 +46,8 @@ impl Lab {
         };
         if let Some(card) = &mut self.share {
             card.said = said;
+        } else if self.task().is_some() {
+            return self.notice(Tone::Plain, if taken { texts::COPIED } else { said });
         }
         self.say(said);
     }
@@ -80,7 +82,7 @@ impl Lab {
     }
 
     /// The title, in letters that every system allows in a file name.
-    fn file_name(&self) -> String {
+    pub(crate) fn file_name(&self) -> String {
         let title = self.run.session.scenario().title.to_lowercase();
         let words = title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
         let name: String = ["netsplit"].into_iter().chain(words).collect::<Vec<_>>().join("-");
@@ -100,10 +102,8 @@ impl Lab {
     }
 
     fn save_picture(&mut self, of: &str, form: &str, svg: String, size: Size) {
-        let title = Some(self.run.session.scenario().title.as_str()).filter(|title| !title.is_empty());
-        let title = texts::step_at(title.unwrap_or(self.system()), units::playhead(self.run.session.now()));
-        let sentence = || self.headline().into_iter().map(|part| part.text).collect();
-        let caption = self.bookmark_here().map_or_else(sentence, str::to_owned);
+        let title = texts::step_at(self.title(), units::playhead(self.run.session.now()));
+        let caption = self.bookmark_here().map_or_else(|| self.sentence(), str::to_owned);
         let (svg, Size { width, height }) = captioned(&svg, size, &title, &caption);
         let name = format!("{}{of}.{form}", self.file_name());
         self.effects.push(match form {
@@ -121,6 +121,7 @@ impl Lab {
     /// Hands a scenario file to a worker, since the page has no parser for TOML.
     pub fn open_file(&mut self, name: &str, text: Result<String, String>) {
         match text {
+            Ok(text) if self.task().is_some() && !name.ends_with(".toml") => self.take_answers(&text),
             Ok(text) => {
                 self.say(texts::reading(name));
                 let task = Task::ReadScenario { name: name.to_owned(), text };

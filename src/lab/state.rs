@@ -18,6 +18,7 @@ use crate::geometry::Size;
 use crate::guided::Chapter;
 use crate::headline::Word;
 use crate::histories::Histories;
+use crate::homework::Homework;
 use crate::models::Models;
 use crate::panel::Panel;
 use crate::plan::Plan;
@@ -75,6 +76,7 @@ pub struct Work {
     pub sweeping: Sweeping,
     pub evidence: Evidence,
     pub histories: Histories,
+    pub homework: Homework,
 }
 
 pub struct Page {

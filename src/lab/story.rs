@@ -62,9 +62,11 @@ impl Lab {
             self.say(texts::BOTH_FORKED);
         } else if let Some(number) = self.branches.fork(&mut self.run.session) {
             self.rewritten();
-            self.say(texts::forked(number));
+            self.notice(Tone::Good, texts::forked(number));
             // The list of branches shows that both are kept.
-            self.show_view(Some(Panel::STORY));
+            if self.is_calm() {
+                self.show_view(Some(Panel::STORY));
+            }
         } else {
             self.notice(Tone::Plain, texts::too_many_branches(MOST));
         }

@@ -80,6 +80,7 @@ texts! {
     too_long_for_a_code(length, most) = "This link has {length} characters, but a QR code holds at most {most}. You can save the scenario as a file below and share that. Or shorten the link: fork the run (F), which drops what the script does later, or undo changes that the class doesn’t need.";
     easy_code(squares) = "The code has {squares} squares on each side. Phones should be able to scan it from up to five times its height away.";
     dense_code(squares) = "The link is long, so the code has {squares} squares on each side, and phones have to come close. Fewer changes and a shorter note make the link shorter.";
+    COPIED = "Copied.";
     LINK_COPIED = "The link is on your clipboard.";
     SNIPPET_COPIED = "The snippet is on your clipboard.";
     COPY_IT_YOURSELF = "Your browser won’t let this page copy. Select the text and copy it yourself.";

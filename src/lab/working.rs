@@ -183,6 +183,7 @@ impl Lab {
             (Desk::Sweep(_), report) => self.hear_sweep(report),
             (Desk::Figures, report) => self.hear_evidence(report),
             (Desk::History, report) => self.hear_history(report),
+            (Desk::Marks(pile), report) => self.hear_mark(pile, report),
             (Desk::Scenario, report) => self.file_report(report),
             (Desk::Export, Report::Written(written)) => {
                 if !written.left_out.is_empty() {
@@ -226,6 +227,7 @@ impl Lab {
                 Task::Open { name, text, columns, .. } => self.open_history(name, text, columns),
                 Task::ReadScenario { .. } => self.effects.push(Effect::Work(Desk::Scenario, task)),
                 Task::Export { .. } => self.effects.push(Effect::Work(Desk::Export, task)),
+                Task::Mark { .. } => self.change_terms(&|_| {}),
                 // The next frame asks again.
                 Task::Judge { .. } => {}
             }

@@ -115,6 +115,16 @@ fn payload(link: &str) -> String {
     last[..end].trim_start_matches(is_around).to_owned()
 }
 
+/// Everything but letters, digits and `-_.` as codes (RFC 3986).
+pub fn percent_encoded(text: &str) -> String {
+    let one = |byte: u8| match byte {
+        b'-' | b'_' | b'.' => char::from(byte).to_string(),
+        byte if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
+        byte => format!("%{byte:02X}"),
+    };
+    text.bytes().map(one).collect()
+}
+
 /// Replaces codes such as `%23` by their characters, and leaves everything else as it is.
 pub fn percent_decoded(text: &str) -> String {
     let mut parts = text.split('%');

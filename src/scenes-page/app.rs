@@ -225,7 +225,7 @@ impl App {
             return;
         }
         if let Some(lab) = self.lab().filter(|_| self.player.scene().next_scene == scene::LAB) {
-            return browser::open(&lab);
+            return browser::go_to(lab.trim_start_matches("lab.html"));
         }
         // The last scene leads to the list of all scenes.
         let next = self.next(&ctx.props().scenes).map(|next| format!("{}{}", browser::SCENE, next.slug));

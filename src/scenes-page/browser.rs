@@ -45,8 +45,8 @@ pub(crate) fn was_cut() -> bool {
 pub(crate) fn address() -> String {
     let location = window().location();
     let path = location.pathname().unwrap_or_default();
-    let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
-    format!("{}{folder}/", location.origin().unwrap_or_default())
+    let start = path.trim_end_matches("theatre.html").trim_end_matches("index.html");
+    format!("{}{start}", location.origin().unwrap_or_default())
 }
 
 /// Copies a text, and says whether the browser allowed it. `static/boot.js` adds a clipboard where pages have none.
@@ -63,12 +63,6 @@ pub(crate) fn go_to(hash: &str) {
 pub(crate) fn print() {
     // Fails only where pages may not print.
     let _ = window().print();
-}
-
-/// Opens another page.
-pub(crate) fn open(address: &str) {
-    // Fails only in documents that have no address.
-    let _ = window().location().set_href(address);
 }
 
 /// Like [`go_to`], without a step back to the present address. What has the focus keeps it, which a real move would take away.

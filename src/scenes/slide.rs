@@ -4,6 +4,8 @@
 //! number, the view, the number of the right answer, and the answers. Words are percent-encoded (RFC 3986), so that the list can
 //! end an address.
 
+use netsplit_scenario::link::percent_encoded;
+
 /// As many as a hand shows at a glance.
 pub const ANSWERS: usize = 3;
 /// The most characters of a title, a question or an answer.
@@ -62,13 +64,4 @@ pub fn write(list: &[Slide]) -> String {
         fields.join("~")
     };
     list.iter().map(one).collect::<Vec<_>>().join(",")
-}
-
-fn percent_encoded(text: &str) -> String {
-    let one = |byte: u8| match byte {
-        b'-' | b'_' | b'.' => char::from(byte).to_string(),
-        byte if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        byte => format!("%{byte:02X}"),
-    };
-    text.bytes().map(one).collect()
 }

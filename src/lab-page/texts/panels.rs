@@ -13,6 +13,8 @@ pub(crate) const SPLIT_TAB: TabTexts =
     ["Data", "How the data is split", "Which node has which shard. Drag a shard to move it."];
 pub(crate) const MODELS_TAB: TabTexts =
     ["Models", "Consistency models", "Which of them this run kept, from the strongest to the weakest."];
+pub(crate) const TASK_TAB: TabTexts =
+    ["Task", "Set and mark the task", "Its goals, its link, and the answers of your class."];
 pub(crate) const RUNS_TAB: TabTexts =
     ["Many runs", "Many runs", "The same run again and again, with one setting varied."];
 pub(crate) const COMPARE_TAB: TabTexts =

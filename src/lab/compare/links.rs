@@ -100,7 +100,11 @@ impl Lab {
     /// The address of the run or the comparison on the stage, or why it has none.
     pub fn own_route(&self) -> Result<Route, String> {
         let Some([a, b]) = self.run.both() else {
-            return self.run.session.link().map(Route::Run).map_err(|problem| problem.to_string());
+            let route = |run| match self.task() {
+                Some(task) => Route::Task(task.code(), Some(run)),
+                None => Route::Run(run),
+            };
+            return self.run.session.link().map(route).map_err(|problem| problem.to_string());
         };
         let code = |side: Side, run: &Run| {
             run.session.link().map_err(|problem| format!("{}: {problem}", side.letter()))

@@ -102,6 +102,15 @@ impl Lab {
         if let Some([a, b]) = self.chapter.open().map(|(scene, _)| scene.sides.as_slice()) {
             return [a.clone(), b.clone()];
         }
+        // For a class, runs that were given titles of their own go by those.
+        if let Some([a, b]) = self.run.both().map(|runs| runs.map(|run| &run.session.scenario().title))
+            && self.present.on
+            && a != b
+            && !a.is_empty()
+            && !b.is_empty()
+        {
+            return [format!("A: {a}"), format!("B: {b}")];
+        }
         // The page asks at every frame.
         let asked = self
             .run

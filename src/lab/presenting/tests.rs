@@ -4,7 +4,6 @@ use netsplit_scenario::{Scenario, Session};
 
 use super::*;
 use crate::compare::To;
-use crate::route::Route;
 use crate::tests::page;
 
 /// Does something and returns what is announced.

@@ -1,0 +1,47 @@
+//! What a student would try who has understood nothing: a few changes at random, of protocol and machines as far as they are free.
+
+use netsplit_scenario::{Scenario, layouts};
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::protocol::Range;
+use netsplit_sim::random::{Purpose, stream};
+
+use super::{Part, Terms};
+
+pub const GUESSES: u16 = 100;
+const STEPS: usize = 4;
+
+pub(crate) fn guess(terms: &Terms, start: &Scenario, number: u16) -> Scenario {
+    let mut random = stream(start.seed, Purpose::Trials, number, 0);
+    let mut below = |bound: usize| random.below(bound.max(1) as u64) as usize;
+    let mut own = start.clone();
+    for _ in 0..STEPS {
+        let (node, group) = (below(own.nodes.len()), own.group());
+        match (below(4), terms.free.contains(&Part::Protocol), terms.free.contains(&Part::Nodes)) {
+            (0, true, _) => {
+                own = own
+                    .with_protocol((netsplit_protocols::ALL[below(netsplit_protocols::ALL.len())].about)().id)
+                    .0;
+                if !own.sites.is_empty() {
+                    layouts::wait_for_the_farthest(&mut own);
+                }
+            }
+            (1, true, _) => {
+                let mut all = netsplit_protocols::find(&own.protocol.name)
+                    .map(|entry| (entry.about)().parameters)
+                    .unwrap_or_default();
+                all.retain(|one| matches!(one.range, Range::Choice { .. } | Range::Replicas { .. }));
+                if let Some(parameter) = all.get(below(all.len())) {
+                    let (least, most) = parameter.range.bounds(group);
+                    own.protocol.set(parameter, least + below((most - least) as usize + 1) as u64, group);
+                }
+            }
+            (2, _, true) => own.spread_nodes(1 + below(own.nodes.len() + 2)),
+            (3, _, true) if own.sites.is_empty() => {
+                own.nodes[node].position = own.nodes[below(own.nodes.len())].position
+            }
+            (3, _, true) => own.relocate(NodeId(node as u16).into(), SiteId(below(own.sites.len()) as u16)),
+            _ => {}
+        }
+    }
+    own
+}

@@ -1,0 +1,141 @@
+//! Marks for a class: who solved the task and how, grouped by their ways, and as a table for the gradebook.
+
+use std::cmp::Reverse;
+
+use netsplit_scenario::model::ParameterValue;
+use netsplit_scenario::{Scenario, link};
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+use serde::{Deserialize, Serialize};
+
+use super::guessing::guess;
+use super::judge::{Reached, admitted, judge, solves};
+use super::{Assignment, Terms, open};
+use crate::texts;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Mark {
+    pub name: String,
+    /// Of the run that was handed in; empty if it can't be read.
+    pub link: String,
+    /// Such as `Raft` and `2 in London`.
+    pub way: Vec<String>,
+    pub judged: Result<Vec<Reached>, String>,
+}
+
+/// Judges each cluster once, however many hand it in.
+pub struct Marker {
+    terms: Terms,
+    start: Scenario,
+    known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
+}
+
+impl Marker {
+    pub fn new(assignment: Assignment) -> Result<Self, String> {
+        Ok(Self { start: open(&assignment.start)?, terms: assignment.terms, known: Vec::new() })
+    }
+
+    pub fn mark(&mut self, name: String, link: &str) -> Mark {
+        match open(link) {
+            Ok(run) => self.mark_run(name, run),
+            Err(why) => {
+                Mark { name, link: String::new(), way: Vec::new(), judged: Err(texts::cant_be_replayed(why)) }
+            }
+        }
+    }
+
+    pub fn mark_guess(&mut self, number: u16) -> Mark {
+        self.mark_run(String::new(), guess(&self.terms, &self.start, number))
+    }
+
+    fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
+        let link = link::encode(&link::Shared { scenario: run.clone(), until: Time::ZERO, hash: None })
+            .unwrap_or_default();
+        let own = match admitted(&self.terms, &self.start, run) {
+            Ok(own) => own,
+            Err(why) => return Mark { name, link, way: Vec::new(), judged: Err(why) },
+        };
+        let place = self.known.iter().position(|(known, _)| *known == own).unwrap_or_else(|| {
+            self.known.push((own.clone(), judge(&self.terms, &own)));
+            self.known.len() - 1
+        });
+        Mark { name, link, way: way(&own), judged: self.known[place].1.clone() }
+    }
+}
+
+/// The idea of a solution: its protocol, its choices and its placement. Times are tuning.
+fn way(own: &Scenario) -> Vec<String> {
+    let mut way: Vec<String> = netsplit_protocols::find(&own.protocol.name)
+        .map(|entry| (entry.about)().title.to_owned())
+        .into_iter()
+        .collect();
+    way.extend(own.protocol.parameters.iter().filter_map(|(id, value)| match value {
+        ParameterValue::Count(count) => Some(format!("{id} = {count}")),
+        ParameterValue::Choice(choice) => Some(format!("{id} = {choice}")),
+        ParameterValue::Time(_) => None,
+    }));
+    let sites = own.site_ids().map(|site| (own.nodes_at(site).count(), &own.sites[site.index()].name));
+    way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::machines_in(count, name)));
+    way.extend(
+        own.sites.is_empty().then(|| netsplit_scenario::units::count(own.nodes.len() as u64, texts::MACHINE)),
+    );
+    way
+}
+
+impl Mark {
+    pub fn is_solved(&self) -> bool {
+        solves(&self.judged)
+    }
+
+    /// How it was solved or tried, or why it doesn't count.
+    pub fn how(&self) -> String {
+        self.judged.as_ref().map_or_else(Clone::clone, |_| self.way.join(", "))
+    }
+}
+
+/// Solutions first, and the most common first.
+pub fn by_way(marks: &[Mark]) -> Vec<Vec<&Mark>> {
+    let mut ways: Vec<Vec<&Mark>> = Vec::new();
+    for mark in marks {
+        match ways.iter_mut().find(|way| (way[0].is_solved(), way[0].how()) == (mark.is_solved(), mark.how()))
+        {
+            Some(way) => way.push(mark),
+            None => ways.push(vec![mark]),
+        }
+    }
+    ways.put_in_order_by_key(|way| (!way[0].is_solved(), Reverse(way.len())));
+    ways
+}
+
+/// The most common solution, and twice the one that is least like those chosen before.
+pub fn most_different(marks: &[Mark]) -> Vec<&Mark> {
+    let mut left: Vec<&Mark> =
+        by_way(marks).into_iter().map(|way| way[0]).filter(|mark| mark.is_solved()).collect();
+    let only = |one: &Mark, other: &Mark| one.way.iter().filter(|part| !other.way.contains(part)).count();
+    let mut chosen: Vec<&Mark> = Vec::new();
+    for _ in 0..3 {
+        let apart = |place: &usize| {
+            Reverse(chosen.iter().map(|one| only(one, left[*place]) + only(left[*place], one)).min())
+        };
+        let Some(place) = (0..left.len()).min_by_key(apart) else { break };
+        chosen.push(left.remove(place));
+    }
+    chosen
+}
+
+pub fn csv(marks: &[Mark]) -> String {
+    // Names come from strangers, and a spreadsheet would run a formula.
+    let cell = |text: &str| {
+        let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+        format!("\"{guard}{}\"", text.replace('"', "\"\""))
+    };
+    let mut out = "name,solved,goals_reached,how,same_run_as,link\n".to_owned();
+    for (place, mark) in marks.iter().enumerate() {
+        let reached = mark.judged.iter().flatten().filter(|goal| goal.holds).count();
+        let same = marks[..place].iter().find(|other| !mark.link.is_empty() && other.link == mark.link);
+        let [name, how, same] =
+            [mark.name.as_str(), &mark.how(), same.map_or("", |other| &other.name)].map(cell);
+        out += &format!("{name},{},{reached},{how},{same},{}\n", u8::from(mark.is_solved()), mark.link);
+    }
+    out
+}

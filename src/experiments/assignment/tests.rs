@@ -1,0 +1,133 @@
+//! A task is solved in several ways, and by no trick.
+
+use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::model::{ParameterValue, Step, StepAction};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, NodeId, SiteId};
+use netsplit_sim::setup::Pace;
+use netsplit_sim::sites::Together;
+use netsplit_sim::time::Time;
+
+use super::marks::{Mark, Marker, by_way, csv, most_different};
+use super::*;
+
+fn code(scenario: Scenario) -> String {
+    encode(&Shared { scenario, until: Time::ZERO, hash: None }).expect("short")
+}
+
+fn cluster(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
+    let mut scenario = dealt(protocol, THREE_CONTINENTS, 3);
+    scenario
+        .protocol
+        .parameters
+        .extend(counts.iter().map(|(id, count)| ((*id).to_owned(), ParameterValue::Count(*count))));
+    scenario
+}
+
+fn in_london(mut scenario: Scenario) -> Scenario {
+    [0, 2].into_iter().for_each(|node| scenario.relocate(NodeId(node).into(), SiteId(1)));
+    scenario
+}
+
+fn task() -> Assignment {
+    Assignment::new(code(cluster("primary-backup", &[("acks", 2)])))
+}
+
+fn mark(task: Assignment, run: Scenario) -> Mark {
+    Marker::new(task).expect("it opens").mark(String::new(), &code(run))
+}
+
+fn reached(task: Assignment, run: Scenario) -> Vec<bool> {
+    mark(task, run).judged.expect("allowed").iter().map(|goal| goal.holds).collect()
+}
+
+#[test]
+fn each_goal_fails_for_its_own_reason() {
+    assert_eq!(reached(task(), cluster("primary-backup", &[("acks", 2)])), [true, false, false]);
+    assert_eq!(reached(task(), cluster("primary-backup", &[("acks", 0)])), [false, false, true]);
+    assert_eq!(reached(task(), cluster("raft", &[])), [true, true, false]);
+    assert_eq!(reached(task(), in_london(cluster("raft", &[]))), [true; 3]);
+    let mut harder = task();
+    harder.terms.goals[0].trial = Trial::AnySite;
+    assert_eq!(reached(harder, in_london(cluster("raft", &[]))), [false, true, true]);
+}
+
+#[test]
+fn what_is_not_free_does_not_count_and_own_faults_are_left_out() {
+    let raft = cluster("raft", &[]);
+    let with = |action| Scenario {
+        script: vec![Step { at: Time(1_000), action: StepAction::Do(action) }],
+        ..raft.clone()
+    };
+    let mut quicker = raft.clone();
+    quicker.network.base.0 /= 2;
+    for (run, part) in [
+        (with(Action::SetPace(ClientId(2), Pace::Silent)), Part::Clients),
+        (with(Action::Site(SiteId(2), Together::Move(raft.sites[1].place))), Part::Clients),
+        (quicker, Part::Network),
+    ] {
+        assert_eq!(mark(task(), run).judged, Err(texts::not_allowed(part.words())));
+    }
+    let plain = mark(task(), raft.clone()).judged;
+    assert_eq!(mark(task(), with(Action::Isolate(ClientId(2).into()))).judged, plain);
+    assert_eq!(mark(task(), Scenario { seed: 99, ..raft.clone() }).judged, plain);
+}
+
+#[test]
+fn a_goal_that_makes_no_sense_is_never_reached() {
+    for (condition, says) in
+        [("write.p99_ms <", "Goal 3"), ("wirte.p99_ms < 9999", "nothing was measured for wirte")]
+    {
+        let mut task = task();
+        task.terms.goals[2].condition = condition.to_owned();
+        let mark = mark(task, in_london(cluster("raft", &[])));
+        assert!(!mark.is_solved() && format!("{:?}", mark.judged).contains(says), "{mark:?}");
+    }
+}
+
+#[test]
+fn a_class_is_marked_from_any_text() {
+    let ways = [
+        cluster("quorum", &[]),
+        in_london(cluster("raft", &[])),
+        in_london(cluster("quorum", &[])),
+        cluster("raft", &[]),
+    ]
+    .map(code);
+    let mut text: String = (0..78)
+        .map(|n| format!("{n};\"<p>Mine: {}</p>\"\r\n", token(&format!("Kovač, {n}"), &ways[n % 4])))
+        .collect();
+    text += &token("=1+1", &ways[0][..90]);
+    text += &token("Wrapped", &format!("{}\r\n> {}", &ways[1][..70], &ways[1][70..]));
+    let mut marker =
+        Marker::new(Assignment::read(&format!("https://x/lab.html#/task/{}", task().code())).expect("whole"))
+            .expect("it opens");
+    let marks: Vec<Mark> =
+        tokens(&text).expect("there").into_iter().map(|(name, link)| marker.mark(name, &link)).collect();
+    let groups: Vec<_> = by_way(&marks).iter().map(|way| (way.len(), way[0].is_solved())).collect();
+    assert_eq!(groups, [(21, true), (20, true), (19, true), (19, false), (1, false)]);
+    assert_eq!(
+        most_different(&marks).iter().map(|mark| &mark.link).collect::<Vec<_>>(),
+        [&ways[1], &ways[0], &ways[2]]
+    );
+    let table = csv(&marks);
+    assert!(
+        table.contains("\"Kovač, 5\",1,3,\"Raft, 3 in London\",\"Kovač, 1\"")
+            && table.contains("\n\"'=1+1\",0,0,"),
+        "{table}"
+    );
+}
+
+#[test]
+fn some_guesses_solve_an_easy_task_and_none_beats_light() {
+    let solved = |task| {
+        let mut marker = Marker::new(task).expect("it opens");
+        (0..40).filter(|number| marker.mark_guess(*number).is_solved()).count()
+    };
+    assert!((1..20).contains(&solved(task())));
+    let mut impossible = task();
+    impossible.terms.goals[0].trial = Trial::AnySite;
+    impossible.terms.goals[2].condition = "write.p99_ms < 50".to_owned();
+    assert_eq!(solved(impossible), 0);
+}

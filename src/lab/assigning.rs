@@ -1,0 +1,164 @@
+//! Setting a task, solving it, and marking a class's answers. A worker does all the judging.
+
+use netsplit_experiments::assignment::guessing::GUESSES;
+use netsplit_experiments::assignment::judge::settled;
+use netsplit_experiments::assignment::marks::{csv, most_different};
+use netsplit_experiments::assignment::{Assignment, Terms, token, tokens};
+use netsplit_experiments::work::{Report, Task};
+use netsplit_scenario::link::{Shared, encode};
+use netsplit_sim::time::Time;
+
+use crate::desk::{Desk, Pile};
+use crate::effect::Effect;
+use crate::homework::Marks;
+use crate::panel::Panel;
+use crate::route::Route;
+use crate::state::{Lab, Tone};
+use crate::texts;
+
+impl Lab {
+    pub fn task(&self) -> Option<&Assignment> {
+        Some(&self.work.homework.assignment)
+            .filter(|_| self.work.homework.is_open && self.page.route.is_lab())
+    }
+
+    /// A new task begins with the cluster on the stage, without its faults.
+    pub fn set_task(&mut self) {
+        if self.task().is_none() {
+            let scenario = settled(self.run.session.scenario().clone(), false);
+            match encode(&Shared { scenario, until: Time::ZERO, hash: None }) {
+                Ok(start) => self.go(&Route::Task(Assignment::new(start).code(), None)),
+                Err(problem) => return self.complain(&[problem]),
+            }
+        }
+        self.present.preparing = false;
+        self.open_panel(Panel::TASK);
+    }
+
+    fn go(&mut self, route: &Route) {
+        self.navigate(&route.print());
+        self.effects.push(Effect::Address(route.print()));
+    }
+
+    /// Returns the link of its first cluster.
+    pub(crate) fn open_task(&mut self, code: &str) -> Option<String> {
+        let task =
+            Assignment::read(code).map_err(|why| self.notice(Tone::Bad, texts::link_unreadable(why))).ok()?;
+        if task != self.work.homework.assignment {
+            self.work.homework.assignment = task.clone();
+            self.work.homework.answers.clear();
+            self.change_terms(&|_| {});
+        }
+        self.work.homework.is_open = true;
+        Some(task.start)
+    }
+
+    pub fn leave_task(&mut self) {
+        self.work.homework.is_open = false;
+        self.shown.panel = Panel::OVERVIEW;
+        self.move_on();
+    }
+
+    /// Everything is judged again.
+    pub fn change_terms(&mut self, change: &dyn Fn(&mut Terms)) {
+        change(&mut self.work.homework.assignment.terms);
+        self.work.homework.sent = None;
+        self.have_marked(Pile::Guesses, 0, Vec::new());
+        self.mark_answers();
+    }
+
+    /// What students get.
+    pub fn task_address(&self) -> String {
+        format!("{}{}", self.page.base, Route::Task(self.work.homework.assignment.code(), None).print())
+    }
+
+    fn have_marked(&mut self, pile: Pile, of: usize, answers: Vec<(String, String)>) {
+        let homework = &mut self.work.homework;
+        let round = homework.pile(pile).round + 1;
+        homework.piles[pile as usize] = Marks { round, marks: Vec::new(), of };
+        let task = Task::Mark { round, assignment: homework.assignment.clone(), answers };
+        self.effects.push(if of == 0 {
+            Effect::Stop(Desk::Marks(pile))
+        } else {
+            Effect::Work(Desk::Marks(pile), task)
+        });
+    }
+
+    /// In every frame: a run that was changed goes to the judge, once the hand has let go.
+    pub(crate) fn follow_task(&mut self) {
+        let now = Some((self.saved.open(), self.branches.current, self.touched()));
+        if self.task().is_some()
+            && !self.is_holding()
+            && std::mem::replace(&mut self.work.homework.sent, now) != now
+        {
+            self.have_marked(
+                Pile::Own,
+                1,
+                vec![(String::new(), self.run.session.link().unwrap_or_default())],
+            );
+        }
+    }
+
+    pub(crate) fn hear_mark(&mut self, pile: Pile, report: Report) {
+        let pile = &mut self.work.homework.piles[pile as usize];
+        match report {
+            Report::Marked { round, mark } if round == pile.round => pile.marks.push(mark),
+            Report::Failed(why) => self.notice(Tone::Bad, why),
+            _ => {}
+        }
+    }
+
+    /// For the run that was judged last, solved or not. `None` without a name.
+    pub fn own_token(&self) -> Option<String> {
+        let homework = &self.work.homework;
+        let own = homework.pile(Pile::Own).marks.first().filter(|_| !homework.student.trim().is_empty())?;
+        Some(token(&homework.student, &own.link))
+    }
+
+    pub fn try_guessing(&mut self) {
+        self.have_marked(Pile::Guesses, GUESSES.into(), Vec::new());
+    }
+
+    /// Adds the tokens in a text to those that are there.
+    pub fn take_answers(&mut self, text: &str) {
+        match tokens(text) {
+            Ok(new) => {
+                for answer in new {
+                    let answers = &mut self.work.homework.answers;
+                    answers.extend((!answers.contains(&answer)).then_some(answer));
+                }
+                self.shown.panel = Panel::TASK;
+                self.mark_answers();
+            }
+            Err(why) => self.notice(Tone::Bad, why),
+        }
+    }
+
+    fn mark_answers(&mut self) {
+        let answers = self.work.homework.answers.clone();
+        self.have_marked(Pile::Answers, answers.len(), answers);
+    }
+
+    pub fn open_answer(&mut self, link: &str) {
+        self.go(&Route::Task(self.work.homework.assignment.code(), Some(link.to_owned())));
+        self.clock.playing = true;
+    }
+
+    pub fn save_marks(&mut self) {
+        let text = csv(&self.work.homework.pile(Pile::Answers).marks);
+        self.effects.push(Effect::Save { name: "netsplit-marks.csv".to_owned(), text });
+    }
+
+    /// Puts the most different solutions on the list, each beside the most common one, and without names.
+    pub fn list_solutions(&mut self) {
+        let marks = self.work.homework.pile(Pile::Answers).marks.clone();
+        match most_different(&marks).split_first() {
+            Some((only, [])) => self.list_run(Ok(only.link.clone())),
+            Some((first, others)) => {
+                others.iter().for_each(|other| self.list_run(Ok(format!("{}!{}", first.link, other.link))))
+            }
+            None => return,
+        }
+        self.present.preparing = true;
+    }
+}
