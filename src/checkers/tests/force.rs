@@ -199,9 +199,13 @@ impl Small {
                         order
                     })
                 })
+                .filter_map(closed)
                 .collect();
+            // Many choices close to one order.
+            orders.sort_unstable();
+            orders.dedup();
         }
-        orders.into_iter().filter_map(closed).collect()
+        orders
     }
 }
 
@@ -240,7 +244,7 @@ pub(super) fn partial_orders(count: usize) -> Vec<Relation> {
 }
 
 pub(super) fn bits(set: u32) -> impl Iterator<Item = usize> {
-    (0..32).filter(move |index| set >> index & 1 == 1)
+    (0..(u32::BITS - set.leading_zeros()) as usize).filter(move |index| set >> index & 1 == 1)
 }
 
 /// What the names of the models mean, tried by force with these causal orders.
