@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::ids::{Key, Value};
+use netsplit_sim::sorting::gathered;
 
 use crate::observation::{Call, Observations};
 use crate::replicas::{Replica, Replicas};
@@ -104,5 +105,5 @@ fn differs_while_down(replicas: &Replicas) -> Option<&Replica> {
 }
 
 fn keys(replicas: &Replicas) -> BTreeSet<Key> {
-    replicas.replicas.iter().flat_map(|replica| replica.values.keys().copied()).collect()
+    gathered(replicas.replicas.iter().flat_map(|replica| replica.values.keys().copied()))
 }

@@ -11,6 +11,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{Key, OpId};
+use netsplit_sim::sorting::gathered;
 
 use crate::events::Event;
 use crate::observation::{Call, Observation, Observations, Outcome};
@@ -87,7 +88,7 @@ impl ReadAtomic {
     fn missed(&self, seen: &Observations, writes: &Writes, event: Event, reads: &[OpId]) -> Option<Half> {
         let operation = |id: &OpId| &seen.operations[id.index()];
         let by_key: BTreeMap<Key, &Observation> =
-            reads.iter().map(operation).map(|read| (read.key, read)).collect();
+            gathered(reads.iter().map(operation).map(|read| (read.key, read)));
         let is_older = |read: &Observation, missed: &Observation| {
             let mut origins = seen.values_read(read).map(|value| writes.origin(read.key, value)).peekable();
             origins.peek().is_some()

@@ -11,6 +11,7 @@ use crate::gestures::keystroke;
 use crate::platform::value;
 
 pub(crate) type Act = Box<dyn Fn(&mut Lab)>;
+type Handler<E> = Rc<dyn Fn(&mut Lab, E)>;
 
 pub(crate) fn act(what: impl Fn(&mut Lab) + 'static) -> Option<Act> {
     Some(Box::new(what))
@@ -107,7 +108,12 @@ impl Live {
 
     /// Use `live.on(…).reform(…)` to read what only the event knows.
     pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, E) + 'static) -> Callback<E> {
-        let (live, what) = (self.clone(), Rc::new(what));
+        self.on_any(Rc::new(what))
+    }
+
+    /// Compiled once for each kind of event, not for each handler.
+    fn on_any<E: Clone + 'static>(&self, what: Handler<E>) -> Callback<E> {
+        let live = self.clone();
         Callback::from(move |told: E| {
             let what = Rc::clone(&what);
             live.act(move |lab| what(lab, told.clone()));
@@ -121,7 +127,12 @@ impl Live {
     }
 
     pub(crate) fn press(&self, what: impl Fn(&mut Lab) + 'static) -> Callback<yew::MouseEvent> {
-        self.on(move |lab, _| what(lab))
+        self.press_any(Rc::new(what))
+    }
+
+    fn press_any(&self, what: Rc<dyn Fn(&mut Lab)>) -> Callback<yew::MouseEvent> {
+        let command = Command { to: self.to, what, follows: false };
+        self.does.reform(move |_| command.clone())
     }
 
     /// For SVG elements that act as buttons: Enter and Space have to press them too.

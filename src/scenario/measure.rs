@@ -45,7 +45,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId};
 use netsplit_sim::setup::light;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::sorting::{InOrder, gathered};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -221,7 +221,7 @@ impl<'a> Window<'a> {
                     && matches!(operation.outcome, Outcome::Written | Outcome::Swapped)
                     && operation.returned.is_some_and(|returned| self.inside(operation.invoked, returned))
             });
-            Some(written.map(|operation| operation.call.key()).collect())
+            Some(gathered(written.map(|operation| operation.call.key())))
         };
         Some(keys(one)?.intersection(&keys(other)?).count() as f64)
     }

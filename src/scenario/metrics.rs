@@ -15,6 +15,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, QueryId};
 use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Version};
+use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -462,7 +463,7 @@ impl Metrics {
 /// several values does not matter.
 fn diverged_keys(frame: &Frame) -> usize {
     let replicas = Replicas::from_frame(frame, false).replicas;
-    let keys: BTreeSet<Key> = replicas.iter().flat_map(|replica| replica.values.keys().copied()).collect();
+    let keys: BTreeSet<Key> = gathered(replicas.iter().flat_map(|replica| replica.values.keys().copied()));
     let differ = |key: &&Key| {
         let mut holders = replicas.iter().filter(|replica| replica.live && replica.is_holder(**key));
         let first = holders.next();

@@ -38,12 +38,8 @@ impl Samples {
 
     fn sort(&mut self) {
         if self.sorted < self.values.len() {
-            if self.sorted * 2 < self.values.len() {
-                self.values.sort_unstable();
-            } else {
-                // This sort finds the long run that is in order and merges the rest into it.
-                self.values.sort();
-            }
+            // This sort finds the long run that is in order and merges the rest into it.
+            self.values.sort();
             self.sorted = self.values.len();
         }
     }

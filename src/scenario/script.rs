@@ -15,6 +15,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::About;
 use netsplit_sim::setup::{LinkQuality, Setup};
+use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::Time;
 
 use crate::built::{Built, Timed, given_values, sharding};
@@ -48,7 +49,7 @@ impl Standing {
         layout: Option<&Layout>,
         parameters: &[u64],
     ) -> Self {
-        let links = setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)).collect();
+        let links = gathered(setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)));
         let parameters = vec![parameters.to_vec(); scenario.nodes.len()];
         let regions = sharding::region_words(scenario);
         Self { network: scenario.network, links, parameters, regions, layout: layout.cloned() }

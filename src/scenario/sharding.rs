@@ -10,6 +10,7 @@ use netsplit_sim::history::History;
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::protocol::{Contract, Needs};
 use netsplit_sim::sharding::{Shard, ShardId, ShardMap, ShardState, ShardView, ShardingView};
+use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -330,7 +331,7 @@ fn traffic(frame: &Frame) -> Vec<u64> {
 }
 
 fn written(frame: &Frame) -> BTreeSet<Key> {
-    frame.nodes.iter().flat_map(|node| node.replica.keys.iter().map(|view| view.key)).collect()
+    gathered(frame.nodes.iter().flat_map(|node| node.replica.keys.iter().map(|view| view.key)))
 }
 
 /// The fewest keys that a change has to send from node to node.

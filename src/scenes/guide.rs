@@ -12,6 +12,7 @@ use netsplit_scenario::tree::Tree;
 use netsplit_scenario::{Problem, Scenario, Session, limits, read};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 
 use crate::scene::{Beat, Cue, Pace, Scene};
@@ -67,7 +68,7 @@ pub struct Turn {
 }
 
 type Stored =
-    (usize, bool, Option<usize>, Vec<usize>, [u64; 2], bool, BTreeMap<String, f64>, BTreeMap<String, String>);
+    (usize, bool, Option<usize>, Vec<usize>, [u64; 2], bool, Vec<(String, f64)>, Vec<(String, String)>);
 
 impl Guide {
     /// At a beat, trying one setting.
@@ -259,11 +260,11 @@ impl Guide {
 
     /// As one word, for the browser to keep.
     pub fn write(&self) -> String {
-        let (mut numbers, mut words) = (BTreeMap::new(), BTreeMap::new());
+        let (mut numbers, mut words) = (Vec::new(), Vec::new());
         for (name, value) in &self.measured {
             match value {
-                Value::Number(number) => _ = numbers.insert(name.clone(), *number),
-                Value::Words(text) => _ = words.insert(name.clone(), text.clone()),
+                Value::Number(number) => numbers.push((name.clone(), *number)),
+                Value::Words(text) => words.push((name.clone(), text.clone())),
             }
         }
         let window = [self.from.0, self.until.0];
@@ -278,7 +279,7 @@ impl Guide {
         let [from, until] = window.map(|ns| Time(ns).min(limits::TIME));
         let numbers = numbers.into_iter().map(|(name, number)| (name, Value::Number(number)));
         let words = words.into_iter().map(|(name, text)| (name, Value::Words(text)));
-        Some(Self { beat, waits, bet, tried, from, until, ended, measured: numbers.chain(words).collect() })
+        Some(Self { beat, waits, bet, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
     }
 
     /// Whether it can belong to this scene: it may be of an older version.

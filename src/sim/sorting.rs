@@ -3,6 +3,13 @@
 
 use std::cmp::Ordering;
 
+/// `collect` for a `BTreeMap` or a `BTreeSet`, whose own brings a copy of the sort with it.
+pub fn gathered<T, C: Default + Extend<T>>(items: impl Iterator<Item = T>) -> C {
+    let mut all = C::default();
+    all.extend(items);
+    all
+}
+
 /// Stable sorting.
 pub trait InOrder<T> {
     fn put_in_order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
@@ -21,21 +28,28 @@ pub trait InOrder<T> {
 
 impl<T> InOrder<T> for [T] {
     fn put_in_order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        let mut places: Vec<u32> = (0..self.len() as u32).collect();
-        sort(&mut places, &|a, b| compare(&self[a as usize], &self[b as usize]));
-        for place in 0..self.len() {
-            // What belongs here may have been swapped to a later place already.
-            let mut from = places[place] as usize;
-            while from < place {
-                from = places[from] as usize;
-            }
+        let swaps = swaps(self.len(), &|a, b| compare(&self[a], &self[b]));
+        for (place, &from) in swaps.iter().enumerate() {
             self.swap(place, from);
         }
     }
 }
 
-fn sort(places: &mut [u32], compare: &dyn Fn(u32, u32) -> Ordering) {
+/// For each place in turn, the place to swap it with. None for a list that is in order.
+#[inline(never)]
+fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    if (1..length).all(|place| compare(place - 1, place).is_le()) {
+        return Vec::new();
+    }
+    let mut places: Vec<usize> = (0..length).collect();
     places.sort_by(|&a, &b| compare(a, b));
+    for place in 0..length {
+        // What belongs here may have been swapped to a later place already.
+        while places[place] < place {
+            places[place] = places[places[place]];
+        }
+    }
+    places
 }
 
 #[cfg(test)]

@@ -132,7 +132,7 @@ impl Content {
         let mut found: Vec<_> =
             this.into_iter().flat_map(Self::cells).map(|cell| (cell.value, cell.version)).collect();
         if found.len() > 1 {
-            found.sort_unstable_by_key(|(_, version)| *version);
+            found.put_in_order_by_key(|(_, version)| *version);
             return Answer::Values(found);
         }
         Answer::Read(found.pop())
@@ -191,7 +191,7 @@ impl Siblings {
         let mut values: Vec<Sibling> =
             self.values.iter().copied().filter(|sibling| !seen.contains(sibling.dot)).collect();
         values.push(new);
-        values.sort_unstable_by_key(|sibling| sibling.dot);
+        values.put_in_order_by_key(|sibling| sibling.dot);
         let mut all = self.seen.clone();
         all.join(seen);
         all.insert(new.dot);
@@ -216,7 +216,7 @@ impl Siblings {
         let mine = self.values.iter().filter(|sibling| survives(sibling, other));
         let others = other.values.iter().filter(|sibling| survives(sibling, self));
         let mut values: Vec<Sibling> = mine.chain(others).copied().collect();
-        values.sort_unstable_by_key(|sibling| sibling.dot);
+        values.put_in_order_by_key(|sibling| sibling.dot);
         values.dedup_by_key(|sibling| sibling.dot);
         // A client that tried one write at two coordinators made two dots. One of them is enough.
         let mut ops = netsplit_sim::ordered::OrderedSet::new();

@@ -6,6 +6,7 @@
 
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::sorting::InOrder;
 
 use super::{Flaws, Members, Raft, Role};
 
@@ -82,7 +83,7 @@ pub(super) fn why<'a, F: Flaws>(
         let candidates = able.filter(|server| server.role == Role::Candidate);
         let mut candidates: Vec<(u64, NodeId)> =
             candidates.map(|server| (server.term(), server.me)).collect();
-        candidates.sort_unstable();
+        candidates.put_in_order();
         return Some(match candidates[..] {
             [.., (term, one), (its, other)] if term == its => Leaderless::Split(one, other),
             _ => Leaderless::Election,

@@ -131,11 +131,12 @@ impl<P: Protocol> Clone for Live<P> {
 
 #[watched]
 impl<P: Portable> Live<P> {
+    /// Not generic in its handler, or it would be compiled six times for each protocol.
     fn run(
         &mut self,
         environment: &mut Environment<'_>,
         token: Option<Token>,
-        handler: impl FnOnce(&mut P, &mut Context<'_, P>),
+        handler: &dyn Fn(&mut P, &mut Context<'_, P>),
     ) -> MemberEffects {
         let replica = &mut self.replica;
         let effects: InnerEffects<P> = environment.within(token, |inner| handler(replica, inner));
@@ -177,7 +178,7 @@ impl<P: Portable> Member for Live<P> {
     }
 
     fn start(&mut self, environment: &mut Environment<'_>) -> MemberEffects {
-        self.run(environment, None, P::on_start)
+        self.run(environment, None, &P::on_start)
     }
 
     fn request(
@@ -186,23 +187,23 @@ impl<P: Portable> Member for Live<P> {
         token: Option<Token>,
         environment: &mut Environment<'_>,
     ) -> MemberEffects {
-        self.run(environment, token, |replica, inner| replica.on_request(request, inner))
+        self.run(environment, token, &|replica, inner| replica.on_request(request, inner))
     }
 
     fn message(&mut self, from: NodeId, wire: &Wire, environment: &mut Environment<'_>) -> MemberEffects {
         let message =
             wire.content.downcast_ref::<P::Message>().expect("the shards of a cluster run one protocol");
-        self.run(environment, None, |replica, inner| replica.on_message(from, message.clone(), inner))
+        self.run(environment, None, &|replica, inner| replica.on_message(from, message.clone(), inner))
     }
 
     fn timer(&mut self, id: TimerId, environment: &mut Environment<'_>) -> Option<MemberEffects> {
         let place = self.timers.iter().position(|(set, _)| *set == id)?;
         let (_, timer) = self.timers.swap_remove(place);
-        Some(self.run(environment, None, |replica, inner| replica.on_timer(timer, inner)))
+        Some(self.run(environment, None, &|replica, inner| replica.on_timer(timer, inner)))
     }
 
     fn configure(&mut self, parameters: &[u64], environment: &mut Environment<'_>) -> MemberEffects {
-        self.run(environment, None, |replica, inner| replica.on_configure(parameters, inner))
+        self.run(environment, None, &|replica, inner| replica.on_configure(parameters, inner))
     }
 
     fn command(
@@ -211,7 +212,7 @@ impl<P: Portable> Member for Live<P> {
         target: Option<NodeId>,
         environment: &mut Environment<'_>,
     ) -> MemberEffects {
-        self.run(environment, None, |replica, inner| replica.on_command(command, target, inner))
+        self.run(environment, None, &|replica, inner| replica.on_command(command, target, inner))
     }
 
     fn pack(&self, part: Part) -> Option<Parcel> {

@@ -3,6 +3,7 @@
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::{About, Parameter};
+use netsplit_sim::sorting::gathered;
 
 use super::Standing;
 use crate::built::sharding;
@@ -40,9 +41,8 @@ impl Standing {
                 };
                 let parameters = (about.parameters.iter().zip(values).enumerate())
                     .filter(|(index, _)| differs(*index))
-                    .map(|(_, (p, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)))
-                    .collect();
-                StepAction::Configure { node: *only, parameters, partitioning }
+                    .map(|(_, (p, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)));
+                StepAction::Configure { node: *only, parameters: gathered(parameters), partitioning }
             }
             _ => StepAction::Do(action.clone()),
         })
@@ -58,9 +58,8 @@ impl Standing {
         let (before, after) = (sharding::values(layout), sharding::values(&told));
         let changed =
             known.iter().zip(before.iter().zip(&after)).filter(|(_, (before, after))| before != after);
-        let parameters = changed
-            .map(|(p, (_, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)))
-            .collect();
-        (parameters, words[length..].to_vec())
+        let parameters =
+            changed.map(|(p, (_, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)));
+        (gathered(parameters), words[length..].to_vec())
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_protocols::SOURCES;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{EndpointKind, EventId, NodeId};
+use netsplit_sim::sorting::gathered;
 use netsplit_sim::trace::{Event, EventKind};
 use netsplit_sim::watch::{self, Mark, Source};
 
@@ -119,7 +120,7 @@ impl Session {
 
 /// The functions that the marks belong to.
 fn functions(marks: &[Mark]) -> Vec<Function> {
-    let seen: BTreeSet<(u16, u32)> = marks.iter().map(|mark| (mark.file(), mark.line())).collect();
+    let seen: BTreeSet<(u16, u32)> = gathered(marks.iter().map(|mark| (mark.file(), mark.line())));
     let begins = |mark: &Mark| {
         let source = SOURCES.iter().find(|source| source.number == mark.file())?;
         let stretch = source.stretches().find(|one| one.from == mark.line())?;

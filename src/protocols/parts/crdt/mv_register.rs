@@ -2,6 +2,7 @@
 //! know of each other are all kept, as **siblings**, until a write that has seen them replaces them.
 
 use netsplit_sim::ids::{OpId, Value};
+use netsplit_sim::sorting::InOrder;
 use netsplit_watch_macro::watched;
 
 use super::Crdt;
@@ -30,7 +31,7 @@ impl MvRegister {
     /// What it holds, oldest version first. Two attempts at one operation are two entries and one sibling.
     pub fn siblings(&self) -> Vec<Cell> {
         let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
-        cells.sort_unstable_by_key(|cell| (cell.version, cell.op));
+        cells.put_in_order_by_key(|cell| (cell.version, cell.op));
         let mut seen: Vec<OpId> = Vec::new();
         cells.retain(|cell| {
             let first = !seen.contains(&cell.op);

@@ -6,6 +6,7 @@
 //! copy lacks something.
 
 use netsplit_sim::ids::Value;
+use netsplit_sim::sorting::InOrder;
 use netsplit_watch_macro::watched;
 
 use super::Crdt;
@@ -44,7 +45,7 @@ impl OrSet {
     /// The elements, by the first insertion of each that is still here, oldest version first.
     pub fn elements(&self) -> Vec<Cell> {
         let mut cells: Vec<Cell> = self.0.entries().map(|(_, cell)| cell).collect();
-        cells.sort_unstable_by_key(|cell| (cell.version, cell.op));
+        cells.put_in_order_by_key(|cell| (cell.version, cell.op));
         let mut seen: Vec<Value> = Vec::new();
         cells.retain(|cell| {
             let first = !seen.contains(&cell.value);
