@@ -36,6 +36,9 @@ NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1
 # wasm-opt's features are named one by one: with all of them it writes what browsers refuse.
 WASM_OPT := $(BINARYEN)/node_modules/.bin/wasm-opt --enable-bulk-memory --enable-sign-ext --enable-mutable-globals \
   --enable-nontrapping-float-to-int --enable-reference-types --enable-multivalue
+MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite
+# Only in the browser: the command line's checkers stay built for speed.
+SMALL := --config 'profile.release.package.netsplit-checkers.opt-level="s"'
 STEP = @printf '\n== %s\n'
 
 .DEFAULT_GOAL := help
@@ -53,6 +56,7 @@ serve: site | have-node ## Build the site, serve it on this machine (PORT=8080),
 
 build: $(DIST)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
 	@$(MAKE) --no-print-directory assets INTO=$(DIST)
+	@$(MINIFY) $(DIST)/*.css $(DIST)/static/*.js --outdir=$(DIST)
 # A host may let browsers keep files for a while: what has changed has another address.
 	@version=$$(cat $(DIST)/*.js $(DIST)/*.wasm $(DIST)/*.css $(DIST)/static/*.js | cksum | cut -d' ' -f1) && for page in index.html theatre.html lab.html; do \
 	  sed -E -e '/data-trunk/d' -e '/For Trunk/d' -e "s/(\.css|boot\.js|netsplit-[a-z]+\.js|_bg\.wasm)\"/\1?v=$$version\"/" $$page > $(DIST)/$$page; done
@@ -138,7 +142,7 @@ site: $(SITE)/netsplit-lab-page.js
 # The modules, each with the JavaScript between it and the browser. $(1): cargo's profile and $(2) its folder.
 define modules
 	@mkdir -p $(@D)
-	@$(WITH_WASM) cargo build $(LOCKED) --profile $(1) --target wasm32-unknown-unknown -p netsplit-scenes-page -p netsplit-lab-page
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(1) --target wasm32-unknown-unknown -p netsplit-scenes-page -p netsplit-lab-page
 	@$(WITH_WASM) sh -c '$(BINDGEN) "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(2)" $(@D)'
 endef
 
@@ -151,11 +155,12 @@ $(DIST)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN) $(BINARYEN)/node_mo
 	$(STEP) 'the page, optimised (some minutes)'
 	@rm -f $(DIST)/netsplit-*
 	$(call modules,release,release)
-# Functions of like names are alike, and compress better beside each other. Two steps, since `make size` reads the functions' names in what the first one wrote.
+# Functions of like names are alike, and compress better beside each other than inlined. Two steps, since `make size` reads the functions' names in what the first one wrote.
 	@for module in netsplit-front netsplit-theatre netsplit-lab-page netsplit-worker; do \
-	  $(WASM_OPT) --low-memory-unused -Oz -Oz -g --reorder-functions-by-name $(DIST)/$${module}_bg.wasm -o target/$$module.small.wasm && \
+	  $(WASM_OPT) --low-memory-unused -Oz --one-caller-inline-max-function-size=30 -g --reorder-functions-by-name $(DIST)/$${module}_bg.wasm -o target/$$module.small.wasm && \
 	  $(WASM_OPT) --strip-debug --strip-producers target/$$module.small.wasm -o $(DIST)/$${module}_bg.wasm || exit; \
 	done
+	@$(MINIFY) $(DIST)/*.js --outdir=$(DIST)
 	@touch $@
 
 # Everything of a site but its modules. Trunk has it done too (Trunk.toml), into the folder that it names.
@@ -185,7 +190,7 @@ $(NETSPLIT_CLI): $(BELOW_THE_PAGE) | have-rust
 $(PROBE): PROFILE := dev
 $(PROBE) $(PROBE:.wasm=-release.wasm): $(CODE) $(shell find tests/wasm) | $(WASM32)
 	$(STEP) 'probe'
-	@$(WITH_WASM) cargo build $(LOCKED) --profile $(PROFILE) --target wasm32-unknown-unknown -p netsplit-wasm-probe
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(PROFILE) --target wasm32-unknown-unknown -p netsplit-wasm-probe
 	@$(WITH_WASM) sh -c 'cp "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(PROFILE:dev=debug)/netsplit_wasm_probe.wasm" $@'
 
 have-rust:
