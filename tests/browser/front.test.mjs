@@ -160,7 +160,22 @@ test('addresses that people have open what they opened', async () => {
   }
 });
 
-// What can be pressed is, three times: the sentences have to have been read, which takes its time, so the scenes are played together.
+/** Sets how many times as fast a scene's frames and pauses pass. */
+const hurry = (page, times) =>
+  page.evaluate((times) => {
+    const isSetUp = 'hurried' in globalThis;
+    globalThis.hurried = times;
+    if (isSetUp) return;
+    const { requestAnimationFrame: frame, setTimeout: later } = globalThis;
+    let ahead = 0;
+    Object.assign(globalThis, {
+      requestAnimationFrame: (draw) => frame((now) => draw(now + (ahead += 17 * (globalThis.hurried - 1)))),
+      // Longer waits are not the scene's: the lab is fetched after one.
+      setTimeout: (then, ms = 0) => later(then, ms < 10_000 ? ms / globalThis.hurried : ms),
+    });
+  }, times);
+
+// What can be pressed is, three times. Until there is something, the scene is hurried; it is looked at in its own time.
 test('every scene fits every screen, and everybody can use it', { concurrency: 3 }, async (t) => {
   const tests = scenes.map((scene) =>
     t.test(scene, async () => {
@@ -168,7 +183,9 @@ test('every scene fits every screen, and everybody can use it', { concurrency: 3
       await page.waitForSelector('.stage:not(.wide, .tall)');
       for (let step = 0; step < 3; step++) {
         const next = page.locator('.strip .row button, .stage [role=button]').last();
+        await hurry(page, 6);
         await next.waitFor();
+        await hurry(page, 1);
         for (const [screen, [width, height]] of Object.entries(SCREENS)) {
           await page.setViewportSize({ width, height });
           await settled(page);
