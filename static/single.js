@@ -30,7 +30,7 @@
     if (path === './' || path.endsWith('.html')) return `?${path}${hash}`;
     if (!addresses.has(path)) {
       const ending = path.split('.').pop();
-      const content = ending === 'css' ? text(path).replace(/url\("(.*?)"\)/g, (_, url) => `url("${inside(url)}")`) : files.get(path);
+      const content = ending === 'css' ? text(path).replace(/url\("?(.*?)"?\)/g, (_, url) => `url("${inside(url)}")`) : files.get(path);
       addresses.set(path, addressOf([content], TYPES[ending]));
     }
     return addresses.get(path) + hash;

@@ -435,6 +435,9 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
 pub(crate) const REQUEST_AND_ANSWER: [(&str, &str); 2] =
     [("request", "A client asks a node."), ("answer", "A node answers a client.")];
 
+/// The first of [`MARKS`]. The others are about messages and the time bar, which a handout doesn't have.
+pub(crate) const MARKS_ON_PAPER: usize = 7;
+
 pub(crate) const WALL_VIEWS: [&str; 3] = ["Cluster", "Logs", "Keys"];
 
 // A task for a class.
@@ -456,7 +459,6 @@ texts! {
     REMOVE_GOAL = "Remove";
     CAN_IT_BE_GUESSED = "Can it be solved by guessing?";
     guesses_solve(solved, all) = "Solved by {solved} of {all} random guesses. ";
-    SEE_ONE = "See one";
     SOLVE_IT_FIRST = "It may be impossible: solve it yourself before you hand it out.";
     LINK_FOR_STUDENTS = "The link for your students. Keep it for marking.";
     MARK_THE_ANSWERS = "Mark the answers";

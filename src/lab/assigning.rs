@@ -25,7 +25,9 @@ impl Lab {
     /// A new task begins with the cluster on the stage, without its faults.
     pub fn set_task(&mut self) {
         if self.task().is_none() {
-            let scenario = settled(self.run.session.scenario().clone(), false);
+            let mut scenario = settled(self.run.session.scenario().clone(), false);
+            // A client that never tries another machine would fail with its own, however good the cluster.
+            scenario.clients.iter_mut().for_each(|client| client.retries = client.retries.max(1));
             match encode(&Shared { scenario, until: Time::ZERO, hash: None }) {
                 Ok(start) => self.go(&Route::Task(Assignment::new(start).code(), None)),
                 Err(problem) => return self.complain(&[problem]),

@@ -11,7 +11,7 @@ use netsplit_scenario::layouts::longest_way;
 use netsplit_scenario::metrics::Ended;
 use netsplit_sim::frame::Status;
 use netsplit_sim::history::{CallKind, Operation};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::sorting::{InOrder, gathered};
 use netsplit_sim::time::{Span, Time};
 
 use crate::state::Lab;
@@ -150,7 +150,7 @@ impl Lab {
             asked(kind, from).filter(|one| one.outcome.is_success()).filter(in_time)
         };
         // Between cities one median would hide what matters, and get better when the farthest is cut off.
-        let doomed: BTreeSet<_> = self.run.doomed().into_iter().flat_map(|(_, writes)| writes).collect();
+        let doomed: BTreeSet<_> = gathered(self.run.doomed().into_iter().flat_map(|(_, writes)| writes));
         let by_site = |from: Time, to: Time| {
             let took = |site| {
                 let there = answered(kind, from, to)
@@ -195,9 +195,9 @@ impl Lab {
         }
         // The time before the last change starts with the change before.
         let before = changes.iter().rev().nth(1).map_or(Time::ZERO, |change| change.to);
-        let served: BTreeSet<_> = answered(kind, last.to, now).map(|one| one.client).collect();
-        let had: BTreeSet<_> = answered(kind, before, last.from).map(|one| one.client).collect();
-        let asking: BTreeSet<_> = unanswered(last.to).map(|one| one.client).collect();
+        let served: BTreeSet<_> = gathered(answered(kind, last.to, now).map(|one| one.client));
+        let had: BTreeSet<_> = gathered(answered(kind, before, last.from).map(|one| one.client));
+        let asking: BTreeSet<_> = gathered(unanswered(last.to).map(|one| one.client));
         let lost = asking.into_iter().filter(|client| had.contains(client) && !served.contains(client));
         let lost: Vec<&str> = lost.take(3).map(|client| self.run.names.client(client)).collect();
         if !lost.is_empty() {

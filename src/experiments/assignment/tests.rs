@@ -18,6 +18,7 @@ fn code(scenario: Scenario) -> String {
 
 fn cluster(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
     let mut scenario = dealt(protocol, THREE_CONTINENTS, 3);
+    scenario.clients.iter_mut().for_each(|client| client.retries = 1);
     scenario
         .protocol
         .parameters

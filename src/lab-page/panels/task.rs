@@ -48,7 +48,7 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
                 oninput={live.enter(|lab, text| lab.take_answers(&text))} />
-            { file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }
+            <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
             { marks(lab.work().homework.pile(Pile::Answers), live) }
             <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(Lab::leave_task)) }</p>
         </div>
@@ -77,8 +77,8 @@ fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
     }
 }
 
-fn open(mark: &Mark, words: String, live: &Live) -> Html {
-    let code = mark.link.clone();
+fn open(mark: &Mark, live: &Live) -> Html {
+    let (words, code) = (mark.name.clone(), mark.link.clone());
     if code.is_empty() {
         words.into()
     } else {
@@ -87,12 +87,13 @@ fn open(mark: &Mark, words: String, live: &Live) -> Html {
 }
 
 fn guesses(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
-    let mut solved = marks.iter().filter(|mark| mark.is_solved());
+    // Students can open this panel too, so it shows none of them.
+    let solved = marks.iter().filter(|mark| mark.is_solved()).count();
     html! {
         <p data-guessed={marks.len().to_string()}>
             if *of == 0 { { press("task-guess", texts::CAN_IT_BE_GUESSED, live.press(Lab::try_guessing)) } } else {
-                { texts::guesses_solve(solved.clone().count(), marks.len()) }
-                if let Some(one) = solved.next() { { open(one, texts::SEE_ONE.to_owned(), live) } } else if marks.len() == *of { { texts::SOLVE_IT_FIRST } }
+                { texts::guesses_solve(solved, marks.len()) }
+                if solved == 0 && marks.len() == *of { { texts::SOLVE_IT_FIRST } }
             }
         </p>
     }
@@ -104,7 +105,7 @@ fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
         html! {
             <li data-way={way.len().to_string()} data-reached={way[0].is_solved().to_string()}>
                 <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }
-                <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, mark.name.clone(), live) }</span> }) }</small>
+                <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, live) }</span> }) }</small>
             </li>
         }
     };

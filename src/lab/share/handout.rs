@@ -13,7 +13,7 @@ use crate::stage::Stage;
 use crate::state::Lab;
 
 const STYLE: &str = "@page{margin:12mm}body{max-width:186mm;margin:auto;font:11pt/1.3 Georgia,serif}h1{font-size:16pt}\
-img{display:block;margin:auto;max-width:100%;max-height:68mm}.key{columns:2;font-size:8pt}\
+img{display:block;margin:auto;max-width:100%;max-height:50mm}img:first-of-type{max-height:100mm}.key{columns:2;font-size:8pt}\
 footer{display:flex;gap:5mm;align-items:center;font-size:6pt;overflow-wrap:anywhere;break-inside:avoid}svg{flex:none;width:48mm}";
 
 impl Lab {
