@@ -87,7 +87,7 @@ impl Assignment {
             condition: condition.to_owned(),
         };
         let goals = vec![
-            goal(texts::NOTHING_IS_LOST, Trial::AnyMachine, "thrown_away_writes = 0"),
+            goal(texts::NOTHING_IS_LOST, Trial::AnyMachine, "thrown_away_writes + overwritten_writes = 0"),
             goal(texts::WRITES_GO_ON, Trial::AnyMachine, "write.success_share > 0"),
             goal(texts::WRITES_ARE_QUICK, Trial::Calm, "write.p99_ms < 150 and write.success_share > 0.98"),
         ];

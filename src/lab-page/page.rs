@@ -74,7 +74,7 @@ pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <>
             if lab.has_caption() { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
-            if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && lab.run().has_sites() && lab.shown().dock.is_none())) {
+            if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && (lab.run().has_sites() || lab.run().is_theatre()) && lab.shown().dock.is_none())) {
                 <button type="button" class="selected-chip" data-control="inspect" onclick={show} title={words.clone()}>
                     <span class="unseen">{ texts::SELECTED_BEFORE }</span><b>{ words }</b><span>{ texts::INSPECT }</span></button>
             }

@@ -31,7 +31,8 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "0" if presents && !types && lab.present().showing.tally != [0; ANSWERS] => {
                 Some(|lab| lab.count_hands(None))
             }
-            "F5" if presents => Some(Lab::leave_wall),
+            "F5" if presents => Some(Lab::ask_again),
+            "PageDown" if lab.present().lent => Some(Lab::present_list),
             "F5" => Some(Lab::present_list),
             // The menu closes first.
             "Escape" if lab.run().ground.menu.is_some() => None,
@@ -154,12 +155,12 @@ fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
     let (place, address) = (index + 1, list::route(entry).print());
     let answer = |(number, text): (usize, &String)| {
         let write = move |lab: &mut Lab, text: String| {
-            lab.change_entry(index, |slide| slide.answers[number] = list::shortened(&text))
+            lab.change_entry(index, |slide| slide.answers[number] = list::shortened(&text));
         };
         let mark = live.press(move |lab| {
             lab.change_entry(index, |slide| {
-                slide.right = Some(number).filter(|_| slide.right != Some(number))
-            })
+                slide.right = Some(number).filter(|_| slide.right != Some(number));
+            });
         });
         html! {
             <p class="row">{ words_field(live, ("entry-answer", texts::answer_number(number + 1), text), write) }

@@ -20,7 +20,7 @@ pub(crate) fn card(lab: &Lab, live: &Live) -> Html {
             <details data-control="hand-in">
                 <summary>{ texts::HAND_IN }</summary>
                 { words_field(live, ("student", texts::NAME_OR_NUMBER.to_owned(), &lab.work().homework.student), Lab::name_student) }
-                { for lab.own_token().map(|token| to_copy("token", texts::YOUR_TOKEN, token, live)) }
+                if let Some(token) = lab.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, live) } }
             </details>
         </section>
     }

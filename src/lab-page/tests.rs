@@ -132,7 +132,7 @@ const PARTS: &[(&str, Draw)] = &[
     ("share", |live| html! { <ShareCard live={live.to(To::Page)} /> }),
     ("locked", |live| html! { <LockedLine live={live.to(To::Page)} /> }),
     ("present", |live| html! { <PresentView live={live.to(To::Page)} /> }),
-    ("hidden", |live| crate::wall::talk(&live.read(), &live)),
+    ("hidden", |live| crate::wall::talk(&live.read(), live)),
     ("notices", |live| html! { <Notices live={live.to(To::Page)} /> }),
     ("help", |live| html! { <Help live={live.to(To::Page)} /> }),
     ("compare-bar", |live| html! { <CompareBar live={live.clone()} /> }),

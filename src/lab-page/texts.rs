@@ -467,6 +467,8 @@ texts! {
     marked_so_far(done, all) = "Marking: {done} of {all}";
     solved_it(solved, all) = "{solved} of {all} solved it";
     FOR_THE_GRADEBOOK = "CSV for the gradebook";
-    SHOW_NEXT_TIME = "Show the most different next time";
+    misses_goal(number) = "; misses goal {number}";
+    CLEAR_MARKS = "Clear";
+    SHOW_NEXT_TIME = "Present the most different solutions";
     LEAVE_THE_TASK = "Leave the task";
 }

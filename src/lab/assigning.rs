@@ -136,6 +136,11 @@ impl Lab {
         }
     }
 
+    pub fn clear_answers(&mut self) {
+        self.work.homework.answers.clear();
+        self.mark_answers();
+    }
+
     fn mark_answers(&mut self) {
         let answers = self.work.homework.answers.clone();
         self.have_marked(Pile::Answers, answers.len(), answers);
@@ -157,7 +162,7 @@ impl Lab {
         match most_different(&marks).split_first() {
             Some((only, [])) => self.list_run(Ok(only.link.clone())),
             Some((first, others)) => {
-                others.iter().for_each(|other| self.list_run(Ok(format!("{}!{}", first.link, other.link))))
+                others.iter().for_each(|other| self.list_run(Ok(format!("{}!{}", first.link, other.link))));
             }
             None => return,
         }

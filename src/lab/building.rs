@@ -80,7 +80,7 @@ impl Lab {
         self.close_menu();
         match (target, self.run.names.find_site(place), City::find(place)) {
             (Target::Endpoint(endpoint), Some(site), _) => {
-                self.rebuild(&|scenario| scenario.relocate(endpoint, site))
+                self.rebuild(&|scenario| scenario.relocate(endpoint, site));
             }
             (Target::Endpoint(endpoint), None, Some(city)) => self.found_site(endpoint, city.place),
             (Target::Site(site), _, Some(city)) => self.rebuild(&|scenario| {

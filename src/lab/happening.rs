@@ -10,7 +10,7 @@ use crate::run::Run;
 use crate::texts::headline as texts;
 
 /// More than this many is much.
-const TOLD: usize = 3;
+const TOLD: usize = 4;
 
 pub(crate) fn happened(run: &Run) -> String {
     let now = run.session.goal();

@@ -471,9 +471,9 @@ impl Lab {
         for LinkFrame { a, b, cut_forward, cut_back, .. } in links.filter(|link| link.b.node().is_some()) {
             let name = format!("{}–{}", self.run.names.endpoint(a), self.run.names.endpoint(b));
             if cut_forward || cut_back {
-                cut.push((name, Action::Heal(a, b)))
+                cut.push((name, Action::Heal(a, b)));
             } else {
-                whole.push((name, Action::Cut(a, b)))
+                whole.push((name, Action::Cut(a, b)));
             }
         }
         menu.item("cut-one", texts::CUT_ONE, "", Does::OneOf(whole));

@@ -55,7 +55,7 @@ impl Lab {
                 (side, texts::side(who, here.len(), all, if is_stuck { texts::NO_MAJORITY } else { "" }))
             })
         };
-        (0..FEW as u8).map_while(side).filter(|_| self.tells_aftermath()).collect()
+        (0..FEW as u8).map_while(side).filter(|_| self.tells_aftermath() && !run.has_shops()).collect()
     }
 
     /// Whether one press should offer to heal every link.

@@ -52,7 +52,14 @@ pub(crate) fn difference(a: Position, b: Position) -> Position {
 /// rows.
 pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
     let wanted = rects.to_vec();
-    for apart in [CABLE, APART] {
+    let (top, bottom) = wanted.iter().fold((f64::MAX, f64::MIN), |(top, bottom), rect| {
+        (top.min(rect.centre.y), bottom.max(rect.centre.y))
+    });
+    for (apart, spreads) in [(CABLE, false), (CABLE, true), (APART, false), (APART, true)] {
+        // A phone has more room from north to south than the map uses.
+        for rect in rects.iter_mut().filter(|_| spreads) {
+            rect.centre.y = size.height * (rect.centre.y - top) / (bottom - top).max(1.0);
+        }
         if push_apart(rects, size, apart) {
             return;
         }
@@ -73,8 +80,8 @@ fn push_apart(rects: &mut [Rect], size: Size, apart: f64) -> bool {
                 let (a, b) = (rects[other], rects[one]);
                 let (x, y) = (b.centre.x - a.centre.x, b.centre.y - a.centre.y);
                 let wide = a.half_width + b.half_width + apart - x.abs();
-                let high = a.half_height + b.half_height + apart - y.abs();
-                if wide <= 0.5 || high <= 0.5 {
+                let high = a.half_height + b.half_height - y.abs();
+                if wide <= 0.5 || high <= 0.0 {
                     continue;
                 }
                 is_calm = false;
@@ -83,7 +90,7 @@ fn push_apart(rects: &mut [Rect], size: Size, apart: f64) -> bool {
                     rects[other].centre.x -= by;
                     rects[one].centre.x += by;
                 } else {
-                    let by = high / 2.0 * if y < 0.0 { -1.0 } else { 1.0 };
+                    let by = (high + 1.0) / 2.0 * if y < 0.0 { -1.0 } else { 1.0 };
                     rects[other].centre.y -= by;
                     rects[one].centre.y += by;
                 }

@@ -1,5 +1,8 @@
 //! Presenting to a class: how the list is prepared, and what the remote control does.
 
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 
 use crate::effect::Effect;
@@ -20,7 +23,14 @@ impl Lab {
     }
 
     fn change_list(&mut self, change: impl FnOnce(&mut Vec<Slide>)) {
+        // A list from a link becomes one's own with its first change, and what was stored follows it.
+        let mut own = if self.present.lent { list::read(&self.present.stored).0 } else { Vec::new() };
+        own.retain(|slide| !self.present.list.contains(slide));
+        if own.len() + self.present.list.len() > RUNS {
+            return self.notice(Tone::Bad, texts::list_is_full(RUNS));
+        }
         change(&mut self.present.list);
+        self.present.list.extend(own);
         self.present.lent = false;
         self.present.stored = list::write(&self.present.list);
         self.effects.push(Effect::Store(STORED, self.present.stored.clone()));
@@ -28,11 +38,11 @@ impl Lab {
 
     /// Puts a list that came with a link behind the stored one.
     pub fn keep_lent_list(&mut self) {
-        let own = list::read(&self.present.stored).0;
-        if own.len() + self.present.list.len() > RUNS {
-            return self.notice(Tone::Bad, texts::list_is_full(RUNS));
+        let lent = self.present.list.len();
+        self.change_list(|_| {});
+        if !self.present.lent {
+            self.change_list(|list| list.rotate_left(lent));
         }
-        self.change_list(|list| drop(list.splice(..0, own)));
     }
 
     /// Changes an entry. Another tab may have removed it meanwhile.
@@ -207,6 +217,8 @@ impl Lab {
         let is_live = self.is_changed_live();
         if is_live && !self.present.showing.is_live {
             self.present.showing.is_live = true;
+            self.on_each_side(Self::call_off_repairs);
+            self.note_changes();
             self.play_at_its_speed();
             self.clock.playing = !self.present.hides();
         } else if !is_live && self.present.showing.is_live {
@@ -215,6 +227,28 @@ impl Lab {
             self.clock.playing = false;
             self.say(caption);
         }
+    }
+
+    /// What the lesson heals later would undo what is tried live.
+    fn call_off_repairs(&mut self) {
+        let (mut scenario, now) = (self.run.session.scenario().clone(), self.run.session.goal());
+        scenario.script.retain(|step| {
+            step.at <= now
+                || !matches!(
+                    step.action,
+                    StepAction::Do(Action::Heal(..) | Action::HealAll | Action::Site(_, Together::Rejoin))
+                )
+        });
+        if scenario != *self.run.session.scenario() && self.run.session.edit(scenario).is_ok() {
+            self.rewritten();
+        }
+    }
+
+    /// As after a reload.
+    pub fn ask_again(&mut self) {
+        (self.present.step, self.present.showing.stop) = (Step::Hidden, 0);
+        self.stand_as_planned();
+        self.stand_at(self.present.showing.begins);
     }
 
     /// Of the bookmark that the run has reached.
@@ -261,7 +295,7 @@ impl Lab {
                 None => self.say(texts::LAST_RUN),
             },
             Step::Revealed if self.wall_caption().is_some() => {
-                self.play_to_stop(self.present.showing.stop + 1)
+                self.play_to_stop(self.present.showing.stop + 1);
             }
             // A press on the way ends it at once.
             Step::Revealed => self.stand_as_planned(),

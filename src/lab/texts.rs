@@ -107,7 +107,7 @@ texts! {
     MORE_PROBLEMS = " There are more problems like this.";
     list_incomplete(problem, more) = "Not everything on this list can be opened: {problem}.{more}";
     RUN = "run";
-    list_from_link(runs) = "This link has a list of {runs}. Your own list stays saved until you change this one.";
+    list_from_link(runs) = "This link has a list of {runs}. If you change it, it joins your own list.";
 
     // Locks
     LOCKED = "Locked by the maker of this link";

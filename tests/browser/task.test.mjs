@@ -27,26 +27,29 @@ async function solve(link) {
   const page = await open(link);
   await page.waitForSelector('[data-solved="false"]');
   await control(page, 'hand-in').locator('summary').click();
-  await control(page, 'student').fill('NAME');
+  await control(page, 'student').pressSequentially('NAME', { delay: 50 });
   const tokens = [];
   const handIn = async (state) => {
     await settled(page);
     await page.waitForSelector(state);
     tokens.push(await control(page, 'token').inputValue());
   };
-  const rule = async (system) => {
-    await page.click('#word-rule');
-    await page.locator('.headline li').getByText(system).click();
+  const choose = async (word, choice) => {
+    await page.click(`#word-${word}`);
+    await page.locator('.headline li').getByText(choice).click();
+    await settled(page);
   };
   const toLondon = async (who) => {
     await drag(page, await centre(page.locator(who)), await centre(page.locator('[data-site="London"]')));
     await settled(page);
   };
-  await rule('Cassandra with QUORUM');
+  await choose('rule', 'Raft');
+  await toLondon('[data-node="n1"]');
   await handIn('[data-solved="true"]');
-  for (const node of ['n1', 'n3']) await toLondon(`[data-node="${node}"]`);
+  await toLondon('[data-node="n3"]');
+  await choose('machines', 'Five');
   await handIn('[data-solved="true"]');
-  await rule('Raft');
+  await toLondon('[data-node="n5"]');
   await handIn('[data-solved="true"]');
   await toLondon('[data-client="Chie"]');
   await handIn('.task .refused');

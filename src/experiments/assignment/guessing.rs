@@ -37,7 +37,7 @@ pub(crate) fn guess(terms: &Terms, start: &Scenario, number: u16) -> Scenario {
             }
             (2, _, true) => own.spread_nodes(1 + below(own.nodes.len() + 2)),
             (3, _, true) if own.sites.is_empty() => {
-                own.nodes[node].position = own.nodes[below(own.nodes.len())].position
+                own.nodes[node].position = own.nodes[below(own.nodes.len())].position;
             }
             (3, _, true) => own.relocate(NodeId(node as u16).into(), SiteId(below(own.sites.len()) as u16)),
             _ => {}

@@ -51,7 +51,7 @@ pub fn settled(mut scenario: Scenario, keeps_faults: bool) -> Scenario {
     for mut step in std::mem::take(&mut scenario.script) {
         match &step.action {
             StepAction::Do(Action::Site(site, Together::Move(to))) => {
-                scenario.sites[site.index()].place = *to
+                scenario.sites[site.index()].place = *to;
             }
             StepAction::Configure { node: None, parameters, partitioning } if partitioning.is_empty() => {
                 scenario.protocol.parameters.extend(parameters.clone());

@@ -87,6 +87,11 @@ impl Mark {
         solves(&self.judged)
     }
 
+    /// The numbers of the goals that it didn't reach, from 1.
+    pub fn missed(&self) -> impl Iterator<Item = usize> {
+        (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| !goal.holds).map(|(number, _)| number)
+    }
+
     /// How it was solved or tried, or why it doesn't count.
     pub fn how(&self) -> String {
         self.judged.as_ref().map_or_else(Clone::clone, |_| self.way.join(", "))
@@ -97,8 +102,7 @@ impl Mark {
 pub fn by_way(marks: &[Mark]) -> Vec<Vec<&Mark>> {
     let mut ways: Vec<Vec<&Mark>> = Vec::new();
     for mark in marks {
-        match ways.iter_mut().find(|way| (way[0].is_solved(), way[0].how()) == (mark.is_solved(), mark.how()))
-        {
+        match ways.iter_mut().find(|way| way[0].missed().eq(mark.missed()) && way[0].how() == mark.how()) {
             Some(way) => way.push(mark),
             None => ways.push(vec![mark]),
         }

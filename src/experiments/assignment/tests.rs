@@ -26,13 +26,17 @@ fn cluster(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
     scenario
 }
 
+/// Two of the three machines.
 fn in_london(mut scenario: Scenario) -> Scenario {
-    [0, 2].into_iter().for_each(|node| scenario.relocate(NodeId(node).into(), SiteId(1)));
+    scenario.relocate(NodeId(0).into(), SiteId(1));
     scenario
 }
 
+/// Easier than a new one: the last writer may win.
 fn task() -> Assignment {
-    Assignment::new(code(cluster("primary-backup", &[("acks", 2)])))
+    let mut task = Assignment::new(code(cluster("primary-backup", &[("acks", 2)])));
+    task.terms.goals[0].condition = "thrown_away_writes = 0".to_owned();
+    task
 }
 
 fn mark(task: Assignment, run: Scenario) -> Mark {
@@ -114,7 +118,7 @@ fn a_class_is_marked_from_any_text() {
     );
     let table = csv(&marks);
     assert!(
-        table.contains("\"Kovač, 5\",1,3,\"Raft, 3 in London\",\"Kovač, 1\"")
+        table.contains("\"Kovač, 5\",1,3,\"Raft, 2 in London, 1 in Tokyo\",\"Kovač, 1\"")
             && table.contains("\n\"'=1+1\",0,0,"),
         "{table}"
     );

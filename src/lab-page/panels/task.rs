@@ -22,7 +22,7 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
     let part = |part: Part| {
         let turn = move |terms: &mut Terms| {
             terms.free =
-                Part::ALL.into_iter().filter(|one| terms.free.contains(one) != (*one == part)).collect()
+                Part::ALL.into_iter().filter(|one| terms.free.contains(one) != (*one == part)).collect();
         };
         toggle(
             "task-free",
@@ -58,11 +58,11 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
 fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
     let set = |set: fn(&mut Goal, String)| {
         move |lab: &mut Lab, text: String| {
-            lab.change_terms(&|terms| terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone())))
+            lab.change_terms(&|terms| terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone())));
         }
     };
     let choose = set(|goal, words| {
-        goal.trial = Trial::ALL.into_iter().find(|trial| trial.words() == words).unwrap_or_default()
+        goal.trial = Trial::ALL.into_iter().find(|trial| trial.words() == words).unwrap_or_default();
     });
     let remove = move |terms: &mut Terms| _ = (place < terms.goals.len()).then(|| terms.goals.remove(place));
     html! {
@@ -104,7 +104,7 @@ fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
     let way = |way: Vec<&Mark>| {
         html! {
             <li data-way={way.len().to_string()} data-reached={way[0].is_solved().to_string()}>
-                <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }
+                <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }{ for way[0].missed().map(texts::misses_goal) }
                 <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, live) }</span> }) }</small>
             </li>
         }
@@ -112,7 +112,7 @@ fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
     html! {
         if marks.len() < *of { <p role="status">{ texts::marked_so_far(marks.len(), of) }</p> } else if *of > 0 {
             <h3 data-marked={of.to_string()}>{ texts::solved_it(solved, of) }</h3>
-            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, live.press(Lab::save_marks)) }
+            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, live.press(Lab::save_marks)) }{ press("marks-clear", texts::CLEAR_MARKS, live.press(Lab::clear_answers)) }
                 if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, live.press(Lab::list_solutions)) } }</p>
             <ul>{ for by_way(marks).into_iter().map(way) }</ul>
         }

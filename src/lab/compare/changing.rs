@@ -56,7 +56,7 @@ impl Lab {
     }
 
     /// Counts what each run has changed since the last look, so that one undo takes back both.
-    pub(super) fn note_changes(&mut self) {
+    pub(crate) fn note_changes(&mut self) {
         let Some(now) = self.changes_made() else { return };
         let new = [0, 1].map(|side: usize| now[side].saturating_sub(self.compare.made[side]));
         if new != [0, 0] {

@@ -25,7 +25,7 @@ fn choose(lab: &mut Lab, word: Word, says: &str) {
 
 #[test]
 fn every_example_has_a_sentence_and_choices_that_run() {
-    for number in 0..ALL.len() {
+    for (number, example) in ALL.iter().enumerate() {
         let mut lab = lab();
         lab.choose_example(number);
         play_on(&mut lab, 100);
@@ -41,7 +41,7 @@ fn every_example_has_a_sentence_and_choices_that_run() {
                 lab.choose_word(word, choice);
                 play_on(&mut lab, 100);
                 let sentence = said(&lab);
-                assert!(sentence.contains(&says), "{}: {says} is missing in {sentence}", ALL[number].title);
+                assert!(sentence.contains(&says), "{}: {says} is missing in {sentence}", example.title);
                 assert!(
                     lab.page.notices.iter().all(|notice| notice.tone != crate::state::Tone::Bad),
                     "{says}"

@@ -179,7 +179,7 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_taken_back() {
         assert_eq!(click(&mut lab, Lab::tell_on).1, Step::Asked);
         let planned = click(&mut lab, Lab::tell_on);
         say(&mut lab, |lab| {
-            _ = lab.act(netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into()))
+            _ = lab.act(netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into()));
         });
         (0..5).for_each(|_| drop(lab.tick(100.0, &mut || true)));
         assert!(lab.is_playing() && lab.wall_caption().is_none() && !lab.is_decided());
@@ -192,6 +192,10 @@ fn a_lesson_goes_behind_ones_own_list() {
     let mut lab = prepared();
     lab.navigate(&lessons()[0]);
     let lent = lab.present.list.clone();
+    let mut edited = prepared();
+    edited.navigate(&lessons()[0]);
+    edited.unlist(2);
+    assert_eq!(list::read(&edited.present.stored).0[2].title, "First");
     lab.keep_lent_list();
     assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &lent[..]));
 }

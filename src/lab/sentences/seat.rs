@@ -39,7 +39,10 @@ pub(super) fn told(run: &Run, key: Key) -> Option<Vec<(String, bool)>> {
         [] if all.is_empty() => {
             return holders.iter().all(Option::is_none).then(|| vec![(texts::is_free(seat), false)]);
         }
-        [] => return Some(all),
+        [] => {
+            all.extend(holders.iter().flatten().next().map(|name| (texts::went_through(name), true)));
+            return Some(all);
+        }
         [one] => all.insert(0, (texts::has_bought(one, seat, units::span(waited)), false)),
         several => all.insert(0, (texts::have_bought(listed(several), seat), true)),
     }

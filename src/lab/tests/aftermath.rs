@@ -83,7 +83,7 @@ fn one_cut_cable_of_three_makes_no_sides() {
     lab.toggle_link(n(1), n(3));
     assert!(lab.sides().is_empty());
     lab.toggle_link(n(2), n(3));
-    assert_eq!(lab.sides()[1], (1, "Tokyo: 1 of 5 machines, no majority".to_owned()));
+    assert_eq!(lab.sides()[1], (1, "Tokyo: 1 of 5, no majority".to_owned()));
 }
 
 #[test]

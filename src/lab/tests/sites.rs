@@ -214,3 +214,12 @@ fn a_link_has_its_own_speed() {
     other.navigate(&abroad.own_route().expect("short").print());
     assert_eq!(other.clock.speed, abroad.clock.speed);
 }
+
+#[test]
+fn on_a_phone_every_cable_has_room_for_a_finger() {
+    let mut lab = lab();
+    lab.resize(Size { width: 390.0, height: 390.0 });
+    for cable in lab.stage().links {
+        assert!(cable.from.distance(cable.to) >= 43.0, "{cable:?}");
+    }
+}

@@ -59,7 +59,7 @@ texts! {
     line_is_cut(one, other) = "the line between {one} and {other} is cut";
     line_is_mended(one, other) = "the line between {one} and {other} is mended";
     CUT_IN_TWO = "the cluster is cut apart";
-    ALL_IS_MENDED = "the lines are mended";
+    ALL_IS_MENDED = "the cut is mended";
     crashes(name) = "{name} crashes";
     loses_its_disk(name) = "{name} loses its disk";
     is_paused(name) = "{name} is paused";

@@ -146,10 +146,10 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
     };
     // Three machines and a client at one end, two and a client at the other; clients have no link with each other.
     let deeds = [
-        (Together::CutOff, (3 * 3 + 2, 0), "isolated tokyo"),
-        (Together::Rejoin, (0, 0), "reconnected tokyo to the rest"),
-        (Together::Lose, (0, 3), "lost tokyo, with all its machines"),
-        (Together::BringBack, (0, 0), "brought tokyo back"),
+        (Together::CutOff, (3 * 3 + 2, 0), "isolated Tokyo"),
+        (Together::Rejoin, (0, 0), "reconnected Tokyo to the rest"),
+        (Together::Lose, (0, 3), "lost Tokyo, with all its machines"),
+        (Together::BringBack, (0, 0), "brought Tokyo back"),
     ];
     for (n, (what, seen, said)) in deeds.into_iter().enumerate() {
         session.advance(Time::ZERO + Span::from_ms(500 * (n as u64 + 1)), u64::MAX);
@@ -164,7 +164,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
         session.resume(u64::MAX);
     }
     session.act(Action::Site(tokyo, Together::BringBack)).expect("possible");
-    assert_eq!(session.describe_step(4), "brought tokyo back, which changed nothing");
+    assert_eq!(session.describe_step(4), "brought Tokyo back, which changed nothing");
 }
 
 #[test]
