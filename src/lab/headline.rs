@@ -293,7 +293,7 @@ impl Lab {
         (new.protocol, new.locked) = (old.protocol.clone(), old.locked.clone());
         rules::current(&self.run.session).into_iter().for_each(|rule| rule.apply(&mut new));
         new.clamp_counts();
-        layouts::wait_for_the_farthest(&mut new);
+        layouts::fit_to_distances(&mut new);
         if self.allows(Lock::Protocol) && self.allows(Lock::Move) && self.load(new) {
             self.example = None;
             self.warm_up();

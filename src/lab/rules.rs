@@ -96,7 +96,7 @@ impl Rule {
         let (mut scenario, dropped) = old.with_protocol(self.protocol);
         self.apply(&mut scenario);
         if !old.sites.is_empty() && old.protocol.name != self.protocol {
-            layouts::wait_for_the_farthest(&mut scenario);
+            layouts::fit_to_distances(&mut scenario);
         }
         (scenario, dropped)
     }

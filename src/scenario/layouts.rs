@@ -5,7 +5,7 @@ use netsplit_sim::setup::{Mix, Pace, Position};
 use netsplit_sim::time::Span;
 
 use crate::cities::City;
-use crate::model::{Client, Node, Scenario};
+use crate::model::{Client, Node, ParameterValue, Scenario};
 
 /// They share the fate of one city.
 pub const ONE_CITY: &[&str] = &["frankfurt"];
@@ -34,7 +34,7 @@ pub fn dealt(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
         client.pace = Pace::Open { per_second: libm::ceil(200.0 / way.as_ms()) };
         client.timeout = way * 30;
     }
-    wait_for_the_farthest(&mut scenario);
+    fit_to_distances(&mut scenario);
     scenario
 }
 
@@ -75,9 +75,16 @@ pub fn longest_way(scenario: &Scenario) -> Span {
     Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
 }
 
-/// Fits what the protocol waits for to the distances.
-pub fn wait_for_the_farthest(scenario: &mut Scenario) {
+/// Fits the protocol to the distances.
+pub fn fit_to_distances(scenario: &mut Scenario) {
     let (way, nodes) = (longest_way(scenario), scenario.group());
+    if scenario.protocol.name == "raft" {
+        // A redirect would send a client across the ocean twice.
+        scenario
+            .protocol
+            .parameters
+            .insert("routing".to_owned(), ParameterValue::Choice("forward".to_owned()));
+    }
     let about = netsplit_protocols::find(&scenario.protocol.name).map(|entry| (entry.about)());
     for parameter in about.map(|about| about.parameters).unwrap_or_default() {
         let same = |(protocol, id, _): &&(&str, &str, u64)| {

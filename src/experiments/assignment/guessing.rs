@@ -22,7 +22,7 @@ pub(crate) fn guess(terms: &Terms, start: &Scenario, number: u16) -> Scenario {
                     .with_protocol((netsplit_protocols::ALL[below(netsplit_protocols::ALL.len())].about)().id)
                     .0;
                 if !own.sites.is_empty() {
-                    layouts::wait_for_the_farthest(&mut own);
+                    layouts::fit_to_distances(&mut own);
                 }
             }
             (1, true, _) => {

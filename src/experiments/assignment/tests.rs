@@ -118,7 +118,7 @@ fn a_class_is_marked_from_any_text() {
     );
     let table = csv(&marks);
     assert!(
-        table.contains("\"Kovač, 5\",1,3,\"Raft, 2 in London, 1 in Tokyo\",\"Kovač, 1\"")
+        table.contains("\"Kovač, 5\",1,3,\"Raft, routing = forward, 2 in London, 1 in Tokyo\",\"Kovač, 1\"")
             && table.contains("\n\"'=1+1\",0,0,"),
         "{table}"
     );
