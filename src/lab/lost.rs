@@ -67,10 +67,10 @@ impl Lab {
     }
 
     pub fn lost(&mut self) -> Option<Lost> {
-        let [thrown_away, overwritten] =
-            (self.tells_aftermath() && !self.is_comparing()).then(|| self.gone())?;
-        let doomed = self.run.doomed();
-        let is_overwritten = thrown_away.is_empty() && doomed.is_none();
+        let doomed = (self.tells_aftermath() && !self.is_comparing()).then(|| self.run.doomed())?;
+        let is_overwritten = self.run.session.fates().thrown_away.is_empty() && doomed.is_none();
+        // With all tools open, the verdicts list those already.
+        let [thrown_away, overwritten] = (!is_overwritten || self.is_calm()).then(|| self.gone())?;
         let gone = if is_overwritten { overwritten } else { thrown_away };
         let mut losses: Vec<Loss> =
             gone.into_iter().map(|one| Loss { at: Some(one.at), why: one.why, writes: one.writes }).collect();

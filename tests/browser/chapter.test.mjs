@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from './harness.mjs';
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from './harness.mjs';
 import { control, run } from './lab.mjs';
 
 const site = useSite();
@@ -24,6 +24,7 @@ async function settled(page) {
 test('a bet, a gesture, what was measured, and why', async () => {
   const page = await open('strong-against-eventual', { viewport: { width: 1280, height: 720 } });
   assert.equal(await page.locator('.stage').count(), 2, 'two stores side by side');
+  await hurry(page, 5);
   await page.getByRole('button', { name: 'Start' }).click();
   assert.match(await settled(page), /\d+ of \d+ quick ones were old/);
   await control(page, 'do-for-me').click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { assertClean, assertGood, closePage, openPage, useSite } from './harness.mjs';
+import { assertClean, assertGood, closePage, hurry, openPage, useSite } from './harness.mjs';
 
 const site = useSite({ page: '' });
 
@@ -159,21 +159,6 @@ test('addresses that people have open what they opened', async () => {
     await closePage(page);
   }
 });
-
-/** Sets how many times as fast a scene's frames and pauses pass. */
-const hurry = (page, times) =>
-  page.evaluate((times) => {
-    const isSetUp = 'hurried' in globalThis;
-    globalThis.hurried = times;
-    if (isSetUp) return;
-    const { requestAnimationFrame: frame, setTimeout: later } = globalThis;
-    let ahead = 0;
-    Object.assign(globalThis, {
-      requestAnimationFrame: (draw) => frame((now) => draw(now + (ahead += 17 * (globalThis.hurried - 1)))),
-      // Longer waits are not the scene's: the lab is fetched after one.
-      setTimeout: (then, ms = 0) => later(then, ms < 10_000 ? ms / globalThis.hurried : ms),
-    });
-  }, times);
 
 // What can be pressed is, three times. Until there is something, the scene is hurried; it is looked at in its own time.
 test('every scene fits every screen, and everybody can use it', { concurrency: 3 }, async (t) => {

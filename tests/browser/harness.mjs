@@ -231,3 +231,18 @@ export async function screenshot(page, name, options = {}) {
   await page.screenshot({ path, ...options });
   return path;
 }
+
+/** Sets how many times as fast a scene's frames and pauses pass. */
+export const hurry = (page, times) =>
+  page.evaluate((times) => {
+    const isSetUp = 'hurried' in globalThis;
+    globalThis.hurried = times;
+    if (isSetUp) return;
+    const { requestAnimationFrame: frame, setTimeout: later } = globalThis;
+    let ahead = 0;
+    Object.assign(globalThis, {
+      requestAnimationFrame: (draw) => frame((now) => draw(now + (ahead += 17 * (globalThis.hurried - 1)))),
+      // Longer waits are not the scene's: the lab is fetched after one.
+      setTimeout: (then, ms = 0) => later(then, ms < 10_000 ? ms / globalThis.hurried : ms),
+    });
+  }, times);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { closePage, openPage, useSite, waitForApp } from './harness.mjs';
+import { closePage, hurry, openPage, useSite, waitForApp } from './harness.mjs';
 import { control, netsplit, openLab, play, playUntil, run, settled } from './lab.mjs';
 
 const site = useSite();
@@ -62,6 +62,7 @@ test('a guided run that is played is kept beside those that another tab has kept
   await other.evaluate(() => localStorage.setItem('netsplit.played', 'news'));
   await other.close();
   await page.locator('[data-lesson]').waitFor();
+  await hurry(page, 5);
   // Presses whatever leads on, until the scene is over.
   await page.waitForFunction(
     () => {

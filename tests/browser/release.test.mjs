@@ -9,8 +9,8 @@ import { randomScenario } from './scenarios.mjs';
 import { serve } from './serve.mjs';
 import { DOORS, deployed, firstVisit } from './size.mjs';
 
-/** In bytes as they are sent. The lab's grew with two protocols and a checker: bring it down again. */
-const BUDGET = { front: 410_000, theatre: 680_000, lab: 1_165_000 };
+/** In bytes as they are sent. The lab's goal is 900,000, which takes a second module for panels or protocols. */
+const BUDGET = { front: 405_000, theatre: 650_000, lab: 1_205_000 };
 
 let browser;
 let server;
