@@ -15,7 +15,11 @@ import { DOORS, deployed } from './size.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
 let browser;
-before(async () => { browser = await launch(); });
+before(async () => {
+  browser = await launch();
+  // A Chromium that has just started puts off updates of service workers, unless an ordinary tab has shown something.
+  await (await browser.newBrowserCDPSession()).send('Target.createTarget', { url: 'data:text/html,started' });
+});
 after(async () => {
   await browser?.close();
   rmSync(scratch, { recursive: true });
@@ -95,12 +99,22 @@ test('half an upload is not saved, an update waits for the last open page, and t
   await lab.waitForSelector(DOORS.lab.ready);
   change('\nnew');
   pack();
-  const [next] = await Promise.all([page.context().waitForEvent('serviceworker'), page.reload()]);
+  // The browser decides when it looks for an update, so this has no time limit of its own.
+  const untilWaiting = (wanted) => page.evaluate(async ({ url, wanted }) => {
+    const saved = await navigator.serviceWorker.getRegistration(url);
+    while (Boolean(saved.waiting) !== wanted) {
+      if (wanted) await saved.update();
+      await new Promise((done) => setTimeout(done, 50));
+    }
+  }, { url, wanted });
+  await untilWaiting(true);
+  await page.reload();
   await says(page, 'A new version is ready');
-  await page.goto('about:blank');
+  // The same host, but no page of the site.
+  await page.goto(new URL('/elsewhere', url).href);
   assert.equal(await lastLine(lab), 'old');
   await lab.close();
-  await next.evaluate(() => new Promise((done) => setInterval(() => globalThis.registration.waiting || done(null), 20)));
+  await untilWaiting(false);
   await page.goto(`${url}offline.html`);
   assert.equal(await lastLine(page), 'new');
   assert.equal(await copies(page), 1);
