@@ -27,6 +27,7 @@ NATIVE := $(abspath $(or $(CARGO_TARGET_DIR),target))
 export NETSPLIT_CLI := $(NATIVE)/debug/netsplit
 export NETSPLIT_PROBE_WASM := $(CURDIR)/$(PROBE)
 BINDGEN := $(NATIVE)/debug/netsplit-bindgen-tool
+CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features in-two --bin netsplit-cutter --
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
@@ -93,7 +94,7 @@ lint: $(NODE_MODULES) $(DENY) ## Check the code without running it, and what it 
 	@tests/browser/node_modules/.bin/tsc --project tests/browser
 	@tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static tests/browser
 	$(STEP) 'clippy'
-	@cargo clippy $(LOCKED) --workspace --all-targets -- -D warnings
+	@cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 	$(STEP) 'links in comments'
 	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --no-deps --document-private-items
 
@@ -144,27 +145,29 @@ site: $(SITE)/netsplit-lab-page.js
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
 	@cp index.html $(SITE)/
 
-# The modules, each with the JavaScript between it and the browser. $(1): cargo's profile and $(2) its folder.
+# The modules, each with the JavaScript between it and the browser. $(1): cargo's options, $(2) its folder, $(3) what writes the JavaScript.
 define modules
 	@mkdir -p $(@D)
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(1) --target wasm32-unknown-unknown -p netsplit-scenes-page -p netsplit-lab-page
-	@$(WITH_WASM) sh -c '$(BINDGEN) "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(2)" $(@D)'
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(1) --target wasm32-unknown-unknown -p netsplit-scenes-page -p netsplit-lab-page
+	@$(3) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(2)" $(@D)
 endef
 
 $(SITE)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN)
 	$(STEP) 'the page (one to three minutes at first, then seconds)'
-	$(call modules,dev,debug)
+	$(call modules,,debug,$(BINDGEN))
 	@touch $@
 
-$(DIST)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN) $(BINARYEN)/node_modules/.package-lock.json
+$(DIST)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
 	$(STEP) 'the page, optimised (some minutes)'
 	@rm -f $(DIST)/netsplit-*
-	$(call modules,release,release)
+	$(call modules,--release --features netsplit-lab-page/in-two,release,$(CUTTER))
 # Functions of like names are alike, and compress better beside each other than inlined. Two steps, since `make size` reads the functions' names in what the first one wrote.
-	@for module in netsplit-front netsplit-theatre netsplit-lab-page netsplit-worker; do \
-	  $(WASM_OPT) --low-memory-unused -Oz --one-caller-inline-max-function-size=30 -g --reorder-functions-by-name $(DIST)/$${module}_bg.wasm -o target/$$module.small.wasm && \
-	  $(WASM_OPT) --strip-debug --strip-producers target/$$module.small.wasm -o $(DIST)/$${module}_bg.wasm || exit; \
+	@for module in $(DIST)/*.wasm; do \
+	  named=target/$$(basename $$module | sed -E 's/(_bg|-[0-9a-f]{16})\.wasm/.small.wasm/') && \
+	  $(WASM_OPT) --low-memory-unused -Oz --one-caller-inline-max-function-size=30 -g --reorder-functions-by-name $$module -o $$named && \
+	  $(WASM_OPT) --strip-debug --strip-producers $$named -o $$module || exit; \
 	done
+	@$(MINIFY) --bundle --format=esm $(DIST)/netsplit-lab-page.js --outdir=$(DIST) && rm $(DIST)/netsplit-loader.js
 	@$(MINIFY) $(DIST)/*.js --outdir=$(DIST)
 	@touch $@
 

@@ -14,8 +14,8 @@ use web_sys::{Element, HtmlInputElement, WheelEvent};
 
 use crate::fingers;
 use crate::gestures::{self, keystroke, listen};
+use crate::later;
 use crate::live::Command;
-use crate::panels::BELOW;
 use crate::pinch::{Moved, Pinch, ZOOM};
 use crate::platform;
 use crate::prelude::*;
@@ -100,7 +100,7 @@ fn does(what: impl Fn(&mut Lab) + 'static) -> Option<Command> {
 /// In the order of the tabs.
 fn view_of(key: &str) -> Option<Panel> {
     let number: usize = key.parse().ok()?;
-    BELOW.get(number.checked_sub(1)?).map(|tab| tab.panel)
+    later::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
 }
 
 fn stage_key(key: &str, shift: bool) -> Option<StageKey> {
@@ -133,6 +133,10 @@ pub(crate) enum BrowserEvent {
     /// The stage may have changed its size.
     Measured,
     Key(KeyboardEvent),
+    /// Somebody is here, and may soon want the tools.
+    Pressed,
+    /// The tools have arrived, or failed to.
+    Fetched,
     /// Another tab may have stored a preference.
     Stored,
     /// The colours of the system or the pixels of the screen changed.
@@ -173,6 +177,9 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<Event
         keys,
         navigated,
         EventListener::new(&window(), "pagehide", move |_| leaves()),
+        on_window("pointerdown", BrowserEvent::Pressed),
+        on_window("click", BrowserEvent::Pressed),
+        on_window("keydown", BrowserEvent::Pressed),
         on_window("resize", BrowserEvent::Measured),
         on_window("storage", BrowserEvent::Stored),
         // The browser may have put the page aside, and told it nothing meanwhile.

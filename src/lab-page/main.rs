@@ -2,6 +2,7 @@
 //!
 //! Read first: [`live`] (how a component reads the lab and acts on it), [`shell`] (the one component with state) with
 //! [`events`], and [`platform`] (the browser behind functions). Then what is seen: [`page`], [`stage`], [`panels`].
+//! [`tools`] is what the deployed site loads later.
 
 mod aftermath;
 mod chapter;
@@ -18,6 +19,7 @@ mod gestures;
 mod history;
 mod icons;
 mod lamps;
+mod later;
 mod live;
 mod map;
 mod menu;
@@ -39,6 +41,7 @@ mod task;
 mod texts;
 mod timebar;
 mod timeline;
+mod tools;
 mod voice;
 mod wall;
 mod workers;

@@ -6,11 +6,11 @@ use netsplit_lab::headline::{Choice, Part, Word};
 use netsplit_lab::sentences::Sentence;
 
 use crate::aftermath::TwoLogs;
-use crate::controls::examples;
 use crate::fields::link;
-use crate::panels::{BELOW, BESIDE};
+use crate::later;
 use crate::platform;
 use crate::prelude::*;
+use crate::tools::Tools;
 
 #[component]
 pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
@@ -27,8 +27,10 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
             <details class="closer-look" id="closer" data-control="look-closer" ontoggle={|_| platform::show("closer")}>
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
                 <button type="button" class="way" data-control="panel-setup" onclick={set_up}>{ texts::CHANGE_SET_UP }</button>
-                <ul>{ for tools(lab, live) }</ul>
-                { examples(lab, live) }
+                if let Some(all) = later::here() {
+                    <ul>{ for tools(all, lab, live) }</ul>
+                    { (all.examples)(live) }
+                } else { { later::stand_in() } }
                 { link("tools", texts::SHOW_TOOLS, live.press(Lab::toggle_tools)) }
             </details>
             if lab.task().is_none() { { beginnings(lab, live) } }
@@ -97,7 +99,7 @@ pub(crate) fn Sentences(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn tools(lab: &Lab, live: &Live) -> Vec<Html> {
+fn tools(all: &Tools, lab: &Lab, live: &Live) -> Vec<Html> {
     let tool = |name: &str, title: &'static str, says: &'static str, onclick: Callback<MouseEvent>| {
         html! {
             <li><button type="button" data-control={format!("open-{name}")} {onclick}><b>{ title }</b><span>{ says }</span></button></li>
@@ -108,7 +110,7 @@ fn tools(lab: &Lab, live: &Live) -> Vec<Html> {
         tool(panel.0, tab.shows, tab.says, live.press(move |lab| open(lab, panel)))
     };
     let steps = live.press(|lab| lab.show_steps(true));
-    let beside = BESIDE.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| of_tab(tab, Lab::open_panel));
-    let below = BELOW.iter().map(|tab| of_tab(tab, |lab, panel| lab.show_view(Some(panel))));
+    let beside = all.beside.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| of_tab(tab, Lab::open_panel));
+    let below = all.below.iter().map(|tab| of_tab(tab, |lab, panel| lab.show_view(Some(panel))));
     beside.chain([tool("steps", texts::STEP_BY_STEP, texts::STEP_BY_STEP_SAYS, steps)]).chain(below).collect()
 }

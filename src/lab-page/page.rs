@@ -1,13 +1,11 @@
 //! What is around the stage: the top line, the caption, the panels beside it and the views below.
 
 use crate::compare::compare_button;
-use crate::controls::LabControls;
 use crate::fields::{name_field, toggle};
 use crate::icons::{Icon, button, icon};
 use crate::overview::{Overview, Sentences};
-use crate::panels::{self, BELOW, BESIDE};
 use crate::prelude::*;
-use crate::{task, wall};
+use crate::{later, panels};
 
 /// Newcomers see only the ways out and sharing; the rest is in a menu.
 #[component]
@@ -87,17 +85,24 @@ pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
 pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
     let is_there = |tab: &&Tab| (tab.is_there)(lab);
-    let shown = panels::find(BESIDE, lab.shown().panel).filter(is_there);
+    let is_first_screen = lab.is_calm() && lab.shown().panel == Panel::OVERVIEW && lab.task().is_none();
+    let tools = if is_first_screen { None } else { later::wanted() };
+    if tools.is_none() && !is_first_screen {
+        return html! { <aside class="panels" id="inside" tabindex="-1" aria-label={texts::THIS_RUN}>{ later::stand_in() }</aside> };
+    }
+    let beside = tools.map_or(&[][..], |tools| tools.beside);
+    let shown = panels::find(beside, lab.shown().panel).filter(is_there);
+    let task = tools.map(|tools| (tools.task)(live));
     if lab.is_calm() {
         let back = live.to(To::Page).press(Lab::leave_panel);
         let opened = if lab.shown().panel == Panel::SETUP {
-            Some((texts::SET_UP, html! { <LabControls live={live.clone()} /> }))
+            Some((texts::SET_UP, later::show(|tools| tools.controls, live)))
         } else {
             shown.map(|tab| (tab.shows, (tab.view)(live)))
         };
         return html! {
             <aside class="panels" id="inside" tabindex="-1" aria-label={opened.as_ref().map_or(texts::THIS_RUN, |(title, _)| *title)}>
-                { task::card(lab, live) }
+                { task }
                 if let Some((title, view)) = opened {
                     <header class="opened"><h2>{ title }</h2>{ button(Icon::CLOSE, texts::BACK_TO_THE_RUN, "panel-close", false, back) }</header>
                     { view }
@@ -105,7 +110,7 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
             </aside>
         };
     }
-    let shown = shown.unwrap_or(&BESIDE[0]);
+    let shown = shown.unwrap_or(&beside[0]);
     let present = lab.present();
     let is_talk = present.on
         && (present.hides()
@@ -120,9 +125,9 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <aside class="panels" id="inside" tabindex="-1" aria-label={shown.shows}>
             <h2 class="unseen">{ shown.shows }</h2>
-            <div {class} role="group" aria-label={texts::PANELS}>{ for BESIDE.iter().filter(is_there).map(choice) }</div>
-            { task::card(lab, live) }
-            if is_talk { { wall::talk(lab, live) } }
+            <div {class} role="group" aria-label={texts::PANELS}>{ for beside.iter().filter(is_there).map(choice) }</div>
+            { task }
+            if is_talk { { later::show(|tools| tools.talk, live) } }
             if !present.hides() && (present.showing.is_live || !is_talk) {
                 if present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE) {
                     <Sentences live={live.clone()} />
@@ -142,11 +147,12 @@ pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
                 aria-expanded={if lab.shown().dock == Some(panel) { "true" } else { "false" }}>{ tab.title }</button>
         }
     };
-    let open = lab.shown().dock.and_then(|panel| panels::find(BELOW, panel));
     let calm = lab.is_calm();
-    if calm && open.is_none() {
+    if calm && lab.shown().dock.is_none() {
         return Html::default();
     }
+    let Some(tools) = later::wanted() else { return Html::default() };
+    let open = lab.shown().dock.and_then(|panel| panels::find(tools.below, panel));
     let close = live.press(|lab| lab.show_view(None));
     html! {
         <section id="dock" tabindex="-1" class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
@@ -154,7 +160,7 @@ pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
                 if calm {
                     <h2>{ open.map_or("", |tab| tab.shows) }</h2>
                 } else {
-                    <div class="dock-tabs" role="group" aria-label={texts::VIEWS}>{ for BELOW.iter().map(tab) }</div>
+                    <div class="dock-tabs" role="group" aria-label={texts::VIEWS}>{ for tools.below.iter().map(tab) }</div>
                 }
                 <div class="dock-tools">
                     if lab.page().route.is_lab() { { compare_button(live) } }

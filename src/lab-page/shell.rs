@@ -11,27 +11,20 @@ use netsplit_lab::state::Tone;
 use web_sys::Element;
 
 use crate::aftermath::Aftermath;
-use crate::chapter::Strip;
-use crate::compare::CompareBar;
-use crate::controls::LabControls;
-use crate::dialogs::{Help, Notices};
+use crate::dialogs::Notices;
 use crate::events::{self, BrowserEvent};
-use crate::evidence::EvidenceView;
 use crate::gestures::keystroke;
-use crate::history::HistoryView;
+use crate::later;
 use crate::live::Command;
 use crate::pace::Pace;
 use crate::page::{Below, Beside, Caption, Top};
-use crate::panels::spacetime::Diagram;
 use crate::platform;
 use crate::prelude::*;
-use crate::present::{self, PresentView};
-use crate::share::{self, LockedLine, ShareCard, embed_foot};
+use crate::share::{self, LockedLine, embed_foot};
 use crate::stage_host::StageHost;
 use crate::timebar::{Moving, TimeBar};
+use crate::tools::Backstage;
 use crate::voice::Voice;
-use crate::wall::WallView;
-use crate::workers::Workers;
 
 const FRAME_BUDGET_MS: f64 = 6.0;
 
@@ -49,7 +42,6 @@ pub(crate) struct Shell {
     voice: Voice,
     /// Two in a comparison.
     stages: [StageHost; 2],
-    diagram: Diagram,
     frame: Option<AnimationFrame>,
     pace: Pace,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
@@ -58,7 +50,9 @@ pub(crate) struct Shell {
     focus: Option<String>,
     /// Is scrolled into view then.
     show: Option<&'static str>,
-    workers: Workers,
+    backstage: Option<Box<dyn Backstage>>,
+    /// Effects that wait for the tools.
+    waiting: Vec<Effect>,
     crowd: bool,
     _listeners: Vec<EventListener>,
 }
@@ -83,7 +77,8 @@ impl Component for Shell {
         let live = Live::new(lab, ctx.link().callback(Msg::Do));
         let page = live.to(To::Page);
         let mut shell = Self {
-            workers: Workers::new(page.clone()),
+            backstage: later::here().map(|tools| (tools.backstage)(&page)),
+            waiting: Vec::new(),
             stages: [StageHost::of_a(&live), StageHost::of_b(&live)],
             _listeners: events::listeners(&ctx.link().callback(Msg::Browser), &page)
                 .into_iter()
@@ -93,7 +88,6 @@ impl Component for Shell {
             moving: Moving::default(),
             address: NodeRef::default(),
             voice: Voice::default(),
-            diagram: Diagram::default(),
             frame: None,
             pace: Pace::new(platform::clock_ms()),
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
@@ -138,21 +132,21 @@ impl Component for Shell {
         html! {
             <>
                 if !route.is_embed() { <Top live={page.clone()} /> }
-                <PresentView live={page.clone()} />
+                if lab.present().on || lab.present().preparing { { later::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
-                if shares { <ShareCard live={page.clone()} /> }
-                if route.is_evidence() { <EvidenceView live={live.clone()} /> }
-                if route.is_history() { <HistoryView live={live.clone()} /> }
+                if shares { { later::show(|tools| tools.share, &page) } }
+                if route.is_evidence() { { later::show(|tools| tools.evidence, live) } }
+                if route.is_history() { { later::show(|tools| tools.history, live) } }
                 // It stays in the document while another page is shown, because its elements are observed.
                 <main {class} hidden={route.is_page()}>
                     <div class="middle">
-                        <CompareBar live={live.clone()} />
+                        if titles.is_some() { { later::show(|tools| tools.compare_bar, live) } }
                         <div class="stages">
                             { for self.stages.iter().enumerate().map(|(side, stage)| {
                                 stage.view(live, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
-                        if lab.present().on { <WallView live={page.clone()} /> }
+                        if lab.present().on { { later::show(|tools| tools.wall, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.page().notices.is_empty()}>
                             <Aftermath live={page.clone()} />
                             <Caption live={live.clone()} />
@@ -164,11 +158,11 @@ impl Component for Shell {
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
                         if let Some(foot) = embedded { { foot } } else if !route.is_chapter() { <Below live={live.clone()} /> }
                     </div>
-                    if route.is_chapter() { <Strip live={page.clone()} /> }
+                    if route.is_chapter() { { later::show(|tools| tools.strip, &page) } }
                     if !route.is_embed() && !route.is_chapter() { <Beside live={live.clone()} /> }
-                    if route.is_lab() && !calm { <LabControls live={live.clone()} /> }
+                    if route.is_lab() && !calm { { later::show(|tools| tools.controls, live) } }
                 </main>
-                <Help live={page.clone()} />
+                { later::here().map(|tools| (tools.help)(&page)) }
                 { self.voice.view() }
             </>
         }
@@ -184,6 +178,7 @@ impl Component for Shell {
         if std::mem::replace(&mut self.crowd, crowd) != crowd {
             ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
         }
+        Self::fetch_tools(ctx, false);
         if let Some(id) = self.focus.take() {
             platform::focus(&id);
         }
@@ -199,12 +194,21 @@ impl Shell {
         match msg {
             Msg::Do(command) => self.does(ctx, &command),
             Msg::Browser(BrowserEvent::Key(event)) => {
-                let presents = present::key(&self.live.read(), &keystroke(&event), &event);
+                let presents = later::here()
+                    .and_then(|tools| (tools.present_key)(&self.live.read(), &keystroke(&event), &event));
                 let command = presents.map(|what| Command::new(To::Page, what));
                 if let Some(command) = command.or_else(|| events::key(&self.live.read(), &event)) {
                     event.prevent_default();
                     self.does(ctx, &command);
                 }
+            }
+            Msg::Browser(BrowserEvent::Pressed) => Self::fetch_tools(ctx, true),
+            Msg::Browser(BrowserEvent::Fetched) => {
+                self.backstage = later::here().map(|tools| (tools.backstage)(&self.live.to(To::Page)));
+                let waiting = std::mem::take(&mut self.waiting);
+                self.perform(ctx, waiting);
+                self.pace.dirty = true;
+                self.wake(ctx);
             }
             Msg::Browser(BrowserEvent::Measured) => self.stages.iter().for_each(StageHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
@@ -249,12 +253,14 @@ impl Shell {
                     self.read_colours();
                 }
                 Effect::Store(key, value) => platform::store(key, &value),
-                Effect::Work(desk, task) => self.workers.give(desk, task),
-                Effect::Stop(desk) => self.workers.stop(desk),
-                Effect::Fetch(path) => {
-                    let done = |lab: &mut Lab, text: Option<String>| lab.take_scenes(text.as_deref());
-                    platform::fetch(&path, self.live.to(To::Page).on(done));
-                }
+                Effect::Work(..) | Effect::Stop(_) | Effect::Fetch(_) => match &mut self.backstage {
+                    Some(backstage) => backstage.perform(effect),
+                    None => {
+                        self.waiting.push(effect);
+                        later::wanted();
+                        Self::fetch_tools(ctx, false);
+                    }
+                },
                 Effect::Save { name, text } => platform::save(&name, &text),
                 Effect::SavePixels { name, svg, width, height } => {
                     let refused = self.live.on(|lab, why: String| lab.notice(Tone::Bad, why));
@@ -270,6 +276,11 @@ impl Shell {
                 Effect::FullScreen => platform::full_screen(),
             }
         }
+    }
+
+    fn fetch_tools(ctx: &Context<Self>, is_pressed: bool) {
+        let link = ctx.link().clone();
+        later::fetch(is_pressed, move || link.send_message(Msg::Browser(BrowserEvent::Fetched)));
     }
 
     fn wake(&mut self, ctx: &Context<Self>) {
@@ -321,12 +332,12 @@ impl Shell {
 
     fn paint(&mut self) {
         self.stages.iter_mut().for_each(StageHost::paint);
-        self.diagram.show(&self.live);
+        self.backstage.iter_mut().for_each(|backstage| backstage.paint());
     }
 
     fn read_colours(&mut self) {
         self.stages.iter_mut().for_each(StageHost::read_colours);
-        self.diagram.read_colours();
+        self.backstage.iter_mut().for_each(|backstage| backstage.read_colours());
     }
 
     /// The run's address: for print, for the card that a panic shows, and for people who come back.

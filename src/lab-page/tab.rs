@@ -14,7 +14,13 @@ pub(crate) struct Tab {
     pub(crate) shows: &'static str,
     pub(crate) says: &'static str,
     pub(crate) is_there: fn(&Lab) -> bool,
-    pub(crate) view: fn(&Live) -> Html,
+    pub(crate) view: View,
+}
+
+pub(crate) type View = fn(&Live) -> Html;
+
+pub(crate) fn view<C: BaseComponent<Properties = LiveProps>>(live: &Live) -> Html {
+    html! { <C live={live.clone()} /> }
 }
 
 impl Tab {
@@ -23,7 +29,6 @@ impl Tab {
         panel: Panel,
         [title, shows, says]: TabTexts,
     ) -> Self {
-        let view = |live: &Live| html! { <C live={live.clone()} /> };
-        Self { panel, title, shows, says, is_there: |_| true, view }
+        Self { panel, title, shows, says, is_there: |_| true, view: view::<C> }
     }
 }

@@ -55,6 +55,7 @@ texts! {
     // Notices and help.
     NOTICES = "Notices";
     TRY_AGAIN = "Try again";
+    TOOLS_NOT_LOADED = "This part did not load. Check your connection and press anywhere, or reload the page.";
     DISMISS = "Dismiss";
     HOW_TO_USE = "How to use the lab";
     KEYBOARD = "Keyboard";

@@ -1,0 +1,32 @@
+//! Takes the modules that cargo wrote into one folder and puts them into another, each with the JavaScript between it and the
+//! browser. One that has not changed since stays as it is.
+//!
+//! It is what the program `wasm-bindgen` does, from the library that program is made of: that compiles in a third of the
+//! time, and has the version that the page's code needs, because one Cargo.lock names both.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use wasm_bindgen_cli_support::Bindgen;
+
+pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
+
+/// The folders are the program's arguments. `prepare` gets the lab's module and the second folder, and names the module to use.
+pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>) -> Outcome<()> {
+    let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
+    let [from, to] = arguments.as_slice() else { return Err("expected two folders: FROM TO".into()) };
+    for name in ["netsplit-front", "netsplit-theatre", "netsplit-lab-page", "netsplit-worker"] {
+        let module = from.join(name).with_extension("wasm");
+        let written = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+        if written(&to.join(name).with_extension("js")) > written(&module) {
+            continue;
+        }
+        let mut bindgen = Bindgen::new();
+        // Not every browser lets a worker load JavaScript's modules.
+        let bindgen =
+            if name == "netsplit-worker" { bindgen.no_modules(true)? } else { bindgen.web(true)? };
+        let module = if name == "netsplit-lab-page" { prepare(&module, to, bindgen)? } else { module };
+        bindgen.input_path(module).typescript(false).generate(to)?;
+    }
+    Ok(())
+}
