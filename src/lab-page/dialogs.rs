@@ -7,6 +7,7 @@ use web_sys::{Element, HtmlDialogElement};
 
 use crate::fields::{options, press, use_drawn};
 use crate::icons::{Icon, closer, icon};
+use crate::later;
 use crate::prelude::*;
 
 #[component]
@@ -59,7 +60,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     html! {
         <div ref={place} class={classes!("notice", tone)} data-notice={tone} role={if tone == "bad" { "alert" } else { "note" }}>
             <p>{ notice.text.clone() }</p>
-            if notice.tone == Tone::Undone { { press("try-again", texts::TRY_AGAIN, live.press(Lab::try_again)) } }
+            if let Some(tools) = later::here().filter(|_| notice.tone == Tone::Undone) { { press("try-again", texts::TRY_AGAIN, live.press(tools.try_again)) } }
             <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
         </div>
     }

@@ -31,6 +31,7 @@ pub(crate) struct Tools {
     pub(crate) history: View,
     pub(crate) help: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
+    pub(crate) try_again: fn(&mut Lab),
     pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
 }
 
@@ -50,6 +51,7 @@ pub(crate) static TOOLS: Tools = Tools {
     history: view::<history::HistoryView>,
     help: view::<dialogs::Help>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::live::act),
+    try_again: Lab::try_again,
     backstage: |live| {
         Box::new(Behind {
             workers: Workers::new(live.clone()),

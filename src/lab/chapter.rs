@@ -12,7 +12,7 @@ use netsplit_sim::time::Time;
 
 use crate::compare::Side;
 use crate::effect::Effect;
-use crate::guided::Visit;
+use crate::guided::{Player, Visit};
 use crate::route::Route;
 use crate::state::{Lab, Tone};
 use crate::texts;
@@ -25,12 +25,14 @@ const LOOK_EVERY_MS: f64 = 120.0;
 impl Lab {
     /// Shows a guided run, as far as the visitor had got in it.
     pub(crate) fn open_scene(&mut self, slug: Option<&str>) {
-        if self.chapter.scenes.is_empty() {
-            if !std::mem::replace(&mut self.chapter.fetching, true) {
-                self.effects.push(Effect::Fetch(SCENES.to_owned()));
-            }
-            return;
+        match self.chapter.player {
+            Some(player) => (player.open)(self, slug),
+            None if std::mem::replace(&mut self.chapter.fetching, true) => {}
+            None => self.effects.push(Effect::Fetch(SCENES.to_owned())),
         }
+    }
+
+    fn open_fetched_scene(&mut self, slug: Option<&str>) {
         let found = self.chapter.scenes.iter().find(|scene| Some(scene.slug.as_str()) == slug).cloned();
         if slug.is_some() && found.is_none() {
             self.notice(Tone::Plain, texts::NO_SUCH_GUIDED_RUN);
@@ -72,6 +74,8 @@ impl Lab {
             Some(Ok(scenes)) => {
                 let here = scenes.into_iter().filter(|scene| !scene.beats.is_empty());
                 self.chapter.scenes = here.map(Rc::new).collect();
+                self.chapter.player =
+                    Some(Player { open: Self::open_fetched_scene, follow: Self::follow_fetched_scene });
             }
             Some(Err(problems)) => {
                 let problem = problems.first().map(ToString::to_string).unwrap_or_default();
@@ -188,6 +192,12 @@ impl Lab {
 
     /// Lets the open scene measure its runs, now and then while they play.
     pub(crate) fn follow_scene(&mut self) {
+        if let Some(player) = self.chapter.player {
+            (player.follow)(self);
+        }
+    }
+
+    fn follow_fetched_scene(&mut self) {
         let Some((scene, guide)) = self.chapter.open() else { return };
         if !self.page.route.is_chapter() || guide.goes_until().is_none() || self.run.session.is_replaying() {
             return;
