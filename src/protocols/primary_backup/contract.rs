@@ -71,17 +71,22 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
 /// primary is only cut off.
 fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     let current = [Promise::Linearizable, Promise::ReadYourWrites, Promise::MonotonicReads];
+    // Two primaries may depose each other. If nobody then takes over by itself, the copies stay as they are.
+    let unled = (!settings.automatic).then_some(Promise::Converges);
     let ends = |command, then, loses: bool| {
         let lost = loses.then_some(Promise::NoLostWrites);
-        ByHand { command, ends: current.into_iter().chain(lost).collect(), then }
+        ByHand { command, ends: current.into_iter().chain(lost).chain(unled).collect(), then }
     };
     let not_all = settings.acks + 1 < usize::from(nodes);
     let by_vote = settings.epochs && settings.acks >= usize::from(nodes.saturating_sub(1) / 2);
-    let promoted = "A primary that you replaced may not know it, and may go on answering.";
+    let promoted =
+        "A primary that you replaced may not know it, and may go on answering. Or both may step down.";
     let forced = "A node that is made primary by force may lack acknowledged writes, and the old primary may go on serving.";
     let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
     let force = ends(command::FORCE, forced, not_all);
-    if nodes == 1 { Vec::new() } else { promote.into_iter().chain([force]).collect() }
+    let then = "Without a primary, nobody brings the backups up to date.";
+    let demote = unled.map(|unled| ByHand { command: command::DEMOTE, ends: vec![unled], then });
+    if nodes == 1 { Vec::new() } else { promote.into_iter().chain(demote).chain([force]).collect() }
 }
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
