@@ -1,6 +1,7 @@
 //! The built-in runs of the lab. Each is interesting at once and says what to try.
 
 mod split;
+mod systems;
 
 use crate::texts::examples as texts;
 
@@ -98,6 +99,13 @@ pub const ALL: &[Example] = &[
         run: first_one_fails,
     },
     Example { title: texts::TWO_SHOPS, note: texts::TWO_SHOPS_NOTE, ms_per_second: 200, run: two_shops },
+    systems::POSTGRES,
+    systems::MYSQL,
+    systems::CASSANDRA,
+    systems::REDIS,
+    systems::ETCD,
+    systems::ROLLING_RESTART,
+    systems::RETRY_STORM,
 ];
 
 /// What a newcomer finds, and three other ways to begin.

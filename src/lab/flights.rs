@@ -248,7 +248,7 @@ fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
         let needs = link_floor(context.run, from, to).0.max(1) as f64;
         let travelled = event.at.since(sent.at).0 as f64 / needs;
         let got_to = match why {
-            DropCause::NodeDown => 0.97,
+            DropCause::NodeDown | DropCause::Busy => 0.97,
             DropCause::Cut | DropCause::Loss if event.at == sent.at => 0.5,
             DropCause::Cut | DropCause::Loss | DropCause::Hand => travelled.min(0.97),
         };

@@ -13,6 +13,7 @@ pub mod watching;
 
 use netsplit_checkers::linearizable::Point;
 use netsplit_checkers::{Live, Replicas, Verdict, Witness};
+use netsplit_protocols::Entry;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::fault_plan::FaultPlan;
@@ -20,16 +21,18 @@ use netsplit_sim::fault_plan::wear::Wear;
 use netsplit_sim::frame::{Frame, Inspection};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::{About, Promise};
+use netsplit_sim::setup::Setup;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::built::{Built, build};
+use crate::built::{Built, build, build_with};
 use crate::changes::{Affects, Changes};
 use crate::checkpoints::Checkpoints;
 use crate::fates::{Fates, Together};
 use crate::faults;
 use crate::limits;
 use crate::model::{Step, StepAction};
+use crate::names::Names;
 use crate::settled::is_settled;
 use crate::{Metrics, Play, Problem, Scenario};
 
@@ -106,6 +109,12 @@ impl Session {
         Ok(Self::of(scenario, built))
     }
 
+    /// With other protocols than the registered ones. Its past can't be changed.
+    pub fn among(protocols: &'static [Entry], scenario: Scenario) -> Result<Self, Vec<Problem>> {
+        let built = build_with(&scenario, protocols)?;
+        Ok(Self::of(scenario, built))
+    }
+
     fn of(scenario: Scenario, built: Built) -> Self {
         let play = Play::of(scenario, built);
         Self {
@@ -121,6 +130,14 @@ impl Session {
 
     pub fn scenario(&self) -> &Scenario {
         &self.play.scenario
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.play.built.setup
+    }
+
+    pub fn names(&self) -> &Names {
+        &self.play.built.names
     }
 
     /// The protocol's description, and with sharding what that adds.

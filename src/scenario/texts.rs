@@ -132,6 +132,7 @@ texts! {
 // What came of a query over several keys.
 texts! {
     query_asked(client, node, what) = "{client} asked {node} to {what}";
+    wanted(client, what) = "{client} wanted to {what}";
     asked_cache(client, what) = "{client} asked its own cache to {what}";
     query_answered(client, what, came) = "{client} got its answer to “{what}”: {came}";
     NO_ANSWER_YET = "no answer yet";
@@ -159,6 +160,7 @@ texts! {
     lost(message, why) = "{message} was lost: {why}";
     LINK_IS_CUT = "the link is cut";
     NETWORK_DROPPED_IT = "the network dropped it";
+    RECEIVER_IS_BUSY = "the receiver is too busy";
     RECEIVER_IS_DOWN = "the receiver is down";
     DROPPED_BY_HAND = "it was dropped by hand";
     TIMER = "timer";

@@ -58,7 +58,7 @@ pub(crate) fn words(
         EventKind::Returned { op } => {
             let operation = operation(op);
             let (client, ended) = (operation.client, outcome(operation.outcome, machine.history()));
-            let cached = if operation.node.is_none() { ", from its cache" } else { "" };
+            let cached = if operation.is_from_cache() { ", from its cache" } else { "" };
             format!("{}  operation {} ends: {ended}{cached}", name(client.into()), op.0)
         }
         EventKind::Visible { node, op, key } => {
@@ -99,6 +99,7 @@ fn drop_cause(why: DropCause) -> &'static str {
         DropCause::Cut => "the link is cut",
         DropCause::Loss => "the network dropped it",
         DropCause::NodeDown => "the node is down",
+        DropCause::Busy => "the node is too busy",
         DropCause::Hand => "it was dropped by hand",
     }
 }

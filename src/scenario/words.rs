@@ -277,7 +277,8 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
     let client = names.client(operation.client);
     let took = match operation.returned {
         None => String::new(),
-        Some(_) if operation.node.is_none() => texts::FROM_CACHE.to_owned(),
+        Some(_) if operation.is_from_cache() => texts::FROM_CACHE.to_owned(),
+        Some(_) if operation.node.is_none() => String::new(),
         Some(returned) => texts::after(units::span(returned.since(operation.invoked))),
     };
     let (k, asked) = (key(operation.call.key()), call(operation.call));
@@ -390,6 +391,7 @@ fn bare_event(event: &Event, trace: &[Event], history: &History, about: &About, 
                 DropCause::Cut => texts::LINK_IS_CUT,
                 DropCause::Loss => texts::NETWORK_DROPPED_IT,
                 DropCause::NodeDown => texts::RECEIVER_IS_DOWN,
+                DropCause::Busy => texts::RECEIVER_IS_BUSY,
                 DropCause::Hand => texts::DROPPED_BY_HAND,
             };
             let what = match trace.get(event.cause.index()).map(|sent| sent.kind) {
@@ -404,7 +406,8 @@ fn bare_event(event: &Event, trace: &[Event], history: &History, about: &About, 
         }
         EventKind::Invoked { op } => operation(op).map_or_else(String::new, |op| match op.node {
             Some(node) => texts::query_asked(names.client(op.client), names.node(node), call(op.call)),
-            None => texts::asked_cache(names.client(op.client), call(op.call)),
+            None if op.is_from_cache() => texts::asked_cache(names.client(op.client), call(op.call)),
+            None => texts::wanted(names.client(op.client), call(op.call)),
         }),
         EventKind::Retried { op, node } => operation(op)
             .map_or_else(String::new, |op| texts::retried(names.client(op.client), names.node(node))),

@@ -5,6 +5,7 @@ use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
 use crate::ordered::OrderedMap;
 use crate::protocol::{Answer, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
+use crate::restraint::Restraint;
 use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 
@@ -69,6 +70,7 @@ pub(crate) struct Client {
     /// Pending queries, and whether the client started them by itself.
     pub(crate) asking: Vec<(QueryId, bool)>,
     pub(crate) last: Option<OpId>,
+    pub(crate) restraint: Restraint,
     started: u32,
     turn: u16,
     /// Operations started in this round of a job.
@@ -111,6 +113,7 @@ impl Client {
             waiting: Vec::new(),
             asking: Vec::new(),
             last: None,
+            restraint: Restraint::new(seed, id),
             started: 0,
             turn: 0,
             in_round: 0,
@@ -149,6 +152,8 @@ impl Client {
         };
         // An answer from the cache takes no time, so a client that never paused would stop the clock.
         let least = if self.setup.cache > Span::ZERO { Span::from_us(1) } else { Span::ZERO };
+        // So would one whose breaker refuses at once.
+        let least = if self.restraint.is_open() && self.pace.waits() { Span::from_ms(1) } else { least };
         gap.map(|gap| gap.max(least))
     }
 

@@ -210,6 +210,8 @@ impl Cluster {
             Due::Timer { slot, generation } => self.timer_due(slot, generation),
             Due::Tick { client, generation } => self.tick(client, generation),
             Due::Timeout { op, attempt } => self.timeout(op, attempt),
+            Due::Retry { op } => self.retry(op),
+            Due::Hedge { op } => self.hedge(op),
             Due::Deadline { query } => self.gave_up(query),
             Due::Gathered { client, node, gathering } => self.gathered(client, node, gathering),
         }

@@ -69,6 +69,16 @@ impl FaultPlan {
     }
 }
 
+/// A fault of this kind at this node: the action that starts it, and those that end it.
+pub fn befall(
+    kind: Fault,
+    node: NodeId,
+    random: &mut Random,
+    setup: &Setup,
+) -> Option<(Action, Vec<Action>)> {
+    fault(kind, random, setup, &Victims(vec![node]))
+}
+
 struct Victims(Vec<NodeId>);
 
 impl Victims {

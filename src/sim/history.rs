@@ -242,6 +242,13 @@ pub struct Operation {
     pub version: Option<Version>,
 }
 
+impl Operation {
+    /// The only other operation without a node is one that a circuit breaker refused.
+    pub fn is_from_cache(&self) -> bool {
+        self.node.is_none() && self.outcome.is_success()
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     /// [`OpId`] is the index.

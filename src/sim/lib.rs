@@ -28,6 +28,7 @@ pub mod protocol;
 mod queue;
 pub mod random;
 mod replicas;
+mod restraint;
 pub mod setup;
 pub mod sharding;
 pub mod sites;

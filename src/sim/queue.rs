@@ -43,6 +43,14 @@ pub(crate) enum Due {
         op: OpId,
         attempt: u8,
     },
+    /// A client has backed off for long enough.
+    Retry {
+        op: OpId,
+    },
+    /// A client asks a second node, too.
+    Hedge {
+        op: OpId,
+    },
     /// A client gives up on a query.
     Deadline {
         query: QueryId,

@@ -27,6 +27,10 @@ pub enum Purpose {
     Hiccups = 5,
     /// Trials of a model, outside of any run.
     Trials = 6,
+    /// How long one client waits before it retries.
+    Backoff = 7,
+    /// The faults of a hunt.
+    Hunt = 8,
 }
 
 /// The stream for a purpose and up to two ids.

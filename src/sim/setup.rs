@@ -63,6 +63,10 @@ pub struct NodeSetup {
     pub holds: u32,
     /// How many messages it works on at once, at least one. The others wait in one line.
     pub workers: u16,
+    /// It drops a client's request if this many messages wait already; 0: any number may wait.
+    pub queue: u32,
+    /// It drops a client's request if the first in line has waited longer than this; zero: never.
+    pub shed: Span,
     /// How long it works on one message.
     pub service: Span,
     /// Whether `service` is the mean of an exponential distribution (as in M/M/c) or the same for every message.
@@ -93,6 +97,8 @@ impl Default for NodeSetup {
             price: 0.0,
             holds: 0,
             workers: 1,
+            queue: 0,
+            shed: Span::ZERO,
             service: Span::ZERO,
             service_varies: false,
             service_per_operation: Span::ZERO,
@@ -197,6 +203,17 @@ pub struct ClientSetup {
     pub timeout: Span,
     /// Retries after a timeout, each at the next node.
     pub retries: u8,
+    /// The wait before the first retry, which doubles with each further one.
+    pub backoff: Span,
+    /// The share of that wait, 0 to 1, that chance may take off.
+    pub backoff_jitter: f64,
+    /// The retries and hedges that each operation earns; 0: no limit.
+    pub retry_budget: f64,
+    /// After this many timeouts in a row it sends nothing for [`ClientSetup::breaker_rest`]; 0: never.
+    pub breaker: u16,
+    pub breaker_rest: Span,
+    /// A read without an answer after this long is also sent to the next node; zero: never.
+    pub hedge: Span,
     /// When its first operation may start.
     pub starts: Time,
     /// `None` for no limit.
@@ -221,6 +238,12 @@ impl Default for ClientSetup {
             cache: Span::ZERO,
             timeout: Span::from_s(1),
             retries: 0,
+            backoff: Span::ZERO,
+            backoff_jitter: 0.0,
+            retry_budget: 0.0,
+            breaker: 0,
+            breaker_rest: Span::from_s(1),
+            hedge: Span::ZERO,
             starts: Time::ZERO,
             operations: None,
         }

@@ -117,6 +117,8 @@ pub enum DropCause {
     NodeDown,
     /// By a person.
     Hand,
+    /// The receiver had too much to do.
+    Busy,
 }
 
 /// [`EventId`] is the index.

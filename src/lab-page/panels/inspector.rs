@@ -91,7 +91,8 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
     let asked = units::playhead(operation.invoked);
     menu.fact(texts::ASKED, asked.clone());
-    menu.fact(texts::ASKED_NODE, operation.node.map_or(texts::OWN_CACHE, |node| names.node(node)));
+    let nobody = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
+    menu.fact(texts::ASKED_NODE, operation.node.map_or(nobody, |node| names.node(node)));
     menu.item("go-call", texts::GO_TO_CALL, asked, Does::GoTo(operation.invoked_event));
     if let Some(at) = operation.returned {
         menu.fact(texts::ANSWERED, units::playhead(at));

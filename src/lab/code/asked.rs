@@ -53,6 +53,7 @@ pub fn why_none(kind: EventKind) -> &'static str {
         EventKind::Dropped { why: DropCause::Cut, .. } => texts::NO_CODE_CUT,
         EventKind::Dropped { why: DropCause::Loss, .. } => texts::NO_CODE_LOSS,
         EventKind::Dropped { why: DropCause::NodeDown, .. } => texts::NO_CODE_DOWN,
+        EventKind::Dropped { why: DropCause::Busy, .. } => texts::NO_CODE_BUSY,
         EventKind::Dropped { why: DropCause::Hand, .. } => texts::NO_CODE_HAND,
         EventKind::Acted { .. } | EventKind::Held { .. } | EventKind::Released { .. } => {
             texts::NO_CODE_OUTSIDE

@@ -6,6 +6,7 @@ use netsplit_scenario::model::{Client, Home};
 use netsplit_scenario::settings;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
+use netsplit_sim::time::Span;
 
 use super::Form;
 
@@ -27,9 +28,15 @@ pub fn workload(client: &mut Client, nodes: &[String], is_split: bool, form: &mu
         };
     }
     let gathers = matches!(client.pace, Pace::Open { .. });
+    let (retries, backs_off, breaks) = (client.retries > 0, client.backoff > Span::ZERO, client.breaker > 0);
+    let asks_again = retries || client.hedge > Span::ZERO;
     let shows = |name: &str| match name {
         "mix_scan" | "mix_query_all" | "mix_pair" | "scan_keys" | "apart" => is_split,
         "batch" | "linger_ms" => gathers,
+        "backoff_ms" => retries,
+        "backoff_jitter" => retries && backs_off,
+        "retry_budget" => asks_again,
+        "breaker_ms" => breaks,
         _ => true,
     };
     form.settings(&shows, |each| settings::workload(client, each));

@@ -159,6 +159,7 @@ texts! {
     CODE_IS_SHORT = "The code that handled this is too short to mark.";
     NO_CODE_CUT = "No protocol code ran: the link is cut, so the message never arrived.";
     NO_CODE_LOSS = "No protocol code ran: the network lost the message.";
+    NO_CODE_BUSY = "No protocol code ran: the receiver is too busy.";
     NO_CODE_DOWN = "No protocol code ran: the receiver is down.";
     NO_CODE_HAND = "No protocol code ran: the message was dropped by hand.";
     NO_CODE_OUTSIDE = "No protocol code ran: this was done to the cluster from outside.";

@@ -48,7 +48,9 @@ impl Session {
     /// Whether a client may ask nodes at several sites, one after the other.
     fn clients_wander(&self) -> bool {
         let clients = &self.play.scenario.clients;
-        clients.iter().any(|client| client.home == Home::RoundRobin || client.retries > 0)
+        clients
+            .iter()
+            .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
     }
 
     /// By checker: whether it is promised now, and on what terms.

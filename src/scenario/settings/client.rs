@@ -50,9 +50,32 @@ pub fn workload(client: &mut Client, each: &mut dyn Visitor) {
     each.number(&Setting::new("timeout_ms", texts::TIMEOUT, texts::TIMEOUT_HELP, scale), &mut client.timeout);
     let scale = ("", 0.0, f64::from(limits::RETRIES), 1.0, 5.0);
     each.number(&Setting::new("retries", texts::RETRIES, texts::RETRIES_HELP, scale), &mut client.retries);
+    restraint(client, each);
     each.number(&Setting::plain("starts_ms", ("ms", 0.0, limits::TIME.as_ms())), &mut client.starts);
     let operations = Setting::plain("operations", ("", 0.0, f64::from(u32::MAX)));
     each.number(&operations, &mut client.operations);
+}
+
+fn restraint(client: &mut Client, each: &mut dyn Visitor) {
+    let (wait, share) = (("ms", 0.0, limits::DELAY.as_ms(), 1.0, 1_000.0), ("share", 0.0, 1.0, 0.01, 1.0));
+    each.number(&Setting::new("backoff_ms", texts::BACKOFF, texts::BACKOFF_HELP, wait), &mut client.backoff);
+    let jitter = Setting::new("backoff_jitter", texts::BACKOFF_JITTER, texts::BACKOFF_JITTER_HELP, share);
+    each.number(&jitter, &mut client.backoff_jitter);
+    each.number(
+        &Setting::new("retry_budget", texts::BUDGET, texts::BUDGET_HELP, share),
+        &mut client.retry_budget,
+    );
+    let breaker = Setting::new("breaker", texts::BREAKER, texts::BREAKER_HELP, ("", 0.0, 1_000.0, 1.0, 20.0));
+    each.number(&breaker.zero(texts::NEVER), &mut client.breaker);
+    let rest = Setting::new(
+        "breaker_ms",
+        texts::BREAKER_REST,
+        texts::BREAKER_REST_HELP,
+        ("ms", 1.0, SPAN, 1.0, 5_000.0),
+    );
+    each.number(&rest, &mut client.breaker_rest);
+    let hedge = Setting::new("hedge_ms", texts::HEDGE, texts::HEDGE_HELP, wait);
+    each.number(&hedge.zero(texts::NEVER), &mut client.hedge);
 }
 
 /// Which keys. Favourites are given by `zipf` alone: that is the oldest way to say it.

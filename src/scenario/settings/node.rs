@@ -41,6 +41,10 @@ pub fn node(node: &mut Node, each: &mut dyn Visitor) {
     let most = limits::DELAY.as_ms();
     let ms = ("ms", 0.0, most, 0.1, 20.0);
     each.number(&Setting::new("service_ms", texts::SERVICE, texts::SERVICE_HELP, ms), &mut node.service);
+    let queue = Setting::new("queue", texts::QUEUE, texts::QUEUE_HELP, ("", 0.0, 1e6, 1.0, 200.0));
+    each.number(&queue.zero(texts::ANY_NUMBER), &mut node.queue);
+    let shed = Setting::new("shed_ms", texts::SHED, texts::SHED_HELP, ("ms", 0.0, most, 1.0, 200.0));
+    each.number(&shed.zero(texts::NEVER), &mut node.shed);
     each.truth(&Setting::choice("service_varies", "", ""), ["", ""], &mut node.service_varies);
     let per_operation = Setting::plain("service_per_operation_ms", ("ms", 0.0, most));
     each.number(&per_operation, &mut node.service_per_operation);

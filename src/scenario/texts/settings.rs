@@ -69,6 +69,11 @@ texts! {
     WORKERS_HELP = "How many messages a node works on at once. The others wait in one line.";
     SERVICE = "Service time";
     SERVICE_HELP = "How long a node works on one message.";
+    QUEUE = "Longest queue";
+    QUEUE_HELP = "A node drops a client’s request if this many messages are already waiting. 0: any number may wait.";
+    SHED = "Shed load after";
+    SHED_HELP = "A node drops a client’s request if the first message in line has waited longer than this. 0: never.";
+    NEVER = "= never";
     FSYNC = "Disk flush";
     FSYNC_HELP = "How long a node waits for its disk whenever something must survive a crash.";
 }
@@ -99,6 +104,18 @@ texts! {
     TIMEOUT_HELP = "How long it waits for an answer before it gives up or tries again.";
     RETRIES = "Retries";
     RETRIES_HELP = "How many times it tries again after a timeout, each time at the next node.";
+    BACKOFF = "Backoff";
+    BACKOFF_HELP = "How long it waits before the first retry. The wait doubles with each retry, up to 64 times as long.";
+    BACKOFF_JITTER = "Jitter of the backoff";
+    BACKOFF_JITTER_HELP = "Each wait is cut short at random, by up to this share. Clients then don’t all retry at once.";
+    BUDGET = "Retry budget";
+    BUDGET_HELP = "The share of its operations that it may retry or hedge. It can save up ten. 0: no limit.";
+    BREAKER = "Circuit breaker";
+    BREAKER_HELP = "After this many timeouts in a row it stops sending, and its operations fail at once. 0: never.";
+    BREAKER_REST = "Breaker tries again after";
+    BREAKER_REST_HELP = "How long it waits before it lets one operation through. If that gets an answer, it sends as usual again.";
+    HEDGE = "Hedge reads after";
+    HEDGE_HELP = "If a read has no answer after this long, it asks the next node too, and takes the first answer. 0: never.";
 }
 
 // What clients ask for. Each help says how a weight counts.

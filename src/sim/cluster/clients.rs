@@ -70,6 +70,7 @@ impl Cluster {
         let nearest = self.state.network.nearest_node(id);
         let client = &mut self.state.clients[id.index()];
         let kept = client.recall(call, self.state.now);
+        let is_sent = kept.is_none() && client.restraint.admits(&client.setup, self.state.now);
         let node = client.target(nearest, call);
         client.begin(op, call, node, own);
         let timeout = client.setup.timeout;
@@ -79,7 +80,7 @@ impl Cluster {
             client: id,
             call,
             query: None,
-            node: kept.is_none().then_some(node),
+            node: is_sent.then_some(node),
             invoked: self.state.now,
             invoked_event,
             returned: None,
@@ -90,8 +91,25 @@ impl Cluster {
         if let Some(Kept { outcome, version, event, .. }) = kept {
             return self.returned(event, id, op, outcome, version);
         }
+        if !is_sent {
+            return self.returned(
+                invoked_event,
+                id,
+                op,
+                Outcome::Refused("its circuit breaker is open"),
+                None,
+            );
+        }
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(nodes);
+        // Only reads: a write that is sent twice may be done twice.
+        if client.setup.hedge > Span::ZERO
+            && matches!(call, Call::Read { .. })
+            && nodes > 1
+            && !self.state.replicas.asks_all()
+        {
+            self.state.queue.push(self.state.now + client.setup.hedge, Due::Hedge { op });
+        }
         if own && client.setup.batch > 1 && matches!(client.pace, Pace::Open { .. }) {
             for node in self.asked(node) {
                 self.gather(invoked_event, id, op, node);
@@ -215,19 +233,46 @@ impl Cluster {
             return;
         }
         client.routes.remove(&call.key());
-        if attempt < client.setup.retries {
+        client.restraint.timed_out(&client.setup, self.state.now);
+        if attempt < client.setup.retries && client.restraint.affords_another(&client.setup) {
             waiting.attempt += 1;
             waiting.node = NodeId((waiting.node.0 + 1) % nodes);
-            let (node, attempt) = (waiting.node, waiting.attempt);
-            let timeout = client.setup.timeout;
-            let invoked = self.history.operations[op.index()].invoked_event;
-            let cause = self.record(invoked, EventKind::Retried { op, node });
-            self.request(cause, id, op, node);
-            self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt });
+            match client.restraint.backoff(&client.setup, attempt) {
+                Span::ZERO => self.retry(op),
+                wait => self.state.queue.push(self.state.now + wait, Due::Retry { op }),
+            }
         } else {
             let invoked = self.history.operations[op.index()].invoked_event;
             self.returned(invoked, id, op, Outcome::Unknown("no answer within the timeout"), None);
         }
+    }
+
+    pub(super) fn retry(&mut self, op: OpId) {
+        let client = &self.state.clients[self.history.operations[op.index()].client.index()];
+        // A late answer may have come during the backoff.
+        let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op) else { return };
+        let (node, attempt, timeout) = (waiting.node, waiting.attempt, client.setup.timeout);
+        self.ask_again(op, node);
+        self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt });
+    }
+
+    /// The first answer counts (Dean and Barroso, The Tail at Scale, 2013).
+    pub(super) fn hedge(&mut self, op: OpId) {
+        let client = &mut self.state.clients[self.history.operations[op.index()].client.index()];
+        let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op && waiting.attempt == 0)
+        else {
+            return;
+        };
+        let next = NodeId((waiting.node.0 + 1) % self.state.nodes.len() as u16);
+        if client.restraint.affords_another(&client.setup) {
+            self.ask_again(op, next);
+        }
+    }
+
+    fn ask_again(&mut self, op: OpId, node: NodeId) {
+        let Operation { client, invoked_event, .. } = self.history.operations[op.index()];
+        let cause = self.record(invoked_event, EventKind::Retried { op, node });
+        self.request(cause, client, op, node);
     }
 
     pub(super) fn answered(
@@ -259,6 +304,9 @@ impl Cluster {
             return;
         }
         let Some(outcome) = self.outcome(answer) else { return };
+        if waits && outcome.is_success() {
+            self.state.clients[client.index()].restraint.succeeded();
+        }
         if let Some(token) = token {
             self.state.clients[client.index()].keep_token(call.key(), token);
         }

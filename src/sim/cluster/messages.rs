@@ -4,13 +4,13 @@ use std::hash::Hash;
 
 use super::Cluster;
 use crate::activity::What;
-use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, OpId};
+use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::trace::{DropCause, EventKind};
 
 /// Bytes of a client's request or an answer on the wire.
@@ -164,6 +164,27 @@ impl Cluster {
         self.record(sent_event, EventKind::Dropped { message, from, to, why });
     }
 
+    /// Only clients are turned away: what nodes tell each other finishes work that was begun.
+    fn is_too_busy(&self, id: NodeId) -> bool {
+        let node = &self.state.nodes[id.index()];
+        let came = |work: &Work| {
+            if let Work::Message { slot } = work {
+                Some(self.state.flights[*slot as usize].arrives)
+            } else {
+                None
+            }
+        };
+        let is_late = || {
+            node.line
+                .iter()
+                .skip(node.at_work)
+                .find_map(came)
+                .is_some_and(|came| self.state.now.since(came) > node.setup.shed)
+        };
+        (node.setup.queue > 0 && node.line.len() - node.at_work >= node.setup.queue as usize)
+            || (node.setup.shed > Span::ZERO && is_late())
+    }
+
     pub(super) fn arrive(&mut self, slot: u32, generation: u32) {
         let flight = &mut self.state.flights[slot as usize];
         if flight.generation != generation || flight.stage != Stage::OnItsWay {
@@ -187,7 +208,10 @@ impl Cluster {
                 self.drop_flight(slot, DropCause::NodeDown);
             }
             EndpointKind::Node(node) => {
-                flight.stage = Stage::InLine;
+                if flight.from.node().is_none() && self.is_too_busy(node) {
+                    return self.drop_flight(slot, DropCause::Busy);
+                }
+                self.state.flights[slot as usize].stage = Stage::InLine;
                 self.state.nodes[node.index()].line.push_back(Work::Message { slot });
                 self.note(node, What::Came);
                 self.serve(node);
