@@ -45,7 +45,7 @@ STEP = @printf '\n== %s\n'
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-.PHONY: fuzz help serve site build single assets size test engines swarm bench setup format lint test-native test-browser test-release clean have-rust have-node
+.PHONY: fuzz help serve site build single assets size test engines swarm hunts bench setup format lint test-native test-browser test-release clean have-rust have-node
 
 help: ## Say what can be made (the default)
 	@echo 'Netsplit: make one of'
@@ -122,6 +122,9 @@ bench: build $(NODE_MODULES) $(CHROMIUM) ## Measure the simulator, natively and 
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)
 	@cargo run $(LOCKED) --release -p netsplit-tests --bin swarm -- $(or $(SEEDS),10000)
+
+hunts: have-rust ## Let the hunt find and shrink every planted bug, and say how long that takes
+	@cargo run $(LOCKED) --release -p netsplit-tests --bin hunts
 
 # Built with the marks by which libFuzzer sees where a text leads.
 SEE_PATHS := -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \

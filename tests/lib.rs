@@ -7,6 +7,8 @@ pub mod clusters;
 
 pub mod counter;
 
+pub mod hunting;
+
 pub mod judging;
 
 pub mod mutants;

@@ -10,6 +10,8 @@ mod goldens;
 
 mod gossip;
 
+mod hunts;
+
 mod kernel;
 
 mod kernel_faults;

@@ -4,6 +4,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser, ValueParser};
 use clap::{Parser, Subcommand, value_parser};
 use netsplit_checkers::Bounds;
 use netsplit_checkers::formats::Format;
+use netsplit_experiments::hunt::{Means, Quarry};
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_scenario::{limits, units};
 use netsplit_sim::protocol::Fault;
@@ -100,6 +101,9 @@ Examples:
   netsplit sweep my.toml --vary acks=0..2
   netsplit sweep my.toml --vary acks=0..2 --lines base_ms=1,10")]
     Sweep(SweepOptions),
+    /// Find the smallest fault that breaks a promise.
+    #[command(after_help = hunt_help())]
+    Hunt(HuntOptions),
     /// Pack a folder’s guided runs into one file for the lab.
     #[command(after_help = "Example:\n  netsplit lessons static/scenes")]
     Lessons { folder: String },
@@ -335,6 +339,38 @@ pub(crate) struct SweepOptions {
     pub(crate) json: bool,
 }
 
+/// What to hunt for.
+#[derive(Clone, Debug, PartialEq, Eq, clap::Args)]
+pub(crate) struct HuntOptions {
+    /// The scenario: a file or a link.
+    #[arg(value_name = "FILE|LINK")]
+    pub(crate) source: String,
+    /// What to break [default: all that is promised].
+    #[arg(long = "break", value_name = "VERDICT,…", value_delimiter = ',', value_parser = PossibleValuesParser::new(verdicts()), hide_possible_values = true)]
+    pub(crate) promises: Vec<String>,
+    /// Only these faults [default: all but lie and wipe].
+    #[arg(long, value_name = "KIND,…", value_delimiter = ',', value_parser = PossibleValuesParser::new(Means::all().map(Means::id)), hide_possible_values = true)]
+    pub(crate) faults: Vec<String>,
+    /// Only faults that it promises to survive.
+    #[arg(long, value_name = "contract", value_parser = ["contract"], hide_possible_values = true)]
+    pub(crate) within: Option<String>,
+    /// Change a setting, such as acks=0 (see sweep).
+    #[arg(long, value_name = "NAME=VALUE")]
+    pub(crate) set: Vec<String>,
+    /// Give up after this many runs.
+    #[arg(long, value_name = "N", default_value_t = Quarry::default().runs)]
+    pub(crate) runs: u32,
+    /// Another seed draws other faults.
+    #[arg(long, value_name = "N", default_value_t = Quarry::default().seed)]
+    pub(crate) seed: u64,
+    /// How many runs at once [default: one for each core].
+    #[arg(long, value_name = "N")]
+    pub(crate) threads: Option<usize>,
+    /// Print JSON, for programs.
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
 /// Reads the arguments behind the program's name.
 pub(crate) fn parse(arguments: &[String]) -> Result<Command, clap::Error> {
     let words = std::iter::once("netsplit").chain(arguments.iter().map(String::as_str));
@@ -366,8 +402,26 @@ fn fault() -> ValueParser {
 
 /// What `run --fail-on` takes: kinds of verdicts, and each verdict by its name.
 fn failures() -> impl Iterator<Item = &'static str> {
-    let verdicts = netsplit_checkers::LIVE.iter().map(|checker| checker.name);
-    ["promised", "broken", "unknown"].into_iter().chain(verdicts)
+    ["promised", "broken", "unknown"].into_iter().chain(verdicts())
+}
+
+fn verdicts() -> impl Iterator<Item = &'static str> {
+    netsplit_checkers::LIVE.iter().map(|checker| checker.name)
+}
+
+fn hunt_help() -> String {
+    format!(
+        "\
+Examples:
+  netsplit hunt my.toml --break no-lost-writes
+  netsplit hunt my.toml --within contract    whatever it finds is a bug
+
+Exit code 0: it held, 1: it broke, 2: no run came to a verdict.
+
+{}{}",
+        wrapped(&format!("Verdicts: {}.", verdicts().collect::<Vec<_>>().join(", ")), 0),
+        wrapped(&format!("Faults: {}.", Means::all().map(Means::id).collect::<Vec<_>>().join(", ")), 0),
+    )
 }
 
 fn run_help() -> String {

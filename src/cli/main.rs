@@ -13,6 +13,7 @@ mod convert;
 mod export;
 mod faults;
 mod figures;
+mod hunt;
 mod json;
 mod mark;
 mod messages;
@@ -21,6 +22,7 @@ mod protocols;
 mod reply;
 mod run;
 mod sweep;
+mod threads;
 mod verdict;
 
 use clap::CommandFactory;
@@ -106,6 +108,7 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
         Command::Figures { group, full, json } => Ok(figures::figures(group.as_deref(), full, json, watcher)),
         Command::Messages { nodes, json } => messages::messages(nodes, json),
         Command::Sweep(options) => sweep::sweep(&options, read, watcher),
+        Command::Hunt(options) => hunt::hunt(&options, read, watcher),
         Command::Faults(options) => faults::faults(&options, read),
         Command::Lessons { folder } => {
             convert::packed(netsplit_scenes::read::pack(folder.as_ref(), Stage::Cluster))

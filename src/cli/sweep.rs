@@ -5,9 +5,6 @@
 //! `most`, `formula`) and `broke`: the first run that lost a write or broke a promise, as `verdict` (its name), `seed` and the
 //! `command` that plays it, or null.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
-
 use netsplit_experiments::knob::{knobs, turn};
 use netsplit_experiments::sweep::{Axis, Plan, Results, Sweep, measures};
 use netsplit_scenario::Scenario;
@@ -16,7 +13,7 @@ use serde_json::{Value, json};
 use crate::arguments::{SweepOptions, spelled};
 use crate::convert::{ReadFile, open};
 use crate::reply::{Reply, did_you_mean, heading, table};
-use crate::{Watcher, json};
+use crate::{Watcher, json, threads};
 
 /// The events of a slice; nobody waits for it here.
 const SLICE: u64 = 1_000_000;
@@ -125,37 +122,17 @@ fn axis(text: &str, scenario: &Scenario) -> Result<Axis, String> {
 
 /// Plays every job, on one thread for each core if `threads` is `None`.
 fn play(sweep: &Sweep, threads: Option<usize>, watcher: Watcher<'_>) -> Results {
-    let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    let threads = threads.unwrap_or(cores).clamp(1, sweep.jobs());
-    let next = AtomicUsize::new(0);
     let mut results = Results::new(sweep);
-    std::thread::scope(|scope| {
-        let (sender, receiver) = mpsc::channel();
-        for _ in 0..threads {
-            let (sender, next) = (sender.clone(), &next);
-            scope.spawn(move || {
-                loop {
-                    let job = next.fetch_add(1, Ordering::Relaxed);
-                    if job >= sweep.jobs() {
-                        return;
-                    }
-                    // Every cell's scenario was checked, so a run begins.
-                    let Some(mut run) = sweep.begin(job) else { continue };
-                    let outcome = loop {
-                        if let Some(outcome) = run.advance(sweep.plan(), SLICE) {
-                            break outcome;
-                        }
-                    };
-                    // It is heard as long as the scope lasts.
-                    let _ = sender.send((job, outcome));
-                }
-            });
-        }
-        drop(sender);
-        for (job, outcome) in receiver {
-            results.add(job, outcome);
-            (watcher.progress)(&format!("{} of {} runs", results.done(), sweep.jobs()));
-        }
+    // Every cell's scenario was checked, so a run begins.
+    let play = |job| {
+        sweep
+            .begin(job)
+            .and_then(|mut run| std::iter::repeat_with(|| run.advance(sweep.plan(), SLICE)).flatten().next())
+    };
+    threads::share(sweep.jobs(), threads, play, |job, outcome| {
+        outcome.into_iter().for_each(|outcome| results.add(job, outcome));
+        (watcher.progress)(&format!("{} of {} runs", results.done(), sweep.jobs()));
+        true
     });
     results
 }

@@ -93,6 +93,16 @@ fn a_run_is_measured_and_judged() {
 }
 
 #[test]
+fn a_hunt_finds_the_same_run_on_any_number_of_threads() {
+    let hunt = |threads| netsplit(&["hunt", "a.toml", "--break", "linearizable", "--set", "r=1", "--set", "w=1", "--json", "--threads", threads]);
+    let reply = hunt("1");
+    assert_eq!((reply.code, &reply), (1, &hunt("5")));
+    let link = json(&reply)["found"]["link"].as_str().expect("a link").to_owned();
+    assert_eq!(netsplit(&["run", &link, "--fail-on", "linearizable"]).code, 1);
+    assert_eq!(json(&netsplit(&["run", &link, "--json"]))["replay"], "verified");
+}
+
+#[test]
 fn a_run_for_people_is_one_screen() {
     let reply = netsplit(&["run", "a.toml", "--until", "1s"]);
     assert_eq!((reply.code, reply.error.as_str()), (0, ""));

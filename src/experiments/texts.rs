@@ -2,6 +2,8 @@
 
 use netsplit_texts::texts;
 
+pub(crate) mod hunt;
+
 texts! {
     // Published figures: what a group measures, and who published it.
     PBS_WARS = "How stale quorums are: the model";

@@ -17,6 +17,7 @@ use crate::assignment::guessing::GUESSES;
 use crate::assignment::marks::{Mark, Marker};
 use crate::assignment::{Assignment, open};
 use crate::files::{self, Opened, Unclear, Written};
+use crate::hunt::{self, Answer, Hunt, Quarry, Tally};
 use crate::literature::{self, Effort, Figure};
 use crate::sweep::{Outcome, Plan, Run, Sweep};
 use crate::texts;
@@ -63,6 +64,19 @@ pub enum Task {
         assignment: Assignment,
         answers: Vec<(String, String)>,
     },
+    /// Play every `of`-th run of a hunt, from `first` on, until one breaks a promise.
+    Hunt {
+        link: String,
+        quarry: Quarry,
+        first: u32,
+        of: u32,
+    },
+    /// Say what the runs of a hunt came to.
+    Answer {
+        link: String,
+        quarry: Quarry,
+        tally: Tally,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -97,6 +111,11 @@ pub enum Report {
         round: u32,
         mark: Mark,
     },
+    Hunted {
+        run: u32,
+        outcome: hunt::Outcome,
+    },
+    Answered(Box<Answer>),
     Failed(String),
     Done,
 }
@@ -152,6 +171,8 @@ enum Doing {
     Open { name: String, text: String, initial: String, columns: String },
     ReadScenario { name: String, text: String },
     Mark { round: u32, marker: Box<Marker>, answers: Vec<(String, String)>, next: usize },
+    Hunt { hunt: Box<Hunt>, next: u32, of: u32 },
+    Answer(Box<Hunt>, Tally),
     Fail(String),
 }
 
@@ -175,6 +196,11 @@ impl Bench {
                     answers,
                     next: 0,
                 })
+            }
+            Task::Hunt { link, quarry, first, of } => hunt_of(&link, quarry)
+                .map_or_else(Doing::Fail, |hunt| Doing::Hunt { hunt, next: first, of: of.max(1) }),
+            Task::Answer { link, quarry, tally } => {
+                hunt_of(&link, quarry).map_or_else(Doing::Fail, |hunt| Doing::Answer(hunt, tally))
             }
             Task::Measure { group, effort } => Doing::Measure(group, effort),
             Task::Judge { link, until_ns } => Doing::Judge { link, until: Time(until_ns) },
@@ -223,6 +249,14 @@ impl Bench {
                 self.task = Some(Doing::Mark { round, marker, answers, next: next + 1 });
                 vec![Report::Marked { round, mark }]
             }
+            Doing::Hunt { hunt, next, .. } if next >= hunt.runs() => vec![Report::Done],
+            Doing::Hunt { hunt, next: run, of } => {
+                let outcome = hunt.run(run);
+                let next = if outcome == hunt::Outcome::Broke { hunt.runs() } else { run + of };
+                self.task = Some(Doing::Hunt { hunt, next, of });
+                vec![Report::Hunted { run, outcome }]
+            }
+            Doing::Answer(hunt, tally) => vec![Report::Answered(Box::new(hunt.answer(&tally))), Report::Done],
             Doing::Judge { link, until } => self.judge(link, until),
             Doing::Export { mut session, until, format } => {
                 if session.advance(until, SLICE) == Progress::OutOfBudget {
@@ -293,6 +327,10 @@ fn read_scenario(name: String, text: &str) -> Report {
         Ok(link) => Report::Scenario { name, link },
         Err(problem) => Report::Problems { name, lines: vec![problem.to_string()] },
     }
+}
+
+fn hunt_of(link: &str, quarry: Quarry) -> Result<Box<Hunt>, String> {
+    Hunt::new(open(link)?, quarry).map(Box::new)
 }
 
 fn begin(link: &str) -> Result<Session, String> {

@@ -120,12 +120,10 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         let (panel, is_on) = (tab.panel, shown.panel == tab.panel);
         toggle(format!("panel-{}", panel.0), tab.title, is_on, live.press(move |lab| lab.show_panel(panel)))
     };
-    let class =
-        classes!("panel-choice", lab.is_split().then_some("five"), lab.is_comparing().then_some("wraps"));
     html! {
         <aside class="panels" id="inside" tabindex="-1" aria-label={shown.shows}>
             <h2 class="unseen">{ shown.shows }</h2>
-            <div {class} role="group" aria-label={texts::PANELS}>{ for beside.iter().filter(is_there).map(choice) }</div>
+            <div class="panel-choice" role="group" aria-label={texts::PANELS}>{ for beside.iter().filter(is_there).map(choice) }</div>
             { task }
             if is_talk { { later::show(|tools| tools.talk, live) } }
             if !present.hides() && (present.showing.is_live || !is_talk) {

@@ -7,6 +7,7 @@ pub(crate) mod clients;
 pub(crate) mod code;
 pub(crate) mod data;
 pub(crate) mod events;
+pub(crate) mod hunt;
 pub(crate) mod inside;
 pub(crate) mod inspector;
 pub(crate) mod models;
@@ -23,6 +24,7 @@ pub(crate) const BESIDE: &[Tab] = &[
     inside::PANEL,
     split::PANEL,
     models::PANEL,
+    hunt::PANEL,
     runs::PANEL,
     task::PANEL,
     crate::compare::PANEL,

@@ -5,6 +5,7 @@
 pub enum Desk {
     Models,
     Sweep(u8),
+    Hunt(u8),
     Figures,
     History,
     Export,

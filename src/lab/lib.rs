@@ -38,6 +38,7 @@ pub mod headline;
 pub mod histories;
 mod hold;
 pub mod homework;
+pub mod hunting;
 mod judging;
 pub mod keystroke;
 pub mod latency;

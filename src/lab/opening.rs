@@ -49,7 +49,7 @@ impl Lab {
         }
     }
 
-    fn open(&mut self, code: &str, is_back: bool) {
+    pub(crate) fn open(&mut self, code: &str, is_back: bool) {
         match Session::open(code) {
             Ok((session, until, hash)) => {
                 self.leave_behind();

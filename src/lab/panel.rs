@@ -13,6 +13,7 @@ impl Panel {
     /// Which consistency models the run kept.
     pub const MODELS: Self = Self("models");
     pub const RUNS: Self = Self("runs");
+    pub const HUNT: Self = Self("hunt");
     pub const TASK: Self = Self("task");
     pub const COMPARE: Self = Self("compare");
 

@@ -19,6 +19,7 @@ use crate::guided::Chapter;
 use crate::headline::Word;
 use crate::histories::Histories;
 use crate::homework::Homework;
+use crate::hunting::Hunting;
 use crate::models::Models;
 use crate::panel::Panel;
 use crate::plan::Plan;
@@ -74,6 +75,7 @@ pub struct Work {
     pub undone: Vec<Task>,
     pub models: Models,
     pub sweeping: Sweeping,
+    pub hunting: Hunting,
     pub evidence: Evidence,
     pub histories: Histories,
     pub homework: Homework,

@@ -4,6 +4,7 @@ pub(crate) mod aftermath;
 pub(crate) mod charts;
 pub(crate) mod examples;
 pub(crate) mod headline;
+pub(crate) mod hunt;
 pub(crate) mod menus;
 pub(crate) mod runs;
 

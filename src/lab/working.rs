@@ -13,7 +13,7 @@ use crate::sweeping::Runs;
 use crate::texts;
 use crate::units;
 
-const WORKERS: u8 = 8;
+pub(crate) const WORKERS: u8 = 8;
 
 const NO_WORKER: &str = texts::NOT_LOADED;
 
@@ -181,6 +181,7 @@ impl Lab {
         match (desk, report) {
             (Desk::Models, report) => self.work.models.hear(report),
             (Desk::Sweep(_), report) => self.hear_sweep(report),
+            (Desk::Hunt(_), report) => self.hear_hunt(report),
             (Desk::Figures, report) => self.hear_evidence(report),
             (Desk::History, report) => self.hear_history(report),
             (Desk::Marks(pile), report) => self.hear_mark(pile, report),
@@ -221,6 +222,7 @@ impl Lab {
         for task in std::mem::take(&mut self.work.undone) {
             match task {
                 Task::Sweep { .. } => self.begin_sweep(),
+                Task::Hunt { .. } | Task::Answer { .. } => self.begin_hunt(),
                 Task::Measure { group, .. } => {
                     self.measure(HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }

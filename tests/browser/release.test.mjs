@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { assertClean, closePage, launch, openPage } from './harness.mjs';
-import { linkOf, netsplit, run, settled } from './lab.mjs';
+import { assertClean, closePage, launch, openPage, problems } from './harness.mjs';
+import { control, linkOf, netsplit, run, settled } from './lab.mjs';
 import { randomScenario } from './scenarios.mjs';
 import { serve } from './serve.mjs';
 import { DOORS, deployed, firstVisit } from './size.mjs';
 
-/** In bytes as they are sent. The lab's goal is 900,000, which takes a second module for panels or protocols. */
-const BUDGET = { front: 405_000, theatre: 650_000, lab: 1_205_000 };
+/** In bytes as they are sent. */
+const BUDGET = { front: 405_000, theatre: 650_000, lab: 900_000 };
 
 let browser;
 let server;
@@ -40,6 +40,30 @@ test('the optimised page starts, and comes to the hash of the native run', async
     await settled(page);
     const native = JSON.parse(netsplit('run', link, '--json'));
     assert.equal((await run(page)).hash, native.hash, `seed ${seed}`);
+    assertClean(page);
+    await closePage(page);
+  }
+});
+
+test('the lab works before its tools have come, says when they fail, and fetches them at the next press', async () => {
+  const tools = /netsplit-tools-/;
+  const page = await openPage(browser, `${server.url}lab.html`, { newcomer: true, prepare: (page) => page.route(tools, (route) => route.abort()) });
+  await page.locator('.headline .choose').first().click();
+  await page.locator('.headline li button[aria-pressed="false"]').first().click();
+  await control(page, 'share').click();
+  await page.locator('[data-tools="failed"]').first().waitFor();
+  await page.unroute(tools);
+  await page.locator('[data-tools="failed"]').first().click();
+  await page.waitForFunction(() => !document.querySelector('[data-tools]'));
+  await page.locator('input[value*="#/lab/"], textarea').first().waitFor({ state: 'attached' });
+  assert.deepEqual(problems(page).pageErrors, []);
+  await closePage(page);
+});
+
+test('addresses that need the tools get them without a press', async () => {
+  for (const [hash, shown] of [['#/chapter/1/leader', '[data-lesson="leader"]'], ['#/history', 'main.page'], ['#/lab', '[data-control="panel-hunt"]']]) {
+    const page = await openPage(browser, `${server.url}lab.html${hash}`);
+    await page.waitForSelector(shown);
     assertClean(page);
     await closePage(page);
   }

@@ -251,3 +251,18 @@ test('the run is written for other tools as the command line writes it', async (
   assertClean(page);
   await closePage(page);
 });
+
+test('workers hunt down the run that the command line finds, and it opens at its moment', async () => {
+  const page = await openLab(site.browser, site.url, STALE, TALL);
+  await control(page, 'panel-hunt').click();
+  await control(page, 'hunt-run').click();
+  await page.waitForSelector('[data-hunted="broken"]');
+  const { sentence, found } = JSON.parse(tolerant('hunt', linkOf(STALE, 0), '--break', 'no-lost-writes', '--json'));
+  assert.equal(await page.textContent('[data-hunted] b'), sentence);
+  await assertGoodAtAnyWidth(page, '.hunt');
+  await control(page, 'hunt-open').click();
+  const { hash } = JSON.parse(netsplit('run', found.link, '--json'));
+  await page.waitForSelector(`[data-run-hash="${hash}"]`);
+  assertClean(page);
+  await closePage(page);
+});

@@ -15,6 +15,11 @@ pub(crate) const MODELS_TAB: TabTexts =
     ["Models", "Consistency models", "Which of them this run kept, from the strongest to the weakest."];
 pub(crate) const TASK_TAB: TabTexts =
     ["Task", "Set and mark the task", "Its goals, its link, and the answers of your class."];
+pub(crate) const HUNT_TAB: TabTexts = [
+    "Break it",
+    "Break it",
+    "How few faults does it take to break a promise? Try it, or let the lab find out.",
+];
 pub(crate) const RUNS_TAB: TabTexts =
     ["Many runs", "Many runs", "The same run again and again, with one setting varied."];
 pub(crate) const COMPARE_TAB: TabTexts =
@@ -159,6 +164,7 @@ texts! {
     GO_THERE = "Go there";
     ASKED = "asked";
     ASKED_NODE = "node";
+    NOT_SENT = "none: it wasn’t sent";
     OWN_CACHE = "none: from its cache";
     GO_TO_CALL = "Go to the call";
     ANSWERED = "answered";
@@ -448,4 +454,13 @@ texts! {
     ON_STAGE = "On stage";
     BRANCH_NAME = "Branch name";
     DELETE_BRANCH = "Delete this branch";
+}
+
+// Break it.
+texts! {
+    THE_PROMISE = "The promise to break";
+    BREAK_IT_FOR_ME = "Break it for me";
+    WITHIN_CONTRACT = "Only faults that it promises to survive";
+    SHOW_ME = "Show me";
+    COPY_ITS_LINK = "Copy its link";
 }

@@ -1,0 +1,99 @@
+//! The game, with benches in place of the workers.
+
+use netsplit_experiments::work::Bench;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
+
+use super::*;
+use crate::Preferences;
+use crate::examples::place_of;
+use crate::texts::examples;
+
+fn lab(example: &str) -> Lab {
+    let mut lab = Lab::new("", "#/lab", &Preferences { cores: 3, ..Preferences::default() });
+    lab.choose_example(place_of(example));
+    lab
+}
+
+/// The workers take turns, the last one first, for at most this many slices each.
+fn work(lab: &mut Lab, slices: usize) {
+    let mut benches: [Bench; WORKERS as usize] = Default::default();
+    for _ in 0..slices {
+        for effect in std::mem::take(&mut lab.effects) {
+            match effect {
+                Effect::Work(Desk::Hunt(worker), task) => benches[usize::from(worker)].begin(task),
+                Effect::Stop(Desk::Hunt(worker)) => benches[usize::from(worker)].cancel(),
+                _ => {}
+            }
+        }
+        for worker in (0..WORKERS).rev() {
+            benches[usize::from(worker)]
+                .work()
+                .into_iter()
+                .for_each(|report| lab.hear(Desk::Hunt(worker), report));
+        }
+    }
+}
+
+fn chase(lab: &Lab) -> &Chase {
+    lab.work.hunting.chase.as_ref().expect("there is a hunt")
+}
+
+#[test]
+fn the_reader_tries_first_and_the_hunt_shows_its_own() {
+    let mut lab = lab(examples::POSTGRES);
+    assert_eq!(lab.own_try(), texts::TRY_IT);
+    let (primary, standby) = (NodeId(0), NodeId(1));
+    let force = lab
+        .run
+        .session
+        .about()
+        .commands
+        .iter()
+        .position(|command| command.id == "force")
+        .expect("it has one");
+    let steps = [
+        Action::Cut(primary.into(), standby.into()),
+        Action::Crash(primary),
+        Action::Command(standby, force as u8, None),
+        Action::HealAll,
+        Action::Restart(primary),
+    ];
+    for (second, action) in (1..).zip(steps) {
+        lab.run.session.seek(Time(second * 1_000_000_000), u64::MAX);
+        assert!(lab.act(action));
+    }
+    lab.run.session.seek(Time(7_000_000_000), u64::MAX);
+    assert_eq!(lab.own_try(), "This run breaks it in 5 steps.");
+    lab.begin_hunt();
+    work(&mut lab, 1_000);
+    let found = chase(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
+    assert!(found.steps.len() <= 2, "{found:?}");
+    assert_eq!(chase(&lab).score(), Some(texts::you_took(5)));
+    lab.open_catch();
+    assert!(lab.shows_the_catch() && lab.page.notices.is_empty(), "{:?}", lab.page.notices);
+    assert_eq!(lab.steps_by_hand(), (found.steps.len(), true));
+}
+
+#[test]
+fn a_hunt_that_is_stopped_says_how_far_it_held() {
+    let mut lab = lab(examples::LEADER);
+    lab.begin_hunt();
+    work(&mut lab, 4);
+    lab.stop_hunt();
+    work(&mut lab, 2);
+    assert_eq!(chase(&lab).answer().map(|answer| &*answer.says), Some("It held in 12 runs."));
+}
+
+#[test]
+fn what_is_not_promised_has_no_contract_to_break() {
+    let mut lab = lab(examples::POSTGRES);
+    lab.toggle_within_contract();
+    lab.choose_promise("linearizable".to_owned());
+    lab.begin_hunt();
+    work(&mut lab, 2);
+    assert!(
+        lab.work.hunting.chase.is_none() && lab.work.hunting.problem.contains("don’t promise linearizable")
+    );
+}

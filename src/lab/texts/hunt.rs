@@ -1,0 +1,15 @@
+//! "Break it".
+
+use netsplit_texts::texts;
+
+texts! {
+    TRY_IT = "Try it yourself first. Cut lines, crash machines, change the leader. How few steps do you need?";
+    BROKEN_ANYWAY = "This run breaks it without any fault.";
+    holds_after(steps) = "It still holds after {steps}. Some damage only shows after a repair.";
+    broken_in(steps) = "This run breaks it in {steps}.";
+    runs_so_far(done, all) = "{done} of {all} runs…";
+    SHRINKING = "Found one. Making it smaller…";
+    you_took(steps) = "Your run took {steps}.";
+    A_DRAW = "Your run took just as few.";
+    YOU_WIN = "Your run did better than the hunt.";
+}

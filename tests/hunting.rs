@@ -1,0 +1,67 @@
+//! Sets the hunt on planted bugs. Like somebody who suspects one, it tries cluster after cluster: those of the swarm's trials.
+
+use netsplit_experiments::hunt::{Answer, Hunt, Quarry, Tally};
+use netsplit_protocols::partitioning::{self, layout};
+use netsplit_protocols::{ALL, Entry};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::Partitioning;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::setup::Setup;
+
+use crate::trials::{Subject, Trial};
+
+/// For each cluster.
+const RUNS: u32 = 24;
+
+/// The registered protocols, with this one in its place.
+fn protocols_with(subject: &Subject) -> &'static [Entry] {
+    let Subject { about, build, contract, calls, split, .. } = *subject;
+    let swapped = |entry: &Entry| match split {
+        _ if (entry.about)().id != about().id => *entry,
+        Some(_) => Entry { sharded: Some(build), ..*entry },
+        None => Entry { about, build, contract, calls, ..*entry },
+    };
+    ALL.iter().map(swapped).collect::<Vec<_>>().leak()
+}
+
+/// The cluster of a trial, without its faults.
+fn scenario(subject: &Subject, seed: u64) -> Scenario {
+    let (Trial { setup, parameters, layout, .. }, about) = (Trial::new(subject, seed), (subject.about)());
+    let Setup { seed, sites, nodes, clients, network, keys, .. } = setup;
+    let mut scenario = Scenario { seed, sites, nodes, clients, network, keys, ..Scenario::empty(about.id) };
+    if let Some(layout) = layout {
+        let scheme = (partitioning::ALL[usize::from(layout.scheme)].about)();
+        let mut split = Partitioning::new(scheme.id);
+        for (parameter, value) in
+            layout::parameters().iter().chain(&scheme.parameters).zip(layout.common.iter().chain(&layout.own))
+        {
+            split.set(parameter, *value, scenario.nodes.len() as u16);
+        }
+        (0..)
+            .zip(&mut scenario.nodes)
+            .for_each(|(id, node)| node.spare = !layout.nodes.contains(&NodeId(id)));
+        scenario.partitioning = Some(split);
+    }
+    let group = scenario.group();
+    about
+        .parameters
+        .iter()
+        .zip(parameters)
+        .for_each(|(parameter, value)| scenario.protocol.set(parameter, value, group));
+    scenario
+}
+
+/// The first catch within the contract, in the clusters of these seeds.
+pub fn catch(subject: &Subject, mut seeds: impl Iterator<Item = u64>) -> Option<Answer> {
+    let protocols = protocols_with(subject);
+    seeds.find_map(|seed| {
+        let quarry = Quarry { within_contract: true, seed, runs: RUNS, ..Quarry::default() };
+        // Some settings promise nothing.
+        let (hunt, mut tally) =
+            (Hunt::among(protocols, scenario(subject, seed), quarry).ok()?, Tally::default());
+        while tally.catch().is_none() && tally.counted() < RUNS {
+            tally.add(tally.counted(), hunt.run(tally.counted()));
+        }
+        tally.catch().map(|_| hunt.answer(&tally))
+    })
+}
