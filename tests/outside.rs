@@ -43,7 +43,13 @@ impl Way {
             paths.extend(files.filter(|path| path.extension().is_some_and(|found| found == *ending)));
         }
         paths.sort();
-        paths.iter().map(|path| std::fs::read_to_string(path).expect("a text")).collect()
+        let texts = paths.iter().map(|path| std::fs::read_to_string(path).expect("a text"));
+        // A file of links has one to a line.
+        let each = |text: String| match text.starts_with("# Links") {
+            true => text.lines().map(str::to_owned).collect(),
+            false => vec![text],
+        };
+        texts.flat_map(each).collect()
     }
 }
 

@@ -136,7 +136,7 @@ Examples:
         until: Option<Time>,
     },
     /// Print the scenario of a link.
-    #[command(after_help = "Example:\n  netsplit text 'https://…/#/lab/1.abc…' > my.toml")]
+    #[command(after_help = "Example:\n  netsplit text 'https://…/#/lab/3.abc…' > my.toml")]
     Text {
         /// The link, or a file with it.
         link: String,
@@ -376,7 +376,7 @@ fn run_help() -> String {
 Examples:
   netsplit run my.toml --until 3s
   netsplit run my.toml --fail-on promised    for tests: see below
-  netsplit run 'https://…/#/lab/1.abc…'      a run that was shared
+  netsplit run 'https://…/#/lab/3.abc…'      a run that was shared
 
 Exit code 1: a verdict is as in --fail-on, or a shared run came out differently.
   --fail-on promised   something is broken that these settings promise

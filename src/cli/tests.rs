@@ -164,7 +164,7 @@ fn a_test_can_fail_on_a_verdict() {
 fn a_link_is_the_same_run_and_its_hash_is_verified() {
     let link = netsplit(&["link", "a.toml"]).out;
     let link = link.trim();
-    assert!(link.starts_with("1.") && link.len() < 600, "{}", link.len());
+    assert!(link.starts_with("3.") && link.len() < 200, "{}", link.len());
     let report = json(&netsplit(&["run", link, "--json"]));
     assert_eq!(report["replay"], "verified");
     assert_eq!(report["hash"], json(&netsplit(&["run", "a.toml", "--json"]))["hash"]);

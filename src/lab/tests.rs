@@ -25,6 +25,8 @@ mod by_hand;
 
 pub(crate) mod faulty;
 
+mod links;
+
 mod moments;
 
 mod returning;
@@ -377,7 +379,7 @@ fn a_link_opens_the_same_run_and_is_verified() {
             _ => None,
         })
         .expect("the link goes to the clipboard");
-    assert!(address.starts_with(&format!("{BASE}#/lab/1.")));
+    assert!(address.starts_with(&format!("{BASE}#/lab/3.")));
     assert_eq!(sender.share.as_ref().expect("and is shown").address, address);
 
     let hash = &address[BASE.len()..];

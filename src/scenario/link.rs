@@ -1,9 +1,8 @@
 //! The scenario as the end of an address: a version, a point, and its packed text.
 //!
-//! The text is the scenario's own ([`crate::text`]) with two more fields in front: `until_ms`, the instant to show,
-//! and `hash`, the run's hash there. The number in front is the version of the packing: 2 for a scenario with sites, which
-//! an older page then says that it can't open, and 1 for all others. Links are read for ever: what a version means may
-//! never change, and a test opens the links in `golden/links.txt`.
+//! The text is the scenario's own ([`crate::text`]), with the instant to show and the run's hash there. The number in
+//! front is the version of the [packing](crate::packing): 3 is written, 1 and 2 (with sites) are only read. Links are read
+//! for ever: what a version means may never change, and a test opens the links in `golden/`.
 //!
 //! Whatever is pasted gives a scenario or a problem. A link with one changed character never gives another scenario,
 //! because the checksum finds it.
@@ -12,7 +11,7 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::fields::{Reader, span};
 use crate::limits;
-use crate::packing::{Damage, Dictionary, PLAIN, WITH_SITES, pack, unpack};
+use crate::packing::{Damage, Moment, PLAIN, WITH_SITES, pack, unpack, unpack_deflated};
 use crate::texts::problems as texts;
 use crate::tree::{Table, Tree, Value};
 use crate::{Built, Problem, Scenario};
@@ -26,25 +25,14 @@ pub struct Shared {
     pub hash: Option<u64>,
 }
 
-/// The version of a scenario's link, and the words that it starts from.
-fn version(has_sites: bool) -> (&'static str, Dictionary) {
-    if has_sites { ("2", WITH_SITES) } else { ("1", PLAIN) }
-}
-
 /// Writes the payload of a link: version, point and base64url, without `#` or address. Fails if it would be too long.
 pub fn encode(shared: &Shared) -> Result<String, Problem> {
-    let mut fields = vec![("until_ms".to_owned(), crate::write::number(shared.until.as_ms()).into())];
-    if let Some(hash) = shared.hash {
-        fields.push(("hash".to_owned(), Value::Text(format!("{hash:016x}")).into()));
-    }
-    fields.extend(crate::write::scenario(&shared.scenario));
-    let text = crate::plain::write(&fields);
     let too_long = |what: &str| Err(Problem::whole(texts::run_is_too_long(what)));
-    if text.len() > limits::TEXT_BYTES {
+    let fields = Value::Table(crate::write::scenario(&shared.scenario));
+    let Some(packed) = pack((shared.until.0, shared.hash), fields, limits::TEXT_BYTES) else {
         return too_long(texts::MORE_THAN_1_MIB);
-    }
-    let (version, words) = version(!shared.scenario.sites.is_empty());
-    let link = format!("{version}.{}", pack(words, text.as_bytes()));
+    };
+    let link = format!("3.{packed}");
     if link.len() > limits::LINK_CHARACTERS {
         return too_long(texts::MORE_THAN_64_KIB);
     }
@@ -58,10 +46,23 @@ pub fn decode(link: &str) -> Result<Shared, Vec<Problem>> {
 
 /// Like [`decode`], with the scenario built.
 pub(crate) fn open(link: &str) -> Result<(Shared, Built), Vec<Problem>> {
-    let whole = |message| vec![Problem::whole(message)];
-    let (has_sites, text) = unwrap(&payload(link)).map_err(whole)?;
-    let mut tree = crate::plain::read(&text)?;
-    let own = take_own_fields(&mut tree);
+    let payload = payload(link);
+    let ((until, hash), tree) = unwrap(&payload)?;
+    if until > limits::TIME.0 {
+        let message = texts::only_expected(texts::at_most_a_day(limits::TIME.as_ms()));
+        return Err(vec![Problem { line: None, field: "until_ms".to_owned(), message }]);
+    }
+    let (scenario, built) = crate::text::read(&tree)?;
+    // Their checksum does not tell version 1 from version 2.
+    if payload.starts_with(if scenario.sites.is_empty() { "2." } else { "1." }) {
+        return Err(whole(texts::DAMAGED));
+    }
+    Ok((Shared { scenario, until: Time(until), hash }, built))
+}
+
+/// In versions 1 and 2, the moment is two fields in front of the scenario's.
+fn take_moment(tree: &mut Tree) -> Result<Moment, Vec<Problem>> {
+    let own = take_own_fields(tree);
     let reader = Reader::default();
     let mut fields = reader.table("", &own);
     let until: Option<Span> = fields.need_value("until_ms", texts::SINCE_START, span);
@@ -69,21 +70,8 @@ pub(crate) fn open(link: &str) -> Result<(Shared, Built), Vec<Problem>> {
         Value::Text(text) if text.len() == 16 => u64::from_str_radix(text, 16).ok(),
         _ => None,
     });
-    let until = until.unwrap_or_default();
-    if until.0 > limits::TIME.0 {
-        let most = texts::at_most_a_day(limits::TIME.as_ms());
-        reader.add(None, "until_ms", texts::only_expected(most));
-    }
     let problems = reader.problems();
-    if !problems.is_empty() {
-        return Err(problems);
-    }
-    let (scenario, built) = crate::text::read(&tree)?;
-    // The checksum does not cover the version.
-    if scenario.sites.is_empty() == has_sites {
-        return Err(whole(texts::DAMAGED.to_owned()));
-    }
-    Ok((Shared { scenario, until: Time(until.0), hash }, built))
+    if problems.is_empty() { Ok((until.unwrap_or_default().0, hash)) } else { Err(problems) }
 }
 
 /// Splits off the fields that belong to the link and not to the scenario.
@@ -140,28 +128,32 @@ pub fn percent_decoded(text: &str) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-/// From payload to text, and whether its version has sites; or what is wrong with it.
-fn unwrap(payload: &str) -> Result<(bool, String), String> {
+fn whole(message: impl Into<String>) -> Vec<Problem> {
+    vec![Problem::whole(message.into())]
+}
+
+/// What a payload holds, or what is wrong with it.
+fn unwrap(payload: &str) -> Result<(Moment, Tree), Vec<Problem>> {
     if payload.len() > limits::LINK_CHARACTERS {
-        return Err(texts::link_is_too_long(limits::LINK_CHARACTERS, payload.len()));
+        return Err(whole(texts::link_is_too_long(limits::LINK_CHARACTERS, payload.len())));
     }
     let parts = payload.split_once('.');
     let numbered = parts.filter(|(version, _)| version.bytes().all(|byte| byte.is_ascii_digit()));
-    let Some((number, packed)) = numbered else {
-        return Err(texts::NO_RUN.to_owned());
+    let (version, packed) = numbered.ok_or_else(|| whole(texts::NO_RUN))?;
+    let damaged = |damage| match damage {
+        // Counted in the payload, with the two characters of the version.
+        Damage::Character(place, c) => whole(texts::wrong_character(place + 2, format_args!("{c:?}"))),
+        Damage::Short => whole(texts::CUT_SHORT),
+        Damage::Checksum => whole(texts::DAMAGED),
+        Damage::Large => whole(texts::UNPACKS_TOO_LARGE),
     };
-    let Some(has_sites) = [false, true].into_iter().find(|has_sites| version(*has_sites).0 == number) else {
-        return Err(texts::newer_link(format_args!("{number:?}")));
+    let words = match version {
+        "1" => PLAIN,
+        "2" => WITH_SITES,
+        "3" => return unpack(packed, limits::TEXT_BYTES).map_err(damaged),
+        _ => return Err(whole(texts::newer_link(format_args!("{version:?}")))),
     };
-    let bytes = unpack(version(has_sites).1, packed, limits::TEXT_BYTES).map_err(|damage| match damage {
-        Damage::Character(place, c) => {
-            // Counted in the payload, with the two characters of the version.
-            texts::wrong_character(place + 2, format_args!("{c:?}"))
-        }
-        Damage::Short => texts::CUT_SHORT.to_owned(),
-        Damage::Checksum => texts::DAMAGED.to_owned(),
-        Damage::Large => texts::UNPACKS_TOO_LARGE.to_owned(),
-    })?;
-    let text = String::from_utf8(bytes).map_err(|_| texts::NO_TEXT.to_owned())?;
-    Ok((has_sites, text))
+    let bytes = unpack_deflated(words, packed, limits::TEXT_BYTES).map_err(damaged)?;
+    let mut tree = crate::plain::read(&String::from_utf8(bytes).map_err(|_| whole(texts::NO_TEXT))?)?;
+    Ok((take_moment(&mut tree)?, tree))
 }

@@ -1,17 +1,23 @@
-//! Bytes as text for the address bar: deflate, a checksum, and base64url.
+//! Trees and bytes as text for the address bar: made short, sealed with a checksum, and written in base64url.
 //!
-//! Deflate starts from a dictionary of the words that every scenario has, so that a link spends its
-//! characters on what is its own. Each version of the link has its dictionary, which must never change.
+//! What is written today is made short by [`telling`]. Versions 1 and 2 of the link were deflated from a dictionary of the
+//! words that every scenario has; they are only read, and their dictionaries must never change.
+
+mod coder;
+mod memory;
+mod telling;
+
+use std::cell::RefCell;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use miniz_oxide::deflate::core::{
-    CompressorOxide, TDEFLFlush, TDEFLStatus, compress, create_comp_flags_from_zip_params,
-};
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
+
+use crate::tree::{Tree, Value};
+use telling::{Teller, UNKNOWN};
 
 /// What is most common stands last, where it is cheapest to refer to.
 pub(crate) type Dictionary = &'static [&'static [u8]];
@@ -38,65 +44,103 @@ pub(crate) enum Damage {
 /// Of a stored value.
 const MOST_STORED: usize = 20_000;
 
-/// Writes a value as one word, for the browser to keep.
+/// Added to the checksum, so that nothing is unpacked in another way than it was packed.
+const DEFLATED: u32 = 0;
+const TOLD: u32 = 3;
+
+/// Writes a value as one word, for the browser to keep or for a link.
 pub fn write<T: Serialize>(value: &T) -> String {
     // Numbers and words can always be written.
-    pack(PLAIN, &postcard::to_allocvec(value).unwrap_or_default())
+    pack_bytes(&postcard::to_allocvec(value).unwrap_or_default())
 }
 
-/// `None` for anything that [`write()`] did not write.
+/// `None` for anything that [`write()`] did not write, today or earlier.
 pub fn read<T: DeserializeOwned>(word: &str) -> Option<T> {
-    postcard::from_bytes(&unpack(PLAIN, word, MOST_STORED).ok()?).ok()
+    postcard::from_bytes(&unpack_bytes(word)?).ok()
 }
 
-pub(crate) fn pack(words: Dictionary, bytes: &[u8]) -> String {
-    let squeezed = deflate(words, bytes);
-    let mut sealed = crc32(&squeezed).to_be_bytes().to_vec();
-    sealed.extend(squeezed);
-    to_base64(&sealed)
+fn pack_bytes(bytes: &[u8]) -> String {
+    let mut teller = Teller::new(None, usize::MAX);
+    teller.letters(bytes, 0);
+    seal(TOLD, &teller.finish().unwrap_or_default())
 }
 
-pub(crate) fn unpack(words: Dictionary, text: &str, most: usize) -> Result<Vec<u8>, Damage> {
+fn unpack_bytes(word: &str) -> Option<Vec<u8>> {
+    let Ok(told) = unseal(TOLD, word) else { return unpack_deflated(PLAIN, word, MOST_STORED).ok() };
+    let mut teller = Teller::new(Some(&told), 3 * MOST_STORED);
+    let bytes = teller.letters(&[], 0)?;
+    teller.finish().and(Some(bytes))
+}
+
+/// An instant in nanoseconds, and perhaps the run's hash there.
+pub(crate) type Moment = (u64, Option<u64>);
+
+/// Twice the instant, plus one if the hash follows, as LEB128; the hash; then the tree. `None` if the tree's text has more
+/// than about `most` bytes.
+pub(crate) fn pack((until, hash): Moment, value: Value, most: usize) -> Option<String> {
+    let (mut bytes, mut number) = (Vec::new(), until << 1 | u64::from(hash.is_some()));
+    while number > 0x7F {
+        bytes.push(number as u8 | 0x80);
+        number >>= 7;
+    }
+    bytes.push(number as u8);
+    if let Some(hash) = hash {
+        bytes.extend_from_slice(&hash.to_be_bytes());
+    }
+    bytes.extend_from_slice(&told(value, most)?);
+    Some(seal(TOLD, &bytes))
+}
+
+fn told(value: Value, most: usize) -> Option<Vec<u8>> {
+    /// A tree, the room that it had, and what it became.
+    type Told = (Value, usize, Option<Vec<u8>>);
+    const NONE: Told = (Value::Other(""), 0, None);
+    thread_local! {
+        /// While one run plays, or two side by side, their links are written again and again, and only the moment moves.
+        static LATEST: RefCell<[Told; 2]> = const { RefCell::new([NONE; 2]) };
+    }
+    LATEST.with_borrow_mut(|latest| {
+        let is_it = |(known, room, _): &Told| *room == most && *known == value;
+        if !is_it(&latest[0]) {
+            latest.swap(0, 1);
+        }
+        if !is_it(&latest[0]) {
+            let mut teller = Teller::new(None, most);
+            let told = teller.tree(&value).and_then(|_| teller.finish());
+            latest[0] = (value, most, told);
+        }
+        latest[0].2.clone()
+    })
+}
+
+pub(crate) fn unpack(text: &str, most: usize) -> Result<(Moment, Tree), Damage> {
+    let bytes = unseal(TOLD, text)?;
+    let (number, mut told) = postcard::take_from_bytes::<u64>(&bytes).map_err(|_| Damage::Short)?;
+    let mut hash = None;
+    if number & 1 == 1 {
+        let (first, rest) = told.split_first_chunk().ok_or(Damage::Short)?;
+        (hash, told) = (Some(u64::from_be_bytes(*first)), rest);
+    }
+    let mut teller = Teller::new(Some(told), most);
+    let tree = teller.tree(UNKNOWN);
+    if teller.room == 0 {
+        return Err(Damage::Large);
+    }
+    Ok(((number >> 1, hash), teller.finish().and(tree).ok_or(Damage::Checksum)?))
+}
+
+pub(crate) fn unpack_deflated(words: Dictionary, text: &str, most: usize) -> Result<Vec<u8>, Damage> {
+    inflate(words, &unseal(DEFLATED, text)?, most)
+}
+
+fn seal(way: u32, bytes: &[u8]) -> String {
+    to_base64(&[&(crc32(bytes) ^ way).to_be_bytes(), bytes].concat())
+}
+
+fn unseal(way: u32, text: &str) -> Result<Vec<u8>, Damage> {
     let sealed = from_base64(text)?;
-    let Some((seal, squeezed)) = sealed.split_first_chunk::<4>() else { return Err(Damage::Short) };
-    if u32::from_be_bytes(*seal) != crc32(squeezed) {
-        return Err(Damage::Checksum);
-    }
-    inflate(words, squeezed, most)
-}
-
-fn deflate(words: Dictionary, bytes: &[u8]) -> Vec<u8> {
-    // Level 9, no zlib head, the usual strategy.
-    let mut compressor = CompressorOxide::new(create_comp_flags_from_zip_params(9, 0, 0));
-    // The packed dictionary is dropped: the reader has it.
-    for words in words {
-        squeeze(&mut compressor, words, TDEFLFlush::Sync);
-    }
-    squeeze(&mut compressor, bytes, TDEFLFlush::Finish)
-}
-
-fn squeeze(compressor: &mut CompressorOxide, mut bytes: &[u8], flush: TDEFLFlush) -> Vec<u8> {
-    // Deflate never adds more than a few bytes to each 32 KiB, so the buffer always has room, and a
-    // loop that makes no progress is a bug.
-    let mut out = vec![0; bytes.len() + bytes.len() / 8 + 1_024];
-    let mut length = 0;
-    loop {
-        let (status, eaten, written) = compress(compressor, bytes, &mut out[length..], flush);
-        bytes = &bytes[eaten..];
-        length += written;
-        let flushed = flush == TDEFLFlush::Sync && bytes.is_empty() && written == 0;
-        match status {
-            TDEFLStatus::Done => break,
-            TDEFLStatus::Okay if flushed => break,
-            TDEFLStatus::Okay => assert!(eaten + written > 0, "deflate makes progress"),
-            _ => unreachable!("deflate takes any bytes"),
-        }
-        if flush == TDEFLFlush::Sync && bytes.is_empty() {
-            break;
-        }
-    }
-    out.truncate(length);
-    out
+    let Some((seal, bytes)) = sealed.split_first_chunk::<4>() else { return Err(Damage::Short) };
+    if u32::from_be_bytes(*seal) == crc32(bytes) ^ way { Ok(bytes.to_vec()) } else { Err(Damage::Checksum) }
 }
 
 fn inflate(words: Dictionary, squeezed: &[u8], most: usize) -> Result<Vec<u8>, Damage> {
@@ -193,24 +237,48 @@ mod tests {
     }
 
     #[test]
-    fn what_is_packed_unpacks() {
-        for length in [0usize, 1, 100, 5_000, 200_000] {
+    fn the_beginnings_are_frozen() {
+        assert_eq!(crc32(telling::BEGINNINGS.as_bytes()), 0xB26D_CAA2);
+    }
+
+    #[test]
+    fn any_bytes_come_back() {
+        for length in [0usize, 1, 100, 5_000] {
             let bytes: Vec<u8> = (0..length).map(|i| (i * i / 7) as u8).collect();
-            for words in [PLAIN, WITH_SITES] {
-                assert_eq!(unpack(words, &pack(words, &bytes), 1 << 20).expect("valid"), bytes);
-            }
+            assert_eq!(unpack_bytes(&pack_bytes(&bytes)), Some(bytes));
         }
     }
 
     #[test]
-    fn a_bomb_is_not_unpacked() {
-        let bomb = pack(PLAIN, &vec![b' '; 3 << 20]);
-        assert!(bomb.len() < 8_000);
-        assert_eq!(unpack(PLAIN, &bomb, 1 << 20), Err(Damage::Large));
+    fn fields_and_actions_of_the_future_are_carried() {
+        let text = "a = [[], [1, \"]\"], \"+\", -1e-9, true]\n[[clients]]\nname = \"c09\"\n\
+                    breaker = { kind = \"half-öpen 🦀\", after = {} }\n[[clients]]\nname = \"c10\"\n\
+                    [[clients]]\nname = \"c4294967295\"\n[[script]]\naction = \"melt\"";
+        let tree = crate::plain::read(text).expect("plain");
+        let packed = pack((300, Some(7)), tree.value.clone(), 1_000).expect("short");
+        assert_eq!(unpack(&packed, 1_000), Ok(((300, Some(7)), tree)));
+        // Words that no beginning has are spelled the same for ever.
+        assert_eq!(
+            packed,
+            "lPEDVNkEAAAAAAAAAAf-zwFTStoH3LZ3Jtx-squTEfFZlUpEboJnCale7ajN69wYfTfJMudYqUVbwq-NbLc5l2bW1QJvJPlCvYyn36sRh3zojef3BXHYarS3-tQ4Nw"
+        );
     }
 
     #[test]
-    fn noise_is_damage() {
+    fn a_bomb_is_not_unpacked() {
+        let spaces = miniz_oxide::deflate::compress_to_vec(&vec![b' '; 3 << 20], 1);
+        assert_eq!(unpack_deflated(PLAIN, &seal(DEFLATED, &spaces), 1 << 20), Err(Damage::Large));
+        let zeros = Value::List(vec![Value::Integer(0).into(); 10_000]);
+        assert_eq!(pack((0, None), zeros.clone(), 10_000), None);
+        assert_eq!(unpack(&pack((0, None), zeros, 1 << 20).expect("it fits"), 10_000), Err(Damage::Large));
+    }
+
+    /// A checksum keeps accidents from the readers; this is what they make of bytes that got past it.
+    #[test]
+    fn noise_is_read_or_refused() {
+        let tree = crate::plain::read(&crate::text::write(&crate::Scenario::default())).expect("plain");
+        let good =
+            unseal(TOLD, &pack((0, None), tree.value.clone(), 1 << 20).expect("short")).expect("sealed");
         let mut state = 1u32;
         for length in 0..300 {
             let noise: Vec<u8> = (0..length)
@@ -220,7 +288,14 @@ mod tests {
                 })
                 .collect();
             let _ = inflate(PLAIN, &noise, 1 << 20);
-            let _ = unpack(WITH_SITES, &to_base64(&noise), 1 << 20);
+            let _ = unpack_bytes(&seal(TOLD, &noise));
+            let late = [&good[..length % good.len()], &noise].concat();
+            for bytes in [noise, late, vec![0; length], vec![0xFF; length]] {
+                let _ = unpack(&seal(TOLD, &bytes), 1 << 14);
+            }
+        }
+        for end in 0..good.len() {
+            assert_ne!(unpack(&seal(TOLD, &good[..end]), 1 << 20), Ok(((0, None), tree.clone())));
         }
     }
 }

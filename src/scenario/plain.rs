@@ -10,7 +10,7 @@ use crate::texts::problems as texts;
 use crate::tree::{Table, Tree, Value};
 
 /// How deep values may be nested; what is written needs four levels.
-const DEPTH: usize = 16;
+pub(crate) const DEPTH: usize = 16;
 
 /// A table as a whole text: plain fields first, then a section for each table and each item of a list.
 pub fn write(fields: &Table) -> String {
@@ -56,7 +56,7 @@ fn write_fields(out: &mut String, fields: &Table) {
     }
 }
 
-fn write_value(out: &mut String, value: &Value) {
+pub(crate) fn write_value(out: &mut String, value: &Value) {
     match value {
         Value::Integer(number) => out.push_str(&number.to_string()),
         // The shortest digits that read back to the same bits; a point or exponent makes it a float.
@@ -148,7 +148,7 @@ fn take_line(whole: &mut Table, line: &str) -> Option<()> {
 }
 
 /// `None` if the field is already there.
-fn put(table: &mut Table, name: &str, tree: Tree) -> Option<()> {
+pub(crate) fn put(table: &mut Table, name: &str, tree: Tree) -> Option<()> {
     if table.iter().any(|(key, _)| key == name) {
         return None;
     }
@@ -157,7 +157,7 @@ fn put(table: &mut Table, name: &str, tree: Tree) -> Option<()> {
 }
 
 /// Takes a value off the front.
-fn take_value(rest: &mut &str, depth: usize) -> Option<Tree> {
+pub(crate) fn take_value(rest: &mut &str, depth: usize) -> Option<Tree> {
     let deeper = depth.checked_sub(1)?;
     let value = if take(rest, "\"") {
         Value::Text(take_text(rest)?)

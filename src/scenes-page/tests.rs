@@ -124,6 +124,6 @@ fn the_index_shows_the_term_in_the_address_and_every_other_one_below() {
             && entry.contains("Not a <a href=\"theatre.html#/term/lamport-clock\""),
         "{entry}"
     );
-    assert!(entry.contains("href=\"lab.html#/lab/1."), "{entry}");
+    assert!(entry.contains("href=\"lab.html#/lab/3."), "{entry}");
     assert_eq!(below.matches("<a href=\"#/term/").count(), count);
 }

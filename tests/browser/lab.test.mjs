@@ -246,7 +246,7 @@ test('a refused clipboard still shows the link', async () => {
       }),
   });
   await control(page, 'share').click();
-  assert.match(await control(page, 'link').inputValue(), /#\/lab\/1\./);
+  assert.match(await control(page, 'link').inputValue(), /#\/lab\/3\./);
   await closePage(page);
 });
 

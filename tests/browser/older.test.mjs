@@ -83,7 +83,7 @@ test('on plain http the start page and the lab copy their links', async () => {
   await control(page, 'share').click();
   await page.getByText('The link is on your clipboard.').first().waitFor();
   const link = await control(page, 'link').inputValue();
-  assert.match(link, /#\/lab\/1\./);
+  assert.match(link, /#\/lab\/3\./);
   assert.equal(await pasted(page), link);
   assertClean(page);
   await closePage(page);

@@ -103,8 +103,8 @@ fn a_class_is_marked_from_any_text() {
     let mut text: String = (0..78)
         .map(|n| format!("{n};\"<p>Mine: {}</p>\"\r\n", token(&format!("Kovač, {n}"), &ways[n % 4])))
         .collect();
-    text += &token("=1+1", &ways[0][..90]);
-    text += &token("Wrapped", &format!("{}\r\n> {}", &ways[1][..70], &ways[1][70..]));
+    text += &token("=1+1", &ways[0][..12]);
+    text += &token("Wrapped", &format!("{}\r\n> {}", &ways[1][..9], &ways[1][9..]));
     let mut marker =
         Marker::new(Assignment::read(&format!("https://x/lab.html#/task/{}", task().code())).expect("whole"))
             .expect("it opens");

@@ -158,8 +158,8 @@ texts! {
     MORE_THAN_1_MIB = "more than 1 MiB of text";
     MORE_THAN_64_KIB = "more than 65536 characters";
     link_is_too_long(most, found) = "this link is too long: it has {found} characters, and at most {most} are allowed";
-    NO_RUN = "no run in this link: it should end with `1.` or `2.` and a long string of letters";
-    newer_link(version) = "this link is version {version}, but this build only knows versions 1 and 2; a newer page may open it";
+    NO_RUN = "no run in this link: it should end with a digit, a point and a string of letters";
+    newer_link(version) = "this link is version {version}, but this build only knows versions 1 to 3; a newer page may open it";
     wrong_character(place, character) = "character {place} of this link is {character}, which a link can’t contain";
     CUT_SHORT = "this link is incomplete";
     DAMAGED = "this link is damaged: one or more characters differ, or its end is missing";

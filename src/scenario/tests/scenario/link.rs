@@ -1,7 +1,7 @@
 //! Links: what is written reads back, nothing that is pasted panics, and a damaged link says so.
 
 use netsplit_scenario::link::{Shared, decode, encode};
-use netsplit_scenario::{Scenario, Session, layouts};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::Call;
@@ -26,7 +26,7 @@ proptest! {
     }
 
     #[test]
-    fn nothing_that_is_pasted_panics(text in ".{0,300}", noise in "1\\.[A-Za-z0-9_-]{0,300}") {
+    fn nothing_that_is_pasted_panics(text in ".{0,300}", noise in "[123]\\.[A-Za-z0-9_-]{0,300}") {
         let _ = decode(&text);
         prop_assert!(decode(&noise).is_err());
     }
@@ -64,7 +64,7 @@ fn an_address_a_fragment_and_a_payload_are_the_same_link() {
 fn what_mails_and_chats_make_of_a_link_opens() {
     let link = link();
     let shared = decode(&link).expect("valid");
-    let (start, end) = link.split_at(70);
+    let (start, end) = link.split_at(20);
     for form in [
         format!("https://example.org/netsplit/%23/lab/{link}"),
         format!("https://example.org/netsplit/%23%2Flab%2f{link}"),
@@ -89,7 +89,7 @@ fn what_mails_and_chats_make_of_a_link_opens() {
 fn one_changed_character_never_gives_another_scenario() {
     let link = link();
     for place in 0..link.len() {
-        for with in ['A', 'B', 'z', '0', '9', '-', '_', '.', '/', '#', '?', '&', ' ', '%', 'é'] {
+        for with in ['A', 'B', 'z', '0', '1', '2', '9', '-', '_', '.', '/', '#', '?', '&', ' ', '%', 'é'] {
             let mut characters: Vec<char> = link.chars().collect();
             if characters[place] == with {
                 continue;
@@ -111,12 +111,12 @@ fn what_is_wrong_with_a_link_is_said() {
     let link = link();
     let damaged = "this link is damaged: one or more characters differ, or its end is missing";
     for nothing in ["", "https://example.org", "https://example.org/netsplit/#/lab/", "the lab."] {
-        let missing = "no run in this link: it should end with `1.` or `2.` and a long string of letters";
+        let missing = "no run in this link: it should end with a digit, a point and a string of letters";
         assert_eq!(sentence(nothing), missing, "{nothing}");
     }
     assert_eq!(
-        sentence(&link.replacen("1.", "3.", 1)),
-        "this link is version \"3\", but this build only knows versions 1 and 2; a newer page may open it"
+        sentence(&link.replacen("3.", "4.", 1)),
+        "this link is version \"4\", but this build only knows versions 1 to 3; a newer page may open it"
     );
     assert_eq!(
         sentence(&format!("{}!{}", &link[..10], &link[11..])),
@@ -154,50 +154,20 @@ fn a_scenario_that_is_too_long_for_a_link_says_so() {
     assert!(encoded.expect("fits").len() < 65_536);
 }
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/links.txt");
-
 const GOLDEN_TEXT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/links-text.toml");
 
-/// What `golden/links.txt` holds.
-fn golden() -> Vec<(String, Shared)> {
-    let golden = std::fs::read_to_string(GOLDEN).expect("the file is there");
-    let links = golden.lines().filter(|line| !line.starts_with('#'));
+fn opened(file: &str) -> Vec<(String, Shared)> {
+    let links = file.lines().filter(|line| !line.starts_with('#'));
     links.map(|line| (line.to_owned(), decode(line).expect(line))).collect()
 }
 
-/// Links that were shared open for ever, and show the run that they showed. With `UPDATE_LINKS=1` their
-/// hashes are written anew, and nothing else of them: right only as long as nobody has shared a link.
+fn golden() -> Vec<(String, Shared)> {
+    opened(include_str!("../../golden/links.txt"))
+}
+
+/// Links that were shared open for ever, and show the run that they showed.
 #[test]
 fn golden_links_replay_to_their_hash() {
-    let update = std::env::var_os("UPDATE_LINKS").is_some_and(|value| value == "1");
-    if update {
-        let mut all: Vec<Shared> = golden().into_iter().map(|(_, shared)| shared).collect();
-        let trouble = ["primary-backup", "quorum"].map(generate::trouble);
-        let abroad = ["raft", "quorum"].map(generate::abroad);
-        for (index, scenario) in trouble.into_iter().chain(abroad).enumerate() {
-            let until = Time(1_500_000_000 + index as u64 * 123_456_789);
-            // Those that are in the file stay as they were written, whatever becomes of the generator.
-            if all.len() == 6 + index {
-                all.push(Shared { scenario, until, hash: None });
-            }
-        }
-        let mut links = "# Links that must open for ever and replay to the hash in them.\n".to_owned();
-        for shared in &mut all {
-            let mut session = Session::new(shared.scenario.clone()).expect("valid");
-            session.seek(shared.until, u64::MAX);
-            shared.hash = Some(session.hash());
-            links.push_str(&format!("{}\n", encode(shared).expect("short")));
-        }
-        std::fs::write(GOLDEN, &links).expect("the folder can be written");
-        let texts = all.iter().enumerate().map(|(n, shared)| {
-            format!("# link {}\n{}", n + 1, netsplit_scenario::text::write(&shared.scenario))
-        });
-        let head = "# What the links of links.txt hold, in their order.\n".to_owned();
-        if golden_texts().len() < all.len() {
-            std::fs::write(GOLDEN_TEXT, head + &texts.collect::<String>())
-                .expect("the folder can be written");
-        }
-    }
     let golden = golden();
     for (line, shared) in &golden {
         let mut session = Session::new(shared.scenario.clone()).expect(line);
@@ -205,6 +175,15 @@ fn golden_links_replay_to_their_hash() {
         assert_eq!(Some(session.hash()), shared.hash, "{line}");
     }
     assert!(golden.len() >= 6, "there are golden links");
+}
+
+#[test]
+fn golden_links_of_version_3_hold_the_same_runs() {
+    let new = opened(include_str!("../../golden/links-3.txt"));
+    assert_eq!(new.len(), 10);
+    for ((line, new), (_, old)) in new.into_iter().zip(golden()) {
+        assert!(line.starts_with("3.") && new == old, "{line}");
+    }
 }
 
 /// The texts in `golden/links-text.toml`, without the line above each.
@@ -226,33 +205,11 @@ fn golden_links_hold_what_they_held() {
     }
 }
 
-/// An older page says of a link with sites that it can't open it; one without them it opens as ever.
 #[test]
-fn only_sites_take_another_version() {
-    let link = |scenario| encode(&Shared { scenario, until: Time::ZERO, hash: None }).expect("short");
-    let with_sites = link(generate::abroad("raft"));
-    let without = link(generate::trouble("raft"));
-    assert!(with_sites.starts_with("2.") && without.starts_with("1."));
-    // The checksum does not cover the version.
-    assert!(decode(&without.replacen("1.", "2.", 1)).is_err());
-    assert!(decode(&with_sites.replacen("2.", "1.", 1)).is_err());
-}
-
-/// A link fits into a message and a QR code.
-#[test]
-fn links_are_short() {
-    let length = |scenario: &Scenario| {
-        let mut session = Session::new(scenario.clone()).expect("valid");
-        session.seek(Time(4_321_987_654), u64::MAX);
-        session.link().expect("short").len()
-    };
-    let three = generate::world(3, 0);
-    let five = generate::world(5, 10);
-    println!("3 nodes, 0 steps: {}; 5 nodes, 10 steps: {}", length(&three), length(&five));
-    println!("7 nodes, 150 steps: {}", length(&generate::world(7, 150)));
-    let abroad = layouts::over("raft", &[("frankfurt", 2), ("paris", 2), ("london", 1)]);
-    println!("three sites: {}", length(&abroad));
-    assert!(length(&abroad) <= 280);
-    println!("playable: {}", length(&generate::playable(1, "quorum")));
-    assert!(length(&three) <= 280 && length(&five) <= 560);
+fn a_link_opens_only_under_its_own_version() {
+    for (line, _) in golden() {
+        for version in ["1", "2", "3"].into_iter().filter(|version| !line.starts_with(version)) {
+            assert!(decode(&format!("{version}{}", &line[1..])).is_err(), "{version} for {line}");
+        }
+    }
 }
