@@ -13,10 +13,20 @@
   const needsServer = location.protocol === 'file:' && !single;
   const go = (page, hash) => location.replace((single ? `?${page}` : page + location.search) + hash);
 
+  // In the frame of another page, a run, a scene or a guided run stands alone, and its links open beside that page.
+  const isAlone = location.search === '?embed';
+  const markEmbed = () => document.documentElement.toggleAttribute('data-embed', isAlone || location.hash.startsWith('#/embed/'));
+  markEmbed();
+  addEventListener('hashchange', markEmbed);
+  addEventListener('click', ({ target }) => {
+    const link = isAlone && target instanceof Element && target.closest('a');
+    if (link) Object.assign(link, { href: link.href.replace('?embed#', '#'), target: '_blank', rel: 'noopener' });
+  }, true);
+
   // All addresses were once the front door's, and people have them. It plays only its own scenes; the theatre has the others.
   const { door, scenes = '' } = document.currentScript.dataset;
   const isLab = /^#(\/|%2F)(lab|chapter(\/|%2F)\d+(\/|%2F)\w|compare|embed|present|task|evidence|history)/i;
-  const isOther = (hash) => /^#\/(scene|cards|chapter|term)/.test(hash) && !scenes.split(' ').includes(hash.slice(8));
+  const isOther = (hash) => /^#\/(scene|cards|chapter|term|snippets)/.test(hash) && !scenes.split(' ').includes(hash.slice(8));
   const leave = () => {
     const { hash } = location;
     const isStart = door === 'theatre' && !needsServer && /^(#\/?)?$/.test(hash);
@@ -41,7 +51,7 @@
     return;
   }
   // People who play a scene may want the other pages next: they come while nothing else is asked for.
-  if (door && !single) {
+  if (door && !single && !isAlone) {
     addEventListener('click', () => setTimeout(() => fetchPages(door === 'front' ? ['theatre.html', 'lab.html'] : ['lab.html']), 15000), { once: true });
   }
 

@@ -257,10 +257,12 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
             }
         }),
         // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
-        // away.
+        // away. In an embed it may do so from everywhere.
         listen(element, "touchstart", &stage, |_, event: &Event| {
-            let is_on_endpoint =
-                |on: &Element| matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)));
+            let is_on_endpoint = |on: &Element| {
+                matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)))
+                    && matches!(on.closest("[data-embed]"), Ok(None))
+            };
             if event.target_dyn_into().is_some_and(|on| !presses_itself(&on) && is_on_endpoint(&on)) {
                 event.prevent_default();
             }

@@ -10,6 +10,7 @@ use gloo::utils::{document, window};
 use netsplit_experiments::files;
 use netsplit_lab::share::Card;
 use netsplit_lab::share::code::Code;
+use netsplit_lab::share::embed::Host;
 use netsplit_lab::share::locks::title;
 use netsplit_lab::{Effect, Route};
 use netsplit_scenario::limits;
@@ -18,12 +19,11 @@ use netsplit_scenario::model::{Lock, Locks};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 
-use crate::fields::{file, press, read, use_drawn};
+use crate::fields::{file, options, press, read, use_drawn};
 use crate::icons::closer;
+use crate::overview::Sentences;
+use crate::platform;
 use crate::prelude::*;
-
-/// In pixels.
-const LEAST_FRAME: (u32, u32) = (280, 240);
 
 #[component]
 pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
@@ -35,10 +35,6 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
     });
     let lab = live.read();
     let Some(card) = lab.share() else { return html! {} };
-    let copy = |text: &str| {
-        let text = text.to_owned();
-        live.press(move |lab| lab.ask(Effect::Copy(text.clone())))
-    };
     let stage = |form: &'static str| live.press(move |lab| lab.save_stage(form, picture::svg));
     let diagram = |form: &'static str| live.press(move |lab| lab.save_diagram(form));
     html! {
@@ -52,7 +48,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                 if !card.address.is_empty() {
                     <div class="row">
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
-                        { press("copy-link", texts::COPY, copy(&card.address)) }
+                        { press("copy-link", texts::COPY, copy(live, &card.address)) }
                     </div>
                 }
                 <p class="small">{ card.opens.clone() }</p>
@@ -72,14 +68,8 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                     Err(why) => html! { <p data-refused="true">{ why.clone() }</p> },
                 } }
             </details>
-            if !card.embed.is_empty() {
-                <details class="share-part" name="share">
-                    <summary data-control="share-embed">{ texts::EMBED }</summary>
-                    <p class="small">{ texts::embed_says(LEAST_FRAME.0, LEAST_FRAME.1) }</p>
-                    <textarea class="mono" rows="4" readonly=true data-control="embed" aria-label={texts::EMBED_HTML}
-                        onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select()} value={card.embed.clone()} />
-                    { press("copy-embed", texts::COPY_HTML, copy(&card.embed)) }
-                </details>
+            if let Some(snippet) = lab.snippet() { { embed(&lab, card, &snippet, live) } }
+            if card.run.is_some() {
                 <details class="share-part" name="share">
                     <summary data-control="share-locks">{ texts::LOCKS }</summary>
                     <p class="small">{ texts::LOCKS_SAY }</p>
@@ -109,6 +99,44 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
             <p class="share-part">{ press("handout", texts::HANDOUT, live.press(|lab| lab.save_handout(picture::svg, &texts::MARKS[..texts::MARKS_ON_PAPER]))) }</p>
             if card.showing { <FullScreenCode live={live.clone()} /> }
         </section>
+    }
+}
+
+fn copy(live: &Live, text: &str) -> Callback<MouseEvent> {
+    let text = text.to_owned();
+    live.press(move |lab| lab.ask(Effect::Copy(text.clone())))
+}
+
+fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
+    let host = card.embed.host;
+    let choose = live.on(|lab, name: String| {
+        let host = Host::ALL.into_iter().find(|host| host.name() == name);
+        lab.choose_embed(|embed| embed.host = host.unwrap_or_default());
+    });
+    let field = |control: &'static str, label: &'static str, text: String| {
+        html! {
+            <textarea class="mono" rows="4" readonly=true data-control={control} aria-label={label} value={text}
+                onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select()} />
+        }
+    };
+    html! {
+        <details class="share-part" name="share">
+            <summary data-control="share-embed">{ texts::EMBED }</summary>
+            <select data-control="embed-host" aria-label={texts::EMBED_HOST} onchange={choose.reform(|event: Event| platform::value(&event))}>
+                { options(Host::ALL.map(|host| (host.name(), host.name())), host.name()) }
+            </select>
+            if !lab.page().route.is_chapter() {
+                <label class="check">
+                    <input type="checkbox" data-control="embed-clients" checked={card.embed.shows_clients}
+                        onchange={live.on(|lab, _| lab.choose_embed(|embed| embed.shows_clients ^= true))} />
+                    <span>{ texts::EMBED_CLIENTS }</span>
+                </label>
+            }
+            <p class="small">{ host.says() }</p>
+            { field("embed", texts::EMBED_HTML, snippet.to_owned()) }
+            { press("copy-embed", texts::COPY_HTML, copy(live, snippet)) }
+            if let Some(file) = host.file() { { field("embed-file", texts::EMBED_FILE, file) } }
+        </details>
     }
 }
 
@@ -185,11 +213,17 @@ pub(crate) fn LockedLine(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-pub(crate) fn embed_foot(lab: &Lab, code: &str) -> Html {
-    let address = format!("{}{}", lab.page().base, Route::Run(code.to_owned()).print());
-    html! {
-        <p class="embed-foot"><a href={address} target="_blank" rel="noopener" data-control="open-whole">{ texts::OPEN_IN_NETSPLIT }</a></p>
-    }
+/// What an embed has besides its stage; `None` if the page is no embed.
+pub(crate) fn embed_foot(lab: &Lab, live: &Live) -> Option<Html> {
+    let address = lab.whole_page()?;
+    Some(html! {
+        <>
+            if matches!(lab.page().route, Route::Embed(_, true)) {
+                <section class="embed-clients" aria-label={texts::WHAT_THE_CLIENTS_SAW}><Sentences live={live.clone()} /></section>
+            }
+            <p class="embed-foot"><a href={address} target="_blank" rel="noopener" data-control="open-whole">{ texts::OPEN_IN_NETSPLIT }</a></p>
+        </>
+    })
 }
 
 /// Scenario files can be dropped anywhere on the lab.

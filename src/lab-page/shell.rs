@@ -3,7 +3,6 @@
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
-use netsplit_lab::Route;
 use netsplit_lab::effect::Effect;
 use netsplit_lab::present::ON_THE_WALL;
 use netsplit_lab::present::list::View;
@@ -123,7 +122,7 @@ impl Component for Shell {
         let lab = live.read();
         let calm = lab.is_calm();
         let (route, shares) = (lab.page().route.clone(), lab.share().is_some());
-        let embedded = if let Route::Embed(code) = &route { Some(embed_foot(&lab, code)) } else { None };
+        let embedded = embed_foot(&lab, live);
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
@@ -137,7 +136,7 @@ impl Component for Shell {
         let notices = || html! { <Notices live={page.clone()} /> };
         html! {
             <>
-                if !route.is_embed() { <Top live={page.clone()} /> }
+                if embedded.is_none() { <Top live={page.clone()} /> }
                 <PresentView live={page.clone()} />
                 if route.is_page() { { notices() } }
                 if shares { <ShareCard live={page.clone()} /> }

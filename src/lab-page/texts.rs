@@ -220,8 +220,10 @@ texts! {
     QR_CODE = "QR code";
     SHOW_FULL_SCREEN = "Show it full screen";
     EMBED = "In another page";
-    embed_says(width, height) = "This shows only the stage and the time bar. To resize it, change the two numbers: it needs at least {width} by {height} pixels.";
-    EMBED_HTML = "HTML snippet";
+    EMBED_HOST = "What your page is made with";
+    EMBED_CLIENTS = "Show what the clients saw";
+    EMBED_HTML = "Snippet";
+    EMBED_FILE = "The file to save once";
     COPY_HTML = "Copy the snippet";
     LOCKS = "Locks";
     LOCKS_SAY = "People who open the link can’t change what you lock here. This is for teaching, not for security: the page offers them an unlocked copy.";

@@ -25,7 +25,7 @@ impl Lab {
             Route::Lab => {}
             Route::Run(_) if is_back => {}
             Route::Compare(..) if is_back && self.is_comparing() => {}
-            Route::Run(code) | Route::Embed(code) => self.open(code, number.is_some()),
+            Route::Run(code) | Route::Embed(code, _) => self.open(code, number.is_some()),
             Route::Task(task, run) => {
                 if let Some(start) = self.open_task(task).filter(|_| !is_back) {
                     self.open(run.as_ref().unwrap_or(&start), true);

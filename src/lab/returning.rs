@@ -131,7 +131,7 @@ impl Lab {
     /// All runs as text, for the browser to store until the page is reloaded. `None` if nothing has changed since the
     /// last call.
     pub fn runs_to_store(&mut self) -> Option<String> {
-        if self.page.route.is_embed() {
+        if self.is_framed() {
             return None;
         }
         let mut touched = self.run.all().map(|run| run.session.changes_touched() + 1);

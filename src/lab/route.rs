@@ -8,8 +8,8 @@ pub enum Route {
     Run(String),
     /// The lab with two runs side by side, both still encoded.
     Compare(String, String),
-    /// The run of a link, alone in the frame of another page.
-    Embed(String),
+    /// The run of a link, alone in the frame of another page; and whether what the clients saw is shown too.
+    Embed(String, bool),
     /// A prepared list for a class, still encoded.
     Present(String),
     /// A task for a class and the student's run, both still encoded. Without a run it is the task's own.
@@ -30,7 +30,8 @@ impl Route {
         match (parts.next(), parts.next(), parts.next()) {
             (Some("lab"), Some(code), _) => Self::Run(code.to_owned()),
             (Some("compare"), Some(a), Some(b)) => Self::Compare(a.to_owned(), b.to_owned()),
-            (Some("embed"), Some(code), _) => Self::Embed(code.to_owned()),
+            (Some("embed"), Some("clients"), Some(code)) => Self::Embed(code.to_owned(), true),
+            (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), false),
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
             (Some("task"), Some(task), run) => Self::Task(task.to_owned(), run.map(str::to_owned)),
             (Some("evidence"), ..) => Self::Evidence,
@@ -52,7 +53,8 @@ impl Route {
             Self::Lab => "#/lab".to_owned(),
             Self::Run(code) => format!("#/lab/{code}"),
             Self::Compare(a, b) => format!("#/compare/{a}/{b}"),
-            Self::Embed(code) => format!("#/embed/{code}"),
+            Self::Embed(code, false) => format!("#/embed/{code}"),
+            Self::Embed(code, true) => format!("#/embed/clients/{code}"),
             Self::Present(codes) => format!("#/present/{codes}"),
             Self::Task(task, None) => format!("#/task/{task}"),
             Self::Task(task, Some(run)) => format!("#/task/{task}/{run}"),
@@ -68,7 +70,7 @@ impl Route {
     }
 
     pub fn is_embed(&self) -> bool {
-        matches!(self, Self::Embed(_))
+        matches!(self, Self::Embed(..))
     }
 
     pub fn is_evidence(&self) -> bool {
@@ -98,7 +100,8 @@ mod tests {
             Route::Lab,
             Route::Run("1.abc-_".to_owned()),
             Route::Compare("1.abc-_".to_owned(), "1.def".to_owned()),
-            Route::Embed("1.abc-_".to_owned()),
+            Route::Embed("1.abc-_".to_owned(), false),
+            Route::Embed("3.abc-_".to_owned(), true),
             Route::Present("1.abc~Two words~1.de".to_owned()),
             Route::Evidence,
             Route::History,

@@ -2,18 +2,19 @@
 
 pub(crate) mod captioned;
 pub mod code;
+pub mod embed;
 mod handout;
 pub mod locks;
 
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Locks;
 
-use crate::markup::escaped;
 use crate::route::Route;
 use crate::texts;
 use crate::units;
 
 use code::Code;
+use embed::Embed;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
@@ -23,8 +24,9 @@ pub struct Card {
     pub opens: String,
     pub code: Result<Code, String>,
     pub showing: bool,
-    /// HTML that shows the run in another page; empty for a comparison.
-    pub embed: String,
+    /// The payload of the link, if it is that of one run.
+    pub run: Option<String>,
+    pub embed: Embed,
     pub locks: Locks,
 }
 
@@ -37,7 +39,8 @@ impl Card {
             opens: String::new(),
             code: Err(String::new()),
             showing: false,
-            embed: String::new(),
+            run: None,
+            embed: Embed::default(),
             locks,
         };
         let route = match route {
@@ -54,13 +57,7 @@ impl Card {
         card.code = code::code(&card.address);
         let (at, scenario) = (units::playhead(session.now()), session.scenario());
         let what = if let Route::Run(payload) = route {
-            let title = if scenario.title.is_empty() { texts::UNTITLED } else { &scenario.title };
-            let address = format!("{base}{}", Route::Embed(payload).print());
-            card.embed = format!(
-                "<iframe src=\"{}\" width=\"640\" height=\"480\" title=\"{}\" loading=\"lazy\"></iframe>",
-                escaped(&address),
-                escaped(title)
-            );
+            card.run = Some(payload);
             let changes = match scenario.script.len() as u64 {
                 0 => String::new(),
                 count => texts::with_changes(units::count(count, texts::CHANGE)),

@@ -38,7 +38,7 @@ impl Lab {
 
     /// Whether the browser has copied the link or the snippet.
     pub fn copied(&mut self, text: &str, taken: bool) {
-        let is_snippet = self.share.as_ref().is_some_and(|card| card.embed == text);
+        let is_snippet = self.snippet().is_some_and(|snippet| snippet == text);
         let said = match (taken, is_snippet) {
             (true, false) => texts::LINK_COPIED,
             (true, true) => texts::SNIPPET_COPIED,
@@ -67,7 +67,7 @@ impl Lab {
         }
         let session = &self.run.session;
         let route = session.link_with(locks.clone()).map(Route::Run).map_err(|problem| problem.to_string());
-        self.share = Some(Card::new(&self.page.base, route, session, locks));
+        self.share = Some(Card { embed: card.embed, ..Card::new(&self.page.base, route, session, locks) });
     }
 
     /// Saves the scenario, with a comment for people above it.

@@ -144,7 +144,7 @@ impl Lab {
         let route = Route::parse(hash);
         // With a link, nobody sees the example.
         let opened = match &route {
-            Route::Run(code) | Route::Embed(code) if preferences.left.number.is_none() => {
+            Route::Run(code) | Route::Embed(code, _) if preferences.left.number.is_none() => {
                 Session::open(code).ok()
             }
             _ => None,

@@ -170,7 +170,11 @@ impl Component for App {
         }
         html! {
             <>
-                <Top scenes={scenes.clone()} played={self.played.clone()} scene={scene.slug.clone()} again={link.callback(|()| Msg::Again)} />
+                if browser::is_embed() {
+                    <a class="whole" href={format!("theatre.html{}", browser::hash())}>{ texts::OPEN_IN_NETSPLIT }</a>
+                } else {
+                    <Top scenes={scenes.clone()} played={self.played.clone()} scene={scene.slug.clone()} again={link.callback(|()| Msg::Again)} />
+                }
                 <Stage picture={picture::picture(player, self.tall)} press={link.callback(Msg::Press)} hand={link.callback(Msg::Hand)} />
                 <Strip
                     sentence={player.sentence()}
@@ -224,6 +228,9 @@ impl App {
             self.player.press(press);
             return;
         }
+        if browser::is_embed() {
+            return ctx.link().send_message(Msg::Again);
+        }
         if let Some(lab) = self.lab().filter(|_| self.player.scene().next_scene == scene::LAB) {
             return browser::go_to(lab.trim_start_matches("lab.html"));
         }
@@ -246,6 +253,12 @@ impl App {
     /// On the start page, people who come back can go on where they were.
     fn buttons(&self, scenes: &[Rc<Scene>]) -> Vec<Button> {
         let mut buttons = self.player.buttons();
+        // A frame shows the one scene that its page is about.
+        if browser::is_embed() {
+            let next = buttons.iter_mut().filter(|button| button.press == Press::Next);
+            next.for_each(|button| texts::START_OVER.clone_into(&mut button.say));
+            return buttons;
+        }
         let comes_back = self.player.cable_to_cut().is_some() && self.played.len() > 1;
         if let Some(next) = self.next(scenes).filter(|_| comes_back) {
             buttons.push(Button {

@@ -11,6 +11,8 @@ pub(crate) const CHAPTER: &str = "#/chapter/1";
 pub(crate) const INDEX: &str = "#/term/";
 /// What the addresses of scenes begin with.
 pub(crate) const SCENE: &str = "#/scene/";
+/// What the addresses of a scene's snippets begin with.
+pub(crate) const SNIPPETS: &str = "#/snippets/";
 
 fn window() -> Window {
     web_sys::window().expect("a page has a window")
@@ -37,8 +39,17 @@ pub(crate) fn hash() -> String {
 
 /// Whether somebody cut the cable in the first picture, before the program was there (`static/boot.js`).
 pub(crate) fn was_cut() -> bool {
+    page_has("data-cut")
+}
+
+/// Whether the scene stands alone, in the frame of another page.
+pub(crate) fn is_embed() -> bool {
+    page_has("data-embed")
+}
+
+fn page_has(mark: &str) -> bool {
     let page = window().document().and_then(|document| document.document_element());
-    page.is_some_and(|page| page.has_attribute("data-cut"))
+    page.is_some_and(|page| page.has_attribute(mark))
 }
 
 /// Of the start page.

@@ -8,6 +8,7 @@ mod app;
 mod browser;
 mod cards;
 mod linked;
+mod snippets;
 mod stage;
 mod strip;
 mod terms;
@@ -37,7 +38,7 @@ pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &repertoire::F
 pub static THEATRE: Door = Door { scenes: "theatre.txt", repertoire: &repertoire::ALL, view: list_or_index };
 
 fn list_or_index(hash: &str, app: &app::Props, played: &[String]) -> Option<Html> {
-    cards::view(hash, app, played).or_else(|| terms::view(hash))
+    cards::view(hash, app, played).or_else(|| terms::view(hash)).or_else(|| snippets::view(hash, app))
 }
 
 /// Starts the app.

@@ -22,7 +22,8 @@ pub(crate) struct Props {
 pub(crate) fn Stage(props: &Props) -> Html {
     let (width, height) = props.picture.size;
     let point = |event: &PointerEvent| Some((f64::from(event.client_x()), f64::from(event.client_y())));
-    let (down, moves, up) = (props.hand.clone(), props.hand.clone(), props.hand.clone());
+    let (down, moves) = (props.hand.clone(), props.hand.clone());
+    let up = props.hand.reform(|_: PointerEvent| None);
     html! {
         <svg
             class={classes!("stage", props.class.clone())}
@@ -31,7 +32,8 @@ pub(crate) fn Stage(props: &Props) -> Html {
             viewBox={format!("0 0 {width} {height}")}
             onpointerdown={move |event: PointerEvent| down.emit(point(&event))}
             onpointermove={move |event: PointerEvent| if event.buttons() != 0 { moves.emit(point(&event)); }}
-            onpointerup={move |_: PointerEvent| up.emit(None)}
+            onpointerup={up.clone()}
+            onpointercancel={up}
         >
             { for props.picture.shapes.iter().map(|shape| paint(shape, &props.press)) }
         </svg>

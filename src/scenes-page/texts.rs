@@ -16,6 +16,16 @@ texts! {
     PUBLISHED_FIGURES = "Published figures";
 }
 
+// In other people's pages.
+texts! {
+    IN_YOUR_PAGE = "Put this scene in your page";
+    COPY = "Copy";
+    IS_COPIED = "Copied";
+    COPY_IT_YOURSELF = "Please copy it by hand";
+    OPEN_IN_NETSPLIT = "Open in Netsplit";
+    START_OVER = "Start over";
+}
+
 // The strip below the stage.
 texts! {
     STAGE = "The stage";

@@ -74,6 +74,9 @@ pub(crate) fn Top(props: &Props) -> Html {
                     <a href={browser::CHAPTER}><b>{ texts::ALL_QUESTIONS }</b></a>
                     <a href={browser::INDEX}><b>{ texts::FIND_A_TERM }</b></a>
                     <a href="lab.html#/chapter/1/strong-against-eventual">{ texts::STRONG_OR_EVENTUAL }</a>
+                    if !props.scene.is_empty() {
+                        <a href={format!("{}{}", browser::SNIPPETS, props.scene)}>{ texts::IN_YOUR_PAGE }</a>
+                    }
                     <hr />
                     { for scenes.map(item) }
                     <hr />

@@ -16,6 +16,7 @@ pub mod course;
 pub mod cover;
 pub mod curves;
 mod drawings;
+pub mod embed;
 mod facts;
 pub mod film;
 pub mod guide;

@@ -11,6 +11,18 @@ texts! {
     CUT_THE_CABLE = "Cut the cable";
 }
 
+/// The systems of other people's pages, and where a snippet goes in each.
+pub(crate) const HOSTS: [(&str, &str); 5] = [
+    ("Any page", "Paste this into your page’s HTML."),
+    ("Moodle", "Add a “Page” to your course, open the editor’s source code, and paste this."),
+    (
+        "Hugo",
+        "Paste the first line into your Markdown. Save the second once, as layouts/shortcodes/netsplit.html.",
+    ),
+    ("MkDocs", "Paste this into your Markdown, with an empty line above and below."),
+    ("reveal.js", "Paste this between two slides."),
+];
+
 // How a bet went.
 texts! {
     RIGHT = "Right!";

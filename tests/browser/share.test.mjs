@@ -206,7 +206,7 @@ test('a run plays in the frame of another page, whatever its size, without stora
   const address = await linkOf(page);
   await shareCard(page, 'embed');
   const snippet = await control(page, 'embed').inputValue();
-  assert.match(snippet, /^<iframe src="[^"]*#\/embed\/1\.[\w-]+" width="640" height="480" title="[^"]+" loading="lazy"><\/iframe>$/);
+  assert.match(snippet, /^<iframe src="[^"]*#\/embed\/3\.[\w-]+" width="640" height="480" style="[^"]+" title="[^"]+" loading="lazy"><\/iframe>$/);
   await closePage(page);
 
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'));

@@ -26,7 +26,7 @@ fn the_card_says_what_became_of_the_link() {
     };
     let (mut lab, html) = draw(shared(), "open");
     assert!(html.contains("A link opens exactly this run."));
-    let (link, snippet) = (card(&lab).address.clone(), card(&lab).embed.clone());
+    let (link, snippet) = (card(&lab).address.clone(), lab.snippet().expect("one run"));
     for (text, taken, name, said) in [
         (&link, true, "copied", "The link is on your clipboard."),
         (&snippet, true, "snippet", "The snippet is on your clipboard."),

@@ -3,8 +3,6 @@
 mod sharding;
 mod sites;
 
-pub(crate) use sites::abroad;
-
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{
     Bookmark, Client, Home, Link, Lock, Node, Overrides, ParameterValue, Parameters, ProtocolChoice, Step,
@@ -476,35 +474,6 @@ pub(crate) fn playable(seed: u64, protocol: &str) -> Scenario {
     ];
     scenario.script =
         steps.into_iter().map(|(ms, action)| Step { at: Time(ms * 1_000_000), action }).collect();
-    scenario
-}
-
-/// A scenario as a person makes one: cities as nodes, jitter, two clients, and gestures at any
-/// nanosecond.
-pub(crate) fn world(nodes: usize, steps: usize) -> Scenario {
-    let cities = ["london", "athens", "tokyo", "sydney", "lima", "cairo", "oslo"];
-    let mut scenario =
-        Scenario { title: "Two sides of the world".to_owned(), seed: 42, ..Scenario::default() };
-    let at = |n: usize| Position { x_km: (n * 3_137 % 9_000) as i32, y_km: (n * 1_733 % 5_000) as i32 };
-    scenario.nodes = cities[..nodes].iter().enumerate().map(|(n, city)| Node::new(*city, at(n))).collect();
-    scenario.clients.push(Client::new("bob", Position { x_km: 4_100, y_km: 250 }));
-    scenario.clients[1].home = Home::Node(NodeId(nodes as u16 - 1));
-    scenario.clients[0].pace = Pace::Closed { think: Span::from_ms(20) };
-    scenario.network.jitter = Jitter::Exponential { mean_ms: 2.0 };
-    scenario.protocol.parameters.insert("acks".to_owned(), ParameterValue::Count(1));
-    scenario.keys = 10;
-    let city = |n: usize| NodeId((n % nodes) as u16);
-    for n in 0..steps {
-        let action = match n % 5 {
-            0 => StepAction::Do(Action::Cut(city(n).into(), city(n + 1).into())),
-            1 => StepAction::Do(Action::Crash(city(n * 3))),
-            2 => StepAction::Do(Action::Move(city(n).into(), at(n + 50))),
-            3 => StepAction::Do(Action::Restart(city((n - 2) * 3))),
-            _ => StepAction::Do(Action::HealAll),
-        };
-        let at = Time(400_000_000 + n as u64 * 391_234_567);
-        scenario.script.push(Step { at, action });
-    }
     scenario
 }
 
