@@ -42,7 +42,7 @@ fn Snippet(Props { text }: &Props) -> Html {
         move |_: MouseEvent| {
             let says = says.clone();
             browser::copy(&text, move |taken| {
-                says.set(if taken { texts::IS_COPIED } else { texts::COPY_IT_YOURSELF })
+                says.set(if taken { texts::IS_COPIED } else { texts::COPY_IT_YOURSELF });
             });
         }
     };

@@ -1,6 +1,6 @@
 //! Paints a picture, whatever it shows.
 
-use crate::texts;
+use crate::{browser, texts};
 use netsplit_scenes::Press;
 use netsplit_scenes::picture::Picture;
 use netsplit_scenes::shape::{At, Shape};
@@ -31,13 +31,18 @@ pub(crate) fn Stage(props: &Props) -> Html {
             aria-label={texts::STAGE}
             viewBox={format!("0 0 {width} {height}")}
             onpointerdown={move |event: PointerEvent| down.emit(point(&event))}
-            onpointermove={move |event: PointerEvent| if event.buttons() != 0 { moves.emit(point(&event)); }}
+            onpointermove={move |event: PointerEvent| if draws(&event) { moves.emit(point(&event)); }}
             onpointerup={up.clone()}
             onpointercancel={up}
         >
             { for props.picture.shapes.iter().map(|shape| paint(shape, &props.press)) }
         </svg>
     }
+}
+
+/// In an embed a finger that moves is scrolling the other page; it cuts by a tap.
+fn draws(event: &PointerEvent) -> bool {
+    event.buttons() != 0 && !(browser::is_embed() && event.pointer_type() == "touch")
 }
 
 fn paint(shape: &Shape, press: &Callback<Press>) -> Html {

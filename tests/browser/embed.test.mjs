@@ -43,12 +43,12 @@ async function inLongPage(snippet, handle, check) {
 }
 
 /** The snippet of the lab's card. */
-async function shared(address, ready, choose = async (_page) => {}) {
+async function shared(address, ready, choose) {
   const page = await openPage(site.browser, site.url + address, { newcomer: true });
   await page.waitForSelector(ready);
   await control(page, 'share').click();
   await control(page, 'share-embed').click();
-  await choose(page);
+  await choose?.(page);
   const snippet = await control(page, 'embed').inputValue();
   await closePage(page);
   return snippet;
