@@ -3,7 +3,6 @@
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
-use netsplit_lab::Route;
 use netsplit_lab::effect::Effect;
 use netsplit_lab::present::ON_THE_WALL;
 use netsplit_lab::present::list::View;
@@ -117,7 +116,7 @@ impl Component for Shell {
         let lab = live.read();
         let calm = lab.is_calm();
         let (route, shares) = (lab.page().route.clone(), lab.share().is_some());
-        let embedded = if let Route::Embed(code) = &route { Some(embed_foot(&lab, code)) } else { None };
+        let embedded = embed_foot(&lab, live);
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
@@ -131,7 +130,7 @@ impl Component for Shell {
         let notices = || html! { <Notices live={page.clone()} /> };
         html! {
             <>
-                if !route.is_embed() { <Top live={page.clone()} /> }
+                if embedded.is_none() { <Top live={page.clone()} /> }
                 if lab.present().on || lab.present().preparing { { later::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { later::show(|tools| tools.share, &page) } }
