@@ -85,6 +85,7 @@ struct Timer {
     node: NodeId,
     label: u8,
     set_by: EventId,
+    due: Time,
 }
 
 /// How far a run got.
@@ -486,8 +487,9 @@ impl Cluster {
             if self.state.timers.len() <= slot as usize {
                 self.state.timers.resize(slot as usize + 1, None);
             }
-            self.state.timers[slot as usize] = Some(Timer { node: id, label, set_by: cause });
-            self.state.queue.push(now + clock.really(after), Due::Timer { slot, generation });
+            let due = now + clock.really(after);
+            self.state.timers[slot as usize] = Some(Timer { node: id, label, set_by: cause, due });
+            self.state.queue.push(due, Due::Timer { slot, generation });
         }
         for timer_id in effects.cancelled.drain(..) {
             if self.state.timer_slots.release(timer_id) {

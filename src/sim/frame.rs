@@ -2,6 +2,7 @@
 
 use crate::action::Lie;
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, Value, Version};
+use crate::protocol::TimerId;
 use crate::setup::{LinkQuality, Position};
 use crate::sharding::ShardingView;
 use crate::sites::Coordinates;
@@ -107,12 +108,29 @@ pub struct ReplicaView {
     pub leads: bool,
     /// Its term or epoch, if the protocol has them.
     pub term: Option<u64>,
+    /// Whether the protocol calls it an epoch.
+    pub is_epoch: bool,
+    /// `None` if the protocol has no votes.
+    pub ballot: Option<Ballot>,
     /// The keys in its own copy, in order. A key with several entries, ordered by version, has siblings or is a set.
     pub keys: Vec<KeyView>,
     /// How it sees the split of the data, in a cluster that splits it. `keys` then are those of its copies.
     pub sharding: Option<ShardingView>,
     /// The keys that it is there for, where the protocol splits them by itself; `None`: see `sharding`.
     pub part: Option<Part>,
+}
+
+/// A node's part in an election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ballot {
+    /// In its present term.
+    pub voted_for: Option<NodeId>,
+    /// While it stands for election: the votes that have reached it, and how many win.
+    pub votes: Option<(u32, u32)>,
+    /// Its election timer, and the longest that the protocol sets it to.
+    pub timer: Option<(TimerId, Span)>,
+    /// Whether that timer still waits for the leader. Otherwise the node stands for election when it goes off.
+    pub hears_leader: bool,
 }
 
 /// The keys `first`, `first + every`, `first + 2 every` and so on.

@@ -15,6 +15,7 @@ impl<F: Flaws> PrimaryBackup<F> {
         };
         view.leads = self.role == Role::Primary;
         view.term = self.settings.epochs.then(|| self.disk.epoch.get().number);
+        view.is_epoch = true;
         self.machine.view(view);
     }
 

@@ -1,6 +1,6 @@
 //! What the inspector shows.
 
-use netsplit_sim::frame::{EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
+use netsplit_sim::frame::{Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
 use netsplit_sim::ids::NodeId;
 
 use super::about::ReadBy;
@@ -18,6 +18,17 @@ impl<F: Flaws> Raft<F> {
         };
         view.leads = self.role == Role::Leader;
         view.term = Some(self.term());
+        let stands = matches!(self.role, Role::Candidate | Role::PreCandidate);
+        view.ballot = Some(Ballot {
+            voted_for: self.disk.voted_for(),
+            votes: stands.then(|| {
+                let members = self.members();
+                let votes = members.iter().filter(|node| self.votes.contains(*node));
+                (votes.count() as u32, members.iter().count() as u32 / 2 + 1)
+            }),
+            timer: self.election_timer.map(|timer| (timer.id, self.settings.timeout + self.settings.spread)),
+            hears_leader: self.heard,
+        });
         self.machine.view(view);
     }
 

@@ -34,6 +34,12 @@ impl Cluster {
         self.state.replicas.inspect(node, &self.state.nodes[node.index()].parameters, &mut inspection);
         inspection
     }
+
+    /// When a timer goes off, by true time. `None` if it no longer runs.
+    pub fn timer_due_at(&self, id: crate::protocol::TimerId) -> Option<Time> {
+        let timer = self.state.timers.get(id.slot as usize)?.as_ref()?;
+        self.state.timer_slots.is_current(id).then_some(timer.due)
+    }
 }
 
 impl State {
