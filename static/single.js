@@ -42,13 +42,13 @@
     addEventListener('message', ({ data }) => wasm_bindgen({ module_or_path: data }).catch(report), { once: true });
   }
 
-  // The programs name a file in three ways: they fetch it, link to it, or start it as a worker.
+  // The programs name a file in three ways: they fetch it, link to it or frame it, or start it as a worker.
   function standInForHost() {
     const { fetch, Worker } = window;
     window.fetch = (address, options) => fetch(inside(address), options);
     const { setAttribute } = Element.prototype;
     Element.prototype.setAttribute = function (name, value) {
-      setAttribute.call(this, name, name === 'href' ? inside(value) : value);
+      setAttribute.call(this, name, name === 'href' || name === 'src' ? inside(value) : value);
     };
     const script = addressOf([files.get('netsplit-worker.js'), `;(${startWorker})();`], TYPES.js);
     window.Worker = class extends Worker {

@@ -3,11 +3,13 @@
 //! A student hands in a token: a name and a link. It holds no verdict. Its cluster is put through the lecturer's trials, with the
 //! lecturer's seed, so it can't be made up without solving the task.
 
+pub mod contrast;
 pub mod guessing;
 pub mod judge;
 pub mod marks;
+pub mod token;
 
-use netsplit_scenario::link::{self, percent_decoded, percent_encoded};
+use netsplit_scenario::link::{self, percent_decoded};
 use netsplit_scenario::{Scenario, packing};
 use serde::{Deserialize, Serialize};
 
@@ -16,14 +18,14 @@ use crate::texts;
 /// The most goals, and the most characters of the task's words and of any other text: all of it fits a link.
 pub const GOALS: usize = 6;
 pub const WORDS: (usize, usize) = (1_500, 200);
-/// What a token of form 1 begins with.
-const TOKEN: &str = "netsplit:1:";
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Assignment {
     pub terms: Terms,
     /// The link of the cluster that everybody begins with.
     pub start: String,
+    /// Form 2: it was set when tokens had check letters, so one without them was edited. Otherwise it is like form 1.
+    pub wants_check: bool,
 }
 
 /// In links, form 1 is these fields and variants in this order.
@@ -92,24 +94,25 @@ impl Assignment {
             goal(texts::WRITES_ARE_QUICK, Trial::Calm, "write.p99_ms < 150 and write.success_share > 0.98"),
         ];
         let terms = Terms { words: texts::A_TASK.to_owned(), free: vec![Part::Protocol, Part::Nodes], goals };
-        Self { terms, start }
+        Self { terms, start, wants_check: true }
     }
 
     /// As in an address, behind `#/task/`.
     pub fn code(&self) -> String {
-        format!("1.{}!{}", packing::write(&self.terms), self.start)
+        format!("{}.{}!{}", 1 + u8::from(self.wants_check), packing::write(&self.terms), self.start)
     }
 
     /// From its code, or a whole address.
     pub fn read(address: &str) -> Result<Self, String> {
         let address = percent_decoded(address.trim());
         let code = address.rsplit("#/task/").next().and_then(|rest| rest.split('/').next());
+        let (form, rest) = code.and_then(|code| code.split_once('.')).ok_or(texts::NO_TASK)?;
         let (terms, start) =
-            code.and_then(|code| code.strip_prefix("1.")?.split_once('!')).ok_or(texts::NO_TASK)?;
+            rest.split_once('!').filter(|_| matches!(form, "1" | "2")).ok_or(texts::NO_TASK)?;
         let terms = packing::read(terms)
             .filter(|terms: &Terms| terms.goals.len() <= GOALS)
             .ok_or(texts::DAMAGED_TASK)?;
-        open(start).map(|_| Self { terms, start: start.to_owned() })
+        open(start).map(|_| Self { terms, start: start.to_owned(), wants_check: form == "2" })
     }
 }
 
@@ -117,23 +120,6 @@ pub(crate) fn open(code: &str) -> Result<Scenario, String> {
     let shared = link::decode(code)
         .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())?;
     Ok(shared.scenario)
-}
-
-pub fn token(name: &str, link: &str) -> String {
-    format!("{TOKEN}{}:{link}:", percent_encoded(name.trim()))
-}
-
-/// The name and the link of every token in a text: a paste, mails, or the export of a course's site. Lines may be wrapped.
-pub fn tokens(text: &str) -> Result<Vec<(String, String)>, String> {
-    let one = |rest: &str| {
-        let mut parts = rest.split(':');
-        let name: String = parts.next().unwrap_or_default().split_whitespace().collect();
-        let name =
-            percent_decoded(&name).chars().filter(|letter| !letter.is_control()).take(WORDS.1).collect();
-        (name, parts.next().unwrap_or_default().to_owned())
-    };
-    let all: Vec<_> = text.split(TOKEN).skip(1).map(one).collect();
-    if all.is_empty() { Err(texts::NO_TOKENS.to_owned()) } else { Ok(all) }
 }
 
 #[cfg(test)]

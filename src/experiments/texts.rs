@@ -147,7 +147,7 @@ texts! {
     NOTHING_IS_LOST = "No confirmed write is lost";
     WRITES_GO_ON = "Somebody can still write";
     WRITES_ARE_QUICK = "99 of 100 writes are quick";
-    NO_TASK = "expected the link of a task, with #/task/1. in it";
+    NO_TASK = "expected the link of a task, with #/task/ in it";
     DAMAGED_TASK = "the link of this task is incomplete or damaged";
     not_allowed(part) = "The task doesn’t allow changing {part}.";
     cant_be_replayed(why) = "Can’t be replayed: {why}.";
@@ -159,7 +159,8 @@ texts! {
     without(lost, measured) = "without {lost}, {measured}";
     machines_in(count, site) = "{count} in {site}";
     MACHINE = "machine";
-    NO_TOKENS = "There is no answer in this text. Each begins with “netsplit:1:”.";
+    NO_TOKENS = "There is no answer in this text. Each begins with “netsplit:”.";
+    EDITED = "This token was edited or cut short: its check letters don’t fit its name and run.";
 }
 
 pub(crate) const PARTS: [&str; 5] =

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::assignment::guessing::GUESSES;
 use crate::assignment::marks::{Mark, Marker};
+use crate::assignment::token::Token;
 use crate::assignment::{Assignment, open};
 use crate::files::{self, Opened, Unclear, Written};
 use crate::literature::{self, Effort, Figure};
@@ -57,11 +58,11 @@ pub enum Task {
         name: String,
         text: String,
     },
-    /// Mark answers, each a name and a link; without any, guesses. `round` comes back with each mark.
+    /// Mark answers; without any, guesses. `round` comes back with each mark.
     Mark {
         round: u32,
         assignment: Assignment,
-        answers: Vec<(String, String)>,
+        answers: Vec<Token>,
     },
 }
 
@@ -151,7 +152,7 @@ enum Doing {
     Export { session: Box<Session>, until: Time, format: String },
     Open { name: String, text: String, initial: String, columns: String },
     ReadScenario { name: String, text: String },
-    Mark { round: u32, marker: Box<Marker>, answers: Vec<(String, String)>, next: usize },
+    Mark { round: u32, marker: Box<Marker>, answers: Vec<Token>, next: usize },
     Fail(String),
 }
 
@@ -216,7 +217,7 @@ impl Bench {
             Doing::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
             Doing::Mark { round, mut marker, answers, next } => {
                 let mark = match answers.get(next) {
-                    Some((name, link)) => marker.mark(name.clone(), link),
+                    Some(token) => marker.mark(token),
                     None if answers.is_empty() && next < GUESSES.into() => marker.mark_guess(next as u16),
                     None => return vec![Report::Done],
                 };

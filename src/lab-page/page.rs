@@ -107,10 +107,6 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
     }
     let shown = shown.unwrap_or(&BESIDE[0]);
     let present = lab.present();
-    let is_talk = present.on
-        && (present.hides()
-            || !present.showing.stops.is_empty()
-            || present.entry().is_some_and(|slide| slide.has_bet()));
     let choice = |tab: &Tab| {
         let (panel, is_on) = (tab.panel, shown.panel == tab.panel);
         toggle(format!("panel-{}", panel.0), tab.title, is_on, live.press(move |lab| lab.show_panel(panel)))
@@ -122,8 +118,8 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
             <h2 class="unseen">{ shown.shows }</h2>
             <div {class} role="group" aria-label={texts::PANELS}>{ for BESIDE.iter().filter(is_there).map(choice) }</div>
             { task::card(lab, live) }
-            if is_talk { { wall::talk(lab, live) } }
-            if !present.hides() && (present.showing.is_live || !is_talk) {
+            if present.talks() { { wall::talk(lab, live) } }
+            if present.tells_outcome() {
                 if present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE) {
                     <Sentences live={live.clone()} />
                 } else { { (shown.view)(live) } }

@@ -64,9 +64,9 @@ fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// Runs are kept for this tab only, preferences for all tabs.
+/// Runs and students' answers are kept for this tab only, preferences for all tabs.
 fn storage(key: &str) -> Option<web_sys::Storage> {
-    let storage = if matches!(key, saved::STORED | present::ON_THE_WALL) {
+    let storage = if matches!(key, saved::STORED | present::ON_THE_WALL | netsplit_lab::homework::ANSWERS) {
         window().session_storage()
     } else {
         window().local_storage()

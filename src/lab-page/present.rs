@@ -1,11 +1,14 @@
-//! In front of a class: the panel that prepares a list of runs, and the bar while presenting.
+//! In front of a class: the panel that prepares a list, and the bar while presenting.
 
+mod adding;
+mod scene;
 #[cfg(test)]
 mod tests;
 
 use netsplit_lab::keystroke::Keystroke;
 use netsplit_lab::present::Step;
-use netsplit_lab::present::list::{self, ANSWERS, RUNS, Slide, View};
+use netsplit_lab::present::list::{self, ANSWERS, Hidden, Kind, Slide, View};
+use netsplit_lab::units::SPEEDS;
 use netsplit_lab::{Effect, Route};
 use web_sys::{HtmlElement, HtmlInputElement};
 
@@ -47,7 +50,7 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
 pub(crate) fn PresentView(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
     match lab.present() {
-        present if present.on => bar(lab, live),
+        present if present.on => html! { <>{ bar(lab, live) }{ scene::frame(lab, live) }</> },
         present if present.preparing => html! { <Preparation live={live.clone()} /> },
         _ => html! {},
     }
@@ -58,23 +61,25 @@ fn bar(lab: &Lab, live: &Live) -> Html {
     let (at, question) = (present.at, present.question());
     let title = present.entry().map_or(&lab.run().session.scenario().title, |entry| &entry.title);
     let is_last = lab.is_decided() && present.next_run().is_none();
-    let (step, forward) = match present.step {
-        Step::Hidden if !question.is_empty() => ("hidden", texts::ASK),
-        Step::Hidden => ("hidden", texts::REVEAL),
-        Step::Asked => ("asked", texts::REVEAL),
-        Step::Revealed if !lab.is_decided() => ("revealed", texts::PLAY_ON),
-        Step::Revealed => ("revealed", if is_last { texts::THE_END } else { texts::NEXT_RUN }),
+    let (step, is_scene) = (["hidden", "asked", "revealed"][present.step as usize], lab.is_scene_shown());
+    let forward = match present.step {
+        _ if present.showing.is_live => texts::BACK_TO_THE_LESSON,
+        _ if is_last => texts::THE_END,
+        _ if lab.is_decided() => texts::NEXT_RUN,
+        _ if is_scene => texts::PLAY_ON,
+        Step::Hidden if !question.is_empty() => texts::ASK,
+        _ if present.hides() => texts::REVEAL,
+        _ => texts::PLAY_ON,
     };
-    let forward = if present.showing.is_live { texts::BACK_TO_THE_LESSON } else { forward };
     let view = present.entry().map(|slide| slide.view).filter(|view| *view != View::Cluster);
     let other = view.map(|view| if view == present.showing.view { View::Cluster } else { view });
-    let is_start = present.step == Step::Hidden && at.is_none_or(|at| at == 0);
+    let is_start = present.step == present.first_step() && at.is_none_or(|at| at == 0);
     html! {
         <section class="present-bar" aria-label={texts::PRESENTATION} data-step={step} data-blank={present.blank.to_string()}>
             <h1>{ if title.is_empty() { texts::THIS_RUN } else { title } }
                 if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list.len()) }</span> }
             </h1>
-            if present.step == Step::Hidden && !present.entry().is_some_and(Slide::has_bet) {
+            if present.step == Step::Hidden && !present.has_bet() && present.kind() == Kind::Runs {
                 { words_field(live, ("present-question", texts::QUESTION.to_owned(), question), move |lab, text| lab.ask_class(at, &text)) }
             }
             <div class="present-keys">
@@ -86,6 +91,7 @@ fn bar(lab: &Lab, live: &Live) -> Html {
                 { press("present-fullscreen", texts::FULL_SCREEN, live.press(|lab| lab.ask(Effect::FullScreen))) }
                 { button(Icon::CLOSE, texts::STOP_PRESENTING, "present-leave", false, live.press(Lab::leave_wall)) }
             </div>
+            if is_scene && !question.is_empty() { <p class="present-says">{ question }</p> }
             if present.blank {
                 <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={live.press(Lab::toggle_black)}></button>
             }
@@ -96,19 +102,8 @@ fn bar(lab: &Lab, live: &Live) -> Html {
 #[component]
 fn Preparation(LiveProps { live }: &LiveProps) -> Html {
     let panel = use_node_ref();
-    let pasted = use_node_ref();
     use_drawn(&panel, (), |panel: &HtmlElement, ()| {
         let _ = panel.focus();
-    });
-    let field = pasted.clone();
-    let paste = live.hear(move |live, event: SubmitEvent| {
-        event.prevent_default();
-        let Some(field) = field.cast::<HtmlInputElement>() else { return };
-        let address = field.value();
-        if !address.trim().is_empty() {
-            live.act(move |lab| lab.list_run(Ok(address.clone())));
-            field.set_value("");
-        }
     });
     let lab = live.read();
     let list = &lab.present().list;
@@ -135,11 +130,7 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
             <ol class="present-list">{ for list.iter().enumerate().map(|(index, one)| row(index, list.len(), one, live)) }</ol>
-            <p class="exports"><button type="button" data-control="present-add" disabled={list.len() >= RUNS} onclick={live.press(Lab::list_this_run)}>{ texts::ADD_THIS_RUN }</button></p>
-            <form class="row" onsubmit={paste}>
-                <input type="text" ref={pasted} data-control="present-paste" aria-label={texts::LINK_TO_A_RUN} placeholder={texts::LINK_TO_A_RUN} />
-                <button type="submit" data-control="present-paste-add">{ texts::ADD }</button>
-            </form>
+            <adding::Adding live={live.clone()} />
             if !list.is_empty() {
                 <p class="small">{ texts::LIST_SAYS }</p>
                 <p class="exports">
@@ -152,7 +143,23 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
-    let (place, address) = (index + 1, list::route(entry).print());
+    let (place, address) = (index + 1, list::address(entry));
+    html! {
+        <li key={format!("{index}-{address}")} data-entry={place.to_string()}>
+            { words_field(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, text| lab.title_listed(index, &text)) }
+            { words_field(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, text| lab.ask_class(Some(index), &text)) }
+            if matches!(entry.kind(), Kind::Runs | Kind::Three) { { details(index, entry, live) } }
+            <div class="present-tools">
+                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, live.press(move |lab| lab.swap_listed(index.saturating_sub(1)))) }
+                { sign("↓".into(), texts::move_down(place), "entry-down", place == of, live.press(move |lab| lab.swap_listed(index))) }
+                <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
+                { button(Icon::CLOSE, texts::remove_run(place), "entry-remove", false, live.press(move |lab| lab.unlist(index))) }
+            </div>
+        </li>
+    }
+}
+
+fn details(index: usize, entry: &Slide, live: &Live) -> Html {
     let answer = |(number, text): (usize, &String)| {
         let write = move |lab: &mut Lab, text: String| {
             lab.change_entry(index, |slide| slide.answers[number] = list::shortened(&text));
@@ -167,25 +174,29 @@ fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
                 { toggle("entry-right", texts::IS_RIGHT, entry.right == Some(number), mark) }</p>
         }
     };
+    let choice = |name: &'static str, label: &'static str, options: Html, set: fn(&mut Slide, &str)| {
+        let choose = live.enter(move |lab, text| lab.change_entry(index, |slide| set(slide, &text)));
+        html! { <label>{ label }<select data-control={name} onchange={choose}>{ options }</select></label> }
+    };
+    let views =
+        options(View::ALL.map(|view| (view.name(), texts::WALL_VIEWS[view as usize])), entry.view.name());
+    let hidden =
+        options(Hidden::ALL.map(|one| (one.name(), texts::HIDDEN[one as usize])), entry.hidden.name());
+    let speeds = SPEEDS.iter().map(|speed| (speed.0.to_string(), units::speed(*speed)));
+    let speeds = options(
+        [("0".to_owned(), texts::FITTING_SPEED.to_owned())].into_iter().chain(speeds),
+        &entry.speed.map_or(0, |speed| speed.0).to_string(),
+    );
     html! {
-        <li key={format!("{index}-{address}")} data-entry={place.to_string()}>
-            { words_field(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, text| lab.title_listed(index, &text)) }
-            { words_field(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, text| lab.ask_class(Some(index), &text)) }
-            <details data-control="entry-more">
-                <summary>{ texts::ANSWERS_AND_VIEW }</summary>
-                { for entry.answers.iter().enumerate().map(answer) }
-                <select data-control="entry-view" aria-label={texts::ON_THE_WALL}
-                    onchange={live.enter(move |lab, name| lab.change_entry(index, |slide| slide.view = View::find(&name).unwrap_or_default()))}>
-                    { options(View::ALL.map(|view| (view.name(), texts::WALL_VIEWS[view as usize])), entry.view.name()) }
-                </select>
+        <details data-control="entry-more">
+            <summary>{ texts::ANSWERS_AND_VIEW }</summary>
+            { for entry.answers.iter().enumerate().map(answer) }
+            if entry.kind() == Kind::Runs {
+                { choice("entry-view", texts::ON_THE_WALL, views, |slide, name| slide.view = View::find(name).unwrap_or_default()) }
+                { choice("entry-hidden", texts::HIDDEN_AT_FIRST, hidden, |slide, name| slide.hidden = Hidden::find(name).unwrap_or_default()) }
+                { choice("entry-speed", texts::ITS_SPEED, speeds, |slide, speed| slide.speed = list::speed(speed)) }
                 <p class="small">{ texts::STOPS_AT_BOOKMARKS }</p>
-            </details>
-            <div class="present-tools">
-                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, live.press(move |lab| lab.swap_listed(index.saturating_sub(1)))) }
-                { sign("↓".into(), texts::move_down(place), "entry-down", place == of, live.press(move |lab| lab.swap_listed(index))) }
-                <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
-                { button(Icon::CLOSE, texts::remove_run(place), "entry-remove", false, live.press(move |lab| lab.unlist(index))) }
-            </div>
-        </li>
+            }
+        </details>
     }
 }

@@ -6,7 +6,6 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use netsplit_lab::Route;
 use netsplit_lab::effect::Effect;
 use netsplit_lab::present::ON_THE_WALL;
-use netsplit_lab::present::list::View;
 use netsplit_lab::state::Tone;
 use web_sys::Element;
 
@@ -130,7 +129,8 @@ impl Component for Shell {
             lab.chapter().is_crowded().then_some("crowd"),
             route.is_embed().then_some("in-embed"),
             titles.is_some().then_some("comparing"),
-            (lab.present().on && lab.present().showing.view != View::Cluster).then_some("other-view"),
+            lab.present().has_other_view().then_some("other-view"),
+            lab.present().hides_run().then_some("hides-run"),
             lab.present().hides().then_some("hides"),
             calm.then_some("calm")
         );

@@ -197,12 +197,11 @@ fn share(place: usize, of: usize, hue: u8) -> Html {
 }
 
 fn rank(mark: &NodeMark, is_shop: bool) -> Html {
-    // There is no term before the first election.
-    let term = mark.term.filter(|term| *term > 0).map(texts::term);
+    let term = mark.term.clone();
     if !mark.leads && term.is_none() {
         return html! {};
     }
-    let crown = if term.is_some() { -32.0 } else { -9.0 };
+    let crown = term.as_ref().map_or(-9.0, |term| -14.0 - 3.0 * term.len() as f64);
     html! {
         <g class="rank" transform={format!("translate(0 {})", px(-NODE_RADIUS - if is_shop { 46.0 } else { 20.0 }))}>
             if mark.leads {

@@ -253,7 +253,7 @@ texts! {
     // In front of a class.
     REVEAL = "Reveal";
     ASK = "Ask";
-    NEXT_RUN = "Next run";
+    NEXT_RUN = "Next";
     THE_END = "The end";
     PRESENTATION = "Presentation";
     place_of(place, all) = "{place} of {all}";
@@ -264,7 +264,7 @@ texts! {
     STOP_PRESENTING = "Stop presenting";
     WALL_IS_BLACK = "The screen is black: bring it back";
     OUTCOME_HIDDEN = "What the clients saw is hidden.";
-    PRESENT_SAYS = "Large type for a projector. What the clients saw stays hidden: ask your question, let the class guess, then reveal it. Slide remotes work: Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
+    PRESENT_SAYS = "You ask, the class bets, and the run answers. Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
     ADD_TO_MY_LIST = "Add these to my list";
     WITHOUT_A_NETWORK = "Use it without a network";
     HANDOUT = "A handout to print";
@@ -273,10 +273,21 @@ texts! {
     GET_A_TICKET = "In a moment you’ll bet. Get a ticket on your phone, or use your fingers.";
     HOLD_IT_UP = "Hold up your ticket, or your fingers.";
     READY_LESSONS = "Ready lessons, week by week";
-    ANSWERS_AND_VIEW = "Answers to bet on, and the view";
+    ANSWERS_AND_VIEW = "Answers, view and speed";
     answer_number(number) = "Answer {number}";
     IS_RIGHT = "Right";
     ON_THE_WALL = "What the wall shows";
+    HIDDEN_AT_FIRST = "Hidden until the reveal";
+    ITS_SPEED = "Speed";
+    FITTING_SPEED = "To fit the run";
+    FROM_THE_SHELVES = "A scene, a guided run or a term";
+    HOW_TO_READ_VOTES = "A pale timer waits for the leader. When a dark one runs out, its node asks for votes.";
+    HAS_NO_ELECTIONS = "This run has no votes to show.";
+    time_left(ms) = "{ms} ms";
+    A_MACHINE = "machine";
+    WRITES_GO_ON = "if lost: writes go on";
+    WRITES_STOP = "if lost: writes stop";
+    median_write(client) = "{client}’s median write";
     STOPS_AT_BOOKMARKS = "The run begins where it stood when you added it, and stops at each later bookmark.";
     LOG_INDEX = "log index";
     HOW_TO_READ_LOGS = "Each box is an entry, with its term. Filled: the node knows that it is committed.";
@@ -285,20 +296,20 @@ texts! {
     PRESENT_RUN = "Present this run";
     PRESENT_LIST = "Present the list (F5)";
     THE_LIST = "The list";
-    LIST_EMPTY = "Still empty. Add this run, or paste links.";
+    LIST_EMPTY = "Still empty.";
     ADD_THIS_RUN = "Add this run";
-    LINK_TO_A_RUN = "Link to a run";
+    LINK_TO_A_RUN = "Or paste a link";
     ADD = "Add";
     LIST_SAYS = "This browser keeps the list. To use it elsewhere, copy it as a link.";
     COPY_LIST = "Copy the list as a link";
     LIST_LINK = "Link to the list";
-    title_of_run(place) = "Title of run {place}";
-    question_about_run(place) = "Question about run {place}";
-    move_up(place) = "Move run {place} up";
-    move_down(place) = "Move run {place} down";
-    open_run(place) = "Open run {place}";
+    title_of_run(place) = "Title {place}";
+    question_about_run(place) = "Question {place}";
+    move_up(place) = "Move entry {place} up";
+    move_down(place) = "Move entry {place} down";
+    open_run(place) = "Open entry {place}";
     OPEN = "Open";
-    remove_run(place) = "Remove run {place}";
+    remove_run(place) = "Remove entry {place}";
 
     // The page that judges histories.
     JUDGE_A_HISTORY = "Judge a history";
@@ -438,7 +449,10 @@ pub(crate) const REQUEST_AND_ANSWER: [(&str, &str); 2] =
 /// The first of [`MARKS`]. The others are about messages and the time bar, which a handout doesn't have.
 pub(crate) const MARKS_ON_PAPER: usize = 7;
 
-pub(crate) const WALL_VIEWS: [&str; 3] = ["Cluster", "Logs", "Keys"];
+pub(crate) const WALL_VIEWS: [&str; 4] = ["Cluster", "Logs", "Keys", "Timers and votes"];
+pub(crate) const HIDDEN: [&str; 3] = ["The outcome", "The whole run", "Nothing"];
+pub(crate) const SHELVES: [&str; 3] = ["Scenes", "Guided runs", "Terms"];
+pub(crate) const ELECTION_COLUMNS: [&str; 3] = ["election timer", "voted for", "votes to win"];
 
 // A task for a class.
 texts! {
@@ -467,7 +481,7 @@ texts! {
     marked_so_far(done, all) = "Marking: {done} of {all}";
     solved_it(solved, all) = "{solved} of {all} solved it";
     FOR_THE_GRADEBOOK = "CSV for the gradebook";
-    misses_goal(number) = "; misses goal {number}";
+    misses_goals(numbers) = "; misses goal {numbers}";
     CLEAR_MARKS = "Clear";
     SHOW_NEXT_TIME = "Present the most different solutions";
     LEAVE_THE_TASK = "Leave the task";

@@ -1,14 +1,17 @@
 //! What a class sees: the question with its tickets, and the view that makes the point.
 
+mod solutions;
+
 use netsplit_lab::compare::Side;
 use netsplit_lab::present::Step;
-use netsplit_lab::present::list::{Slide, View};
+use netsplit_lab::present::list::{Kind, Slide, View};
 use netsplit_lab::share::code::code;
 use netsplit_lab::versions::HUES;
-use netsplit_lab::wall::{Cell, Log};
+use netsplit_lab::wall::{Cell, Head, Log, Voter};
 
 use crate::aftermath::term_hue;
 use crate::compare::gist;
+use crate::icons::{Icon, icon};
 use crate::prelude::*;
 use crate::share::squares;
 use crate::stage::px;
@@ -20,11 +23,11 @@ pub(crate) fn talk(lab: &Lab, live: &Live) -> Html {
     html! {
         <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
             if present.step == Step::Hidden {
-                if bet.is_some() { <TicketCode base={lab.page().base.clone()} /> } else { <p>{ texts::OUTCOME_HIDDEN }</p> }
+                if bet.is_some() { <TicketCode base={lab.page().base.clone()} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
             } else if !present.showing.is_live {
                 <p class="present-question">{ lab.wall_caption().unwrap_or(present.question()) }</p>
                 { for bet.map(|slide| tickets(lab, slide, live)) }
-                if bet.is_some() && present.hides() { <p>{ texts::HOLD_IT_UP }</p> }
+                if bet.is_some() && present.waits() { <p>{ texts::HOLD_IT_UP }</p> }
             }
         </div>
     }
@@ -64,10 +67,18 @@ fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
 #[component]
 pub(crate) fn WallView(LiveProps { live }: &LiveProps) -> Html {
     let lab = &mut *live.write();
+    match (lab.present().kind(), lab.present().entry()) {
+        (Kind::Runs, _) => {}
+        (Kind::Three, Some(slide)) => {
+            return html! { <solutions::Solutions code={slide.code.clone()} hides={lab.present().hides()} /> };
+        }
+        _ => return Html::default(),
+    }
     let titles = lab.is_comparing().then(|| lab.side_titles());
     let draw = match lab.present().showing.view {
         View::Logs => logs,
         View::Keys => keys,
+        View::Votes => votes,
         View::Cluster => {
             let figures = |titles| html! { <div class="wall-gist">if !lab.present().hides() { { gist(&lab.compare_table(), &titles) } }</div> };
             return titles.map(figures).unwrap_or_default();
@@ -85,6 +96,47 @@ fn hue(number: u64) -> String {
     format!("version-{}", number % u64::from(HUES))
 }
 
+fn heading(Head { node, site, role, term, side }: Head) -> Html {
+    html! {
+        <th scope="row" class={side.map(|side| hue(side.into()))}><b>{ node }</b>{ " " }{ site }<br />{ role }{ term.map(|term| format!(", {term}")) }</th>
+    }
+}
+
+fn votes(lab: &Lab) -> Html {
+    let voters = lab.wall_voters();
+    if voters.is_empty() {
+        return texts::HAS_NO_ELECTIONS.into();
+    }
+    let row = |Voter { head, is_down, leads, timer, voted_for, votes }| {
+        html! {
+            <tr class={classes!(is_down.then_some("down"))}>{ heading(head) }
+                <td class="timer">
+                    if let Some((left, share, hears)) = timer {
+                        <svg aria-hidden="true" class={classes!(hears.then_some("hears"))}><rect height="100%" width={format!("{}%", px(100.0 * share))} /></svg>
+                        { texts::time_left(units::grouped(left.as_ms().ceil())) }
+                    }
+                </td>
+                if let Some((node, name)) = voted_for { <td class={classes!("vote", hue(node.0.into()))}>{ name }</td> } else { <td></td> }
+                <td class="votes">
+                    if leads { { icon(Icon::CROWN) } }
+                    if let Some((has, needs)) = votes {
+                        <span role="img" aria-label={texts::place_of(has, needs)}>{ for (0..needs).map(|vote| html! { <i class={classes!((vote < has).then_some("has"))}></i> }) }</span>
+                    }
+                </td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <table class="wall-logs wall-votes">
+                <tr><td></td>{ for texts::ELECTION_COLUMNS.map(|column| html! { <th scope="col">{ column }</th> }) }</tr>
+                { for voters.into_iter().map(row) }
+            </table>
+            <p>{ texts::HOW_TO_READ_VOTES }</p>
+        </>
+    }
+}
+
 fn logs(lab: &Lab) -> Html {
     let (first, logs) = lab.wall_logs();
     let Some(count) = logs.first().map(|log| log.cells.len()) else { return texts::HAS_NO_LOGS.into() };
@@ -94,12 +146,7 @@ fn logs(lab: &Lab) -> Html {
         },
         None => html! { <td></td> },
     };
-    let row = |Log { node, site, role, term, side, cells }| {
-        html! {
-            <tr><th scope="row" class={side.map(|side| hue(side.into()))}><b>{ node }</b>{ " " }{ site }<br />{ role }{ term.map(|term| format!(", {}", texts::term(term))) }</th>
-                { for cells.into_iter().map(cell) }</tr>
-        }
-    };
+    let row = |Log { head, cells }| html! { <tr>{ heading(head) }{ for cells.into_iter().map(cell) }</tr> };
     html! {
         <>
             <table class="wall-logs">

@@ -3,15 +3,17 @@
 use netsplit_experiments::assignment::guessing::GUESSES;
 use netsplit_experiments::assignment::judge::settled;
 use netsplit_experiments::assignment::marks::{csv, most_different};
-use netsplit_experiments::assignment::{Assignment, Terms, token, tokens};
+use netsplit_experiments::assignment::token::Token;
+use netsplit_experiments::assignment::{Assignment, Terms};
 use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::link::{Shared, encode};
 use netsplit_sim::time::Time;
 
 use crate::desk::{Desk, Pile};
 use crate::effect::Effect;
-use crate::homework::Marks;
+use crate::homework::{ANSWERS, Marks};
 use crate::panel::Panel;
+use crate::present::list;
 use crate::route::Route;
 use crate::state::{Lab, Tone};
 use crate::texts;
@@ -52,7 +54,18 @@ impl Lab {
             self.change_terms(&|_| {});
         }
         self.work.homework.is_open = true;
+        self.recall_answers();
         Some(task.start)
+    }
+
+    /// After a reload, the answers to the open task are marked again.
+    pub(crate) fn recall_answers(&mut self) {
+        let homework = &self.work.homework;
+        let Some((task, answers)) = homework.stored.split_once('\n') else { return };
+        if homework.is_open && homework.answers.is_empty() && task == homework.assignment.code() {
+            let answers = answers.to_owned();
+            self.take_answers(&answers);
+        }
     }
 
     pub fn leave_task(&mut self) {
@@ -74,7 +87,7 @@ impl Lab {
         format!("{}{}", self.page.base, Route::Task(self.work.homework.assignment.code(), None).print())
     }
 
-    fn have_marked(&mut self, pile: Pile, of: usize, answers: Vec<(String, String)>) {
+    fn have_marked(&mut self, pile: Pile, of: usize, answers: Vec<Token>) {
         let homework = &mut self.work.homework;
         let round = homework.pile(pile).round + 1;
         homework.piles[pile as usize] = Marks { round, marks: Vec::new(), of };
@@ -96,7 +109,7 @@ impl Lab {
             self.have_marked(
                 Pile::Own,
                 1,
-                vec![(String::new(), self.run.session.link().unwrap_or_default())],
+                vec![Token::new("", &self.run.session.link().unwrap_or_default())],
             );
         }
     }
@@ -114,7 +127,7 @@ impl Lab {
     pub fn own_token(&self) -> Option<String> {
         let homework = &self.work.homework;
         let own = homework.pile(Pile::Own).marks.first().filter(|_| !homework.student.trim().is_empty())?;
-        Some(token(&homework.student, &own.link))
+        Some(Token::new(&homework.student, &own.link).to_string())
     }
 
     pub fn try_guessing(&mut self) {
@@ -123,7 +136,7 @@ impl Lab {
 
     /// Adds the tokens in a text to those that are there.
     pub fn take_answers(&mut self, text: &str) {
-        match tokens(text) {
+        match Token::all_in(text) {
             Ok(new) => {
                 for answer in new {
                     let answers = &mut self.work.homework.answers;
@@ -138,11 +151,21 @@ impl Lab {
 
     pub fn clear_answers(&mut self) {
         self.work.homework.answers.clear();
+        self.store_answers(String::new());
         self.mark_answers();
+    }
+
+    fn store_answers(&mut self, text: String) {
+        self.work.homework.stored.clone_from(&text);
+        self.effects.push(Effect::Store(ANSWERS, text));
     }
 
     fn mark_answers(&mut self) {
         let answers = self.work.homework.answers.clone();
+        if !answers.is_empty() {
+            let lines: String = answers.iter().map(|token| format!("\n{token}")).collect();
+            self.store_answers(self.work.homework.assignment.code() + &lines);
+        }
         self.have_marked(Pile::Answers, answers.len(), answers);
     }
 
@@ -156,16 +179,12 @@ impl Lab {
         self.effects.push(Effect::Save { name: "netsplit-marks.csv".to_owned(), text });
     }
 
-    /// Puts the most different solutions on the list, each beside the most common one, and without names.
+    /// Puts the most different solutions on the list, side by side and without names.
     pub fn list_solutions(&mut self) {
-        let marks = self.work.homework.pile(Pile::Answers).marks.clone();
-        match most_different(&marks).split_first() {
-            Some((only, [])) => self.list_run(Ok(only.link.clone())),
-            Some((first, others)) => {
-                others.iter().for_each(|other| self.list_run(Ok(format!("{}!{}", first.link, other.link))));
-            }
-            None => return,
-        }
+        let marks = &self.work.homework.pile(Pile::Answers).marks;
+        let links: Vec<String> = most_different(marks).iter().filter_map(|mark| mark.nameless()).collect();
+        let question = if links.len() > 2 { texts::WHICH_SOLUTION } else { "" };
+        self.list_slide(list::entry(&links.join("!"), texts::YOUR_SOLUTIONS.to_owned(), question.to_owned()));
         self.present.preparing = true;
     }
 }

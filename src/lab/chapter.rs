@@ -18,7 +18,7 @@ use crate::state::{Lab, Tone};
 use crate::texts;
 use crate::units::SPEEDS;
 
-const SCENES: &str = "lessons.txt";
+pub(crate) const SCENES: &str = "lessons.txt";
 /// How often the measures are updated while a run plays, in milliseconds.
 const LOOK_EVERY_MS: f64 = 120.0;
 
@@ -40,7 +40,8 @@ impl Lab {
         // A scene that was over starts again.
         let goes_on =
             |lab: &Self| lab.chapter.open().is_some_and(|(scene, guide)| !guide.talk(scene).is_over());
-        if !(is_there || self.bring_back_latest(Some(&scene.slug)) && goes_on(self)) {
+        // A class sees it from its beginning.
+        if self.present.on || !(is_there || self.bring_back_latest(Some(&scene.slug)) && goes_on(self)) {
             self.leave_behind();
             self.start_scene(&scene);
         }

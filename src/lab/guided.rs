@@ -45,7 +45,7 @@ impl Chapter {
         let (scene, guide) = self.open()?;
         let talk = guide.talk(scene);
         // Before the bet it would give the answer away.
-        talk.answer()?;
+        talk.is_past_bet().then_some(())?;
         let number =
             |measure: &_| guide.is_settled(scene, measure).then(|| (talk.measured)(measure)?.number())?;
         let plot = curves(scene.curves.as_ref()?, &|sum| sum.value(&number));

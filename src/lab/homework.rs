@@ -2,8 +2,12 @@
 
 use netsplit_experiments::assignment::Assignment;
 use netsplit_experiments::assignment::marks::Mark;
+use netsplit_experiments::assignment::token::Token;
 
 use crate::desk::Pile;
+
+/// The key under which this tab alone keeps the answers for a reload: the task's code, and a token on each line.
+pub const ANSWERS: &str = "netsplit.answers";
 
 #[derive(Default)]
 pub struct Homework {
@@ -11,8 +15,10 @@ pub struct Homework {
     pub(crate) assignment: Assignment,
     pub(crate) is_open: bool,
     pub student: String,
-    /// The tokens that the lecturer has brought, each a name and a link.
-    pub(crate) answers: Vec<(String, String)>,
+    /// The tokens that the lecturer has brought.
+    pub(crate) answers: Vec<Token>,
+    /// What is stored under [`ANSWERS`].
+    pub(crate) stored: String,
     /// The run that was sent to the judge last: its number, branch, and count of changes.
     pub(crate) sent: Option<(u64, usize, u64)>,
     pub(crate) piles: [Marks; 3],

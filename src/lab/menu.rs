@@ -221,7 +221,7 @@ impl Lab {
         menu.item("look", texts::LOOK, texts::LOOK_HINT, Does::LookInto(id));
         menu.fact(texts::ROLE, node.replica.role);
         if let Some(term) = node.replica.term {
-            menu.fact(texts::TERM, term.to_string());
+            menu.fact(self.run.term_word(), term.to_string());
         }
         menu.fact(texts::AT_WORK, units::percent(node.utilisation));
         menu.fact(texts::WAITING, units::count(node.queue as u64, texts::MESSAGE));

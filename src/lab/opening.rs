@@ -39,7 +39,8 @@ impl Lab {
         }
         self.run.ground.menu = None;
         self.page.route = route;
-        if !self.page.route.is_lab() {
+        let is_listed = self.present.entry().is_some_and(|slide| list::route(slide) == self.page.route);
+        if !self.page.route.is_lab() && !is_listed {
             self.leave_wall();
         }
         if let Route::Chapter { slug, .. } = self.page.route.clone() {

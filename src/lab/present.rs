@@ -1,11 +1,13 @@
-//! Presenting to a class: a prepared list of runs, and how much of the current one is revealed.
+//! Presenting to a class: a prepared list, and how much of its current entry is revealed.
 //!
 //! Each run has three steps: the outcome is hidden, then the question is asked, then the run plays, from one bookmark to
-//! the next. The remote control goes through them and on to the next run, and back the same way.
+//! the next. The remote control goes through them and on to the next run, and back the same way. Scenes and guided runs
+//! have steps of their own.
 
 pub mod list;
+pub mod shelf;
 
-use list::{ANSWERS, Slide, View};
+use list::{ANSWERS, Hidden, Kind, Slide, View};
 use netsplit_scenario::model::{Bookmark, Scenario};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
@@ -40,6 +42,8 @@ pub struct Present {
     pub question: String,
     pub blank: bool,
     pub showing: Showing,
+    /// Counts the entries that were put on the wall: a scene that begins again gets a new frame.
+    pub shown: u32,
 }
 
 /// How far the run on the wall has got.
@@ -60,11 +64,61 @@ pub struct Showing {
     /// Of each run at its beginning: the last entry that every node knew to be committed, and the owner of each key.
     pub(crate) committed: [u64; 2],
     pub(crate) owners: [Vec<NodeId>; 2],
+    /// A scene plays in the theatre's page: the keys that were passed on to it, and whether it has told of its end.
+    pub scene_keys: Vec<&'static str>,
+    pub(crate) is_scene_through: bool,
 }
 
 impl Present {
-    pub fn hides(&self) -> bool {
+    /// Whether the reveal is still to come.
+    pub fn waits(&self) -> bool {
         self.on && self.step != Step::Revealed
+    }
+
+    pub fn hides(&self) -> bool {
+        self.waits() && self.hidden() != Hidden::Nothing
+    }
+
+    pub fn hides_run(&self) -> bool {
+        self.waits() && self.hidden() == Hidden::Run
+    }
+
+    fn hidden(&self) -> Hidden {
+        self.entry().map(|slide| slide.hidden).unwrap_or_default()
+    }
+
+    pub fn kind(&self) -> Kind<'_> {
+        self.entry().filter(|_| self.on).map(Slide::kind).unwrap_or_default()
+    }
+
+    /// Whether something else stands in place of the stages.
+    pub fn has_other_view(&self) -> bool {
+        self.on && self.showing.view != View::Cluster || self.kind() == Kind::Three
+    }
+
+    pub fn has_bet(&self) -> bool {
+        self.entry().is_some_and(Slide::has_bet)
+    }
+
+    /// Whether captions, tickets or a table tell the outcome.
+    fn is_scripted(&self) -> bool {
+        self.on && (!self.showing.stops.is_empty() || self.has_bet() || self.kind() == Kind::Three)
+    }
+
+    /// Whether the question stands beside the stage.
+    pub fn talks(&self) -> bool {
+        self.waits() || self.is_scripted()
+    }
+
+    /// Whether what the clients saw stands there.
+    pub fn tells_outcome(&self) -> bool {
+        !self.hides() && (self.showing.is_live || !self.is_scripted())
+    }
+
+    /// With nothing to hide and no bet, the question stands there from the start.
+    pub fn first_step(&self) -> Step {
+        let is_open = self.hidden() == Hidden::Nothing && !self.has_bet() && !self.question().is_empty();
+        if is_open { Step::Asked } else { Step::Hidden }
     }
 
     pub fn entry(&self) -> Option<&Slide> {
@@ -84,7 +138,7 @@ impl Present {
         self.showing
             .stops
             .get(self.showing.stop)
-            .filter(|_| self.on && !self.hides() && !self.showing.is_live)
+            .filter(|_| self.on && !self.waits() && !self.showing.is_live)
     }
 
     pub fn next_run(&self) -> Option<usize> {
@@ -99,7 +153,10 @@ impl Present {
         }
         let shown = self.entry().map(|entry| entry.code.clone());
         self.list = list::read(stored).0;
-        // The run that is being presented stays, even if its place has changed.
-        self.at = self.list.iter().position(|one| Some(&one.code) == shown.as_ref()).or(self.at);
+        // The entry on the wall stays, even if its place has changed. It may be on the list twice.
+        let is_shown = |one: &Slide| Some(&one.code) == shown.as_ref();
+        if !self.entry().is_some_and(is_shown) {
+            self.at = self.list.iter().position(is_shown).or(self.at);
+        }
     }
 }

@@ -1,13 +1,15 @@
 //! Presenting to a class: how the list is prepared, and what the remote control does.
 
-use netsplit_scenario::model::StepAction;
+mod scenes;
+
+use netsplit_scenario::model::{Bookmark, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 
 use crate::effect::Effect;
 use crate::panel::Panel;
-use crate::present::list::{self, RUNS, Slide, View};
+use crate::present::list::{self, Kind, RUNS, Slide, View};
 use crate::present::{ON_THE_WALL, STORED, Showing, Step};
 use crate::route::Route;
 use crate::state::{Lab, Tone};
@@ -51,11 +53,15 @@ impl Lab {
     }
 
     pub fn list_run(&mut self, address: Result<String, String>) {
+        self.list_slide(address.and_then(|address| list::entry(&address, String::new(), String::new())));
+    }
+
+    pub fn list_slide(&mut self, slide: Result<Slide, String>) {
         let runs = self.present.list.len();
         if runs >= RUNS {
             return self.notice(Tone::Bad, texts::list_is_full(RUNS));
         }
-        match address.and_then(|address| list::entry(&address, String::new(), String::new())) {
+        match slide {
             Ok(mut entry) => {
                 let title = if entry.title.is_empty() { texts::untitled_run(runs + 1) } else { entry.title };
                 entry.title = list::shortened(&title);
@@ -66,8 +72,12 @@ impl Lab {
         }
     }
 
-    /// Adds the run, or both runs of a comparison, as they are now.
+    /// Adds the run, or both runs of a comparison, as they are now; or the open guided run.
     pub fn list_this_run(&mut self) {
+        if let Some((scene, _)) = self.chapter.open().filter(|_| self.page.route.is_chapter()) {
+            let address = Route::Chapter { number: 1, slug: Some(scene.slug.clone()) }.print();
+            return self.list_slide(list::entry(&address, scene.title.clone(), String::new()));
+        }
         let route = self.own_route();
         self.list_run(
             route.map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() }),
@@ -138,11 +148,15 @@ impl Lab {
 
     fn put_on_wall(&mut self, index: usize, step: Step) {
         let Some(entry) = self.present.list.get(index).cloned() else { return };
-        (self.present.at, self.present.step) = (Some(index), step);
+        (self.present.at, self.present.shown) = (Some(index), self.present.shown + 1);
+        // A scene has no end to go back to.
+        let is_end = step == Step::Revealed && !self.is_scene_shown();
+        self.present.step = if is_end { step } else { self.present.first_step() };
         self.navigate(&list::route(&entry).print());
         self.effects.push(Effect::Address(self.page.route.print()));
+        self.clock.playing = false;
         self.begin_showing();
-        if step == Step::Revealed {
+        if is_end {
             self.present.showing.stop = self.present.showing.stops.len().saturating_sub(1);
             self.stand_as_planned();
         }
@@ -151,9 +165,10 @@ impl Lab {
 
     fn begin_showing(&mut self) {
         let (begins, scenario) = (self.run.session.goal(), self.run.session.scenario().clone());
+        let stops = |mark: &&Bookmark| mark.at > begins && self.present.kind() == Kind::Runs;
         self.present.showing = Showing {
             view: self.present.entry().map(|slide| slide.view).unwrap_or_default(),
-            stops: scenario.bookmarks.iter().filter(|mark| mark.at > begins).cloned().collect(),
+            stops: scenario.bookmarks.iter().filter(stops).cloned().collect(),
             begins,
             planned: Some(scenario),
             ..Showing::default()
@@ -175,7 +190,8 @@ impl Lab {
 
     /// After a reload the same run is on the wall, at its beginning and with its answer hidden.
     pub fn return_to_wall(&mut self, stored: &str) {
-        let Some((place, rest)) = stored.split_once(' ').filter(|_| self.page.route.is_lab()) else { return };
+        let is_wall = self.page.route.is_lab() || self.page.route.is_chapter();
+        let Some((place, rest)) = stored.split_once(' ').filter(|_| is_wall) else { return };
         if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
             self.page.opening = None;
             self.stand_at(Time(begins).min(self.run.session.goal()));
@@ -220,7 +236,8 @@ impl Lab {
             self.on_each_side(Self::call_off_repairs);
             self.note_changes();
             self.play_at_its_speed();
-            self.clock.playing = !self.present.hides();
+            self.play_as_listed();
+            self.clock.playing = !self.present.waits();
         } else if !is_live && self.present.showing.is_live {
             self.stand_as_planned();
         } else if let Some(caption) = self.wall_caption().filter(|_| self.clock.playing).map(str::to_owned) {
@@ -246,7 +263,10 @@ impl Lab {
 
     /// As after a reload.
     pub fn ask_again(&mut self) {
-        (self.present.step, self.present.showing.stop) = (Step::Hidden, 0);
+        if let Some(at) = self.present.at.filter(|_| self.is_scene_shown()) {
+            return self.put_on_wall(at, Step::Hidden);
+        }
+        (self.present.step, self.present.showing.stop) = (self.present.first_step(), 0);
         self.stand_as_planned();
         self.stand_at(self.present.showing.begins);
     }
@@ -261,15 +281,26 @@ impl Lab {
 
     /// Whether the run has answered the question.
     pub fn is_decided(&self) -> bool {
+        if self.is_scene_shown() {
+            return self.is_scene_through();
+        }
         let Showing { stops, stop, .. } = &self.present.showing;
-        !self.present.hides()
+        !self.present.waits()
             && (stops.is_empty() || stop + 1 == stops.len() && self.wall_caption().is_some())
     }
 
     fn play_to_stop(&mut self, stop: usize) {
-        (self.present.step, self.present.showing.stop, self.clock.playing) = (Step::Revealed, stop, true);
+        (self.present.step, self.present.showing.stop) = (Step::Revealed, stop);
+        self.clock.playing = self.present.kind() == Kind::Runs;
         if let Some(stop) = self.present.stop() {
             self.play_at(stop.at.since(self.run.session.goal().min(stop.at)).as_ms() / 1_000.0 / WATCH_S);
+        }
+        self.play_as_listed();
+    }
+
+    fn play_as_listed(&mut self) {
+        if let Some(speed) = self.present.entry().and_then(|slide| slide.speed) {
+            self.play_at(speed.as_ms() / 1_000.0);
         }
     }
 
@@ -277,9 +308,14 @@ impl Lab {
         if std::mem::take(&mut self.present.blank) || self.present.is_guarded() {
             return;
         }
-        let has_bet = self.present.entry().is_some_and(Slide::has_bet);
+        let has_bet = self.present.has_bet();
         match self.present.step {
             _ if self.present.showing.is_live => self.stand_as_planned(),
+            _ if self.is_decided() => match self.present.next_run() {
+                Some(next) => self.put_on_wall(next, Step::Hidden),
+                None => self.say(texts::LAST_RUN),
+            },
+            _ if self.is_scene_shown() => self.click_in_scene(None),
             Step::Hidden if has_bet || !self.present.question().is_empty() => {
                 self.present.step = Step::Asked;
                 self.present.showing.bets_until_ms = has_bet.then_some(self.clock.clock_ms + BOUNCE_MS);
@@ -290,10 +326,6 @@ impl Lab {
                 self.play_to_stop(0);
                 self.say(texts::OUTCOME_IS_SHOWN);
             }
-            Step::Revealed if self.is_decided() => match self.present.next_run() {
-                Some(next) => self.put_on_wall(next, Step::Hidden),
-                None => self.say(texts::LAST_RUN),
-            },
             Step::Revealed if self.wall_caption().is_some() => {
                 self.play_to_stop(self.present.showing.stop + 1);
             }
@@ -303,6 +335,9 @@ impl Lab {
     }
 
     pub fn tell_back(&mut self) {
+        if self.is_scene_shown() && !self.present.waits() {
+            return self.ask_again();
+        }
         let present = &mut self.present;
         match present.step {
             _ if present.showing.is_live => {}
@@ -311,8 +346,8 @@ impl Lab {
                 present.step = if present.question().is_empty() { Step::Hidden } else { Step::Asked };
                 self.stand_at(self.present.showing.begins);
             }
-            Step::Asked => present.step = Step::Hidden,
-            Step::Hidden => {
+            Step::Asked if present.first_step() == Step::Hidden => present.step = Step::Hidden,
+            Step::Asked | Step::Hidden => {
                 if let Some(before) = present.at.and_then(|at| at.checked_sub(1)) {
                     self.put_on_wall(before, Step::Revealed);
                 }
@@ -321,8 +356,11 @@ impl Lab {
         self.stand_as_planned();
     }
 
-    /// One more share of the hands for an answer; `None` clears them all.
+    /// One more share of the hands for an answer; `None` clears them all. A scene takes it as the class's answer.
     pub fn count_hands(&mut self, answer: Option<usize>) {
+        if self.is_scene_shown() && answer.is_some() {
+            return self.click_in_scene(answer);
+        }
         let tally = &mut self.present.showing.tally;
         match answer.and_then(|answer| tally.get_mut(answer)) {
             Some(hands) => *hands = hands.saturating_add(1),

@@ -229,6 +229,16 @@ impl Run {
         partitioning::find(&chosen.scheme).map(|entry| (entry.about)())
     }
 
+    /// What the protocol calls the time of one leader.
+    pub fn term_word(&self) -> &'static str {
+        let has_epochs = self.frame.nodes.first().is_some_and(|node| node.replica.is_epoch);
+        if has_epochs { crate::texts::runs::EPOCH } else { crate::texts::runs::TERM }
+    }
+
+    pub fn term_words(&self, term: u64) -> String {
+        format!("{} {term}", self.term_word())
+    }
+
     pub(crate) fn is_under_way(&self, message: MessageId) -> bool {
         self.frame.flights.iter().any(|flight| flight.message == message)
     }

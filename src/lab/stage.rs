@@ -132,8 +132,8 @@ pub struct NodeMark {
     /// Empty if the key was never written here, several for siblings and sets.
     pub hues: Vec<u8>,
     pub leads: bool,
-    /// The term or epoch that it knows, if the protocol has them.
-    pub term: Option<u64>,
+    /// Such as `term 2` or `epoch 2`, if the protocol has them. There is none before the first election.
+    pub term: Option<String>,
     pub badge: String,
     /// Including the message that is being served.
     pub queue: usize,
@@ -464,14 +464,14 @@ fn node_mark(run: &Run, watched: Key, node: &NodeFrame) -> NodeMark {
     // A crashed node may still have this on its disk, but it leads nobody.
     let leads = node.replica.leads && node.status != Status::Down;
     let leading = if leads { texts::AND_LEADS } else { "" };
-    let term = node.replica.term.map_or_else(String::new, texts::in_term);
+    let term = node.replica.term.map_or_else(String::new, |term| format!(", {}", run.term_words(term)));
     let spoken = texts::spoken_node(name, &badge, leading, &term, &holds, &waiting);
     NodeMark {
         status: node.status,
         value,
         hues: held.iter().take(COLOURED).map(|held| run.versions.hue(held.op)).collect(),
         leads,
-        term: node.replica.term,
+        term: node.replica.term.filter(|term| *term > 0).map(|term| run.term_words(term)),
         badge,
         queue: node.queue,
         ..mark(spoken)

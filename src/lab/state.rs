@@ -18,7 +18,7 @@ use crate::geometry::Size;
 use crate::guided::Chapter;
 use crate::headline::Word;
 use crate::histories::Histories;
-use crate::homework::Homework;
+use crate::homework::{self, Homework};
 use crate::models::Models;
 use crate::panel::Panel;
 use crate::plan::Plan;
@@ -258,6 +258,8 @@ impl Lab {
         if let Some(list) = stored(present::STORED) {
             self.present.remember(&list);
         }
+        self.work.homework.stored = stored(homework::ANSWERS).unwrap_or_default();
+        self.recall_answers();
     }
 
     pub fn choose_theme(&mut self, theme: Theme) {

@@ -134,6 +134,8 @@ texts! {
     BACK_IN_THE_LAB = "Back in the lab";
     presented(title, number, of) = "{title}, run {number} of {of}";
     OUTCOME_IS_SHOWN = "The outcome is shown, and the run goes on";
+    YOUR_SOLUTIONS = "Your solutions";
+    WHICH_SOLUTION = "All three solve the task. Who waits longest for a write? And which site can each of them do without?";
     LAST_RUN = "That was the last run";
 
     // Two runs side by side

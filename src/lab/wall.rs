@@ -1,9 +1,10 @@
-//! Views for the back row: the logs of all nodes below each other, and the keys with those that have moved.
+//! Views for the back row: the logs of all nodes below each other, their timers and votes, and the keys with those that have moved.
 
 use std::f64::consts::TAU;
 
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Span;
 
 use crate::data::log::{Logs, Page, State};
 use crate::geometry::Point;
@@ -17,13 +18,30 @@ use crate::texts;
 const LOGS: usize = 7;
 const ENTRIES: usize = 10;
 
-pub struct Log {
+/// What a node's row begins with.
+pub struct Head {
     pub node: String,
     /// Empty without sites.
     pub site: String,
     pub role: &'static str,
-    pub term: Option<u64>,
+    /// Such as `term 2`.
+    pub term: Option<String>,
     pub side: Option<u8>,
+}
+
+pub struct Voter {
+    pub head: Head,
+    pub is_down: bool,
+    pub leads: bool,
+    /// What is left of its election timer, also as a share of the longest, and whether it still hears the leader.
+    pub timer: Option<(Span, f64, bool)>,
+    pub voted_for: Option<(NodeId, String)>,
+    /// The votes that have reached it, and how many win.
+    pub votes: Option<(u32, u32)>,
+}
+
+pub struct Log {
+    pub head: Head,
     /// `None` where it has no entry.
     pub cells: Vec<Option<Cell>>,
 }
@@ -54,6 +72,16 @@ fn listed(run: &Run) -> Vec<&NodeFrame> {
     run.frame.nodes.iter().take(LOGS).collect()
 }
 
+fn head(run: &Run, node: &NodeFrame) -> Head {
+    Head {
+        node: run.names.node(node.id).to_owned(),
+        site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
+        role: if node.status == Status::Down { texts::runs::CRASHED } else { node.replica.role },
+        term: node.replica.term.map(|term| run.term_words(term)),
+        side: run.side_of(node.id.into()),
+    }
+}
+
 impl Lab {
     pub(crate) fn note_the_beginning(&mut self) {
         self.on_each_side(|lab| {
@@ -81,16 +109,32 @@ impl Lab {
                     is_doomed: state == State::Doomed && !self.present.hides(),
                 })
             });
-            Log {
-                node: run.names.node(node.id).to_owned(),
-                site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
-                role: if node.status == Status::Down { texts::runs::CRASHED } else { node.replica.role },
-                term: node.replica.term,
-                side: run.side_of(node.id.into()),
-                cells: cells.collect(),
-            }
+            Log { head: head(run, node), cells: cells.collect() }
         });
         (from + 1, all.collect())
+    }
+
+    /// Empty if the protocol has no elections.
+    pub fn wall_voters(&self) -> Vec<Voter> {
+        let run = &self.run;
+        let voter = |node: &NodeFrame| {
+            let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
+            let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
+                let due = run.session.machine().timer_due_at(timer)?;
+                // The timer of a paused node is overdue.
+                let left = due.since(run.session.now().min(due));
+                Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))
+            });
+            Some(Voter {
+                head: head(run, node),
+                is_down,
+                leads: node.replica.leads && !is_down,
+                timer,
+                voted_for: ballot.voted_for.map(|node| (node, run.names.node(node).to_owned())),
+                votes: ballot.votes,
+            })
+        };
+        listed(run).into_iter().filter_map(voter).collect()
     }
 
     /// `None` if the data isn't sharded.

@@ -178,6 +178,7 @@ impl Component for App {
                     buttons={self.buttons(scenes)}
                     is_first={scene.slug == scenes[0].slug}
                     card={if player.is_over() { scene.card.clone() } else { String::new() }}
+                    is_through={player.is_through()}
                     press={link.callback(Msg::Press)}
                     why={(player.is_over() && !scene.why.is_empty()).then(|| link.callback(|()| Msg::Why))}
                     after={if player.is_over() { scene.after.clone() } else { String::new() }}
@@ -282,13 +283,7 @@ impl App {
         let is_free = browser::let_go_of_focus(matches!(name.as_str(), "PageDown" | "ArrowRight"));
         let goes_on = matches!(name.as_str(), "PageDown" | "ArrowRight")
             || is_free && matches!(name.as_str(), "Enter" | " ");
-        let main = buttons.iter().rev().find(|button| button.main).map(|button| button.press);
-        let main = main
-            .or(self.player.cable_to_cut().map(|_| Press::Go))
-            // A class has bet by a show of hands.
-            .or(self.player.can_bet().then_some(Press::Go))
-            .or(buttons.is_empty().then_some(Press::Spend))
-            .filter(|_| goes_on);
+        let main = self.player.onward().filter(|_| goes_on);
         if let Some(press) = number.map(|button| button.press).or(main) {
             key.prevent_default();
             link.send_message(Msg::Press(press));

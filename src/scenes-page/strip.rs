@@ -19,6 +19,9 @@ pub(crate) struct Props {
     pub(crate) is_first: bool,
     #[prop_or_default]
     pub(crate) card: String,
+    /// Tells `static/wall.js` that a presentation can go on.
+    #[prop_or_default]
+    pub(crate) is_through: bool,
     #[prop_or_default]
     pub(crate) press: Callback<Press>,
     /// Opens the explanation, if there is one.
@@ -51,7 +54,7 @@ pub(crate) fn Strip(props: &Props) -> Html {
         .clone()
         .map(|why| html! { <button onclick={move |_| why.emit(())}>{ texts::WHY }</button> });
     html! {
-        <section class="strip">
+        <section class="strip" data-through={props.is_through.then_some("true")}>
             if !props.card.is_empty() {
                 <p class="card">{ props.card.clone() }</p>
             }

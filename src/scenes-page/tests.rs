@@ -89,6 +89,7 @@ fn the_pages_hold_what_is_seen_before_their_programs_run() {
 fn names_have_their_colours_and_buttons_their_words() {
     let scene = Rc::clone(&scenes()[0]);
     let strip = render::<Strip>(crate::strip::Props {
+        is_through: false,
         sentence: "Both, Ada and Chie.".to_owned(),
         people: scene.people.iter().map(|person| person.name.clone()).collect(),
         buttons: vec![netsplit_scenes::Button {

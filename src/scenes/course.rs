@@ -52,11 +52,12 @@ fn lesson(fields: &mut Fields<'_>, places: &Places) -> String {
     let (title, says) = (words(fields, "title"), words(fields, "says"));
     let (slides, notes): (Vec<Slide>, String) =
         tables(fields, "questions", |fields| question(fields, places)).into_iter().unzip();
-    let more = tables(fields, "see", |fields| {
-        let see = places.see(fields)?;
+    let seen = tables(fields, "see", |fields| places.see(fields));
+    let more = seen.iter().map(|see| {
         let page = if see.address.starts_with('#') { "theatre.html" } else { "" };
-        Some(format!("<li><a href=\"{page}{}\">{}</a></li>", see.address, escaped(&see.say)))
+        format!("<li><a href=\"{page}{}\">{}</a></li>", see.address, escaped(&see.say))
     });
+    let whole: Vec<Slide> = slides.iter().cloned().chain(seen.iter().filter_map(Slide::of_place)).collect();
     let exercises = tables(fields, "exercises", |fields| {
         let (ask, solution) = (words(fields, "ask"), words(fields, "solution"));
         Some(format!("<li>{ask}<details><summary>{}</summary>{solution}</details></li>", texts::SOLUTION))
@@ -65,12 +66,13 @@ fn lesson(fields: &mut Fields<'_>, places: &Places) -> String {
         |slides: &[Slide], says: &str| format!("<a href=\"lab.html#/present/{}\">{says}</a>", write(slides));
     format!(
         "<section><h2>{title}</h2><p>{says}</p><p class=\"starts\">{}{}</p>\n<details><summary>{}</summary>{notes}\
-         <h3>{}</h3><ul>{}</ul><ol>{}</ol></details></section>\n",
+         <h3>{}</h3><ul>{}</ul><p>{}</p><ol>{}</ol></details></section>\n",
         start(&slides[..slides.len().min(1)], texts::FIVE_MINUTES),
         start(&slides, texts::TWENTY_MINUTES),
         texts::NOTES_AND_EXERCISES,
         texts::FOR_A_WHOLE_LECTURE,
-        more.concat(),
+        more.collect::<String>(),
+        start(&whole, texts::WITH_SCENES),
         exercises.concat(),
     )
 }
@@ -126,8 +128,6 @@ fn question(fields: &mut Fields<'_>, places: &Places) -> Option<(Slide, String)>
         texts::OFTEN_WRONG
     );
     answers.resize(ANSWERS, String::new());
-    Some((
-        Slide { code, title: title?, question, answers: answers.try_into().ok()?, right: Some(right), view },
-        notes,
-    ))
+    let (title, answers) = (title?, answers.try_into().ok()?);
+    Some((Slide { code, title, question, answers, right: Some(right), view, ..Slide::default() }, notes))
 }

@@ -123,12 +123,12 @@ impl Guide {
     pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<Turn>, Vec<Problem>> {
         let beat = &scene.beats[self.beat];
         match press {
-            Press::Go if self.waits && !matches!(beat.cue, Cue::Bet(_) | Cue::Try) => self.play(scene),
-            Press::Go if self.ended && self.beat + 1 < scene.beats.len() => self.next(scene),
-            Press::Answer(answer) if self.waits && matches!(beat.cue, Cue::Bet(_)) => {
-                self.bet = Some(answer);
+            Press::Go | Press::Answer(_) if self.waits && matches!(beat.cue, Cue::Bet(_)) => {
+                self.bet = if let Press::Answer(answer) = press { Some(answer) } else { None };
                 if beat.act.lasts == Span::ZERO { self.next(scene) } else { self.play(scene) }
             }
+            Press::Go if self.waits && beat.cue != Cue::Try => self.play(scene),
+            Press::Go if self.ended && self.beat + 1 < scene.beats.len() => self.next(scene),
             Press::Try(option) if beat.cue == Cue::Try && (self.waits || self.ended) => {
                 self.tried.push(option);
                 self.play(scene)

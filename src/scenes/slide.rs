@@ -1,19 +1,24 @@
-//! A run in a list for a class, and the list as it is stored and shared.
+//! An entry of a list for a class, and the list as it is stored and shared.
 //!
-//! Runs are joined by `,` and their fields by `~`: link, title and question. That is all of form 1. Form 2 goes on with its
-//! number, the view, the number of the right answer, and the answers. Words are percent-encoded (RFC 3986), so that the list can
-//! end an address.
+//! Entries are joined by `,` and their fields by `~`: code, title and question. That is all of form 1. Form 2 goes on with its
+//! number, the view, the number of the right answer, and the answers. Form 3 adds what is hidden and the speed, and has the
+//! codes that are not one or two runs. Words are percent-encoded (RFC 3986), so that the list can end an address.
 
-use netsplit_scenario::link::percent_encoded;
+use netsplit_scenario::link::{self, Shared, percent_encoded};
+use netsplit_sim::time::{Span, Time};
+
+use crate::terms::See;
 
 /// As many as a hand shows at a glance.
 pub const ANSWERS: usize = 3;
 /// The most characters of a title, a question or an answer.
 pub const WORDS: usize = 200;
+const SCENE: &str = "scene.";
+const GUIDED: &str = "guided.";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slide {
-    /// The payload of its link. A comparison has two, joined by `!`.
+    /// The payloads of up to three links, joined by `!`; or `scene.` or `guided.` and a name.
     pub code: String,
     pub title: String,
     pub question: String,
@@ -22,6 +27,21 @@ pub struct Slide {
     /// Its place among the answers.
     pub right: Option<usize>,
     pub view: View,
+    pub hidden: Hidden,
+    /// How much of the run passes in a second. Without it, the wall chooses.
+    pub speed: Option<Span>,
+}
+
+/// What a code stands for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind<'a> {
+    /// One, or two in a comparison.
+    #[default]
+    Runs,
+    /// Three clusters in a table.
+    Three,
+    Scene(&'a str),
+    Guided(&'a str),
 }
 
 /// What the wall shows of a run.
@@ -31,13 +51,23 @@ pub enum View {
     Cluster,
     Logs,
     Keys,
+    Votes,
+}
+
+/// What the class doesn't see until the reveal.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Hidden {
+    #[default]
+    Outcome,
+    Run,
+    Nothing,
 }
 
 impl View {
-    pub const ALL: [Self; 3] = [Self::Cluster, Self::Logs, Self::Keys];
+    pub const ALL: [Self; 4] = [Self::Cluster, Self::Logs, Self::Keys, Self::Votes];
 
     pub fn name(self) -> &'static str {
-        ["cluster", "logs", "keys"][self as usize]
+        ["cluster", "logs", "keys", "votes"][self as usize]
     }
 
     pub fn find(name: &str) -> Option<Self> {
@@ -45,21 +75,67 @@ impl View {
     }
 }
 
+impl Hidden {
+    pub const ALL: [Self; 3] = [Self::Outcome, Self::Run, Self::Nothing];
+
+    pub fn name(self) -> &'static str {
+        ["outcome", "run", "nothing"][self as usize]
+    }
+
+    pub fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|hidden| hidden.name() == name)
+    }
+}
+
 impl Slide {
+    /// For the code or the address of a scene or a guided run.
+    pub fn of_scene(address: &str, title: String) -> Option<Self> {
+        let code = [(SCENE, "#/scene/"), (GUIDED, "#/chapter/1/")].into_iter().find_map(|(kind, path)| {
+            let name = address.strip_prefix(kind).or(address.split_once(path).map(|(_, name)| name))?.trim();
+            let is_name =
+                name.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_".contains(&letter));
+            (is_name && !name.is_empty()).then(|| format!("{kind}{name}"))
+        })?;
+        Some(Self { code, title, ..Self::default() })
+    }
+
+    /// For a place in the index or in a lesson's notes. A run plays from its start to that moment, which is a bookmark.
+    pub fn of_place(see: &See) -> Option<Self> {
+        Self::of_scene(&see.address, see.say.clone()).or_else(|| {
+            let scenario = link::decode(&see.address).ok()?.scenario;
+            let title = scenario.title.clone();
+            let code = link::encode(&Shared { scenario, until: Time::ZERO, hash: None }).ok()?;
+            Some(Self { code, title, hidden: Hidden::Nothing, ..Self::default() })
+        })
+    }
+
+    pub fn kind(&self) -> Kind<'_> {
+        let runs = if self.code.split('!').count() > 2 { Kind::Three } else { Kind::Runs };
+        let scene = self.code.strip_prefix(SCENE).map(Kind::Scene);
+        scene.or(self.code.strip_prefix(GUIDED).map(Kind::Guided)).unwrap_or(runs)
+    }
+
     pub fn has_bet(&self) -> bool {
         self.answers.iter().any(|answer| !answer.is_empty())
     }
 }
 
-/// Each run in the oldest form that holds it.
+/// Each entry in the oldest form that holds it.
 pub fn write(list: &[Slide]) -> String {
     let one = |slide: &Slide| {
         let mut fields =
             vec![slide.code.clone(), percent_encoded(&slide.title), percent_encoded(&slide.question)];
-        if slide.has_bet() || slide.view != View::Cluster {
+        let is_3 = slide.kind() != Kind::Runs
+            || slide.view == View::Votes
+            || slide.hidden != Hidden::Outcome
+            || slide.speed.is_some();
+        if is_3 || slide.has_bet() || slide.view != View::Cluster {
             let right = slide.right.map_or(0, |place| place + 1);
-            fields.push(format!("2~{}~{right}", slide.view.name()));
+            fields.push(format!("{}~{}~{right}", if is_3 { 3 } else { 2 }, slide.view.name()));
             fields.extend(slide.answers.iter().map(|answer| percent_encoded(answer)));
+        }
+        if is_3 {
+            fields.push(format!("{}~{}", slide.hidden.name(), slide.speed.map_or(0, |speed| speed.0)));
         }
         fields.join("~")
     };

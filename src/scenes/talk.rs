@@ -210,6 +210,25 @@ impl<'a> Talk<'a> {
         buttons
     }
 
+    /// What a clicker presses, of these buttons or on the stage. It skips a bet, since a class bets with its hands.
+    pub fn onward(&self, buttons: &[Button]) -> Option<Press> {
+        let main = buttons.iter().rev().find(|button| button.main);
+        let button = main.or_else(|| buttons.iter().find(|button| matches!(button.press, Press::Try(_))));
+        let cue = if matches!(self.on().cue, Cue::Spend(_)) { Press::Spend } else { Press::Go };
+        button.map(|button| button.press).or(self.waits.then_some(cue))
+    }
+
+    /// Whether a clicker has nothing more to show here.
+    pub fn is_through(&self, buttons: &[Button]) -> bool {
+        self.is_over() && self.onward(buttons).is_none_or(|press| press == Press::Next)
+    }
+
+    /// Whether the time to bet is over, with or without an answer.
+    pub fn is_past_bet(&self) -> bool {
+        let begun = &self.scene.beats[..self.beat + usize::from(!self.waits)];
+        begun.iter().any(|beat| matches!(beat.cue, Cue::Bet(_)))
+    }
+
     /// A button for each setting that was not tried.
     fn settings(&self) -> Vec<Button> {
         let options = self.scene.knobs.iter().flat_map(|knob| &knob.options).enumerate();

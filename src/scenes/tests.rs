@@ -49,6 +49,22 @@ fn scenes() -> Vec<Rc<Scene>> {
     scenes.flat_map(|scene| [Rc::clone(&scene)].into_iter().chain(scene.play.clone())).collect()
 }
 
+#[test]
+fn a_clicker_alone_leads_through_every_scene() {
+    for scene in scenes().into_iter().filter(|scene| !scene.is_play) {
+        let mut player = Player::new(Rc::clone(&scene), &ALL);
+        for step in 0.. {
+            assert!(step < 200, "{} is stuck at {:?}", scene.slug, player.sentence());
+            player.tick(30.0);
+            match player.onward() {
+                _ if player.is_through() => break,
+                Some(press) => player.press(press),
+                None => {}
+            }
+        }
+    }
+}
+
 /// Plays a scene to its end. Where there is a choice, `choice` says which; `look` is called all the time.
 fn play(scene: &Rc<Scene>, choice: usize, mut look: impl FnMut(&Player)) -> Player {
     let mut player = Player::new(Rc::clone(scene), &ALL);

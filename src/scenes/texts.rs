@@ -137,6 +137,7 @@ texts! {
 
 // Ready lessons, and what can be wrong with one.
 texts! {
+    WITH_SCENES = "Present the questions and all of these";
     FIVE_MINUTES = "5 minutes: one question";
     TWENTY_MINUTES = "20 minutes: all questions";
     NOTES_AND_EXERCISES = "Your notes, with the answers, and exercises";
@@ -147,6 +148,6 @@ texts! {
     at_most_characters(most) = "a text of at most {most} characters";
     TWO_OR_THREE = "a list of two or three answers";
     THE_RIGHT_ONE = "the number of the right answer, from 1";
-    A_VIEW = "cluster, logs or keys";
+    A_VIEW = "cluster, logs, keys or votes";
     STOP_TOO_EARLY = "expected a moment after the beginning, and after the stop before";
 }

@@ -30,7 +30,7 @@ writeFileSync(join(folder, 'netsplit.html'), `<!DOCTYPE html>
 <html lang="en">
 <head>
   <meta charset="utf-8">
-  <meta http-equiv="Content-Security-Policy" content="default-src blob:; script-src '${digest(script)}' blob: 'wasm-unsafe-eval'; img-src data: blob:; object-src 'none'; base-uri 'none'; form-action 'none'">
+  <meta http-equiv="Content-Security-Policy" content="default-src blob:; script-src '${digest(script)}' blob: 'wasm-unsafe-eval'; img-src data: blob:; frame-src 'self' file:; object-src 'none'; base-uri 'none'; form-action 'none'">
   <meta name="viewport" content="width=device-width, initial-scale=1">
   <meta name="color-scheme" content="light dark">
   <title>Netsplit</title>

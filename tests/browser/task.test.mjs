@@ -1,4 +1,4 @@
-// An assignment from end to end: set, solved in three ways, and marked with a cheat among eighty answers.
+// An assignment from end to end: set, solved in three ways, and marked with two cheats among eighty answers.
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -22,17 +22,21 @@ async function saved(page, name) {
   return readFileSync(await file.path(), 'utf8');
 }
 
-/** Three solutions, and a cheat who brings a client nearer. */
+/** Three solutions by 26 students each, and a cheat who brings a client nearer. */
 async function solve(link) {
   const page = await open(link);
   await page.waitForSelector('[data-solved="false"]');
   await control(page, 'hand-in').locator('summary').click();
-  await control(page, 'student').pressSequentially('NAME', { delay: 50 });
   const tokens = [];
-  const handIn = async (state) => {
+  const handIn = async (state, students = 26) => {
     await settled(page);
     await page.waitForSelector(state);
-    tokens.push(await control(page, 'token').inputValue());
+    for (let count = 0; count < students; count++) {
+      const name = `s${tokens.length}`;
+      await control(page, 'student').fill(name);
+      await page.waitForFunction((name) => document.querySelector('[data-control="token"]')?.value.includes(`:${name}:`), name);
+      tokens.push(await control(page, 'token').inputValue());
+    }
   };
   const choose = async (word, choice) => {
     await page.click(`#word-${word}`);
@@ -52,7 +56,7 @@ async function solve(link) {
   await toLondon('[data-node="n5"]');
   await handIn('[data-solved="true"]');
   await toLondon('[data-client="Chie"]');
-  await handIn('.task .refused');
+  await handIn('.task .refused', 1);
   assert.deepEqual(await accessibilityProblems(page), []);
   assertClean(page);
   await closePage(page);
@@ -64,22 +68,32 @@ test('a task is set in three presses, and eighty answers are marked in one paste
   for (const name of ['more', 'present', 'set-task']) await control(page, name).click();
   const link = await control(page, 'task-link').inputValue();
   const tokens = await solve(link);
-  const answers = Array.from({ length: 80 }, (_, n) => tokens[n === 41 ? 3 : n % 3].replace('NAME', `s${n}`)).join('\n');
+  const answers = [...tokens, tokens[0].replace(':s0:', ':friend:')].join('\n');
   await control(page, 'answers').fill(answers);
-  assert.equal(await page.locator('[data-marked]').innerText(), '79 of 80 solved it');
+  await page.waitForSelector('[data-marked]');
+  await page.reload();
+  assert.equal(await page.locator('[data-marked]').innerText(), '78 of 80 solved it');
+  assert.match(await page.locator('[data-way]:has-text("friend")').innerText(), /edited/);
   assert.equal(await page.locator('[data-way][data-reached="true"]').count(), 3);
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'answers.txt');
   writeFileSync(file, answers);
   assert.equal(await saved(page, 'marks-csv'), netsplit('mark', link, file));
 
-  await page.locator('[data-way][data-reached="false"]').getByText('s41').click();
+  await page.locator('[data-way][data-reached="false"]').getByText('s78').click();
   await page.waitForSelector('[data-site="Tokyo"]', { state: 'detached' });
   await control(page, 'share').click();
   const handout = await saved(page, 'handout');
   assert.ok(handout.includes(`href="${link}"`) && handout.includes('Tokyo'), 'it has the task, and nobody’s answer');
   await control(page, 'share-close').click();
   await control(page, 'marks-show').click();
-  await page.waitForSelector('[data-entry="2"]');
+  await control(page, 'present-list').click();
+  await page.waitForSelector('.wall-solutions [data-ticket="3"]');
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-step="asked"]');
+  assert.equal(await page.locator('[data-goes-on]').count(), 0);
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-goes-on="false"]');
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /friend/);
   assertClean(page);
   await closePage(page);
 });

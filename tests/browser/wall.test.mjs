@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from './harness.mjs';
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from './harness.mjs';
 import { control, settled } from './lab.mjs';
 
 const site = useSite();
@@ -42,7 +42,7 @@ async function give(page) {
   return page.locator('[data-right="true"] span').innerText();
 }
 
-test('Raft over three continents, its logs, and a reload that gives nothing away', async () => {
+test('Raft over three continents, its logs and votes, and a reload that gives nothing away', async () => {
   const page = await prepare('Consensus');
   assert.match(await give(page), /Virginia and London/);
   await page.keyboard.press('PageDown');
@@ -57,6 +57,11 @@ test('Raft over three continents, its logs, and a reload that gives nothing away
   await page.reload();
   await page.waitForSelector('[data-step="hidden"]');
   await uncommitted.nth(5).waitFor();
+  await give(page);
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('.wall-votes');
+  assert.equal(await page.locator('.wall-votes .timer rect').count(), 4);
+  assert.match(await give(page), /Nobody/);
   await closePage(page);
 });
 
@@ -74,6 +79,34 @@ test('ring against modulo: the keys that moved are drawn and counted', async () 
   const [ring, modulo] = (await page.locator('.wall-moved').allInnerTexts()).map((words) => Number.parseInt(words));
   assert.ok(ring > 0 && modulo > 2 * ring, `${ring} and ${modulo}`);
   assert.equal(await page.locator('.wall-keys .moved').count(), ring + modulo);
+  await closePage(page);
+});
+
+test('the clicker leads through a scene and a guided run to a term, also after a reload', async () => {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
+  await control(page, 'present').click();
+  for (const address of ['#/scene/news', '#/chapter/1/the-card', '#/term/raft']) {
+    await control(page, 'present-offers').selectOption(address);
+    await control(page, 'present-offer-add').click();
+  }
+  await page.keyboard.press('F5');
+  const scene = page.frameLocator('.wall-scene iframe');
+  // The keys work wherever the focus is.
+  await scene.locator('.stage').click({ position: { x: 1, y: 1 } });
+  const clickTo = async (place) => {
+    while (!(await page.locator('.present-place').innerText()).startsWith(place)) {
+      await page.keyboard.press('PageDown');
+      await settled(page);
+    }
+  };
+  await hurry(page.frame('netsplit-wall'), 30);
+  await clickTo('2');
+  await page.reload();
+  await page.waitForSelector('[data-lesson="the-card"] [data-step]');
+  assert.deepEqual(await illegible(page), []);
+  await clickTo('3');
+  assert.match(await page.locator('.present-question').innerText(), /elected leader/);
+  assertClean(page);
   await closePage(page);
 });
 

@@ -19,7 +19,7 @@ use crate::texts;
 /// The moments of every trial. Marks that were given depend on them, so they belong to form 1.
 const CUT_OFF: Time = Time(3_000_000_000);
 const DESTROYED: Time = Time(5_000_000_000);
-const MEASURED: [Time; 2] = [Time(8_000_000_000), Time(14_000_000_000)];
+pub(super) const MEASURED: [Time; 2] = [Time(8_000_000_000), Time(14_000_000_000)];
 /// For all trials of one cluster, so that no answer holds up the marking for long.
 const EVENTS: u64 = 5_000_000;
 
@@ -115,7 +115,7 @@ pub fn admitted(terms: &Terms, start: &Scenario, run: Scenario) -> Result<Scenar
 }
 
 /// What is lost in each run of a trial: its name, and its machines.
-fn accidents(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<NodeId>)> {
+pub(super) fn accidents(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<NodeId>)> {
     match trial {
         Trial::Calm => vec![("", Vec::new())],
         Trial::AnySite if !scenario.sites.is_empty() => scenario
@@ -129,7 +129,7 @@ fn accidents(trial: Trial, scenario: &Scenario) -> Vec<(&str, Vec<NodeId>)> {
     }
 }
 
-fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
+pub(super) fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
     let mut scenario = scenario.clone();
     let all = (0..scenario.nodes.len() as u16).map(NodeId);
     let sides = [true, false].map(|is_lost| {

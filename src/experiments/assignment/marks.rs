@@ -9,7 +9,8 @@ use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
 use super::guessing::guess;
-use super::judge::{Reached, admitted, judge, solves};
+use super::judge::{Reached, admitted, judge, settled, solves};
+use super::token::Token;
 use super::{Assignment, Terms, open};
 use crate::texts;
 
@@ -27,16 +28,22 @@ pub struct Mark {
 pub struct Marker {
     terms: Terms,
     start: Scenario,
+    wants_check: bool,
     known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
 }
 
 impl Marker {
     pub fn new(assignment: Assignment) -> Result<Self, String> {
-        Ok(Self { start: open(&assignment.start)?, terms: assignment.terms, known: Vec::new() })
+        let Assignment { terms, start, wants_check } = assignment;
+        Ok(Self { start: open(&start)?, terms, wants_check, known: Vec::new() })
     }
 
-    pub fn mark(&mut self, name: String, link: &str) -> Mark {
-        match open(link) {
+    pub fn mark(&mut self, token: &Token) -> Mark {
+        let name = token.name.clone();
+        match open(&token.link) {
+            Ok(run) if token.is_edited(self.wants_check) => {
+                Mark { name, link: link_of(run), way: Vec::new(), judged: Err(texts::EDITED.to_owned()) }
+            }
             Ok(run) => self.mark_run(name, run),
             Err(why) => {
                 Mark { name, link: String::new(), way: Vec::new(), judged: Err(texts::cant_be_replayed(why)) }
@@ -49,8 +56,7 @@ impl Marker {
     }
 
     fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
-        let link = link::encode(&link::Shared { scenario: run.clone(), until: Time::ZERO, hash: None })
-            .unwrap_or_default();
+        let link = link_of(run.clone());
         let own = match admitted(&self.terms, &self.start, run) {
             Ok(own) => own,
             Err(why) => return Mark { name, link, way: Vec::new(), judged: Err(why) },
@@ -63,17 +69,27 @@ impl Marker {
     }
 }
 
-/// The idea of a solution: its protocol, its choices and its placement. Times are tuning.
-fn way(own: &Scenario) -> Vec<String> {
-    let mut way: Vec<String> = netsplit_protocols::find(&own.protocol.name)
+fn link_of(scenario: Scenario) -> String {
+    link::encode(&link::Shared { scenario, until: Time::ZERO, hash: None }).unwrap_or_default()
+}
+
+/// The protocol of a solution, and its choices. Times are tuning.
+pub(super) fn idea(own: &Scenario) -> Vec<String> {
+    let mut idea: Vec<String> = netsplit_protocols::find(&own.protocol.name)
         .map(|entry| (entry.about)().title.to_owned())
         .into_iter()
         .collect();
-    way.extend(own.protocol.parameters.iter().filter_map(|(id, value)| match value {
+    idea.extend(own.protocol.parameters.iter().filter_map(|(id, value)| match value {
         ParameterValue::Count(count) => Some(format!("{id} = {count}")),
         ParameterValue::Choice(choice) => Some(format!("{id} = {choice}")),
         ParameterValue::Time(_) => None,
     }));
+    idea
+}
+
+/// Its idea and its placement.
+fn way(own: &Scenario) -> Vec<String> {
+    let mut way = idea(own);
     let sites = own.site_ids().map(|site| (own.nodes_at(site).count(), &own.sites[site.index()].name));
     way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::machines_in(count, name)));
     way.extend(
@@ -90,6 +106,11 @@ impl Mark {
     /// The numbers of the goals that it didn't reach, from 1.
     pub fn missed(&self) -> impl Iterator<Item = usize> {
         (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| !goal.holds).map(|(number, _)| number)
+    }
+
+    /// The link of its cluster alone, without a title or a note in which a student may have signed it.
+    pub fn nameless(&self) -> Option<String> {
+        Some(link_of(Scenario { title: String::new(), ..settled(open(&self.link).ok()?, false) }))
     }
 
     /// How it was solved or tried, or why it doesn't count.

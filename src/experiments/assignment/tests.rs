@@ -10,6 +10,7 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 
 use super::marks::{Mark, Marker, by_way, csv, most_different};
+use super::token::Token;
 use super::*;
 
 fn code(scenario: Scenario) -> String {
@@ -40,7 +41,7 @@ fn task() -> Assignment {
 }
 
 fn mark(task: Assignment, run: Scenario) -> Mark {
-    Marker::new(task).expect("it opens").mark(String::new(), &code(run))
+    Marker::new(task).expect("it opens").mark(&Token::new("", &code(run)))
 }
 
 fn reached(task: Assignment, run: Scenario) -> Vec<bool> {
@@ -101,15 +102,17 @@ fn a_class_is_marked_from_any_text() {
     ]
     .map(code);
     let mut text: String = (0..78)
-        .map(|n| format!("{n};\"<p>Mine: {}</p>\"\r\n", token(&format!("Kovač, {n}"), &ways[n % 4])))
+        .map(|n| format!("{n};\"<p>Mine: {}</p>\"\r\n", Token::new(&format!("Kovač, {n}"), &ways[n % 4])))
         .collect();
-    text += &token("=1+1", &ways[0][..90]);
-    text += &token("Wrapped", &format!("{}\r\n> {}", &ways[1][..70], &ways[1][70..]));
+    text += &Token::new("=1+1", &ways[0][..ways[0].len() / 2]).to_string();
+    text += &Token::new("Wrapped", &ways[1])
+        .to_string()
+        .replace(&ways[1][..20], &format!("{}\r\n> ", &ways[1][..20]));
     let mut marker =
         Marker::new(Assignment::read(&format!("https://x/lab.html#/task/{}", task().code())).expect("whole"))
             .expect("it opens");
     let marks: Vec<Mark> =
-        tokens(&text).expect("there").into_iter().map(|(name, link)| marker.mark(name, &link)).collect();
+        Token::all_in(&text).expect("there").iter().map(|token| marker.mark(token)).collect();
     let groups: Vec<_> = by_way(&marks).iter().map(|way| (way.len(), way[0].is_solved())).collect();
     assert_eq!(groups, [(21, true), (20, true), (19, true), (19, false), (1, false)]);
     assert_eq!(
@@ -122,6 +125,43 @@ fn a_class_is_marked_from_any_text() {
             && table.contains("\n\"'=1+1\",0,0,"),
         "{table}"
     );
+}
+
+#[test]
+fn an_edited_token_does_not_count_and_an_old_task_takes_old_tokens() {
+    let link = code(in_london(cluster("raft", &[])));
+    let (own, old) = (Token::new("Ana", &link).to_string(), format!("netsplit:1:Bo:{link}:"));
+    let text = [own.clone(), own.replace(":Ana:", ":Bo:"), old].join("\n");
+    let tokens = Token::all_in(&text).expect("there");
+    assert_eq!(tokens.iter().map(Token::to_string).collect::<Vec<_>>().join("\n"), text);
+    for (wants_check, expected) in [(true, [true, false, false]), (false, [true, false, true])] {
+        let task = Assignment::read(&Assignment { wants_check, ..task() }.code()).expect("whole");
+        let mut marker = Marker::new(task).expect("it opens");
+        let marks: Vec<Mark> = tokens.iter().map(|token| marker.mark(token)).collect();
+        assert_eq!(marks.iter().map(Mark::is_solved).collect::<Vec<_>>(), expected);
+        assert_eq!(marks[1].how(), texts::EDITED);
+    }
+}
+
+#[test]
+fn check_letters_stay_the_same_for_ever() {
+    assert_eq!(
+        Token::new("Ana Kovač", "2.any-link").to_string(),
+        "netsplit:2:Ana%20Kova%C4%8D:2.any-link:9fc23af3:"
+    );
+}
+
+#[test]
+fn the_loss_of_a_site_tells_solutions_apart() {
+    let [spread, near] = [cluster("raft", &[]), in_london(cluster("raft", &[]))]
+        .map(|cluster| contrast::solution(&code(cluster)).expect("it opens"));
+    let sites = |of: &contrast::Solution| -> Vec<_> {
+        of.sites.iter().map(|site| (site.machines, site.writes_without)).collect()
+    };
+    assert_eq!(sites(&spread), [(1, Some(true)); 3]);
+    assert_eq!(sites(&near), [(2, Some(false)), (1, Some(true))]);
+    let in_london = |of: &contrast::Solution| of.writes[1].1.expect("Bo writes");
+    assert!(in_london(&near) < in_london(&spread) / 2.0);
 }
 
 #[test]

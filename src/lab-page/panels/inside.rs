@@ -52,7 +52,7 @@ fn role(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
     html! {
         <li><button type="button" class="text" onclick={live.press(move |lab| lab.look_into(Some(id)))}>
             <b>{ lab.run().names.node(id).to_owned() }</b>{ " " }{ crown(node) }{ state_words(node) }
-            if let Some(term) = node.replica.term { <span class="unit">{ texts::role_term(term) }</span> }
+            if let Some(term) = node.replica.term { <span class="unit">{ format!(" · {}", lab.run().term_words(term)) }</span> }
         </button></li>
     }
 }
@@ -77,7 +77,7 @@ fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
         <>
             <p class="who" data-role={state.clone()}>
                 { crown(node) }<b>{ lab.run().names.node(node.id).to_owned() }</b>{ texts::IS }{ state }
-                if let Some(term) = node.replica.term { <span class="term">{ texts::term(term) }</span> }
+                if let Some(term) = node.replica.term { <span class="term">{ lab.run().term_words(term) }</span> }
             </p>
             if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
             <dl class="fields">

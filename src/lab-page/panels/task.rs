@@ -102,9 +102,10 @@ fn guesses(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
 fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
     let solved = marks.iter().filter(|mark| mark.is_solved()).count();
     let way = |way: Vec<&Mark>| {
+        let missed: Vec<String> = way[0].missed().map(|goal| goal.to_string()).collect();
         html! {
             <li data-way={way.len().to_string()} data-reached={way[0].is_solved().to_string()}>
-                <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }{ for way[0].missed().map(texts::misses_goal) }
+                <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }if !missed.is_empty() { { texts::misses_goals(missed.join(", ")) } }
                 <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, live) }</span> }) }</small>
             </li>
         }

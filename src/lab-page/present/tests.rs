@@ -27,7 +27,7 @@ fn the_panel_and_the_wall_are_drawn_at_every_step() {
     lab.list_run(Ok(link(12)));
     lab.title_listed(0, "First");
     lab.ask_class(Some(0), "What will happen?");
-    draw(&mut lab, "present", "list", "Question about run 2");
+    draw(&mut lab, "present", "list", "Question 2");
     lab.present_list();
     draw(&mut lab, "present", "hidden", "1 of 2");
     draw(&mut lab, "hidden", "hidden", "What the clients saw is hidden.");
@@ -35,7 +35,7 @@ fn the_panel_and_the_wall_are_drawn_at_every_step() {
     draw(&mut lab, "present", "asked", "Reveal");
     draw(&mut lab, "hidden", "asked", "What will happen?");
     lab.tell_on();
-    draw(&mut lab, "present", "revealed", "Next run");
+    draw(&mut lab, "present", "revealed", ">Next<");
     lab.toggle_black();
     draw(&mut lab, "present", "blank", "present-black");
     for _ in 0..3 {

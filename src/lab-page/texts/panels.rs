@@ -128,7 +128,6 @@ texts! {
     // What is inside a node.
     SHOW = "Show";
     WHOLE_CLUSTER = "the whole cluster";
-    role_term(term) = " · term {term}";
     IS = " is ";
     DISK_OF_DOWN = "It is down. This is what its disk holds.";
     DATA_IS_BELOW = "Its data is in the table below the stage.";

@@ -1,19 +1,38 @@
-//! Reads a prepared list of runs, in the forms that [`netsplit_scenes::slide`] describes.
+//! Reads a prepared list, in the forms that [`netsplit_scenes::slide`] describes.
 
 use netsplit_scenario::link::{self, percent_decoded};
-pub use netsplit_scenes::slide::{ANSWERS, Slide, View, WORDS, write};
+pub use netsplit_scenes::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
+use netsplit_sim::time::Span;
 
 use crate::route::Route;
 use crate::texts;
+use crate::units::SPEEDS;
 
 /// More runs than a class has time for.
 pub const RUNS: usize = 50;
 
+/// What the lab has open while an entry is on the wall.
 pub fn route(slide: &Slide) -> Route {
-    match slide.code.split_once('!') {
-        Some((a, b)) => Route::Compare(a.to_owned(), b.to_owned()),
-        None => Route::Run(slide.code.clone()),
+    match (slide.kind(), slide.code.split_once('!')) {
+        (Kind::Scene(_), _) => Route::Lab,
+        (Kind::Guided(name), _) => Route::Chapter { number: 1, slug: Some(name.to_owned()) },
+        (Kind::Three, Some((first, _))) => Route::Run(first.to_owned()),
+        (_, Some((a, b))) => Route::Compare(a.to_owned(), b.to_owned()),
+        (_, None) => Route::Run(slide.code.clone()),
     }
+}
+
+/// Where an entry can be seen by itself.
+pub fn address(slide: &Slide) -> String {
+    match slide.kind() {
+        Kind::Scene(name) => format!("theatre.html#/scene/{name}"),
+        _ => route(slide).print(),
+    }
+}
+
+/// From its nanoseconds, if the lab has that speed.
+pub fn speed(text: &str) -> Option<Span> {
+    text.parse().ok().map(Span).filter(|speed| SPEEDS.contains(speed))
 }
 
 /// Reads a list. Runs that can't be opened are left out, with a sentence for each.
@@ -32,7 +51,7 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
             Ok(mut slide) => {
                 match words().as_str() {
                     "" => {}
-                    "2" => {
+                    form @ ("2" | "3") => {
                         slide.view = View::find(&words()).unwrap_or_default();
                         slide.right = words()
                             .parse()
@@ -40,6 +59,10 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
                             .filter(|number| (1..=ANSWERS).contains(number))
                             .map(|number: usize| number - 1);
                         slide.answers = [(); ANSWERS].map(|()| words());
+                        if form == "3" {
+                            slide.hidden = Hidden::find(&words()).unwrap_or_default();
+                            slide.speed = speed(&words());
+                        }
                     }
                     _ => problems.push(texts::run_has_problem(place + 1, texts::NEWER_SLIDE)),
                 }
@@ -51,11 +74,14 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
     (list, problems)
 }
 
-/// An entry for a pasted link to a run or a comparison. An empty title is replaced by the scenario's.
+/// An entry for a pasted link to a run, a comparison, a scene or a guided run. An empty title is replaced by the scenario's.
 pub fn entry(address: &str, title: String, question: String) -> Result<Slide, String> {
+    if let Some(scene) = Slide::of_scene(address, title.clone()) {
+        return Ok(Slide { question, ..scene });
+    }
     let runs: Vec<&str> = match address.split_once("#/compare/") {
         Some((_, pair)) => pair.splitn(2, '/').collect(),
-        None => address.splitn(2, '!').collect(),
+        None => address.splitn(3, '!').collect(),
     };
     let (mut codes, mut own_title) = (Vec::new(), String::new());
     for run in runs.into_iter().rev() {
@@ -94,7 +120,19 @@ mod tests {
                 answers: ["a ~ b", "", "c, d"].map(str::to_owned),
                 right: Some(2),
                 view: View::Logs,
+                ..Slide::default()
             },
+            Slide {
+                code: code(1),
+                title: "Slowly".to_owned(),
+                view: View::Votes,
+                hidden: Hidden::Run,
+                speed: Some(SPEEDS[9]),
+                ..Slide::default()
+            },
+            Slide { code: [1, 2, 3].map(code).join("!"), title: "Three".to_owned(), ..Slide::default() },
+            Slide::of_scene("https://x/theatre.html#/scene/news", "News".to_owned()).expect("a scene"),
+            Slide::of_scene("lab.html#/chapter/1/leader", "Leader".to_owned()).expect("a guided run"),
             Slide { code: code(2), title: "%41".to_owned(), ..Slide::default() },
             Slide { code: format!("{}!{}", code(3), code(4)), title: "Two".to_owned(), ..Slide::default() },
         ];
@@ -107,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn form_1_is_read_whole_and_stays_as_it_is() {
+    fn forms_1_and_2_are_read_whole_and_stay_as_they_are() {
         let old = format!("{}~A%20cut~Who%20waits%3F", code(1));
         let (list, problems) = read(&old);
         assert_eq!(
@@ -115,7 +153,9 @@ mod tests {
             ("A cut", "Who waits?", 0)
         );
         assert_eq!(write(&list), old);
-        assert_eq!(read(&format!("{old}~3~more")).1.len(), 1);
+        let second = format!("{old}~2~logs~2~Ada~Bo~");
+        assert_eq!(write(&read(&second).0), second);
+        assert_eq!(read(&format!("{old}~4~more")).1.len(), 1);
     }
 
     #[test]

@@ -1,10 +1,14 @@
 //! A presentation without a browser.
 
 use netsplit_scenario::{Scenario, Session};
+use netsplit_scenes::scene::Stage;
 
 use super::*;
 use crate::compare::To;
+use crate::present::list::Hidden;
+use crate::present::shelf::{Offer, Shelf, offers};
 use crate::tests::page;
+use crate::units::SPEEDS;
 
 /// Does something and returns what is announced.
 fn say(lab: &mut Lab, what: impl Fn(&mut Lab)) -> Vec<Effect> {
@@ -65,6 +69,9 @@ fn what_another_tab_put_on_the_list_is_there_but_a_lent_list_stays() {
     let longer = [&list[1..], &list[..1], &list[1..]].concat();
     lab.present.remember(&list::write(&longer));
     assert_eq!(seen(&lab).0, Some(1), "the run on the wall is the same");
+    lab.put_on_wall(2, Step::Hidden);
+    lab.present.remember(&list::write(&longer));
+    assert_eq!(seen(&lab).0, Some(2), "and not its twin");
     let hash = Route::Present(list::write(&longer)).print();
     let mut other = page(&hash);
     other.present.remember("");
@@ -132,12 +139,12 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
     assert!(lab.page.notices.last().is_some_and(|notice| notice.text.contains("can’t be put on the list")));
 }
 
-/// The addresses of the ready lessons, each with all its questions.
+/// The addresses of the ready lessons, each with all its questions but without its scenes.
 fn lessons() -> Vec<String> {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/course");
     let html = netsplit_scenes::course::page(&folder).expect("every claim holds");
     let lists = html.split('"').filter_map(|part| part.strip_prefix("lab.html#/present/"));
-    lists.skip(1).step_by(2).map(|list| format!("#/present/{list}")).collect()
+    lists.skip(1).step_by(3).map(|list| format!("#/present/{list}")).collect()
 }
 
 /// A press of the remote, and the frames until the wall stands still.
@@ -198,4 +205,90 @@ fn a_lesson_goes_behind_ones_own_list() {
     assert_eq!(list::read(&edited.present.stored).0[2].title, "First");
     lab.keep_lent_list();
     assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &lent[..]));
+}
+
+#[test]
+fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
+    let mut lab = prepared();
+    lab.change_entry(0, |slide| (slide.hidden, slide.speed) = (Hidden::Run, Some(SPEEDS[3])));
+    lab.change_entry(1, |slide| (slide.hidden, slide.question) = (Hidden::Nothing, "Look".to_owned()));
+    say(&mut lab, Lab::present_list);
+    say(&mut lab, Lab::tell_on);
+    assert!(lab.present.hides_run() && !lab.present.tells_outcome());
+    say(&mut lab, Lab::tell_on);
+    assert_eq!((lab.present.hides_run(), lab.clock.speed), (false, 3));
+    say(&mut lab, Lab::tell_on);
+    assert_eq!((seen(&lab), lab.present.tells_outcome()), ((Some(1), Step::Asked), true));
+    say(&mut lab, Lab::tell_back);
+    assert_eq!(seen(&lab), (Some(0), Step::Revealed));
+}
+
+/// The guided runs as the page fetches them, and all that can be put on a list.
+fn shelves() -> (String, Vec<Offer>) {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
+    let scenes = netsplit_scenes::read::pack(&folder.join("scenes"), Stage::Cluster).expect("they are right");
+    let terms = netsplit_scenes::terms::pack(&folder.join("terms")).expect("they are right");
+    let offers = offers(&scenes, &terms);
+    (scenes, offers)
+}
+
+#[test]
+fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
+    let (scenes, offers) = shelves();
+    assert!(offers.iter().all(|offer| offer.slide().is_some()));
+    let mut lab = page("");
+    lab.take_scenes(Some(&scenes));
+    let is_wanted = |offer: &&Offer| {
+        offer.shelf == Shelf::GuidedRuns || matches!(&*offer.address, "#/scene/news" | "#/term/raft")
+    };
+    let mut wanted: Vec<&Offer> = offers.iter().filter(is_wanted).collect();
+    wanted.sort_by_key(|offer| offer.shelf as usize);
+    wanted.iter().for_each(|offer| lab.list_slide(Ok(offer.slide().expect("whole"))));
+    say(&mut lab, Lab::present_list);
+    let mut passed = Vec::new();
+    while !(lab.is_decided() && lab.present.next_run().is_none()) {
+        assert!(passed.len() < 2_000, "stuck in {:?}", lab.present.entry());
+        say(&mut lab, Lab::tell_on);
+        if lab.present.showing.scene_keys.len() == 3 {
+            lab.hear_scene(true);
+        }
+        (0..8).for_each(|_| drop(lab.tick(100.0, &mut || true)));
+        assert_eq!((lab.present.on, &lab.page.notices[..]), (true, &[][..]));
+        passed.extend(lab.present.at);
+    }
+    passed.dedup();
+    assert_eq!(passed.len(), lab.present.list.len());
+    assert!(lab.wall_caption().is_some_and(|caption| caption.starts_with("n1 leads")));
+
+    lab.put_on_wall(1, Step::Hidden);
+    let begun = lab.chapter.visit.clone();
+    click(&mut lab, Lab::tell_on);
+    assert_ne!(lab.chapter.visit, begun);
+    let stored = format!("1 {}", list::write(&lab.present.list));
+    let mut reloaded = page(&lab.page.route.print());
+    reloaded.return_to_wall(&stored);
+    reloaded.take_scenes(Some(&scenes));
+    click(&mut lab, Lab::tell_back);
+    for lab in [&lab, &reloaded] {
+        assert_eq!((seen(lab), &lab.chapter.visit), ((Some(1), Step::Hidden), &begun));
+    }
+    say(&mut lab, Lab::tell_back);
+    assert!(matches!(lab.present.kind(), Kind::Scene(_)) && lab.page.route.is_lab());
+}
+
+#[test]
+fn a_node_stands_for_election_when_the_wall_said_that_its_timer_runs_out() {
+    let mut lab = page(lessons().iter().find(|lesson| lesson.contains("~votes~")).expect("a lesson has one"));
+    lab.present_run();
+    let at = lab.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
+    lab.put_on_wall(at, Step::Hidden);
+    let timers = lab.wall_voters().into_iter().enumerate();
+    let (left, first) =
+        timers.filter_map(|(node, voter)| Some((voter.timer?.0, node))).min().expect("one runs");
+    let due = lab.run.session.now() + left;
+    for (at, votes) in [(Time(due.0 - 1_000), None), (Time(due.0 + 1_000), Some((1, 3)))] {
+        lab.run.session.seek(at, u64::MAX);
+        lab.refresh();
+        assert_eq!(lab.wall_voters()[first].votes, votes);
+    }
 }

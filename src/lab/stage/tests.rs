@@ -29,8 +29,7 @@ fn run() -> Run {
             leads: n != 2,
             term: (n != 2).then_some(3),
             keys: if n == 0 { vec![held] } else { vec![] },
-            sharding: None,
-            part: None,
+            ..ReplicaView::default()
         };
     }
     run
@@ -71,8 +70,8 @@ fn only_a_running_node_wears_the_leaders_mark() {
     let mut run = run();
     run.frame.nodes[2].lie = Some(netsplit_sim::action::Lie::TwoFaced);
     let stage = lay_out(&run);
-    let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term)).collect();
-    assert_eq!(leads, [(true, Some(3)), (false, Some(3)), (false, None)]);
+    let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term.as_deref())).collect();
+    assert_eq!(leads, [(true, Some("term 3")), (false, Some("term 3")), (false, None)]);
     assert_eq!(stage.nodes[2].badge, "backup · lies");
 }
 
@@ -105,4 +104,14 @@ fn a_one_way_cut_says_its_direction() {
     let stage = lay_out(&run);
     assert_eq!(stage.links[0].cut, Cut::Back);
     assert_eq!(stage.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
+}
+
+#[test]
+fn each_protocol_has_its_own_word_for_a_term() {
+    use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
+    for (protocol, word) in [("raft", "term"), ("primary-backup", "epoch")] {
+        let mut lab = crate::tests::page("");
+        assert!(lab.load(dealt(protocol, THREE_CONTINENTS, 3)));
+        assert_eq!(lab.run.term_word(), word);
+    }
 }

@@ -28,7 +28,6 @@ texts! {
     LOOK = "Look inside";
     LOOK_HINT = "its role, log and data";
     ROLE = "role";
-    TERM = "term";
     AT_WORK = "at work";
     WAITING = "waiting";
     MESSAGE = "message";

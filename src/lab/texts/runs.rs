@@ -204,7 +204,8 @@ texts! {
     AND_SLOW = " · slow";
     in_line(count) = ", {count} messages waiting";
     AND_LEADS = ", leads";
-    in_term(term) = ", term {term}";
+    TERM = "term";
+    EPOCH = "epoch";
     spoken_node(node, badge, leads, term, holds, waiting) = "Node {node}, {badge}{leads}{term}, {holds}{waiting}";
     READ_NOTHING = "read nothing";
     read(value) = "read {value}";

@@ -97,6 +97,15 @@ impl Player {
         self.talk().buttons(own)
     }
 
+    /// What a clicker presses.
+    pub fn onward(&self) -> Option<Press> {
+        self.talk().onward(&self.buttons())
+    }
+
+    pub fn is_through(&self) -> bool {
+        self.talk().is_through(&self.buttons())
+    }
+
     /// A button for each knob that has no place on the stage.
     fn knobs(&self) -> Vec<Button> {
         let knobs =

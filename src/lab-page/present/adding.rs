@@ -1,0 +1,67 @@
+//! The three ways onto the list: the open run, a choice from the shelves, and a pasted link.
+
+use std::rc::Rc;
+
+use netsplit_lab::present::list::RUNS;
+use netsplit_lab::present::shelf::{FILES, Offer, Shelf, offers};
+use web_sys::HtmlInputElement;
+
+use crate::fields::options;
+use crate::platform;
+use crate::prelude::*;
+
+#[component]
+pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
+    let (offered, pasted, chosen) = (use_state(Rc::<[Offer]>::default), use_node_ref(), use_node_ref());
+    use_effect_with((), {
+        let offered = offered.setter();
+        move |()| {
+            let with_scenes = move |scenes: Option<String>| {
+                let (scenes, offered) = (scenes.unwrap_or_default(), offered.clone());
+                let both = move |terms: Option<String>| {
+                    offered.set(offers(&scenes, &terms.unwrap_or_default()).into())
+                };
+                platform::fetch(FILES[1], both.into());
+            };
+            platform::fetch(FILES[0], with_scenes.into());
+        }
+    });
+    // A button adds, and not the choice itself: on some systems every arrow key is a choice.
+    let add = |field: &NodeRef| {
+        let (field, offered) = (field.clone(), Rc::clone(&offered));
+        live.hear(move |live, event: SubmitEvent| {
+            event.prevent_default();
+            // A list is no input, but its value is read the same way.
+            let Some(field) = field.cast::<HtmlInputElement>() else { return };
+            let address = field.value().trim().to_owned();
+            field.set_value("");
+            match offered.iter().find(|offer| address.ends_with(&offer.address)).and_then(Offer::slide) {
+                Some(slide) => live.act(move |lab| lab.list_slide(Ok(slide.clone()))),
+                None if address.is_empty() => {}
+                None => live.act(move |lab| lab.list_run(Ok(address.clone()))),
+            }
+        })
+    };
+    let shelf = |shelf: Shelf| {
+        let on_it = offered.iter().filter(|offer| offer.shelf == shelf);
+        let all = options(on_it.map(|offer| (offer.address.clone(), offer.title.clone())), "");
+        html! { <optgroup label={texts::SHELVES[shelf as usize]}>{ all }</optgroup> }
+    };
+    let is_full = live.read().present().list.len() >= RUNS;
+    html! {
+        <>
+            <p class="exports"><button type="button" data-control="present-add" disabled={is_full} onclick={live.press(Lab::list_this_run)}>{ texts::ADD_THIS_RUN }</button></p>
+            <form class="row" onsubmit={add(&chosen)}>
+                <select ref={chosen.clone()} data-control="present-offers" aria-label={texts::FROM_THE_SHELVES}>
+                    { options([("", texts::FROM_THE_SHELVES)], "") }
+                    { for [Shelf::Scenes, Shelf::GuidedRuns, Shelf::Terms].map(shelf) }
+                </select>
+                <button type="submit" data-control="present-offer-add">{ texts::ADD }</button>
+            </form>
+            <form class="row" onsubmit={add(&pasted)}>
+                <input type="text" ref={pasted.clone()} data-control="present-paste" aria-label={texts::LINK_TO_A_RUN} placeholder={texts::LINK_TO_A_RUN} />
+                <button type="submit" data-control="present-paste-add">{ texts::ADD }</button>
+            </form>
+        </>
+    }
+}

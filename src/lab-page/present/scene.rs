@@ -1,0 +1,71 @@
+//! A scene on the wall. The theatre is a page of its own, and plays in a frame so that the wall stays in full screen.
+//! `static/wall.js` is the other end.
+
+use gloo::events::EventListener;
+use gloo::utils::window;
+use netsplit_lab::present::list::{self, Kind};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MessageEvent, Window};
+
+use crate::prelude::*;
+
+pub(super) fn frame(lab: &Lab, live: &Live) -> Html {
+    match lab.present().kind() {
+        // A frame that changed its address would add a step to the browser's history.
+        Kind::Scene(_) => {
+            html! { <div class="wall-scene"><Frame key={lab.present().shown} live={live.clone()} /></div> }
+        }
+        _ => Html::default(),
+    }
+}
+
+#[component]
+fn Frame(LiveProps { live }: &LiveProps) -> Html {
+    let (frame, sent) = (use_node_ref(), use_mut_ref(|| 0));
+    use_effect_with((), {
+        let (frame, live) = (frame.clone(), live.clone());
+        move |()| {
+            let listener = EventListener::new(&window(), "message", move |event| {
+                let message: &MessageEvent = event.unchecked_ref();
+                let is_own = message.source().map(JsCast::unchecked_into) == theatre(&frame);
+                if let Some(what) =
+                    message.data().as_string().filter(|_| is_own).and_then(|word| meant(&word))
+                {
+                    live.act(what);
+                }
+            });
+            move || drop(listener)
+        }
+    });
+    let lab = live.read();
+    use_effect_with(lab.present().showing.scene_keys.clone(), {
+        let frame = frame.clone();
+        move |keys| {
+            let Some(theatre) = theatre(&frame) else { return };
+            for key in keys.iter().skip(sent.replace(keys.len())) {
+                // To any origin, because the one file has none. It fails only for a bad origin.
+                let _ = theatre.post_message(&(*key).into(), "*");
+            }
+        }
+    });
+    let Some(slide) = lab.present().entry() else { return Html::default() };
+    html! { <iframe ref={frame} name="netsplit-wall" title={slide.title.clone()} src={list::address(slide)} /> }
+}
+
+fn theatre(frame: &NodeRef) -> Option<Window> {
+    let window = js_sys::Reflect::get(&frame.cast::<Element>()?.into(), &"contentWindow".into()).ok()?;
+    (!window.is_null()).then(|| window.unchecked_into())
+}
+
+fn meant(word: &str) -> Option<fn(&mut Lab)> {
+    Some(match word {
+        "through" => |lab| lab.hear_scene(true),
+        "playing" => |lab| lab.hear_scene(false),
+        "PageDown" => Lab::tell_on,
+        "PageUp" => Lab::tell_back,
+        "F5" => Lab::ask_again,
+        "Escape" => Lab::leave_wall,
+        "b" | "B" | "." => Lab::toggle_black,
+        _ => return None,
+    })
+}

@@ -1,0 +1,57 @@
+//! What can be put on a list besides one's own runs: the scenes, the guided runs, and the terms of the index.
+
+use netsplit_scenes::read;
+use netsplit_scenes::scene::Stage;
+use netsplit_scenes::terms::{self, See};
+use netsplit_sim::sorting::InOrder;
+
+use super::list::{Slide, shortened};
+
+/// The files beside the page that [`offers`] reads.
+pub const FILES: [&str; 2] = [crate::chapter::SCENES, "terms.txt"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shelf {
+    Scenes,
+    GuidedRuns,
+    Terms,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offer {
+    pub shelf: Shelf,
+    /// From `#` on.
+    pub address: String,
+    pub title: String,
+    /// Of a term: what it means.
+    says: String,
+    see: See,
+}
+
+/// A file that did not come offers nothing.
+pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
+    let scenes = read::unpack(scenes).unwrap_or_default().into_iter().map(|scene| {
+        let (shelf, path) = match scene.stage {
+            Stage::Theatre => (Shelf::Scenes, "#/scene/"),
+            Stage::Cluster => (Shelf::GuidedRuns, "#/chapter/1/"),
+        };
+        let address = format!("{path}{}", scene.slug);
+        let see = See { address: address.clone(), say: String::new() };
+        Offer { shelf, address, title: scene.title, says: String::new(), see }
+    });
+    let mut terms = terms::unpack(terms).unwrap_or_default();
+    terms.put_in_order_by_key(|term| term.slug.clone());
+    let terms = terms.into_iter().filter_map(|term| {
+        let (address, see) = (format!("#/term/{}", term.slug), term.see.into_iter().next()?);
+        Some(Offer { shelf: Shelf::Terms, address, title: term.name, says: term.says, see })
+    });
+    scenes.chain(terms).collect()
+}
+
+impl Offer {
+    /// A term is what it means, beside the first place where it can be seen.
+    pub fn slide(&self) -> Option<Slide> {
+        let (title, question) = (shortened(&self.title), shortened(&self.says));
+        Some(Slide { title, question, ..Slide::of_place(&self.see)? })
+    }
+}
