@@ -31,6 +31,8 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "1" if presents && !types => Some(|lab| lab.count_hands(Some(0))),
             "2" if presents && !types => Some(|lab| lab.count_hands(Some(1))),
             "3" if presents && !types => Some(|lab| lab.count_hands(Some(2))),
+            "4" if lab.is_scene_shown() => Some(|lab| lab.count_hands(Some(3))),
+            "5" if lab.is_scene_shown() => Some(|lab| lab.count_hands(Some(4))),
             "0" if presents && !types && lab.present().showing.tally != [0; ANSWERS] => {
                 Some(|lab| lab.count_hands(None))
             }

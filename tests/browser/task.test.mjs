@@ -34,7 +34,7 @@ async function solve(link) {
     for (let count = 0; count < students; count++) {
       const name = `s${tokens.length}`;
       await control(page, 'student').fill(name);
-      await page.waitForFunction((name) => document.querySelector('[data-control="token"]')?.value.includes(`:${name}:`), name);
+      await page.waitForFunction((name) => [...document.querySelectorAll('input')].some((field) => field.value.includes(`:${name}:`)), name);
       tokens.push(await control(page, 'token').inputValue());
     }
   };

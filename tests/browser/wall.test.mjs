@@ -27,6 +27,7 @@ const illegible = (page) => page.evaluate(() => [...document.querySelectorAll('#
 
 /** Asks, and goes through the stops until a ticket has won. */
 async function give(page) {
+  await hurry(page, 6);
   await page.waitForSelector('[data-step="hidden"]');
   await page.keyboard.press('PageDown');
   await page.waitForSelector('[data-step="asked"] .present-next:not([aria-disabled])');

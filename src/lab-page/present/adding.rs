@@ -19,7 +19,7 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
             let with_scenes = move |scenes: Option<String>| {
                 let (scenes, offered) = (scenes.unwrap_or_default(), offered.clone());
                 let both = move |terms: Option<String>| {
-                    offered.set(offers(&scenes, &terms.unwrap_or_default()).into())
+                    offered.set(offers(&scenes, &terms.unwrap_or_default()).into());
                 };
                 platform::fetch(FILES[1], both.into());
             };

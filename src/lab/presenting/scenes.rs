@@ -4,11 +4,11 @@ use netsplit_scenes::Press;
 
 use super::BOUNCE_MS;
 use crate::present::Step;
-use crate::present::list::{ANSWERS, Kind};
+use crate::present::list::Kind;
 use crate::state::Lab;
 use crate::units::SPEEDS;
 
-const NUMBERS: [&str; ANSWERS] = ["1", "2", "3"];
+const NUMBERS: [&str; 5] = ["1", "2", "3", "4", "5"];
 
 impl Lab {
     pub fn is_scene_shown(&self) -> bool {

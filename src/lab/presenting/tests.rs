@@ -2,6 +2,7 @@
 
 use netsplit_scenario::{Scenario, Session};
 use netsplit_scenes::scene::Stage;
+use netsplit_sim::sorting::InOrder;
 
 use super::*;
 use crate::compare::To;
@@ -242,7 +243,7 @@ fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
         offer.shelf == Shelf::GuidedRuns || matches!(&*offer.address, "#/scene/news" | "#/term/raft")
     };
     let mut wanted: Vec<&Offer> = offers.iter().filter(is_wanted).collect();
-    wanted.sort_by_key(|offer| offer.shelf as usize);
+    wanted.put_in_order_by_key(|offer| offer.shelf as usize);
     wanted.iter().for_each(|offer| lab.list_slide(Ok(offer.slide().expect("whole"))));
     say(&mut lab, Lab::present_list);
     let mut passed = Vec::new();
