@@ -263,13 +263,13 @@ fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
 
     lab.put_on_wall(1, Step::Hidden);
     let begun = lab.chapter.visit.clone();
-    click(&mut lab, Lab::tell_on);
+    say(&mut lab, Lab::tell_on);
     assert_ne!(lab.chapter.visit, begun);
     let stored = format!("1 {}", list::write(&lab.present.list));
     let mut reloaded = page(&lab.page.route.print());
     reloaded.return_to_wall(&stored);
     reloaded.take_scenes(Some(&scenes));
-    click(&mut lab, Lab::tell_back);
+    say(&mut lab, Lab::tell_back);
     for lab in [&lab, &reloaded] {
         assert_eq!((seen(lab), &lab.chapter.visit), ((Some(1), Step::Hidden), &begun));
     }
