@@ -33,7 +33,7 @@ texts! {
     READ_YOUR_WRITES_MEANS = "After your own write you never read anything older. Post a comment, reload the page, and it \
         is there.";
     MONOTONIC_READS = "Monotonic reads";
-    MONOTONIC_READS_MEANS = "What you have read doesn't vanish again. Reload the page, and you never see an older version.";
+    MONOTONIC_READS_MEANS = "Once you have read something, it won’t disappear. Reload the page, and you’ll never see an older version.";
     MONOTONIC_WRITES = "Monotonic writes";
     MONOTONIC_WRITES_MEANS = "If you’ve seen one of my writes, you also see the ones I made before it. Nobody finds a link while the page behind it is still missing.";
     WRITES_FOLLOW_READS = "Writes follow reads";
@@ -42,12 +42,12 @@ texts! {
     NO_LOST_WRITES = "No acknowledged write lost";
     NO_LOST_WRITES_MEANS = "A write that was acknowledged is never forgotten: it stays until a newer one replaces it.";
     CONVERGES = "Convergence";
-    CONVERGES_MEANS = "Once the network is whole and the writing stops, all replicas end up with the same data.";
+    CONVERGES_MEANS = "Once the network has healed and writes stop, all replicas end up with the same data.";
     READ_ATOMIC = "Read atomic";
-    READ_ATOMIC_MEANS = "Of what somebody writes together, the others see all or nothing. Nobody finds one half of it beside something older.";
+    READ_ATOMIC_MEANS = "When a client writes several values at once, others see either all of them or none. Nobody sees new values mixed with old ones.";
     ONLY_IF_CLOCKS_AGREE = "Only if the clocks agree: copies that are cut off from each other have no other way to order \
         their writes.";
-    UNTIL_THE_BOUND = "Everybody can be served as long as the cut is shorter than the bound.";
+    UNTIL_THE_BOUND = "Everybody can be served as long as the partition doesn’t last longer than the staleness bound.";
 
     // Values and keys.
     NOTHING = "nothing";

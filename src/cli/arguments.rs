@@ -416,7 +416,7 @@ Examples:
   netsplit hunt my.toml --break no-lost-writes
   netsplit hunt my.toml --within contract    whatever it finds is a bug
 
-Exit code 0: it held, 1: it broke, 2: no run came to a verdict.
+Exit code 0: it held, 1: it broke, 2: no run had a clear result.
 
 {}{}",
         wrapped(&format!("Verdicts: {}.", verdicts().collect::<Vec<_>>().join(", ")), 0),

@@ -7,43 +7,39 @@ pub(crate) mod hunt;
 texts! {
     // Published figures: what a group measures, and who published it.
     PBS_WARS = "How stale quorums are: the model";
-    PBS_WARS_ABOUT = "A read may miss the newest write if the two share no replica. How often that happens depends on which messages arrive first. This model only gives every message a random delay, and no cluster runs. The delays follow measurements at LinkedIn and Yammer.";
+    PBS_WARS_ABOUT = "A read may miss the newest write if the read and the write have no replica in common. How often that happens depends on which messages arrive first. This model doesn’t run a cluster; it just gives each message a random delay. The delays follow measurements at LinkedIn and Yammer.";
     PBS_PROTOCOL = "How stale quorums are: the protocol";
     PBS_PROTOCOL_ABOUT = "These are the same figures, measured on the leaderless store itself, with the paper’s message delays. Each trial is one write, and one read that begins when the write is acknowledged. If they agree with the model’s figures, the model describes the protocol, and the protocol does what it should.";
     PBS_SOURCE = "Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB 2012";
     K_STALENESS = "How many versions behind";
-    K_STALENESS_ABOUT = "If each write and read reaches only a random quorum, a read misses the newest write with a fixed chance p, and the newest k writes with p to the power of k. This is measured with the leaderless store: for each operation, the links to all nodes outside its quorum are cut.";
+    K_STALENESS_ABOUT = "If each write and read reaches only a random quorum, a read misses the latest write with a fixed probability p, and misses all of the last k writes with probability p to the power of k. This is measured with the leaderless store: for each operation, the links to all nodes outside its quorum are cut.";
     K_STALENESS_SOURCE = "Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB \
         2012, section 3";
     NINES = "What the nines mean in a year";
-    NINES_ABOUT = "Availability is the share of the time, or of the operations, that is served. Each further nine cuts the \
-        downtime to a tenth. A node with a mean time between failures (MTBF) and a mean time to repair (MTTR) is available for \
-        MTBF / (MTBF + MTTR).";
+    NINES_ABOUT = "Availability is the share of time that a system is up, or the share of operations that succeed. Each extra nine cuts the downtime to a tenth. A node’s availability is MTBF / (MTBF + MTTR), where MTBF is its mean time between failures and MTTR its mean time to repair.";
     NINES_SOURCE = "The definition, with a year of 365.25 days";
     K_OF_N = "Available if k of n nodes are up";
-    K_OF_N_ABOUT = "There is a quorum as long as enough nodes are up, no matter which. The probability of that is the tail of a binomial distribution. It is measured with the leaderless store, whose nodes crash and restart at random, while a client tries one node after another.";
+    K_OF_N_ABOUT = "There is a quorum as long as enough nodes are up, no matter which ones. The probability of having one is the tail of a binomial distribution. We measure this probability on the leaderless store: its nodes crash and restart at random while a client tries one node after another.";
     K_OF_N_SOURCE = "The binomial distribution";
     TAIL = "The tail at scale";
     TAIL_ABOUT = "A request that needs an answer from every node is as slow as the slowest of them. What is rare on one node is \
         common when many are asked.";
     TAIL_SOURCE = "Dean and Barroso, The Tail at Scale, CACM 2013";
     DATACENTRE = "The data centre as a computer";
-    DATACENTRE_ABOUT = "A job computes for 1 ms and needs data from all nodes alike. An access to its own node takes 100 ns, and an access to another node 100 µs. In a large cluster nearly all data is on other nodes, so adding more nodes hardly slows the job down. In the measured cluster, everything takes a thousand times as long.";
+    DATACENTRE_ABOUT = "A job computes for 1 ms and needs data from all nodes equally. A local access takes 100 ns, and a remote one takes 100 µs. In a large cluster nearly all the data is already remote, so adding more nodes hardly slows the job down. In the cluster measured here, all times are scaled up a thousandfold.";
     DATACENTRE_SOURCE = "Barroso, Clidaras and Hölzle, The Datacenter as a Computer, 2nd edition 2013, figure 3.2";
     PARTITIONING = "Spreading keys over nodes";
-    PARTITIONING_ABOUT = "These figures tell how evenly each scheme spreads the keys, and how many keys move when a node joins or leaves. Where a hash function puts things is down to chance, so this is measured over many rings or sets of keys.";
+    PARTITIONING_ABOUT = "These figures show how evenly each scheme spreads the keys, and how many keys move when a node joins or leaves. Hashing is effectively random, so they are measured over many rings or sets of keys.";
     PARTITIONING_SOURCE = "Karger et al. 1997, Thaler and Ravishankar 1998, Lamping and Veach 2014, Mirrokni et al. 2018, and by \
         counting";
     QUEUE = "A node that is nearly always busy";
-    QUEUE_ABOUT = "Operations arrive at random times at a node that needs a random time for each (M/M/1). The response takes \
-        1 / (1 - load) times as long as the work: twice as long at 50 % load, ten times at 90 %.";
+    QUEUE_ABOUT = "Operations reach a node at random, and each takes a random time to process (M/M/1). The response takes 1 / (1 - load) times as long as the processing: twice as long at 50 % load, ten times at 90 %.";
     QUEUE_SOURCE = "Erlang's M/M/1 queue; Kleinrock, Queueing Systems, 1975";
     BATCHING = "Many operations in one message";
-    BATCHING_ABOUT = "A message costs the node 1 ms, and each operation in it another 0.02 ms, so a batch shares the 1 ms among \
-        many. But a batch takes time to fill: throughput is paid for with latency.";
+    BATCHING_ABOUT = "A message costs the node 1 ms, and each operation in it another 0.02 ms, so a batch spreads that 1 ms over many operations. But a batch takes time to fill: throughput is paid for with latency.";
     BATCHING_SOURCE = "The model itself: b / (1 + 0.02 b) operations per millisecond, a wait of (b - 1) / 2 gaps";
     ELECTIONS = "Who stands for election first";
-    ELECTIONS_ABOUT = "Raft's servers wait a random time before they stand for election. The more servers, the sooner the first one stands. The longer a message takes, the more often others stand before they hear of the first, and then perhaps nobody gets a majority.";
+    ELECTIONS_ABOUT = "Raft's servers wait a random time before they stand for election. The more servers, the sooner the first one stands. The longer a message takes, the more likely it is that others stand before they hear from the first candidate, which can leave nobody with a majority.";
     ELECTIONS_SOURCE = "Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 9";
 
     // Each figure, and why it may differ.
@@ -51,15 +47,15 @@ texts! {
     reads_current(setting, ms) = "{setting}: reads current {ms} ms after the acknowledgement";
     YMMR_SHAPE = "The shape is 3.5 here, as in the paper’s simulator. The paper itself says 3.35.";
     latency(setting, kind) = "{setting}: {kind}, p99.9 in ms";
-    ONE_PERCENT_LOW = "With 200 million trials of the model it is 32.94, so the printed number is 1 % too low.";
+    ONE_PERCENT_LOW = "Running the model for 200 million trials gives 32.94, so the published number is 1 % too low.";
     YMMR_AS_PRINTED = "YMMR with the shape 3.35, R = 1, W = 1: reads current 0 ms after the acknowledgement";
-    MISPRINT = "With the printed shape, the share is too far off to be chance, so that shape is a misprint.";
+    MISPRINT = "With the shape parameter as published, the result is too far off to be down to chance, so it must be a misprint.";
     STALE_WHERE_QUORUMS_MEET = "stale reads with R + W > N, in all of these stores, at any time";
     quantile(store) = "{store}, R = 1, W = 1: t in ms at which 99.9 % of reads are current";
     FIRST_CROSSING = "The paper's number is too low. They tried one value after another and took the first at which 50,000 trials happened to give 99.9 %. The next line does what the paper did.";
     first_found(store) = "{store}, R = 1, W = 1: mean t in ms at which a sweep first finds 99.9 %";
     sweeps(step) = "200 sweeps in steps of {step} ms, with 50,000 trials in each step; the paper ran one such sweep.";
-    BY_THE_MODEL = "The paper doesn't have this figure: the model gives it.";
+    BY_THE_MODEL = "This number isn’t in the paper; it comes from the model.";
     STALE_WITH_MAJORITIES = "LNKD-DISK, R = 2, W = 2: stale reads 0 ms after the acknowledgement";
     within_one_version(n, r, w) = "N = {n}, R = {r}, W = {w}: reads within 1 version";
     within_versions(n, r, w, k) = "N = {n}, R = {r}, W = {w}: reads within {k} versions";
@@ -69,7 +65,7 @@ texts! {
     MTBF = "MTBF / (MTBF + MTTR), measured with a node that crashes and restarts.";
     k_of_n_up(k, n, p) = "{k} of {n} nodes up, each with probability {p}, by the formula";
     served_by_k_of_n(k, n, p) = "operations served by {k} of {n} replicas, each up with probability {p}";
-    BOTH_NEEDED = "Two nodes that are both needed are worse than one.";
+    BOTH_NEEDED = "Two nodes are worse than one if both have to be up.";
     MOSTLY_DOWN = "If each node is down more often than up, a majority is worse than one node.";
     first_candidate(live) = "mean share of the spread that has passed when the first of {live} servers stands for election";
     split_votes(live, servers, latency) = "split votes, {live} of {servers} servers up, one-way latency {latency} % of the spread";
@@ -145,7 +141,7 @@ texts! {
 
 // Assignments.
 texts! {
-    A_TASK = "Choose who decides and where the machines stand, until every goal is reached. Hand in on the course page.";
+    A_TASK = "Change who decides and where the machines are until you meet every goal. Hand in your answer on the course page.";
     NOTHING_IS_LOST = "No confirmed write is lost";
     WRITES_GO_ON = "Somebody can still write";
     WRITES_ARE_QUICK = "99 of 100 writes are quick";

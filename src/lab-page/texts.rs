@@ -65,7 +65,7 @@ texts! {
     // The stage and its legend.
     A_CLUSTER = "A cluster in Netsplit";
     THE_CLUSTER = "The cluster";
-    STAGE = "Stage: nodes, clients and links. Tab enters, arrow keys move on, Enter grabs a node or cuts a link, M opens a menu. Messages are listed under What is inside.";
+    STAGE = "Stage: nodes, clients and links. Tab into the stage, then use the arrow keys to move around. Enter grabs a node or cuts a link, and M opens a menu. Messages are listed under “What is inside”.";
     LINKS = "Links";
     NODES_AND_CLIENTS = "Nodes and clients";
     ZOOM_IN_WITH_KEY = "Zoom in (+)";
@@ -141,7 +141,7 @@ texts! {
     PRIMARY_ALONE = "only the primary";
     primary_and(others) = "the primary and {others} more";
     LINEARIZABLE = "Each operation takes effect at one instant, as if there were a single copy of the data.";
-    SEQUENTIAL = "All clients see the operations in one order, but perhaps late.";
+    SEQUENTIAL = "All clients see the operations in the same order, but possibly with a delay.";
     CAUSAL = "Nobody sees an effect before its cause.";
     EVENTUAL = "Once writes stop and messages get through, all replicas agree.";
     NO_CONSISTENCY = "Replicas may differ for ever.";
@@ -212,7 +212,7 @@ texts! {
 
     // When Netsplit itself fails.
     STOPPED = "Netsplit has stopped";
-    STOPPED_SAYS = "This is a mistake in Netsplit, not in what you did. Please send this message and the link below to the people who run this page. The link leads to the moment just before.";
+    STOPPED_SAYS = "This is a bug in Netsplit, not something you did. Please send this message and the link below to the people who run this page. The link opens the run just before the error.";
 
     // Sharing and saving.
     SHARE_THIS_RUN = "Share this run";
@@ -245,7 +245,7 @@ texts! {
     FIGURES_AS_CSV = "Figures as CSV";
     HISTORY_SAYS = "What the clients saw, in the formats of other tools:";
     list_and(most, last) = "{most}; and {last}";
-    locked(what) = "Locked by the maker of this link: {what}.";
+    locked(what) = "The person who shared this link has locked {what}.";
     OPEN_UNLOCKED = "Open an unlocked copy";
     OPEN_IN_NETSPLIT = "Open in Netsplit";
     too_large(file, megabytes) = "{file} is too large: at most {megabytes} MB";
@@ -273,7 +273,7 @@ texts! {
     HANDOUT = "A handout to print";
     PLAY_ON = "Go on";
     BACK_TO_THE_LESSON = "Back to the lesson";
-    GET_A_TICKET = "In a moment you’ll bet. Get a ticket on your phone, or use your fingers.";
+    GET_A_TICKET = "In a moment you’ll place a bet. Get a ticket on your phone, or just hold up your fingers.";
     HOLD_IT_UP = "Hold up your ticket, or your fingers.";
     READY_LESSONS = "Ready lessons, week by week";
     ANSWERS_AND_VIEW = "Answers, view and speed";
@@ -303,7 +303,7 @@ texts! {
     ADD_THIS_RUN = "Add this run";
     LINK_TO_A_RUN = "Or paste a link";
     ADD = "Add";
-    LIST_SAYS = "This browser keeps the list. To use it elsewhere, copy it as a link.";
+    LIST_SAYS = "The list is saved only in this browser. To use it elsewhere, copy it as a link.";
     COPY_LIST = "Copy the list as a link";
     LIST_LINK = "Link to the list";
     title_of_run(place) = "Title {place}";
@@ -316,7 +316,7 @@ texts! {
 
     // The page that judges histories.
     JUDGE_A_HISTORY = "Judge a history";
-    HISTORY_IS = "A history is what the clients of a system saw: who asked what and when, and what the answer was. Open one from any system, and see which consistency models it keeps, and which operations break the others.";
+    HISTORY_IS = "A history is what the clients of a system saw: who asked what and when, and what the answer was. Open one from any system, and see which consistency models it satisfies. If it violates one, you see which operations are to blame.";
     CHOOSE_A_FILE = "Choose a file";
     OR_DROP_ONE = "or drop one here";
     SHOW_AN_EXAMPLE = "Show an example";

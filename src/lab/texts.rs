@@ -30,10 +30,10 @@ texts! {
     more_keys_now(keys) = " It has {keys} keys now, so that there is something to shard.";
 
     // Playing
-    RECORD_IS_FULL = "The record of this run is full, so it ends here. Go back in time or start again.";
+    RECORD_IS_FULL = "The recording has reached its size limit, so the run ends here. Go back in time or start again.";
     UNDONE = "Undone";
     REDONE = "Done again";
-    RUN_ENDS_HERE = "The record of this run is full, so it ends here.";
+    RUN_ENDS_HERE = "The recording has reached its size limit, so the run ends here.";
     NOTHING_MORE = "Nothing more will happen: no message is on its way and no timer is set.";
     NO_MESSAGE = "No message arrived for a long time.";
     NO_OPERATION = "No client sent a request or got an answer for a long time.";
@@ -78,9 +78,9 @@ texts! {
     shares_run(time, changes) = "this run at {time}{changes}";
     shares_comparison(time) = "both runs side by side at {time}";
     link_opens(what, length) = "It opens {what}. It has {length} characters.";
-    too_long_for_a_code(length, most) = "This link has {length} characters, but a QR code holds at most {most}. You can save the scenario as a file below and share that. Or shorten the link: fork the run (F), which drops what the script does later, or undo changes that the class doesn’t need.";
-    easy_code(squares) = "The code has {squares} squares on each side. Phones should be able to scan it from up to five times its height away.";
-    dense_code(squares) = "The link is long, so the code has {squares} squares on each side, and phones have to come close. Fewer changes and a shorter note make the link shorter.";
+    too_long_for_a_code(length, most) = "This link has {length} characters, but a QR code holds at most {most}. You can save the scenario as a file below and share that. Or shorten the link: fork the run (F) to drop the rest of the script, or undo changes that the class doesn’t need.";
+    easy_code(squares) = "The code has {squares} squares on each side. Phones should be able to scan it from a distance of up to five times its height.";
+    dense_code(squares) = "The link is long, so the code is {squares} squares wide, and a phone has to be close to scan it. Fewer changes and a shorter note make the link shorter.";
     COPIED = "Copied.";
     LINK_COPIED = "The link is on your clipboard.";
     SNIPPET_COPIED = "The snippet is on your clipboard.";
@@ -102,13 +102,13 @@ texts! {
     link_unreadable(problem) = "This link can’t be opened: {problem}. You still see the run that was here before.";
     SAME_RUN = "This is exactly the run that was shared.";
     other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs part ways some time before {there}. Nodes, faults and workload are those of the link, so this is what your version makes of them. To see the original, open the link on the page it came from.";
-    cant_compare(there, here) = "This run can’t be compared with the shared one: that one goes to {there}, but here the record is full at {here}. What you see is still what this version makes of the link.";
+    cant_compare(there, here) = "This run can’t be compared with the shared one: that one runs until {there}, but this recording hit its limit at {here}. You are still seeing the scenario from the link, run by this version of Netsplit.";
     no_hash(here) = "Opened at {here}. The link has no hash, so this run can’t be compared with the one that was \
         shared.";
     MORE_PROBLEMS = " There are more problems like this.";
     list_incomplete(problem, more) = "Not everything on this list can be opened: {problem}.{more}";
     RUN = "run";
-    list_from_link(runs) = "This link has a list of {runs}. If you change it, it joins your own list.";
+    list_from_link(runs) = "This link has a list of {runs}. If you edit that list, its runs are added to your own.";
 
     // Locks
     LOCKED = "Locked by the maker of this link";
@@ -117,7 +117,7 @@ texts! {
     LOCKS_WORKLOAD = "changing the workload";
     LOCKS_PROTOCOL = "changing the protocol, its parameters and the network";
     LOCKS_TIME = "time travel";
-    is_locked(what) = "The maker of this link has locked {what}. “Open a copy unlocked” above the time bar gives you \
+    is_locked(what) = "The person who shared this link has locked {what}. “Open an unlocked copy” above the time bar gives you \
         a run without locks.";
 
     // Presenting
@@ -142,11 +142,11 @@ texts! {
     // Two runs side by side
     BOTH = "both";
     COMPARING = "Comparing: B starts as a copy of A. Now change something in B";
-    comparison_ended(side) = "The comparison has ended, and {side} stays. Your browser’s Back button brings it back.";
+    comparison_ended(side) = "The comparison has ended, leaving only {side}. To return to it, press your browser’s Back button.";
     now_shows(side) = "Controls and panels now show {side}";
     no_such_command(protocol, command) = "{protocol} has no command “{command}”";
     only_done_in(side, other, problem) = "Done in {side} only. In {other}: {problem}.";
-    record_is_full_of(side) = "The record of {side} is full, so both runs end here. Go back in time or start again.";
+    record_is_full_of(side) = "The recording of {side} has reached its size limit, so both runs end here. Go back in time or start again.";
     comparison_unreadable(side, problem) = "This comparison can’t be opened, because the link for {side} is broken: {problem}. Nothing was changed.";
     shared_at(side, there, here) = "{side} was shared at {there}, but is shown at {here}";
     has_other_hash(side, here, there) = "{side} has the hash {here} here, but had {there} when it was shared";

@@ -180,14 +180,14 @@ texts! {
 texts! {
     ANOTHER = "another";
     more_than(count) = "more than {count}";
-    no_majority(needed, members, reached) = "Nobody can lead: a leader needs {needed} of the {members} members, and no node reaches {reached}.";
+    no_majority(needed, members, reached) = "Nobody can lead: a leader needs {needed} of the {members} members, and no node can contact {reached}.";
     old_log(node, newer) = "Nobody can lead: {node} reaches a majority, but its log is older than {newer}’s.";
     leads_no_majority(leader) = "{leader} still leads, but it no longer has a majority. It does not step down, and as long as the others hear it they elect nobody else.";
     cut_off(leader) = "{leader} is cut off. The others can elect a new leader.";
     leads_only(leader, reached, members) = "{leader} leads only {reached} of {members}. The others can elect a new leader.";
     split_vote(one, other) = "No leader yet: {one} and {other} both ask for votes.";
     ELECTION = "No leader yet: an election is coming.";
-    takes_over(node) = "Nobody leads yet: {node} takes over.";
+    takes_over(node) = "No leader yet: {node} is taking over.";
     yields(node, to) = "Nobody takes over: {node} could, but waits for {to}.";
     BY_HAND = "Nobody leads: a person has to promote a backup.";
     in_doubt(node, coordinator) = "{node} said yes to a transaction and can’t reach {coordinator}, which alone knows the verdict. Until it can, nobody gets at the keys that {node} holds for it.";
@@ -204,10 +204,10 @@ texts! {
     NO_PROMISE = "no promise";
     SOME_PROMISES = "some promises";
     LAST_WRITER_WINS = "Not promised: if two writes happen at the same time, one is silently dropped.";
-    CACHED = "Not promised: a client answers reads from its cache.";
+    CACHED = "Not promised, because a client serves reads from its cache.";
     PROMISED = "Promised by this protocol.";
-    PROMISED_AT_A_SITE = "Promised to clients that stay at one site, and no more: what was written elsewhere may still be on its way.";
-    WANDERS = "Only promised to clients that stay at one site, and here some may ask at several.";
+    PROMISED_AT_A_SITE = "Promised only to clients that stay at one site: writes made elsewhere may not have arrived yet.";
+    WANDERS = "Promised only to clients that stick to one site. Here, some may use several.";
     NOT_PROMISED = "Not promised with these settings.";
 }
 

@@ -87,7 +87,7 @@ texts! {
 
 // What the lab says about a run that comes from the theatre.
 texts! {
-    IN_THE_LAB = "The shops are machines now, and a seat is a line in their lists. Drag the time bar back and watch it again.";
+    IN_THE_LAB = "The shops are machines now, and each seat is an entry in their lists. Drag the time bar back and watch it again.";
     SOLD_TWICE = " One seat was sold twice. But the store doesn’t know what a seat is: it saw one value written after another, and each answer is right.";
 }
 

@@ -61,7 +61,7 @@ pub struct NodeSetup {
     pub price: f64,
     /// The most keys that it can hold; 0: any number.
     pub holds: u32,
-    /// How many messages it works on at once, at least one. The others wait in one line.
+    /// How many messages it works on at once, at least one. The rest wait in a single queue.
     pub workers: u16,
     /// It drops a client's request if this many messages wait already; 0: any number may wait.
     pub queue: u32,

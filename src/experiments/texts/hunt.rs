@@ -5,7 +5,7 @@ use netsplit_texts::texts;
 pub(crate) const NUMBERS: [&str; 8] = ["Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
 
 texts! {
-    NO_STEP = "It breaks without any fault.";
+    NO_STEP = "It breaks even with no faults.";
     one_step(done) = "One step is enough: the hunt {done}.";
     steps(count, done) = "{count} steps are enough: the hunt {done}.";
     THEN = ", then ";
@@ -18,9 +18,9 @@ texts! {
 
     RUN = "run";
     held(runs) = "It held in {runs}.";
-    CANT_TELL = "The hunt can’t tell: no run came to a verdict.";
+    CANT_TELL = "The hunt can’t tell: no run had a clear result.";
     bound(runs) = "That is no proof. With 95 % confidence, fewer than 1 in {runs} runs like these would break it.";
-    undecided(runs) = "Another {runs} came to no verdict.";
+    undecided(runs) = "Not counted: {runs} with no clear result.";
     tried(faults) = "Tried: {faults}.";
     not_tried(faults) = "Not tried: {faults}.";
     BY_HAND = "an operator’s commands";

@@ -110,7 +110,7 @@ texts! {
     SINCE = "since then";
     SINCE_LAST_CHANGE = "since the last change";
     WHOLE_RUN = "whole run";
-    FIGURES_SAY = "A dash means that nothing was measured. Press a name for its meaning.";
+    FIGURES_SAY = "A dash means that nothing was measured. Press a name to see what it means.";
     MORE_FIGURES = "More figures";
 
     // Charts.
@@ -151,7 +151,7 @@ texts! {
     ON_THEIR_WAY = "Messages on their way";
     NO_MESSAGES = "None right now.";
     WHAT_HAPPENED = "What happened";
-    NOTHING_HAPPENED = "Nothing yet. What the protocol decides, such as a new leader, is listed here.";
+    NOTHING_HAPPENED = "Nothing yet. The protocol’s decisions, such as electing a new leader, will appear here.";
     SELECT_SOMETHING = "Select a node, a client, a message, an event or an operation to see it here.";
     SELECTED = "Selected";
     SELECT_NOTHING = "Clear the selection";
@@ -204,9 +204,9 @@ texts! {
     NOT_IN_PARTITION = " impossible in a partition";
     IF_STICKY = " possible if clients stay with their replicas";
     ALWAYS = " always possible";
-    UNAVAILABLE = "In a partition some clients must wait or be refused: nobody can promise this and answer everybody.";
+    UNAVAILABLE = "In a partition some clients must wait or be refused: no system can promise this and still answer every client.";
     STICKY = "This holds even during a partition, as long as clients still reach the replicas they used before.";
-    AVAILABLE = "This holds even in a partition, to anyone who can reach a replica.";
+    AVAILABLE = "This holds even during a partition, for anyone who can reach a replica.";
     KEPT_BY_THIS_RUN = "kept by this run";
     BROKEN_BY_THIS_RUN = "broken by this run";
     UNKNOWN_FOR_THIS_RUN = "unknown for this run";
@@ -220,7 +220,7 @@ texts! {
     BREAKING_HISTORY = "A history that breaks it";
 
     // How the data is split.
-    RANGES = "Keys in order, cut into ranges. Each tick is a key: the taller, the more requests.";
+    RANGES = "Keys in order, cut into ranges. Each tick is a key: the taller the tick, the more requests that key gets.";
     RING = "Each key belongs to the next node clockwise.";
     OWNERS = "Keys grouped by node: hashing has mixed up their order.";
     map_version(version) = " map version {version}";
@@ -333,7 +333,7 @@ texts! {
     AFTER = "after";
     DIAGRAM = "diagram";
     SPACE_TIME_DIAGRAM = "Space-time diagram";
-    SPACE_TIME_KEYS = "Arrow keys go from event to event, Enter takes the playhead there. Shift with an arrow key moves the time, + and − zoom, F follows the playhead, and H hides heartbeats.";
+    SPACE_TIME_KEYS = "Arrow keys go from event to event, Enter takes the playhead there. Shift with an arrow key moves back or forward in time, + and − zoom, F follows the playhead, and H hides heartbeats.";
     EVENTS_IN_VIEW = "Events in view";
     hidden(count) = " ({count} hidden)";
     MESSAGES_TO_SHOW = "Messages to show";
@@ -347,11 +347,11 @@ texts! {
     TIMELINE = "timeline";
     OPERATIONS_OF_CLIENTS = "Operations of the clients";
     drawn(window, operations) = "{window}: {operations} drawn.";
-    OPERATIONS_KEYS = "Arrow keys go from operation to operation and from client to client, Enter takes the playhead there. Shift and arrow keys move the time, plus and minus zoom, F follows the playhead.";
+    OPERATIONS_KEYS = "Use the arrow keys to move between operations and clients. Enter moves the playhead to the selected operation. Hold Shift with the arrow keys to scroll through time. Press plus or minus to zoom, and F to follow the playhead.";
     OPERATIONS_IN_VIEW = "Operations in view";
     sees_no_operations(node) = "{node} does not see what clients see. To see their operations, look at the whole cluster.";
     NO_REQUESTS = "No requests yet. Play the run.";
-    TOO_LONG_FOR_TICKS = "Linearizable so far. The history is too long to mark when each operation may have taken effect.";
+    TOO_LONG_FOR_TICKS = "Linearizable so far. The history is too long to show the point at which each operation may have taken effect.";
     LINEARIZABLE_TICKS = "Linearizable so far. Each dot is a moment at which an operation may have taken effect.";
     NOT_LINEARIZABLE = "Not linearizable: no order of the operations explains these answers.";
     MORE_OPERATION = "more operation";
@@ -363,10 +363,10 @@ texts! {
 
     // The list of events.
     TO_NEWEST = "Go to the newest";
-    EVENTS_LIST = "Events, oldest first. Enter goes to the selected one.";
+    EVENTS_LIST = "Events, oldest first. Press Enter to jump to the selected event.";
     NO_EVENTS = "Nothing yet. Play the run.";
     NO_EVENT_MATCHES = "No event matches. Show more kinds, or search for something else.";
-    EVENTS_HINT = "Click an event to select it. Double-click, or press Enter, to go to its moment.";
+    EVENTS_HINT = "Click an event to select it. Double-click or press Enter to jump to that point in the run.";
     ALL_ENDPOINTS = "All nodes and clients";
     SEARCH_EVENTS = "Search the events";
     SEARCH_SUCH_AS = "Search, for example Append or k1";
@@ -437,7 +437,7 @@ texts! {
 
     // Bookmarks and branches.
     BOOKMARKS = "Bookmarks";
-    BOOKMARKS_SAY = "Moments with a caption. The run’s link includes them.";
+    BOOKMARKS_SAY = "Captioned moments. The run’s link includes them.";
     at_moment(time) = "At {time}: ";
     WHAT_TO_SEE = "What is there to see?";
     KEEP = "Keep";
@@ -445,7 +445,7 @@ texts! {
     PREVIOUS_BOOKMARK = "Previous (P)";
     NEXT_BOOKMARK = "Next (N)";
     BRANCHES = "Branches";
-    NO_BRANCHES = "None yet. Fork (F) keeps this run and lets you try another way from here.";
+    NO_BRANCHES = "None yet. Fork (F) keeps this run and lets you try something different from this point.";
     BRANCHES_SAY = "Each has its own undo.";
     caption_at(time) = "Caption at {time}";
     REMOVE_BOOKMARK = "Remove this bookmark";

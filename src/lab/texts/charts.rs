@@ -80,7 +80,7 @@ texts! {
     LINE_SEVERAL_WORKERS = "C × load / (1 − load), where C is Erlang’s chance that all workers are busy";
     LINE_EQUAL_WORK = "load² / (2 (1 − load))";
     expected_line(count, queue) = "Expected mean queue, {count}: {queue}";
-    expected_share(share, formula, loss) = "Expected share of operations, {share}: {formula} with a loss of {loss}.";
+    expected_share(share, formula, loss) = "Expected share of operations: {share} (from {formula}, with {loss} of messages lost).";
     offered(rate) = "Offered load, {rate} per s: the rates of all clients together.";
 
     // Latency
@@ -116,7 +116,7 @@ texts! {
     LATEST_WRITES = "How long the latest writes took to be acknowledged, and to show on each replica.";
     VISIBLE_ABOUT = "ms from a write’s call until each replica shows it";
     VISIBLE_SPOKEN = "When each write became visible on each replica. The newest write comes first.";
-    NO_WRITE_YET = "No replica shows a write yet.";
+    NO_WRITE_YET = "No writes have shown up on any replica yet.";
 
     // Percentiles and nines
     PERCENTILE = "percentile";
@@ -126,7 +126,7 @@ texts! {
     AT_MOST = "at most";
     spoken_percentiles(title, values) = "{title}, percentiles in milliseconds: {values}";
     NO_ANSWERS_YET = "No answers yet.";
-    NO_DOWNTIME = "Clients were served all the time. This run is too short to say how many nines that is.";
+    NO_DOWNTIME = "Clients were served the whole time. This run is too short to say how many nines that is.";
     and_operations(share) = " {share} of their operations succeeded.";
     served(share, nines, lost, operations) = "Clients were served {share} of the time: {nines:.1} nines, or {lost} of \
         downtime a year.{operations}";

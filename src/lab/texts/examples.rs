@@ -44,17 +44,17 @@ texts! {
 
     // Systems and outages that people know
     POSTGRES = "PostgreSQL, asynchronous";
-    POSTGRES_NOTE = "This is close to streaming replication with its defaults. Cut the line between db1 and db2, promote db2 by force, and heal the line: how many writes are lost?";
+    POSTGRES_NOTE = "This works like streaming replication with its default settings. Cut the line between db1 and db2, promote db2 by force, and heal the line: how many writes are lost?";
     MYSQL = "MySQL, semisynchronous";
-    MYSQL_NOTE = "This is close to a source that waits for one replica, though MySQL stops waiting after ten seconds. Crash n3, and then n2: when do the writes stop?";
+    MYSQL_NOTE = "This works like a MySQL source that waits for one replica, except that MySQL gives up after ten seconds. Crash n3, and then n2: when do the writes stop?";
     CASSANDRA = "Cassandra with ONE";
-    CASSANDRA_NOTE = "This is close to three replicas, read and written with ONE. Cut n3 off from the other two: everybody still gets an answer, but is it the same one?";
+    CASSANDRA_NOTE = "This works like Cassandra with three replicas and consistency level ONE. Cut n3 off from the other two: everybody still gets an answer, but is it the same one?";
     REDIS = "Redis Sentinel";
-    REDIS_NOTE = "This is close to a Redis master with automatic failover, though here the nodes vote themselves. Cut n1 off from the other two, wait for a second crown, and heal the lines: where are c1’s writes?";
+    REDIS_NOTE = "This works like a Redis master with automatic failover, except that the nodes do the voting. Cut n1 off from the other two, wait for a second crown, and heal the lines: where are c1’s writes?";
     ETCD = "etcd with a slow disk";
     ETCD_NOTE = "This is Raft with etcd’s default timers. Make a follower 50 times slower, and then the leader: which hurts more?";
     ROLLING_RESTART = "A rolling restart";
-    ROLLING_RESTART_NOTE = "This is close to an upgrade of etcd: each machine is down for a second, in turn, and no request fails. Go back and crash n3 first: is the upgrade still safe?";
+    ROLLING_RESTART_NOTE = "This works like an etcd upgrade: the machines go down one at a time, for a second each, and no request fails. Go back and crash n3 first: is the upgrade still safe?";
     RETRY_STORM = "A retry storm";
     RETRY_STORM_NOTE = "At 5 s, n1 is slow for just one second. The clients retry, and their retries keep it overloaded for good. In the set-up, give them a retry budget of 10 %: does it recover?";
 

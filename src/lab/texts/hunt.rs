@@ -4,12 +4,12 @@ use netsplit_texts::texts;
 
 texts! {
     TRY_IT = "Try it yourself first. Cut lines, crash machines, change the leader. How few steps do you need?";
-    BROKEN_ANYWAY = "This run breaks it without any fault.";
+    BROKEN_ANYWAY = "This run breaks it even with no faults.";
     holds_after(steps) = "It still holds after {steps}. Some damage only shows after a repair.";
     broken_in(steps) = "This run breaks it in {steps}.";
     runs_so_far(done, all) = "{done} of {all} runs…";
     SHRINKING = "Found one. Making it smaller…";
     you_took(steps) = "Your run took {steps}.";
-    A_DRAW = "Your run took just as few.";
+    A_DRAW = "Your run took the same number of steps.";
     YOU_WIN = "Your run did better than the hunt.";
 }

@@ -152,11 +152,11 @@ texts! {
 
     // The settings of the cluster
     SLOWER_BY = "Slower by";
-    SLOWER_BY_HELP = "How many times longer its work and its disk take. 1 is normal.";
+    SLOWER_BY_HELP = "How many times slower its processor and its disk are. 1 is normal speed.";
     AHEAD_BY = "Ahead by";
     AHEAD_BY_HELP = "How far ahead of true time it is now. Negative: behind.";
     DRIFT = "Drift";
-    DRIFT_HELP = "How many millionths too fast it runs. Negative: too slow. A cheap quartz is off by 50.";
+    DRIFT_HELP = "How much it gains, in parts per million (ppm). A negative value means it runs slow. A cheap quartz clock is off by about 50 ppm.";
     NODES = "Nodes";
     NODES_HELP = "How many servers there are. New ones appear beside the others: drag them where you want them.";
     CLIENTS = "Clients";
@@ -177,11 +177,11 @@ texts! {
 
     // Random faults
     FAULT_RATE = "How often";
-    FAULT_RATE_HELP = "How many faults of each kind start in a minute of the run, at random times.";
+    FAULT_RATE_HELP = "Faults of each kind per simulated minute. They start at random times.";
     FAULT_LASTS = "Each lasts";
     FAULT_LASTS_HELP = "On average.";
     FAULTS_FROM = "From";
-    FAULTS_FROM_HELP = "When the first one may start. Left blank: now.";
+    FAULTS_FROM_HELP = "The earliest time the first one can start. Leave it blank to start now.";
     FAULTS_FOR = "For";
     FAULTS_FOR_HELP = "All faults end at this time.";
     FAULTS_SEED_HELP = "Another seed gives different faults of the same kind.";

@@ -76,8 +76,7 @@ texts! {
     was_answered_by(called, asked, endpoint, at, took) = "Called at {called}. It asked {asked} first, but the answer came \
         from {endpoint} at {at}, after {took}.";
     had_enough(called, at, took) = "Called at {called}. It asked every node, and had enough answers at {at}, after {took}.";
-    was_cached(called, client, age) = "Called at {called}. {client} asked nobody: it answered from its cache, with what it was \
-        told {age} before.";
+    was_cached(called, client, age) = "Called at {called}. {client} didn’t contact any node: it answered from its cache, using a value it had received {age} earlier.";
     gave_up(called, asked, at, took) = "Called at {called}. It asked {asked} first and gave up at {at}, after {took}.";
     unknown(first, rest) = "{first}{rest}. The client can’t know whether it took effect.";
     was_refused(why) = "It was refused: {why}. So it had no effect.";
@@ -95,7 +94,7 @@ texts! {
     reading(client) = "{client} reading";
     changing(client, call) = "{client} ({call})";
     nothing_concurrent(key) = "No other operation on {key} was under way at the same time.";
-    concurrent(key, operations, more) = "At the same time on {key}: {operations}{more}.";
+    concurrent(key, operations, more) = "Other operations on {key} at the same time: {operations}{more}.";
     operation(client, call) = "{client}: {call}";
 
     // The write that is pointed at
@@ -156,14 +155,14 @@ texts! {
     between(events) = "{events} in view followed from its call and led to its answer.";
 
     // The code that ran
-    CODE_IS_SHORT = "The code that handled this is too short to mark.";
+    CODE_IS_SHORT = "The code that handled this is too short to highlight.";
     NO_CODE_CUT = "No protocol code ran: the link is cut, so the message never arrived.";
     NO_CODE_LOSS = "No protocol code ran: the network lost the message.";
     NO_CODE_BUSY = "No protocol code ran: the receiver is too busy.";
     NO_CODE_DOWN = "No protocol code ran: the receiver is down.";
     NO_CODE_HAND = "No protocol code ran: the message was dropped by hand.";
     NO_CODE_OUTSIDE = "No protocol code ran: this was done to the cluster from outside.";
-    NO_CODE_YET = "No protocol code has run yet: the node is just taking longer than usual over this message.";
+    NO_CODE_YET = "No protocol code has run yet: the node is just taking longer than usual to process this message.";
     NO_CODE_AT_START = "This node has nothing to do when it starts.";
     CODE_UNKNOWN = "We don’t know which code did this.";
     NO_CODE_CLIENT = "No protocol code ran: a client did this, and clients are part of the simulator.";

@@ -5,7 +5,7 @@ use netsplit_texts::texts;
 // The network, or one link.
 texts! {
     STRETCH = "Path length";
-    STRETCH_HELP = "The cable’s length ÷ the straight distance. Real cables have at least 1.15.";
+    STRETCH_HELP = "The cable’s length ÷ the straight distance. For real cables, the ratio is at least 1.15.";
     BASE = "Extra delay";
     BASE_HELP = "The time that switches and software add to every message, on top of the distance.";
     LOSS = "Messages lost";
@@ -38,7 +38,7 @@ texts! {
     MEAN = "Mean jitter";
     MEAN_HELP = "Most delays are shorter than the mean, a few are several times as long.";
     MINIMUM = "Least jitter";
-    MINIMUM_HELP = "The shortest that a random delay can be.";
+    MINIMUM_HELP = "The minimum random delay.";
     MEDIAN = "Median jitter";
     MEDIAN_HELP = "Half of the random delays are longer.";
     SIGMA = "Spread";
@@ -53,20 +53,20 @@ texts! {
 // Nodes.
 texts! {
     AT_SITE = "Replicas at this site";
-    AT_SITE_HELP = "How many copies of each key it has, where not every node has one: under quorum, and where the data is sharded. If no site says it, the copies can be anywhere.";
+    AT_SITE_HELP = "How many copies of each key this site holds. This applies only to quorums and sharded data. If no site sets it, the copies can go anywhere.";
     REGION = "Region";
-    REGION_HELP = "The number of a rack, data centre or continent. Copies can be spread over regions, and a region can fail as a whole.";
+    REGION_HELP = "A number that identifies a rack, data centre or continent. Copies can be spread over regions, and a region can fail as a whole.";
     SPARE = "At the start";
     SPARE_HELP = "Whether it is in the cluster from the start, or waits outside until it joins.";
     INSIDE = "in the cluster";
     STANDING_BY = "standing by";
     PRICE = "Price";
-    PRICE_HELP = "What a node costs in an hour, in any currency. The figures then tell what operations cost.";
+    PRICE_HELP = "What a node costs per hour, in any currency. The figures then show what operations cost.";
     HOLDS = "Holds";
     HOLDS_HELP = "The most keys that a node can hold. When it is full, clients can’t write new ones. 0: any number.";
     ANY_NUMBER = "= any number";
     WORKERS = "Workers";
-    WORKERS_HELP = "How many messages a node works on at once. The others wait in one line.";
+    WORKERS_HELP = "How many messages a node works on at once. The rest wait in a single queue.";
     SERVICE = "Service time";
     SERVICE_HELP = "How long a node works on one message.";
     QUEUE = "Longest queue";
@@ -91,29 +91,29 @@ texts! {
     RATE = "Rate";
     RATE_HELP = "Operations per second on average, at random intervals.";
     ACCESSES = "Operations per round";
-    ACCESSES_HELP = "How many operations the client does, one after the other, before it works.";
+    ACCESSES_HELP = "How many operations the client runs in a row before it pauses to compute.";
     COMPUTE = "Work per round";
-    COMPUTE_HELP = "How long it works before the next round.";
+    COMPUTE_HELP = "How long it spends computing between rounds.";
     BATCH = "Send together";
-    BATCH_HELP = "How many operations for the same node are sent as one message. They cost the node no more work than one.";
+    BATCH_HELP = "How many operations for the same node are batched into one message. A batch costs the node no more than a single operation.";
     LINGER = "Wait for others";
     LINGER_HELP = "The longest that an operation is held back so that it can be sent with others.";
     CACHE = "Cache answers";
-    CACHE_HELP = "How long it answers reads of a key from its own copy of the last answer, without asking. 0: it always asks.";
+    CACHE_HELP = "How long it serves a key from its cache before fetching it again. 0 turns the cache off.";
     TIMEOUT = "Timeout";
     TIMEOUT_HELP = "How long it waits for an answer before it gives up or tries again.";
     RETRIES = "Retries";
     RETRIES_HELP = "How many times it tries again after a timeout, each time at the next node.";
     BACKOFF = "Backoff";
-    BACKOFF_HELP = "How long it waits before the first retry. The wait doubles with each retry, up to 64 times as long.";
+    BACKOFF_HELP = "How long it waits before the first retry. The wait doubles with each retry, up to 64 times the first wait.";
     BACKOFF_JITTER = "Jitter of the backoff";
-    BACKOFF_JITTER_HELP = "Each wait is cut short at random, by up to this share. Clients then don’t all retry at once.";
+    BACKOFF_JITTER_HELP = "Each wait is shortened by a random amount, up to this share, so that clients don’t all retry at once.";
     BUDGET = "Retry budget";
-    BUDGET_HELP = "The share of its operations that it may retry or hedge. It can save up ten. 0: no limit.";
+    BUDGET_HELP = "The share of its operations that it may retry or hedge. It can bank up to ten unused retries. 0 means no limit.";
     BREAKER = "Circuit breaker";
     BREAKER_HELP = "After this many timeouts in a row it stops sending, and its operations fail at once. 0: never.";
     BREAKER_REST = "Breaker tries again after";
-    BREAKER_REST_HELP = "How long it waits before it lets one operation through. If that gets an answer, it sends as usual again.";
+    BREAKER_REST_HELP = "How long it waits before letting one trial operation through. If the trial is answered, normal traffic resumes.";
     HEDGE = "Hedge reads after";
     HEDGE_HELP = "If a read has no answer after this long, it asks the next node too, and takes the first answer. 0: never.";
 }
@@ -141,7 +141,7 @@ texts! {
     SCAN_KEYS = "Keys per scan";
     SCAN_KEYS_HELP = "How many keys a range scan reads.";
     APART = "Two keys lie";
-    APART_HELP = "If it writes two keys at once: whether the second is the first one’s neighbour.";
+    APART_HELP = "When it writes two keys at once, they can be neighbours or far apart.";
     NEIGHBOURS = "next to each other, from one tenant";
     ANYWHERE = "anywhere";
 }
