@@ -94,7 +94,19 @@ fn a_run_is_measured_and_judged() {
 
 #[test]
 fn a_hunt_finds_the_same_run_on_any_number_of_threads() {
-    let hunt = |threads| netsplit(&["hunt", "a.toml", "--break", "linearizable", "--set", "r=1", "--set", "w=1", "--json", "--threads", threads]);
+    let hunt = |threads| {
+        netsplit(&[
+            "hunt",
+            "a.toml",
+            "--break",
+            "linearizable",
+            "--set",
+            "clients=3",
+            "--json",
+            "--threads",
+            threads,
+        ])
+    };
     let reply = hunt("1");
     assert_eq!((reply.code, &reply), (1, &hunt("5")));
     let link = json(&reply)["found"]["link"].as_str().expect("a link").to_owned();
@@ -438,7 +450,7 @@ fn bad_input_is_a_sentence_and_exit_code_64() {
         (&["run", "1.ab!c"], "link: character 5 of this link is '!', which a link can’t contain\n"),
         (
             &["run", "9.abc"],
-            "link: this link is version \"9\", but this build only knows versions 1 and 2; a newer page may open it\n",
+            "link: this link is version \"9\", but this build only knows versions 1 to 3; a newer page may open it\n",
         ),
         (
             &["run", "a.toml", "--seed", "18446744073709551615"],

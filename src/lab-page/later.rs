@@ -1,13 +1,44 @@
-//! How the first screen gets at the [`Tools`], which may not have arrived yet.
+//! How the first screen gets at the [tools](crate::tools), which may not have arrived yet.
 
 use std::cell::Cell;
 
+use netsplit_lab::Effect;
+use netsplit_lab::keystroke::Keystroke;
+
+use crate::live::Act;
 use crate::prelude::*;
 use crate::tab::View;
-use crate::tools::Tools;
+
+pub(crate) struct Tools {
+    pub(crate) beside: &'static [Tab],
+    pub(crate) below: &'static [Tab],
+    pub(crate) controls: View,
+    pub(crate) examples: View,
+    pub(crate) compare_bar: View,
+    pub(crate) share: View,
+    pub(crate) present: View,
+    pub(crate) wall: View,
+    pub(crate) talk: View,
+    pub(crate) task: View,
+    pub(crate) strip: View,
+    pub(crate) evidence: View,
+    pub(crate) history: View,
+    pub(crate) help: View,
+    pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
+    pub(crate) try_again: fn(&mut Lab),
+    pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
+}
+
+/// What the tools do outside of any component.
+pub(crate) trait Backstage {
+    /// For effects that the shell does not know.
+    fn perform(&mut self, effect: Effect);
+    fn paint(&mut self);
+    fn read_colours(&mut self);
+}
 
 #[derive(Clone, Copy)]
-enum State {
+pub(crate) enum State {
     Missing,
     /// Something on the screen waits for them.
     Wanted,
@@ -17,21 +48,15 @@ enum State {
 }
 
 thread_local! {
-    #[cfg(feature = "in-two")]
     static STATE: Cell<State> = const { Cell::new(State::Missing) };
-    #[cfg(not(feature = "in-two"))]
-    static STATE: Cell<State> = const { Cell::new(State::Here(&crate::tools::TOOLS)) };
 }
 
-#[cfg(feature = "in-two")]
-#[wasm_split_helpers::wasm_split(tools, fallible)]
-fn second_module() -> Result<&'static Tools, wasm_split_helpers::SplitLoaderError> {
-    Ok(&crate::tools::TOOLS)
+pub(crate) fn state() -> State {
+    STATE.get()
 }
 
-#[cfg(not(feature = "in-two"))]
-async fn second_module() -> Result<&'static Tools, ()> {
-    Ok(&crate::tools::TOOLS)
+pub(crate) fn set(state: State) {
+    STATE.set(state);
 }
 
 pub(crate) fn here() -> Option<&'static Tools> {
@@ -56,16 +81,4 @@ pub(crate) fn stand_in() -> Html {
     let (state, words) =
         if has_failed { ("failed", texts::TOOLS_NOT_LOADED) } else { ("coming", texts::LOADING) };
     html! { <p class="small stand-in" role="status" data-tools={state}>{ words }</p> }
-}
-
-/// Fetches them if something wants them. After a press, also if nothing does yet, or if the last try failed.
-pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
-    if !matches!((STATE.get(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
-        return;
-    }
-    STATE.set(State::Coming);
-    js_sys::futures::spawn_local(async {
-        STATE.set(second_module().await.map_or(State::Failed, State::Here));
-        ended();
-    });
 }

@@ -7,10 +7,9 @@ use netsplit_lab::sentences::Sentence;
 
 use crate::aftermath::TwoLogs;
 use crate::fields::link;
-use crate::later;
+use crate::later::{self, Tools};
 use crate::platform;
 use crate::prelude::*;
-use crate::tools::Tools;
 
 #[component]
 pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {

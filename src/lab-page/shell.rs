@@ -12,7 +12,7 @@ use crate::aftermath::Aftermath;
 use crate::dialogs::Notices;
 use crate::events::{self, BrowserEvent};
 use crate::gestures::keystroke;
-use crate::later;
+use crate::later::{self, Backstage};
 use crate::live::Command;
 use crate::pace::Pace;
 use crate::page::{Below, Beside, Caption, Top};
@@ -21,7 +21,7 @@ use crate::prelude::*;
 use crate::share::{self, LockedLine, embed_foot};
 use crate::stage_host::StageHost;
 use crate::timebar::{Moving, TimeBar};
-use crate::tools::Backstage;
+use crate::tools;
 use crate::voice::Voice;
 
 const FRAME_BUDGET_MS: f64 = 6.0;
@@ -60,6 +60,7 @@ impl Component for Shell {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
+        tools::take_if_built_in();
         let preferences = platform::preferences();
         let mut lab = Lab::new(&platform::base(), &platform::hash(), &preferences);
         if preferences.left.number.is_none() {
@@ -279,7 +280,7 @@ impl Shell {
 
     fn fetch_tools(ctx: &Context<Self>, is_pressed: bool) {
         let link = ctx.link().clone();
-        later::fetch(is_pressed, move || link.send_message(Msg::Browser(BrowserEvent::Fetched)));
+        tools::fetch(is_pressed, move || link.send_message(Msg::Browser(BrowserEvent::Fetched)));
     }
 
     fn wake(&mut self, ctx: &Context<Self>) {

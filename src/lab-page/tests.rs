@@ -163,6 +163,7 @@ pub(crate) fn render<C: BaseComponent>(props: C::Properties) -> String {
 
 /// The HTML of a panel or of another part of the page, by its name.
 pub(crate) fn picture(lab: Lab, of: &'static str) -> (Lab, String) {
+    crate::tools::take_if_built_in();
     let live = Live::new(lab, Callback::noop());
     let html = render::<Picture>(PictureProps { live: live.clone(), of });
     (live.into_inner(), html)

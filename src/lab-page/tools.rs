@@ -1,39 +1,18 @@
 //! Everything that the first screen does not need: panels, sharing, presenting, other pages, workers.
 //!
 //! The deployed site has all this in a second module, which is fetched at the first press, or when an address asks for it.
-//! The build cuts the program at [`Tools`]: whatever is reached only through it goes there. So the first screen's code must
-//! not name a panel or one of these components; it asks [`later`](crate::later).
+//! The build cuts the program at [`TOOLS`]: whatever is reached only through it goes there. So the first screen's code must
+//! not name a panel or one of these components; it asks [`later`].
 
 use netsplit_lab::Effect;
-use netsplit_lab::keystroke::Keystroke;
 
-use crate::live::Act;
+use crate::later::{self, Backstage, State, Tools};
 use crate::panels::spacetime::Diagram;
 use crate::panels::{BELOW, BESIDE};
 use crate::prelude::*;
-use crate::tab::{View, view};
+use crate::tab::view;
 use crate::workers::Workers;
 use crate::{chapter, compare, controls, dialogs, evidence, history, platform, present, share, task, wall};
-
-pub(crate) struct Tools {
-    pub(crate) beside: &'static [Tab],
-    pub(crate) below: &'static [Tab],
-    pub(crate) controls: View,
-    pub(crate) examples: View,
-    pub(crate) compare_bar: View,
-    pub(crate) share: View,
-    pub(crate) present: View,
-    pub(crate) wall: View,
-    pub(crate) talk: View,
-    pub(crate) task: View,
-    pub(crate) strip: View,
-    pub(crate) evidence: View,
-    pub(crate) history: View,
-    pub(crate) help: View,
-    pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
-    pub(crate) try_again: fn(&mut Lab),
-    pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
-}
 
 pub(crate) static TOOLS: Tools = Tools {
     beside: BESIDE,
@@ -61,12 +40,32 @@ pub(crate) static TOOLS: Tools = Tools {
     },
 };
 
-/// What the tools do outside of any component.
-pub(crate) trait Backstage {
-    /// For effects that the shell does not know.
-    fn perform(&mut self, effect: Effect);
-    fn paint(&mut self);
-    fn read_colours(&mut self);
+#[cfg(feature = "in-two")]
+#[wasm_split_helpers::wasm_split(tools, fallible)]
+fn second_module() -> Result<&'static Tools, wasm_split_helpers::SplitLoaderError> {
+    Ok(&TOOLS)
+}
+
+#[cfg(not(feature = "in-two"))]
+async fn second_module() -> Result<&'static Tools, ()> {
+    Ok(&TOOLS)
+}
+
+/// A program in one piece has them from the start.
+pub(crate) fn take_if_built_in() {
+    #[cfg(any(test, not(feature = "in-two")))]
+    later::set(State::Here(&TOOLS));
+}
+
+/// Fetches them if something wants them. After a press, also if nothing does yet, or if the last try failed.
+pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
+    if matches!((later::state(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
+        later::set(State::Coming);
+        js_sys::futures::spawn_local(async {
+            later::set(second_module().await.map_or(State::Failed, State::Here));
+            ended();
+        });
+    }
 }
 
 struct Behind {

@@ -12,9 +12,9 @@ use netsplit_sim::time::Time;
 
 use crate::compare::Side;
 use crate::effect::Effect;
-use crate::guided::{Player, Visit};
+use crate::guided::Visit;
 use crate::route::Route;
-use crate::state::{Lab, Tone};
+use crate::state::{Lab, Player, Tone};
 use crate::texts;
 use crate::units::SPEEDS;
 
@@ -25,7 +25,7 @@ const LOOK_EVERY_MS: f64 = 120.0;
 impl Lab {
     /// Shows a guided run, as far as the visitor had got in it.
     pub(crate) fn open_scene(&mut self, slug: Option<&str>) {
-        match self.chapter.player {
+        match self.player {
             Some(player) => (player.open)(self, slug),
             None if std::mem::replace(&mut self.chapter.fetching, true) => {}
             None => self.effects.push(Effect::Fetch(SCENES.to_owned())),
@@ -75,7 +75,7 @@ impl Lab {
             Some(Ok(scenes)) => {
                 let here = scenes.into_iter().filter(|scene| !scene.beats.is_empty());
                 self.chapter.scenes = here.map(Rc::new).collect();
-                self.chapter.player =
+                self.player =
                     Some(Player { open: Self::open_fetched_scene, follow: Self::follow_fetched_scene });
             }
             Some(Err(problems)) => {
@@ -193,7 +193,7 @@ impl Lab {
 
     /// Lets the open scene measure its runs, now and then while they play.
     pub(crate) fn follow_scene(&mut self) {
-        if let Some(player) = self.chapter.player {
+        if let Some(player) = self.player {
             (player.follow)(self);
         }
     }

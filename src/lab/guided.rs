@@ -6,7 +6,6 @@ use netsplit_scenes::Scene;
 use netsplit_scenes::guide::Guide;
 
 use crate::plot::{Plot, curves};
-use crate::state::Lab;
 
 /// With more machines than this, the stage leaves out details.
 const CROWD: usize = 12;
@@ -15,7 +14,6 @@ const CROWD: usize = 12;
 pub struct Chapter {
     /// Empty until they are fetched.
     pub scenes: Vec<Rc<Scene>>,
-    pub(crate) player: Option<Player>,
     pub(crate) fetching: bool,
     pub(crate) visit: Visit,
     /// A guided run that goes on in the lab, with the number of its changes by then. Until somebody changes it there,
@@ -23,13 +21,6 @@ pub struct Chapter {
     pub(crate) lent: Option<(u64, u64)>,
     pub played: Vec<String>,
     pub(crate) looked_ms: f64,
-}
-
-/// The code that plays guided runs comes with them, so that the lab's first screen loads without it.
-#[derive(Clone, Copy)]
-pub(crate) struct Player {
-    pub(crate) open: fn(&mut Lab, Option<&str>),
-    pub(crate) follow: fn(&mut Lab),
 }
 
 /// How far the visitor has got in a guided run. It is saved with the run; a run of the lab has none.

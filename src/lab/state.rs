@@ -9,6 +9,7 @@ use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;
 
 use crate::branches::Branches;
+use crate::chase::Hunting;
 use crate::clock::{Clock, SEEK};
 use crate::compare::{Compare, Runs, Side, To};
 use crate::effect::{Effect, Theme};
@@ -19,7 +20,6 @@ use crate::guided::Chapter;
 use crate::headline::Word;
 use crate::histories::Histories;
 use crate::homework::{self, Homework};
-use crate::hunting::Hunting;
 use crate::models::Models;
 use crate::panel::Panel;
 use crate::plan::Plan;
@@ -103,6 +103,13 @@ pub struct Opening {
     pub is_back: bool,
 }
 
+/// The code that plays guided runs comes with them, so that the lab's first screen loads without it.
+#[derive(Clone, Copy)]
+pub(crate) struct Player {
+    pub(crate) open: fn(&mut Lab, Option<&str>),
+    pub(crate) follow: fn(&mut Lab),
+}
+
 /// The page reads all of it ([`crate::choices`]) and changes it only by methods.
 pub struct Lab {
     pub(crate) run: Runs,
@@ -112,6 +119,7 @@ pub struct Lab {
     pub(crate) page: Page,
     /// The guided runs, and how far the visitor has got.
     pub(crate) chapter: Chapter,
+    pub(crate) player: Option<Player>,
     pub(crate) plan: Plan,
     /// Counts gestures. All changes of one gesture are undone together.
     pub(crate) group: u64,
@@ -189,6 +197,7 @@ impl Lab {
                 opening: None,
             },
             chapter: Chapter::default(),
+            player: None,
             plan: Plan::default(),
             group: 0,
             example: Some(0),

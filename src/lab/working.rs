@@ -6,14 +6,12 @@ use netsplit_experiments::sweep::{Results, Sweep};
 use netsplit_experiments::work::{Report, Task};
 use netsplit_sim::time::Time;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, WORKERS};
 use crate::effect::Effect;
 use crate::state::{Lab, Tone};
 use crate::sweeping::Runs;
 use crate::texts;
 use crate::units;
-
-pub(crate) const WORKERS: u8 = 8;
 
 const NO_WORKER: &str = texts::NOT_LOADED;
 

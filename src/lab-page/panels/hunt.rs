@@ -1,7 +1,7 @@
 //! Break a promise: by hand first, and then by a hunt for the smallest fault.
 
 use netsplit_checkers::LIVE;
-use netsplit_lab::hunting::Chase;
+use netsplit_lab::chase::Chase;
 
 use crate::fields::{link, options, press};
 use crate::prelude::*;
