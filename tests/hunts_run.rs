@@ -12,6 +12,7 @@ use netsplit_protocols::ALL;
 use netsplit_scenario::text;
 use netsplit_tests::hunting::catch;
 use netsplit_tests::mutants::{self, Bug};
+use netsplit_tests::splitting;
 use netsplit_tests::trials::Subject;
 
 /// It goes on until a catch is this small.
@@ -43,7 +44,11 @@ fn main() {
     let is_wanted =
         |bug: &Bug| arguments.get(1).is_none_or(|all| all.split('|').any(|words| name(bug).contains(words)));
     // A catch says nothing of a planted bug if the sound protocol is caught too.
-    let sound = ALL.iter().map(|entry| Bug { name: SOUND, subject: Subject::from(entry) });
+    let sharded = splitting::subjects()
+        .into_iter()
+        .filter(|(name, _)| name.starts_with("ring"))
+        .map(|(_, subject)| subject);
+    let sound = ALL.iter().map(Subject::from).chain(sharded).map(|subject| Bug { name: SOUND, subject });
     let bugs = Mutex::new(sound.chain(mutants::all()).chain(mutants::of_shards()).filter(is_wanted));
     println!("{:>6}{:>9}  planted bug", "steps", "seconds");
     let work = || {

@@ -16,6 +16,7 @@ use netsplit_sim::protocol::{Fault, Needs, Promise, Protocol, Survives};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::{Pace, Setup};
 use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::splitting;
 use netsplit_tests::trials::{Subject, Trial, broken};
@@ -86,6 +87,32 @@ fn a_cache_costs_clients_nothing_but_freshness() {
         assert!(cached > 1_000, "{}: {cached}", (entry.about)().id);
     }
     assert!(sessions > 200, "{sessions}");
+}
+
+#[test]
+fn remedies_for_overload_break_no_promise() {
+    let (mut dropped, mut refused) = (0, 0);
+    for (entry, seed) in ALL.iter().flat_map(|entry| (0..SEEDS / 8).map(move |seed| (entry, seed))) {
+        let subject = Subject::from(entry);
+        let mut trial = Trial::new(&subject, seed);
+        trial.setup.nodes.iter_mut().for_each(|node| (node.queue, node.shed) = (2, Span::from_us(300)));
+        for client in &mut trial.setup.clients {
+            (client.breaker, client.breaker_rest) = (2, Span::from_ms(50));
+            (client.backoff, client.backoff_jitter, client.retry_budget) = (Span::from_ms(20), 1.0, 0.5);
+            // Where a client may retry, it may turn to another node.
+            client.hedge = Span::from_ms(5 * u64::from(client.retries));
+        }
+        trial.contract.promises.retain(|promise| *promise != Promise::ReadLocalWrites);
+        let machine = trial.run(&subject);
+        assert_eq!(broken(&machine, &trial.contract.promises), [], "{}, seed {seed}", (entry.about)().id);
+        dropped += machine
+            .trace()
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Dropped { why: DropCause::Busy, .. }))
+            .count();
+        refused += machine.history().operations.iter().filter(|one| one.node.is_none()).count();
+    }
+    assert!(dropped > 100 && refused > 100, "{dropped} and {refused}");
 }
 
 /// Every scheme with every protocol, while nodes join and leave, ranges split, and crashes fall into the middle

@@ -103,9 +103,16 @@ pub(crate) fn words_field(
     (name, label, value): (&'static str, String, &str),
     write: impl Fn(&mut Lab, String) + 'static,
 ) -> Html {
+    // After Enter, the clicker's keys must not be typed into it.
+    let onkeydown = |event: KeyboardEvent| {
+        let _ = event
+            .target_dyn_into::<HtmlElement>()
+            .filter(|_| event.key() == "Enter")
+            .map(|field| field.blur());
+    };
     html! {
         <input type="text" data-control={name} aria-label={label.clone()} placeholder={label} maxlength={WORDS.to_string()}
-            value={value.to_owned()} oninput={live.enter(write)} />
+            value={value.to_owned()} oninput={live.enter(write)} {onkeydown} />
     }
 }
 

@@ -27,8 +27,8 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
                 <button type="button" class="way" data-control="panel-setup" onclick={set_up}>{ texts::CHANGE_SET_UP }</button>
                 if let Some(all) = later::here() {
-                    <ul>{ for tools(all, lab, live) }</ul>
                     { (all.examples)(live) }
+                    <ul>{ for tools(all, lab, live) }</ul>
                 } else { { later::stand_in() } }
                 { link("tools", texts::SHOW_TOOLS, live.press(Lab::toggle_tools)) }
             </details>

@@ -20,6 +20,7 @@ pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
         <nav aria-label={texts::PAGES}>
             <a href="theatre.html#/chapter/1" aria-current={current(route.is_chapter())}>{ texts::CHAPTER_1 }</a>
             <a href="#/lab" aria-current={current(route.is_lab())}>{ texts::LAB }</a>
+            if calm { <a href="course.html">{ texts::LESSONS_FOR_A_CLASS }</a> }
             <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>
             <a href="#/evidence" aria-current={current(route.is_evidence())}>{ texts::HOW_DO_WE_KNOW }</a>
         </nav>
@@ -92,7 +93,7 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
     }
     let beside = tools.map_or(&[][..], |tools| tools.beside);
     let shown = panels::find(beside, lab.shown().panel).filter(is_there);
-    let task = tools.map(|tools| (tools.task)(live));
+    let task = tools.map(|tools| (tools.task)(live)).unwrap_or_default();
     if lab.is_calm() {
         let back = live.to(To::Page).press(Lab::leave_panel);
         let opened = if lab.shown().panel == Panel::SETUP {

@@ -93,7 +93,8 @@ fn bar(lab: &Lab, live: &Live) -> Html {
                 { press("present-fullscreen", texts::FULL_SCREEN, live.press(|lab| lab.ask(Effect::FullScreen))) }
                 { button(Icon::CLOSE, texts::STOP_PRESENTING, "present-leave", false, live.press(Lab::leave_wall)) }
             </div>
-            if is_scene && !question.is_empty() { <p class="present-says">{ question }</p> }
+            // A caption takes the question's place above the answers.
+            if (is_scene || present.has_bet() && lab.wall_caption().is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
             if present.blank {
                 <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={live.press(Lab::toggle_black)}></button>
             }

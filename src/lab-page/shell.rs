@@ -162,7 +162,8 @@ impl Component for Shell {
                     if !route.is_embed() && !route.is_chapter() { <Beside live={live.clone()} /> }
                     if route.is_lab() && !calm { { later::show(|tools| tools.controls, live) } }
                 </main>
-                { later::here().map(|tools| (tools.help)(&page)) }
+                // One child either way: with one more, Yew would build the stage anew, without its listeners.
+                if let Some(tools) = later::here() { { (tools.help)(&page) } }
                 { self.voice.view() }
             </>
         }

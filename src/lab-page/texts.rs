@@ -12,6 +12,7 @@ texts! {
     PAGES = "Pages";
     CHAPTER_1 = "Chapter 1";
     LAB = "Lab";
+    LESSONS_FOR_A_CLASS = "Lessons for a class";
     HISTORIES = "Histories";
     HOW_DO_WE_KNOW = "How do we know?";
     SHARE = "Share";
@@ -96,7 +97,7 @@ texts! {
     CLIENTS = "Clients";
     CLUSTER = "Cluster";
     RUN_FROM_A_LINK = "A run from a link";
-    TRY = "Try";
+    TRY = "Ready runs";
     FOR = "For";
     ALL_CLIENTS = "all clients";
     refused(kinds) = "Refused: {kinds}";

@@ -1,15 +1,20 @@
 //! The form of "Break it", and how far its hunt has got.
 
-use netsplit_experiments::hunt::{Answer, Quarry, Tally};
+use netsplit_experiments::hunt::{Answer, Means, Quarry, Tally};
 use netsplit_sim::protocol::Promise;
 
 use crate::texts::hunt as texts;
 use crate::units;
 
+/// What a hunt may use: name and words.
+pub const MEANS: [(&str, &str); 3] =
+    [("all", texts::ALL_MEANS), ("faults", texts::ONLY_FAULTS), ("contract", texts::WITHIN_CONTRACT)];
+
 pub struct Hunting {
     /// The name of its verdict.
     pub promise: String,
-    pub within_contract: bool,
+    /// One of [`MEANS`].
+    pub means: String,
     pub problem: String,
     pub chase: Option<Chase>,
 }
@@ -17,7 +22,20 @@ pub struct Hunting {
 impl Default for Hunting {
     fn default() -> Self {
         let promise = Promise::NoLostWrites.checker().to_owned();
-        Self { promise, within_contract: false, problem: String::new(), chase: None }
+        Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), chase: None }
+    }
+}
+
+impl Hunting {
+    pub(crate) fn quarry(&self) -> Quarry {
+        let faults = Means::all()
+            .filter(|means| self.means == "faults" && means.is_everyday() && *means != Means::ByHand);
+        Quarry {
+            promises: vec![self.promise.clone()],
+            means: faults.map(|means| means.id().to_owned()).collect(),
+            within_contract: self.means == "contract",
+            ..Quarry::default()
+        }
     }
 }
 

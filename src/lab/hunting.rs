@@ -1,13 +1,14 @@
 //! "Break it": the reader tries by hand, and then workers hunt for the smallest fault.
 
 use netsplit_checkers::Verdict;
-use netsplit_experiments::hunt::{Quarry, Tally, is_blow};
+use netsplit_experiments::hunt::{Tally, is_blow};
 use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::model::Lock;
 
-use crate::chase::{Chase, Hunting, Stage};
+use crate::chase::{Chase, Stage};
 use crate::desk::{Desk, WORKERS};
 use crate::effect::Effect;
+use crate::panel::Panel;
 use crate::route::Route;
 use crate::state::Lab;
 use crate::texts::hunt as texts;
@@ -19,9 +20,9 @@ impl Lab {
         self.work.hunting.promise = promise;
     }
 
-    pub fn toggle_within_contract(&mut self) {
+    pub fn choose_means(&mut self, means: String) {
         self.drop_hunt();
-        self.work.hunting.within_contract ^= true;
+        self.work.hunting.means = means;
     }
 
     /// The faults, repairs and commands up to now, and whether the promise is broken.
@@ -59,12 +60,7 @@ impl Lab {
             Ok(link) => link,
             Err(problem) => return self.complain(&[problem]),
         };
-        let Hunting { promise, within_contract, .. } = &self.work.hunting;
-        let quarry = Quarry {
-            promises: vec![promise.clone()],
-            within_contract: *within_contract,
-            ..Quarry::default()
-        };
+        let quarry = self.work.hunting.quarry();
         let workers = self.work.cores.clamp(1, WORKERS);
         for first in 0..workers {
             let task = Task::Hunt {
@@ -77,7 +73,7 @@ impl Lab {
         }
         let (steps, is_broken) = self.steps_by_hand();
         let (title, by_hand) =
-            (self.system().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_broken && !was_shown));
+            (self.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_broken && !was_shown));
         self.work.hunting.chase =
             Some(Chase { link, quarry, tally: Tally::default(), title, by_hand, stage: Stage::Searching });
         // The workers need the cores.
@@ -127,6 +123,7 @@ impl Lab {
                 let says = answer.says.clone();
                 chase.stage = Stage::Done(answer);
                 self.say(says);
+                self.effects.extend((self.shown.panel == Panel::HUNT).then_some(Effect::Show("catch")));
             }
             (Report::Failed(why), _) => {
                 self.drop_hunt();

@@ -58,6 +58,12 @@ impl Run {
         writes.retain(|op| gone.binary_search(op).is_err());
         (!writes.is_empty()).then_some((leader, writes))
     }
+
+    /// With automatic failover, the old primary may win the next election by itself, and keep its writes.
+    pub(crate) fn is_doom_certain(&self) -> bool {
+        let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
+        !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
+    }
 }
 
 impl Lab {
@@ -84,12 +90,13 @@ impl Lab {
         let writes = |count: usize| {
             units::count(count as u64, if self.run.has_shops() { texts::SALE } else { texts::WRITE })
         };
+        let will = if self.run.is_doom_certain() { texts::WILL } else { texts::MAY };
         let title = match (gone, coming) {
             (0, 0) => return None,
-            (0, _) => texts::will_be_lost(writes(coming)),
+            (0, _) => texts::will_be_lost(writes(coming), will),
             (_, 0) if is_overwritten => texts::overwritten(writes(gone)),
             (_, 0) => texts::lost(writes(gone)),
-            _ => texts::lost_and_more(writes(gone), coming),
+            _ => texts::lost_and_more(writes(gone), coming, will),
         };
         Some(Lost { title, count: gone + coming, losses })
     }

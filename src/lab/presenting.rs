@@ -78,10 +78,12 @@ impl Lab {
             let address = Route::Chapter { number: 1, slug: Some(scene.slug.clone()) }.print();
             return self.list_slide(list::entry(&address, scene.title.clone(), String::new()));
         }
-        let route = self.own_route();
-        self.list_run(
-            route.map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() }),
-        );
+        let address = self
+            .own_route()
+            .map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() });
+        // What was asked about it on the wall goes with it.
+        let question = std::mem::take(&mut self.present.question);
+        self.list_slide(address.and_then(|address| list::entry(&address, String::new(), question)));
     }
 
     pub fn swap_listed(&mut self, index: usize) {

@@ -39,6 +39,15 @@ const fn rule(
 /// The first one that fits a run describes it, so the last of each protocol is the most general.
 pub(crate) static RULES: &[Rule] = &[
     rule("primary-backup", &[("acks", To::All)], texts::EVERY_COPY, texts::SYNCHRONOUS),
+    Rule {
+        offered: false,
+        ..rule(
+            "primary-backup",
+            &[("acks", To::Exactly(0)), ("failover", To::Exactly(1))],
+            texts::ONE_FIRST,
+            texts::SENTINEL,
+        )
+    },
     rule("primary-backup", &[("acks", To::Exactly(0))], texts::ONE_FIRST, texts::ASYNCHRONOUS),
     rule("primary-backup", &[("acks", To::Exactly(1))], texts::ONE_COPY, texts::ANY_ONE),
     Rule { offered: false, ..rule("primary-backup", &[], texts::SOME_COPIES, texts::SEMISYNCHRONOUS) },

@@ -108,7 +108,7 @@ texts! {
     MORE_PROBLEMS = " There are more problems like this.";
     list_incomplete(problem, more) = "Not everything on this list can be opened: {problem}.{more}";
     RUN = "run";
-    list_from_link(runs) = "This link has a list of {runs}. If you edit that list, its runs are added to your own.";
+    list_from_link(runs) = "This link has a list of {runs}. Press Page Down to begin. If you edit the list, its runs are added to your own.";
 
     // Locks
     LOCKED = "Locked by the maker of this link";

@@ -48,6 +48,7 @@ test('the optimised page starts, and comes to the hash of the native run', async
 test('the lab works before its tools have come, says when they fail, and fetches them at the next press', async () => {
   const tools = /netsplit-tools-/;
   const page = await openPage(browser, `${server.url}lab.html`, { newcomer: true, prepare: (page) => page.route(tools, (route) => route.abort()) });
+  const stage = await page.waitForSelector('[data-run-hash]');
   await page.locator('.headline .choose').first().click();
   await page.locator('.headline li button[aria-pressed="false"]').first().click();
   await control(page, 'share').click();
@@ -56,6 +57,7 @@ test('the lab works before its tools have come, says when they fail, and fetches
   await page.locator('[data-tools="failed"]').first().click();
   await page.waitForFunction(() => !document.querySelector('[data-tools]'));
   await page.locator('input[value*="#/lab/"], textarea').first().waitFor({ state: 'attached' });
+  assert.ok(await stage.evaluate((element) => element.isConnected), 'the stage is the one that hears the pointer');
   assert.deepEqual(problems(page).pageErrors, []);
   await closePage(page);
 });

@@ -10,7 +10,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from './harness.mjs';
-import { control, netsplit, openLab, playUntil, run } from './lab.mjs';
+import { control, linkOf, netsplit, openLab, playUntil, run } from './lab.mjs';
 
 const site = useSite();
 const histories = fileURLToPath(new URL('../histories/', import.meta.url));

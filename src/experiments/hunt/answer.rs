@@ -105,6 +105,12 @@ fn words(session: &Session, step: &StepAction) -> String {
         StepAction::Do(Action::DuplicateMessage(id)) => texts::duplicated(message(id)),
         StepAction::Do(Action::HoldMessage(id)) => texts::held_back(message(id)),
         StepAction::Do(Action::ReleaseMessage(id)) => texts::released(message(id)),
+        StepAction::Do(Action::Partition(ref sides)) if sides.len() == 2 => {
+            let side = |side: usize| {
+                sides[side].iter().map(|one| names.endpoint(*one)).collect::<Vec<_>>().join(texts::AND)
+            };
+            texts::cut_off(side(0), side(1))
+        }
         _ => netsplit_scenario::words::step(names, about, step),
     }
 }

@@ -36,7 +36,7 @@ impl Means {
     }
 
     /// One liar or one wiped disk breaks nearly everything, and teaches nothing.
-    fn is_everyday(self) -> bool {
+    pub fn is_everyday(self) -> bool {
         !matches!(self, Self::Fault(Fault::Lie | Fault::Wipe))
     }
 }

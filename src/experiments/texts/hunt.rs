@@ -10,6 +10,8 @@ texts! {
     steps(count, done) = "{count} steps are enough: the hunt {done}.";
     THEN = ", then ";
     the_hunt(done) = "The hunt {done}.";
+    cut_off(some, others) = "cut {some} off from {others}";
+    AND = " and ";
     dropped(message) = "dropped {message}";
     duplicated(message) = "duplicated {message}";
     held_back(message) = "held back {message}";

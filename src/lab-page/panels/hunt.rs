@@ -1,7 +1,7 @@
 //! Break a promise: by hand first, and then by a hunt for the smallest fault.
 
 use netsplit_checkers::LIVE;
-use netsplit_lab::chase::Chase;
+use netsplit_lab::chase::{Chase, MEANS};
 
 use crate::fields::{link, options, press};
 use crate::prelude::*;
@@ -25,6 +25,8 @@ fn BreakIt(LiveProps { live }: &LiveProps) -> Html {
                 </select></label>
             <p class="small">{ means }</p>
             if !lab.shows_the_catch() { <p data-control="hunt-own">{ own_try }</p> }
+            <label>{ texts::THE_HUNT_MAY_USE }
+                <select data-control="hunt-means" onchange={live.enter(Lab::choose_means)}>{ options(MEANS, &hunting.means) }</select></label>
             <p class="buttons">
                 if is_running {
                     { press("hunt-stop", texts::STOP, live.press(Lab::stop_hunt)) }
@@ -34,8 +36,6 @@ fn BreakIt(LiveProps { live }: &LiveProps) -> Html {
             </p>
             if !hunting.problem.is_empty() { <p class="problem" role="alert">{ hunting.problem.clone() }</p> }
             { for hunting.chase.iter().map(|chase| self::chase(chase, live)) }
-            <label class="check small"><input type="checkbox" data-control="hunt-contract" checked={hunting.within_contract}
-                onchange={live.on(|lab, _| lab.toggle_within_contract())} />{ texts::WITHIN_CONTRACT }</label>
         </section>
     }
 }
@@ -52,7 +52,7 @@ fn chase(chase: &Chase, live: &Live) -> Html {
     };
     let state = if answer.found.is_some() { "broken" } else { "held" };
     html! {
-        <div class="catch" data-hunted={state}>
+        <div class="catch" id="catch" tabindex="-1" data-hunted={state}>
             <p class="small">{ chase.title.clone() }</p>
             <p><b>{ answer.says.clone() }</b>{ for chase.score().map(|score| format!(" {score}")) }</p>
             if answer.found.is_some() {

@@ -15,13 +15,10 @@ pub(crate) const MODELS_TAB: TabTexts =
     ["Models", "Consistency models", "Which of them this run kept, from the strongest to the weakest."];
 pub(crate) const TASK_TAB: TabTexts =
     ["Task", "Set and mark the task", "Its goals, its link, and the answers of your class."];
-pub(crate) const HUNT_TAB: TabTexts = [
-    "Break it",
-    "Break it",
-    "How few faults does it take to break a promise? Try it, or let the lab find out.",
-];
+pub(crate) const HUNT_TAB: TabTexts =
+    ["Break", "Break it", "How few faults does it take to break a promise? Try it, or let the lab find out."];
 pub(crate) const RUNS_TAB: TabTexts =
-    ["Many runs", "Many runs", "The same run again and again, with one setting varied."];
+    ["Runs", "Many runs", "The same run again and again, with one setting varied."];
 pub(crate) const COMPARE_TAB: TabTexts =
     ["Compare", super::TWO_RUNS_COMPARED, "Two set-ups side by side, under the same faults."];
 pub(crate) const SPACE_TIME_TAB: TabTexts = [
@@ -459,7 +456,7 @@ texts! {
 texts! {
     THE_PROMISE = "The promise to break";
     BREAK_IT_FOR_ME = "Break it for me";
-    WITHIN_CONTRACT = "Only faults that it promises to survive";
+    THE_HUNT_MAY_USE = "The hunt may use";
     SHOW_ME = "Show me";
     COPY_ITS_LINK = "Copy its link";
 }

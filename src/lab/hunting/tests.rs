@@ -77,6 +77,15 @@ fn the_reader_tries_first_and_the_hunt_shows_its_own() {
 }
 
 #[test]
+fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
+    let mut lab = lab(examples::POSTGRES);
+    lab.choose_means("faults".to_owned());
+    lab.begin_hunt();
+    work(&mut lab, 30);
+    assert_eq!((chase(&lab).tally.catch(), chase(&lab).tally.counted()), (None, 90));
+}
+
+#[test]
 fn a_hunt_that_is_stopped_says_how_far_it_held() {
     let mut lab = lab(examples::LEADER);
     lab.begin_hunt();
@@ -89,7 +98,7 @@ fn a_hunt_that_is_stopped_says_how_far_it_held() {
 #[test]
 fn what_is_not_promised_has_no_contract_to_break() {
     let mut lab = lab(examples::POSTGRES);
-    lab.toggle_within_contract();
+    lab.choose_means("contract".to_owned());
     lab.choose_promise("linearizable".to_owned());
     lab.begin_hunt();
     work(&mut lab, 2);

@@ -293,3 +293,17 @@ fn a_node_stands_for_election_when_the_wall_said_that_its_timer_runs_out() {
         assert_eq!(lab.wall_voters()[first].votes, votes);
     }
 }
+
+#[test]
+fn a_question_that_was_typed_on_the_wall_goes_into_the_list_with_its_run() {
+    let mut lab = Lab::new("", "#/lab", &crate::Preferences::default());
+    lab.present_run();
+    lab.ask_class(None, "Who can write?");
+    lab.leave_wall();
+    lab.list_this_run();
+    lab.list_this_run();
+    assert_eq!(
+        lab.present.list.iter().map(|entry| &*entry.question).collect::<Vec<_>>(),
+        ["Who can write?", ""]
+    );
+}

@@ -39,6 +39,11 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
                 }
                 play_on(&mut lab, 100);
                 doomed.extend(lab.run.doomed().into_iter().flat_map(|(_, writes)| writes));
+                let says_will = lab.lost().is_some_and(|lost| lost.title.contains("will be"));
+                assert!(!says_will || lab.run.is_doom_certain());
+            }
+            if !lab.run.is_doom_certain() {
+                continue;
             }
             let machine = lab.run.session.machine();
             let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);

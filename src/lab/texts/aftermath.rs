@@ -11,10 +11,12 @@ texts! {
     // Lost writes
     WRITE = "write";
     SALE = "sale";
-    will_be_lost(writes) = "{writes} will be lost";
+    WILL = "will";
+    MAY = "may";
+    will_be_lost(writes, will) = "{writes} {will} be lost";
     lost(writes) = "{writes} lost";
     overwritten(writes) = "{writes} overwritten";
-    lost_and_more(writes, more) = "{writes} lost, {more} more will be";
+    lost_and_more(writes, more, will) = "{writes} lost, {more} more {will} be";
     leader_lacks(leader) = "{leader} leads now, and doesn’t have these. When the others copy its log, they are gone.";
     confirmed_from(name, time) = "{name}, from {time}";
     at(time, why) = "At {time} {why}.";

@@ -56,7 +56,7 @@ texts! {
     ROLLING_RESTART = "A rolling restart";
     ROLLING_RESTART_NOTE = "This works like an etcd upgrade: the machines go down one at a time, for a second each, and no request fails. Go back and crash n3 first: is the upgrade still safe?";
     RETRY_STORM = "A retry storm";
-    RETRY_STORM_NOTE = "At 5 s, n1 is slow for just one second. The clients retry, and their retries keep it overloaded for good. In the set-up, give them a retry budget of 10 %: does it recover?";
+    RETRY_STORM_NOTE = "At 5 s, n1 is slow for just one second. The clients retry, and their retries keep it overloaded for good. In the set-up, under “Clients”, give them a retry budget of 10 %. Then play it again: does it recover?";
 
     // Transactions
     COORDINATOR_LOST = "The coordinator is lost";

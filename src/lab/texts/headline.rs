@@ -28,6 +28,7 @@ texts! {
     SYNCHRONOUS = "PostgreSQL, synchronous";
     ONE_FIRST = "One answers at once, and the copies follow.";
     ASYNCHRONOUS = "PostgreSQL, asynchronous";
+    SENTINEL = "Asynchronous with automatic failover, as in Redis Sentinel";
     ONE_COPY = "One machine decides, and one copy must answer.";
     ANY_ONE = "PostgreSQL with ANY 1";
     SOME_COPIES = "One machine decides, and some copies must answer.";

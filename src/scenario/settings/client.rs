@@ -62,7 +62,7 @@ fn restraint(client: &mut Client, each: &mut dyn Visitor) {
     let jitter = Setting::new("backoff_jitter", texts::BACKOFF_JITTER, texts::BACKOFF_JITTER_HELP, share);
     each.number(&jitter, &mut client.backoff_jitter);
     each.number(
-        &Setting::new("retry_budget", texts::BUDGET, texts::BUDGET_HELP, share),
+        &Setting::new("retry_budget", texts::BUDGET, texts::BUDGET_HELP, share).zero(texts::NO_LIMIT),
         &mut client.retry_budget,
     );
     let breaker = Setting::new("breaker", texts::BREAKER, texts::BREAKER_HELP, ("", 0.0, 1_000.0, 1.0, 20.0));

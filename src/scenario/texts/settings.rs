@@ -73,6 +73,7 @@ texts! {
     QUEUE_HELP = "A node drops a client’s request if this many messages are already waiting. 0: any number may wait.";
     SHED = "Shed load after";
     SHED_HELP = "A node drops a client’s request if the first message in line has waited longer than this. 0: never.";
+    NO_LIMIT = "= no limit";
     NEVER = "= never";
     FSYNC = "Disk flush";
     FSYNC_HELP = "How long a node waits for its disk whenever something must survive a crash.";

@@ -97,11 +97,21 @@ fn a_rolling_restart_fails_nobody_until_two_are_down() {
 }
 
 #[test]
-fn a_retry_storm_never_ends_without_a_budget() {
-    let late_share = |retry_budget| {
+fn a_retry_storm_ends_only_with_a_remedy_that_takes_load_away() {
+    let recovers = |of_clients: fn(&mut Client), shed_ms| {
         let mut scenario = retry_storm();
-        scenario.clients.iter_mut().for_each(|client| client.retry_budget = retry_budget);
-        share(&played(scenario, 20, []), [15, 20], CallKind::Read)
+        scenario.clients.iter_mut().for_each(of_clients);
+        scenario.nodes.iter_mut().for_each(|node| node.shed = Span::from_ms(shed_ms));
+        if shed_ms > 0 {
+            scenario.protocol.parameters.insert("routing".to_owned(), choice("redirect"));
+        }
+        let share = share(&played(scenario, 20, []), [15, 20], CallKind::Read);
+        assert!(!(0.05..0.95).contains(&share), "{share}");
+        share > 0.5
     };
-    assert!(late_share(0.0) < 0.05 && late_share(0.1) > 0.95, "{} and {}", late_share(0.0), late_share(0.1));
+    assert!(!recovers(|_| {}, 0));
+    assert!(!recovers(|client| (client.backoff, client.backoff_jitter) = (Span::from_ms(200), 1.0), 0));
+    assert!(recovers(|client| client.retry_budget = 0.1, 0));
+    assert!(recovers(|client| client.breaker = 5, 0));
+    assert!(recovers(|_| {}, 50));
 }
