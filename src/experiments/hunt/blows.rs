@@ -31,7 +31,7 @@ pub(super) struct Blow {
     moment: Moment,
     /// After that moment.
     late: Span,
-    whom: Whom,
+    target: Target,
     /// Decides the details.
     dice: u64,
 }
@@ -50,7 +50,7 @@ enum Moment {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Whom {
+enum Target {
     /// The node that acts at that moment.
     Actor,
     Leader,
@@ -145,7 +145,14 @@ impl Hunt {
         let (long, dice) = (one_of(random, spans) * 2, random.bits());
         if !self.quarry.aims {
             let wait = random.span_between(Span::ZERO, self.tempo.longest() * 2);
-            return Blow { means, wait, moment: Moment::Any, late: Span::ZERO, whom: Whom::Anybody, dice };
+            return Blow {
+                means,
+                wait,
+                moment: Moment::Any,
+                late: Span::ZERO,
+                target: Target::Anybody,
+                dice,
+            };
         }
         let wait = one_of(random, &[Span::ZERO, *way * 2, long, long]);
         let stir = Moment::Stir(random.below(8) as u8);
@@ -158,9 +165,16 @@ impl Hunt {
                 &[Moment::Any, Moment::Any, Moment::Write, Moment::Answer, Moment::Flush, stir, stir],
             ),
             late: random.span_between(Span::ZERO, late),
-            whom: one_of(
+            target: one_of(
                 random,
-                &[Whom::Actor, Whom::Actor, Whom::Leader, Whom::Leader, Whom::Same, Whom::Anybody],
+                &[
+                    Target::Actor,
+                    Target::Actor,
+                    Target::Leader,
+                    Target::Leader,
+                    Target::Same,
+                    Target::Anybody,
+                ],
             ),
             dice,
         }

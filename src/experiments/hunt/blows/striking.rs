@@ -14,7 +14,7 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::{EventKind, RESPONSE};
 
-use super::{Blow, Moment, Whom, one_of};
+use super::{Blow, Moment, Target, one_of};
 use crate::hunt::{EVENTS, Hunt, Means};
 
 pub(super) struct Striker<'a> {
@@ -67,7 +67,7 @@ impl<'a> Striker<'a> {
         };
         let mut frame = Frame::default();
         self.session.frame(&mut frame);
-        let node = self.victim(means, blow.whom, actor, &frame, random);
+        let node = self.victim(means, blow.target, actor, &frame, random);
         let struck = match means {
             Means::Fault(fault) => self.fault(fault, node, &frame, random),
             Means::ByHand => self.by_hand(node, &frame, random).map(|action| (action, None)),
@@ -86,7 +86,7 @@ impl<'a> Striker<'a> {
             wait: self.hunt.tempo.longest(),
             moment: Moment::Any,
             late: Span::ZERO,
-            whom: Whom::Same,
+            target: Target::Same,
             dice: 0,
         };
         let repairs = std::mem::take(&mut self.repairs);
@@ -179,18 +179,18 @@ impl<'a> Striker<'a> {
     fn victim(
         &self,
         means: Means,
-        whom: Whom,
+        target: Target,
         actor: Option<NodeId>,
         frame: &Frame,
         random: &mut Random,
     ) -> NodeId {
         let leading = frame.nodes.iter().filter(|node| node.status == Status::Up && node.replica.leads);
         let leader = leading.max_by_key(|node| node.replica.term).map(|node| node.id);
-        let aimed = match whom {
-            Whom::Actor => actor,
-            Whom::Leader => leader.or(actor),
-            Whom::Same => self.victims.last().map(|(_, node)| *node),
-            Whom::Anybody => None,
+        let aimed = match target {
+            Target::Actor => actor,
+            Target::Leader => leader.or(actor),
+            Target::Same => self.victims.last().map(|(_, node)| *node),
+            Target::Anybody => None,
         };
         let node = aimed.unwrap_or_else(|| any_node(frame, random));
         let mut hit: Vec<NodeId> =
