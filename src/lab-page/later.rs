@@ -80,5 +80,5 @@ pub(crate) fn stand_in() -> Html {
     let has_failed = matches!(STATE.get(), State::Failed);
     let (state, words) =
         if has_failed { ("failed", texts::TOOLS_NOT_LOADED) } else { ("coming", texts::LOADING) };
-    html! { <p class="small stand-in" role="status" data-tools={state}>{ words }</p> }
+    html! { <p class="small" role="status" data-tools={state}>{ words }</p> }
 }

@@ -172,6 +172,7 @@ test('many runs are drawn as they end, and are the ones of the command line', as
 test('figures of the literature are measured here', async () => {
   const page = await openRoute('evidence', TALL);
   const groups = page.locator('.evidence-group');
+  await groups.first().waitFor();
   assert.ok((await groups.count()) >= 6);
   assert.equal(await page.locator('.evidence-group table').count(), 0, 'nothing stands there that was not measured');
   // The one that is the least work.

@@ -101,10 +101,9 @@ impl Hunt {
             _ => Vec::new(),
         };
         // Within a contract, another kind of fault may be one too many.
-        let kind = catch.steps[place].1.means;
         let is_same_kind = matches!(action, Action::Partition(_));
         let has_all = self.quarry.means.is_empty() && !self.quarry.within_contract;
-        if kind.is_some() && (is_same_kind || has_all) {
+        if is_same_kind || has_all {
             plainer
                 .into_iter()
                 .any(|plain| self.change(catch, |catch| catch.steps[place].0.action = StepAction::Do(plain)));

@@ -269,7 +269,7 @@ impl<'a> Striker<'a> {
         }
         let commands = &self.session.about().commands;
         let command = random.below(commands.len() as u64) as usize;
-        // A command about another node is for the one that was aimed at. Any other is for the rest.
+        // A promotion only does harm at a node that doesn't lead, so it is not aimed.
         Some(match commands.get(command)?.target {
             true => Action::Command(node, command as u8, Some(any_node(frame, random))),
             false => Action::Command(any_node(frame, random), command as u8, None),
