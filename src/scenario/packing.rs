@@ -17,7 +17,7 @@ use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUT
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 use crate::tree::{Tree, Value};
-use telling::{Teller, UNKNOWN};
+use telling::{Packer, UNKNOWN};
 
 /// What is most common stands last, where it is cheapest to refer to.
 pub(crate) type Dictionary = &'static [&'static [u8]];
@@ -60,16 +60,16 @@ pub fn read<T: DeserializeOwned>(word: &str) -> Option<T> {
 }
 
 fn pack_bytes(bytes: &[u8]) -> String {
-    let mut teller = Teller::new(None, usize::MAX);
-    teller.letters(bytes, 0);
-    seal(TOLD, &teller.finish().unwrap_or_default())
+    let mut packer = Packer::new(None, usize::MAX);
+    packer.letters(bytes, 0);
+    seal(TOLD, &packer.finish().unwrap_or_default())
 }
 
 fn unpack_bytes(word: &str) -> Option<Vec<u8>> {
     let Ok(told) = unseal(TOLD, word) else { return unpack_deflated(PLAIN, word, MOST_STORED).ok() };
-    let mut teller = Teller::new(Some(&told), 3 * MOST_STORED);
-    let bytes = teller.letters(&[], 0)?;
-    teller.finish().and(Some(bytes))
+    let mut packer = Packer::new(Some(&told), 3 * MOST_STORED);
+    let bytes = packer.letters(&[], 0)?;
+    packer.finish().and(Some(bytes))
 }
 
 /// An instant in nanoseconds, and perhaps the run's hash there.
@@ -105,8 +105,8 @@ fn told(value: Value, most: usize) -> Option<Vec<u8>> {
             latest.swap(0, 1);
         }
         if !is_it(&latest[0]) {
-            let mut teller = Teller::new(None, most);
-            let told = teller.tree(&value).and_then(|_| teller.finish());
+            let mut packer = Packer::new(None, most);
+            let told = packer.tree(&value).and_then(|_| packer.finish());
             latest[0] = (value, most, told);
         }
         latest[0].2.clone()
@@ -121,12 +121,12 @@ pub(crate) fn unpack(text: &str, most: usize) -> Result<(Moment, Tree), Damage> 
         let (first, rest) = told.split_first_chunk().ok_or(Damage::Short)?;
         (hash, told) = (Some(u64::from_be_bytes(*first)), rest);
     }
-    let mut teller = Teller::new(Some(told), most);
-    let tree = teller.tree(UNKNOWN);
-    if teller.room == 0 {
+    let mut packer = Packer::new(Some(told), most);
+    let tree = packer.tree(UNKNOWN);
+    if packer.room == 0 {
         return Err(Damage::Large);
     }
-    Ok(((number >> 1, hash), teller.finish().and(tree).ok_or(Damage::Checksum)?))
+    Ok(((number >> 1, hash), packer.finish().and(tree).ok_or(Damage::Checksum)?))
 }
 
 pub(crate) fn unpack_deflated(words: Dictionary, text: &str, most: usize) -> Result<Vec<u8>, Damage> {

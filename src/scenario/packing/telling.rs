@@ -51,19 +51,19 @@ struct Known {
 }
 
 static KNOWN: LazyLock<Known> = LazyLock::new(|| {
-    let mut teller = Teller::with(Known { memory: Memory::new(), words: Vec::new() }, None, usize::MAX);
+    let mut packer = Packer::with(Known { memory: Memory::new(), words: Vec::new() }, None, usize::MAX);
     for text in BEGINNINGS.split("\n---\n") {
-        teller.recent = [0; 6];
-        let told = plain::read(text).ok().and_then(|tree| teller.tree(&tree.value));
+        packer.recent = [0; 6];
+        let told = plain::read(text).ok().and_then(|tree| packer.tree(&tree.value));
         assert!(told.is_some(), "the beginnings can be read");
     }
-    teller.known.memory.is_own = true;
-    teller.known
+    packer.known.memory.is_own = true;
+    packer.known
 });
 
 /// Writes or reads. A reader passes empty values, and gets those that were written. Methods fail when the bytes or the
 /// room are used up, or on nonsense.
-pub(super) struct Teller<'a> {
+pub(super) struct Packer<'a> {
     known: Known,
     coder: Coder<'a>,
     /// The hashes of the last values, the latest first.
@@ -90,7 +90,7 @@ fn next(word: &str) -> Option<String> {
     Some(format!("{stem}{}\"", name[stem.len()..].parse::<u32>().ok()?.checked_add(1)?))
 }
 
-impl<'a> Teller<'a> {
+impl<'a> Packer<'a> {
     pub(super) fn new(given: Option<&'a [u8]>, room: usize) -> Self {
         Self::with(KNOWN.clone(), given, room)
     }
