@@ -52,7 +52,7 @@ fn postgres() -> Scenario {
     let nodes = vec![node("db1", at(0, 0)), node("db2", at(900, 0))];
     let clients = vec![
         client("app", at(-150, 400)),
-        Client { mix: Mix { read: 1, ..Mix::default() }, ..client("reports", at(1_050, 400)) },
+        Client { mix: Mix { read: 1, ..Mix::default() }, ..client("web", at(1_050, 400)) },
     ];
     leisurely(run("primary-backup", &[("acks", Count(0)), ("reads", choice("any"))], nodes, clients))
 }
