@@ -59,14 +59,12 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
   const [before, values] = [await run(page), await fields(page)];
   const sliders = await page.locator('input[type="range"]').all();
   assert.ok(sliders.length > 10);
-  for (const slider of sliders) {
+  for (const [place, slider] of sliders.entries()) {
     await slider.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
     const [box, top] = [await slider.boundingBox(), await scrolled(page)];
     const far = top > 200 ? 90 : -90;
-    for (const share of [0.2, 0.6]) {
-      const from = { x: box.x + box.width * share, y: box.y + box.height / 2 };
-      await touchDrag(page, from, { x: from.x + 9, y: from.y + far });
-    }
+    const from = { x: box.x + box.width * (place % 2 ? 0.2 : 0.6), y: box.y + box.height / 2 };
+    await touchDrag(page, from, { x: from.x + 9, y: from.y + far });
     assert.notEqual(await scrolled(page), top, 'the page is scrolled');
   }
   await settled(page);

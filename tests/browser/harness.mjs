@@ -44,6 +44,7 @@ export function launch() {
     args: [
       '--no-sandbox', // needed as root, as CI often is; the only page opened is ours
       '--disable-gpu',
+      '--font-render-hinting=none', // the headless shell would draw letters unlike a whole browser
       '--disable-quic',
       '--no-first-run',
       '--disable-background-networking',
