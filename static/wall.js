@@ -17,6 +17,20 @@
     if (isThrough !== was) tell(isThrough ? 'through' : 'playing');
   }).observe(document.body, { subtree: true, attributeFilter: ['data-through', 'role'] });
 
+  // The last row reads letters of 24 pixels on a wall 1920 wide. A stage is 1280 wide, and its figures are scaled within it.
+  const LEAST = 16;
+  new MutationObserver(() => {
+    for (const text of document.querySelectorAll('.stage text')) {
+      let scale = 1;
+      for (let group = text.parentElement; group instanceof SVGGElement; group = group.parentElement) {
+        const scaled = /scale\((.+?)\)/.exec(group.getAttribute('transform') || '');
+        if (scaled) scale *= Number(scaled[1]);
+      }
+      // What is smaller still is only coming or going.
+      if (text instanceof SVGElement) text.style.setProperty('--least', scale > 0.4 ? `${LEAST / scale}px` : '');
+    }
+  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['transform'] });
+
   addEventListener('keydown', (event) => {
     const isOfLab = event.isTrusted && /^(PageDown|PageUp|Escape|F5|b|B|\.)$/.test(event.key);
     // At its end, the theatre's own keys would lead to its next scene.
@@ -26,7 +40,14 @@
     tell(event.key);
   }, true);
 
-  addEventListener('message', ({ source, data }) => {
-    if (source === parent) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: data, bubbles: true }));
+  // A clicker that bounces must not answer a bet before the class has seen it.
+  const BOUNCE_MS = 600;
+  let pressed = -Infinity;
+
+  addEventListener('message', ({ source, data, timeStamp }) => {
+    const asks = document.querySelectorAll('.row button:not(.main), .stage [role=button]').length > 1;
+    if (source !== parent || (data === 'PageDown' && asks && timeStamp - pressed < BOUNCE_MS)) return;
+    pressed = timeStamp;
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: data, bubbles: true }));
   });
 })();

@@ -213,7 +213,9 @@ impl<'a> Talk<'a> {
     /// What a clicker presses, of these buttons or on the stage. It skips a bet, since a class bets with its hands.
     pub fn onward(&self, buttons: &[Button]) -> Option<Press> {
         let main = buttons.iter().rev().find(|button| button.main);
-        let button = main.or_else(|| buttons.iter().find(|button| matches!(button.press, Press::Try(_))));
+        let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));
+        // It tries every setting before it leaves the scene.
+        let button = main.filter(|main| main.press != Press::Next).or(untried).or(main);
         let cue = if matches!(self.on().cue, Cue::Spend(_)) { Press::Spend } else { Press::Go };
         button.map(|button| button.press).or(self.waits.then_some(cue))
     }

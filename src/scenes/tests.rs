@@ -62,6 +62,8 @@ fn a_clicker_alone_leads_through_every_scene() {
                 None => {}
             }
         }
+        let is_left = |button: &crate::Button| matches!(button.press, Press::Try(_));
+        assert!(!player.buttons().iter().any(is_left), "{} has a setting that nobody saw", scene.slug);
     }
 }
 

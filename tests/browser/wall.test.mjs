@@ -18,10 +18,10 @@ async function prepare(week) {
 }
 
 /** Words that the back row can't read, or that lie beyond the wall's edge. */
-const illegible = (page) => page.evaluate(() => [...document.querySelectorAll('#app *')].filter((part) => {
+const illegible = (page) => page.evaluate(() => [...document.querySelectorAll('#app *, #front *')].filter((part) => {
   const hasWords = [...part.childNodes].some((child) => child instanceof Text && child.data.trim());
   if (!hasWords || !part.checkVisibility() || part.closest('.unseen')) return false;
-  const size = Number.parseFloat(getComputedStyle(part).fontSize) * (part instanceof SVGGraphicsElement ? part.getScreenCTM().a : 1);
+  const size = Number.parseFloat(getComputedStyle(part).fontSize) * (part instanceof SVGGraphicsElement ? Math.hypot(part.getScreenCTM().a, part.getScreenCTM().b) : 1);
   return size < 23.9 || part.getBoundingClientRect().bottom > innerHeight;
 }).map((part) => part.textContent));
 
@@ -107,6 +107,40 @@ test('the clicker leads through a scene and a guided run to a term, also after a
   assert.deepEqual(await illegible(page), []);
   await clickTo('3');
   assert.match(await page.locator('.present-question').innerText(), /elected leader/);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the smallest drawings of the theatre have large letters on the wall, and a bouncing clicker skips no bet', async () => {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
+  await control(page, 'present').click();
+  const scenes = ['news', 'doors', 'patience'];
+  for (const scene of scenes) {
+    await control(page, 'present-offers').selectOption(`#/scene/${scene}`);
+    await control(page, 'present-offer-add').click();
+  }
+  await page.keyboard.press('F5');
+  for (const scene of scenes) {
+    await page.frameLocator(`iframe[src$="${scene}"]`).locator('.stage:not(.wide, .tall)').waitFor();
+    const theatre = page.frame('netsplit-wall');
+    await hurry(theatre, 30);
+    if (scene === 'news') {
+      const answers = theatre.locator('.row button:not(.main)');
+      await answers.first().waitFor();
+      // Any key counts as the press that led here.
+      await page.evaluate(() => ['Shift', 'PageDown'].forEach((key) => frames[0].postMessage(key, '*')));
+      await settled(page);
+      assert.equal(await answers.count(), 3);
+    }
+    for (;;) {
+      await theatre.waitForSelector('[data-through], .row button, .stage [role=button]', { state: 'attached' });
+      assert.deepEqual(await illegible(theatre), [], scene);
+      if (await theatre.locator('[data-through]').count()) break;
+      await page.keyboard.press('PageDown');
+      await settled(page);
+    }
+    await page.keyboard.press('PageDown');
+  }
   assertClean(page);
   await closePage(page);
 });
