@@ -117,7 +117,8 @@ engines: site $(NODE_MODULES) ## Try the built site in Firefox and WebKit too, a
 bench: build $(NODE_MODULES) $(CHROMIUM) ## Measure the simulator, natively and in WebAssembly, and the page
 	@cargo build $(LOCKED) --release -p netsplit-tests --bin bench
 	@$(MAKE) --no-print-directory PROFILE=release $(PROBE:.wasm=-release.wasm)
-	@node tests/browser/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
+	@RUSTFLAGS='--cfg madsim' cargo build --release --manifest-path tests/madsim/Cargo.toml --target-dir target/madsim
+	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim node tests/browser/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
 	@NETSPLIT_SITE=$(DIST) node tests/browser/page.bench.mjs
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)

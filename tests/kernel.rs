@@ -128,7 +128,7 @@ fn a_crash_takes_memory_and_leaves_the_disk() {
         to: N1.into(),
         why: DropCause::NodeDown,
     };
-    assert!(cluster.trace().iter().any(|event| event.kind == dropped));
+    assert!(cluster.trace().kept().iter().any(|event| event.kind == dropped));
     run(&mut cluster, 500);
     let outcome = cluster.history().operations[1].outcome;
     assert_eq!(outcome, Outcome::Unknown("no answer within the timeout"));
@@ -155,7 +155,7 @@ fn nothing_leaves_a_node_that_crashes_before_its_disk_is_done() {
 fn a_crash_stops_the_timers_of_the_node_and_a_restart_sets_new_ones() {
     let fired = |cluster: &Cluster| {
         let timers = |kind: EventKind| matches!(kind, EventKind::TimerFired { .. });
-        cluster.trace().iter().filter(|event| timers(event.kind)).count()
+        cluster.trace().kept().iter().filter(|event| timers(event.kind)).count()
     };
     let mut cluster = cluster(false);
     run(&mut cluster, 250);
@@ -213,7 +213,7 @@ fn a_message_on_a_link_that_is_cut_is_lost_there() {
     let mut cluster = cluster(false);
     cluster.act(&Action::Operate(C1, READ));
     cluster.act(&Action::Cut(C1.into(), N1.into()));
-    let last = cluster.trace().last().map(|event| event.kind);
+    let last = cluster.trace().kept().last().map(|event| event.kind);
     assert!(matches!(last, Some(EventKind::Dropped { why: DropCause::Cut, .. })), "{last:?}");
     cluster.act(&Action::HealAll);
     run(&mut cluster, 50);
@@ -247,7 +247,7 @@ fn a_client_tries_again_at_the_next_node_and_gives_up_honestly() {
     run(&mut cluster, 400);
     assert!(cluster.history().operations[0].outcome.is_success());
     let retried = |kind| matches!(kind, EventKind::Retried { node: NodeId(1), .. });
-    assert!(cluster.trace().iter().any(|event| retried(event.kind)));
+    assert!(cluster.trace().kept().iter().any(|event| retried(event.kind)));
     cluster.act(&Action::Crash(NodeId(1)));
     cluster.act(&Action::Operate(C1, WRITE));
     run(&mut cluster, 1_000);

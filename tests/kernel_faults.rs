@@ -133,7 +133,7 @@ fn a_slow_node_takes_so_many_times_as_long() {
 fn timers_go_by_the_nodes_own_clock() {
     let fired = |cluster: &Cluster| {
         let of_n1 = |kind: EventKind| matches!(kind, EventKind::TimerFired { node: N1, .. });
-        cluster.trace().iter().filter(|event| of_n1(event.kind)).count()
+        cluster.trace().kept().iter().filter(|event| of_n1(event.kind)).count()
     };
     let mut cluster = cluster(false);
     run(&mut cluster, 1_050_000);
@@ -164,7 +164,7 @@ fn a_held_message_stands_still_until_it_is_released() {
     act(&mut cluster, Action::ReleaseMessage(MessageId(0)));
     act(&mut cluster, Action::HoldMessage(MessageId(0)));
     let held = |kind| matches!(kind, EventKind::Held { .. } | EventKind::Released { .. });
-    assert_eq!(cluster.trace().iter().filter(|event| held(event.kind)).count(), 2);
+    assert_eq!(cluster.trace().kept().iter().filter(|event| held(event.kind)).count(), 2);
 }
 
 #[test]
@@ -184,14 +184,14 @@ fn a_message_can_be_dropped_and_doubled_by_hand() {
     let mut cluster = cluster(false);
     act(&mut cluster, Action::Operate(C1, WRITE));
     act(&mut cluster, Action::DropMessage(MessageId(0)));
-    let last = cluster.trace().last().map(|event| event.kind);
+    let last = cluster.trace().kept().last().map(|event| event.kind);
     assert!(matches!(last, Some(EventKind::Dropped { why: DropCause::Hand, .. })), "{last:?}");
     act(&mut cluster, Action::Operate(C1, WRITE));
     act(&mut cluster, Action::DuplicateMessage(MessageId(1)));
     run(&mut cluster, 50_000);
     assert_eq!(fields(&cluster), ["2", "2"], "the first write never came, the second came twice");
     let noted = |kind| kind == EventKind::Noted { node: N1, note: 0 };
-    assert_eq!(cluster.trace().iter().filter(|event| noted(event.kind)).count(), 2);
+    assert_eq!(cluster.trace().kept().iter().filter(|event| noted(event.kind)).count(), 2);
 }
 
 #[test]

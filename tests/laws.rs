@@ -166,7 +166,7 @@ fn every_event_has_a_cause_before_it() {
         let mut machine = build(entry, &faulty);
         run(&mut machine, script, 0, Time::ZERO + LENGTH);
         let mut without = 0;
-        for (index, event) in machine.trace().iter().enumerate() {
+        for (index, event) in machine.trace().kept().iter().enumerate() {
             if event.cause == netsplit_sim::ids::EventId::NONE {
                 without += 1;
             } else {

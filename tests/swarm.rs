@@ -107,6 +107,7 @@ fn remedies_for_overload_break_no_promise() {
         assert_eq!(broken(&machine, &trial.contract.promises), [], "{}, seed {seed}", (entry.about)().id);
         dropped += machine
             .trace()
+            .kept()
             .iter()
             .filter(|event| matches!(event.kind, EventKind::Dropped { why: DropCause::Busy, .. }))
             .count();

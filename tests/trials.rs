@@ -493,7 +493,7 @@ pub fn broken(machine: &Cluster, promises: &[Promise]) -> Vec<(Promise, String)>
     machine.frame(&mut frame);
     let mut replicas = Replicas::from_frame(&frame, true);
     replicas.shown = vec![false; machine.history().operations.len()];
-    for event in machine.trace() {
+    for event in machine.trace().kept() {
         if let EventKind::Visible { op, .. } = event.kind {
             replicas.shown[op.index()] = true;
         }
@@ -532,7 +532,7 @@ fn sights(machine: &Cluster, trial: &Trial) -> BTreeMap<String, u64> {
         }
     }
     let notes = machine.about().notes;
-    for event in machine.trace() {
+    for event in machine.trace().kept() {
         match event.kind {
             EventKind::Dropped { why: DropCause::Loss, .. } => see("fault: loss".to_owned()),
             EventKind::Retried { .. } => see("fault: retry".to_owned()),

@@ -60,7 +60,7 @@ fn takes_over(machine: &mut Cluster, such: &dyn Fn(NodeId) -> bool) -> bool {
         let seen = machine.trace().len();
         machine.run_until(machine.now() + Span::from_ms(50), u64::MAX);
         let new = |kind| matches!(kind, EventKind::Noted { node, note } if note == leads && such(node));
-        if machine.trace()[seen..].iter().any(|event| new(event.kind)) {
+        if machine.trace().kept()[seen..].iter().any(|event| new(event.kind)) {
             return true;
         }
     }

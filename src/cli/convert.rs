@@ -94,7 +94,7 @@ fn looks_like_a_link(text: &str) -> bool {
 pub(crate) fn to_link(file: &str, until: Option<Time>, read: ReadFile<'_>) -> Result<Reply, String> {
     let shared = open(file, read)?;
     let until = until.unwrap_or(shared.until);
-    let mut session = Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?;
+    let mut session = Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?.long();
     session.seek(until, u64::MAX);
     let shared =
         Shared { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };

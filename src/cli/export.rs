@@ -16,6 +16,10 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
     let source = &options.source;
     let shared = open(source, read)?;
     let mut session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
+    // A log for ShiViz needs every message.
+    if options.format != SHIVIZ {
+        session = session.long();
+    }
     session.seek(options.until.unwrap_or(shared.until), u64::MAX);
     let format = match options.format.as_str() {
         other @ (CSV | SHIVIZ) if options.key.is_some() => {

@@ -12,7 +12,6 @@ use netsplit_scenario::{Metric, Session, units};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::frame::{Frame, Status};
-use netsplit_sim::ids::EventId;
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
@@ -65,7 +64,7 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
         sweep::set(setting, &mut shared.scenario)?;
     }
     let mut session =
-        Session::new(shared.scenario).map_err(|problems| sentences(&options.source, &problems))?;
+        Session::new(shared.scenario).map_err(|problems| sentences(&options.source, &problems))?.long();
     let until = options.until.unwrap_or(shared.until);
     let (leaders, full) = play(&mut session, until);
     let replay = told.map(|told| if told == session.hash() { "verified" } else { "differs" });
@@ -101,8 +100,8 @@ fn play(session: &mut Session, until: Time) -> (Vec<(Time, String)>, bool) {
     let (mut leaders, mut frame, mut seen) = (Vec::<(Time, String)>::new(), Frame::default(), 0);
     loop {
         let progress = session.advance(until, 1);
-        let news = &session.machine().trace()[seen..];
-        seen += news.len();
+        let news = session.machine().trace().since(seen);
+        seen = session.machine().trace().len();
         if news.iter().any(|event| may_change_leader(&event.kind)) {
             session.frame(&mut frame);
             let leads = frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
@@ -256,7 +255,7 @@ impl Played {
         let names = Names::of(session.scenario());
         let mut out = self.title();
         out.push('\n');
-        for (id, event) in (0..).map(EventId).zip(machine.trace()) {
+        for (id, event) in machine.trace().numbered(0) {
             let words = match event.kind {
                 EventKind::Sent { .. }
                 | EventKind::Delivered { .. }

@@ -133,7 +133,9 @@ pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
     }
     if form == SHIVIZ {
         let text = netsplit_scenario::shiviz::log(session);
-        return Ok(Written { name: "netsplit-shiviz.log".to_owned(), text, left_out: String::new() });
+        let end = netsplit_scenario::units::playhead(session.now());
+        let left_out = if session.is_full() { texts::log_ends(end) } else { String::new() };
+        return Ok(Written { name: "netsplit-shiviz.log".to_owned(), text, left_out });
     }
     let format = Format::find(form).ok_or_else(|| texts::no_such_form(form))?;
     let seen = Observations::from_history(session.machine().history());

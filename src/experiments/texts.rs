@@ -123,6 +123,7 @@ texts! {
 
     // Operations of a history that is drawn: in full, and as short as can be.
     SHIVIZ = "ShiViz log";
+    log_ends(at) = "The log ends at {at}: it has no room for more events.";
     NOTHING = "nothing";
     read(key) = "read {key}";
     write(key, value) = "write {key} = {value}";

@@ -6,6 +6,8 @@ const PANELS_EVERY_MS: f64 = 200.0;
 const PANELS_REST: f64 = 12.0;
 /// Frames go on for a moment after the last change, so that the crosses of lost messages are seen.
 const SETTLE_FRAMES: u32 = 3;
+/// How long a hand has to rest before the figures of a long run are summed up again.
+const HAND_RESTS_MS: f64 = 250.0;
 
 pub(crate) struct Pace {
     pub(crate) dirty: bool,
@@ -14,12 +16,21 @@ pub(crate) struct Pace {
     panels_ms: f64,
     panels_every_ms: f64,
     beaten_ms: Option<f64>,
+    held_until_ms: Option<f64>,
 }
 
 impl Pace {
     pub(crate) fn new(now_ms: f64) -> Self {
         let (settle, panels_every_ms) = (SETTLE_FRAMES, PANELS_EVERY_MS);
-        Self { dirty: true, settle, frame_ms: now_ms, panels_ms: 0.0, panels_every_ms, beaten_ms: None }
+        Self {
+            dirty: true,
+            settle,
+            frame_ms: now_ms,
+            panels_ms: 0.0,
+            panels_every_ms,
+            beaten_ms: None,
+            held_until_ms: None,
+        }
     }
 
     /// A few frames follow. `rested`: no frame was due, so no time has passed since.
@@ -35,12 +46,19 @@ impl Pace {
     }
 
     pub(crate) fn settles(&self) -> bool {
-        self.settle > 0
+        self.settle > 0 || self.held_until_ms.is_some()
+    }
+
+    /// Lets the panels wait, so that the stage can follow the slider.
+    pub(crate) fn hold(&mut self, now_ms: f64) {
+        self.held_until_ms = Some(now_ms + HAND_RESTS_MS);
     }
 
     /// Whether the panels are due.
     pub(crate) fn beats(&mut self, moves: bool, at_ms: f64, now_ms: f64) -> bool {
-        let beats = self.dirty || (moves && at_ms - self.panels_ms > self.panels_every_ms);
+        self.held_until_ms.take_if(|until| *until <= now_ms);
+        let is_due = self.dirty || (moves && at_ms - self.panels_ms > self.panels_every_ms);
+        let beats = is_due && self.held_until_ms.is_none();
         if beats {
             (self.panels_ms, self.beaten_ms, self.dirty) = (at_ms, Some(now_ms), false);
         }
@@ -52,5 +70,23 @@ impl Pace {
         if let Some(began) = self.beaten_ms.take() {
             self.panels_every_ms = ((now_ms - began) * PANELS_REST).clamp(PANELS_EVERY_MS, 1_500.0);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn panels_that_were_held_back_are_drawn_without_another_press() {
+        let mut pace = Pace::new(0.0);
+        pace.hold(0.0);
+        let mut frames = (0..).map(|frame| f64::from(frame) * 10.0);
+        let drawn = frames.find(|at| {
+            assert!(pace.settles(), "no frame would follow");
+            pace.frame(*at);
+            pace.beats(false, *at, *at)
+        });
+        assert_eq!((drawn, pace.settles()), (Some(HAND_RESTS_MS), false));
     }
 }

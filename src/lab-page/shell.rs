@@ -6,6 +6,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use netsplit_lab::effect::Effect;
 use netsplit_lab::present::ON_THE_WALL;
 use netsplit_lab::state::Tone;
+use netsplit_scenario::Session;
 use web_sys::Element;
 
 use crate::aftermath::Aftermath;
@@ -228,8 +229,13 @@ impl Shell {
 
     fn does(&mut self, ctx: &Context<Self>, command: &Command) {
         let pointed = self.live.read().pointed_message();
+        let before = self.live.read().run().session.goal();
         let effects = self.live.write().does(command.to, &*command.what);
         self.perform(ctx, effects);
+        let went_back = |session: &Session| session.thinned_until().is_some() && session.goal() < before;
+        if went_back(&self.live.read().run().session) {
+            self.pace.hold(platform::clock_ms());
+        }
         // The caption names the message under the pointer.
         self.pace.dirty |= !command.follows || pointed != self.live.read().pointed_message();
         self.wake(ctx);

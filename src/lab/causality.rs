@@ -17,7 +17,8 @@ use std::cmp::Ordering;
 
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId};
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::tail::Tail;
+use netsplit_sim::trace::{EventKind, Trace};
 
 pub const NOWHERE: u16 = u16::MAX;
 
@@ -83,13 +84,12 @@ impl Causality {
         }
     }
 
-    /// Takes in what is new in the record. `lines` has the line of each event.
-    pub fn follow(&mut self, trace: &[Event], lines: &[u16]) {
+    /// Takes in what is new in the record. `lines` has the line of each event that counts, the anchor among them.
+    pub fn follow(&mut self, trace: &Trace, lines: &Tail<u16>) {
         if self.seen == 0 && self.anchor.index() < trace.len() {
             self.look_back(trace, lines);
         }
-        for (index, event) in trace.iter().enumerate().skip(self.seen) {
-            let id = index as u32;
+        for (EventId(id), event) in trace.numbered(self.seen) {
             let line = line_of(lines, id);
             let is_known = self.future.get(usize::from(line)).is_some_and(|first| *first <= id);
             let cause = || self.relation(event.cause, line_of(lines, event.cause.0));
@@ -108,14 +108,14 @@ impl Causality {
 
     /// Going backwards, every event comes after everything that it caused, so it is already known whether it belongs to
     /// the past. If it does, so does its cause, with everything before that on the cause's line.
-    fn look_back(&mut self, trace: &[Event], lines: &[u16]) {
+    fn look_back(&mut self, trace: &Trace, lines: &Tail<u16>) {
         let anchor = self.anchor.0;
         let line = usize::from(line_of(lines, anchor));
         if let (Some(bound), Some(first)) = (self.past.get_mut(line), self.future.get_mut(line)) {
             (*bound, *first) = (anchor, anchor + 1);
         }
         self.add_cause(trace, lines, anchor);
-        for event in (0..anchor).rev() {
+        for event in (lines.start() as u32..anchor).rev() {
             let line = line_of(lines, event);
             let is_past = self.relation(EventId(event), line) == Relation::Before;
             if is_past {
@@ -127,7 +127,7 @@ impl Causality {
         self.seen = self.anchor.index() + 1;
     }
 
-    fn add_cause(&mut self, trace: &[Event], lines: &[u16], of: u32) {
+    fn add_cause(&mut self, trace: &Trace, lines: &Tail<u16>, of: u32) {
         let cause = trace[of as usize].cause.0;
         if cause >= of {
             return;
@@ -158,15 +158,20 @@ impl Causality {
     }
 }
 
-fn line_of(lines: &[u16], event: u32) -> u16 {
+fn line_of(lines: &Tail<u16>, event: u32) -> u16 {
     lines.get(event as usize).copied().unwrap_or(NOWHERE)
 }
 
 #[cfg(test)]
 mod tests {
     use netsplit_sim::time::Time;
+    use netsplit_sim::trace::Event;
 
     use super::*;
+
+    fn follow(causality: &mut Causality, trace: &[Event], lines: &[u16]) {
+        causality.follow(&trace.to_vec().into(), &Tail::new(0, lines.to_vec()));
+    }
 
     /// Random enough for small traces.
     struct Dice(u64);
@@ -224,8 +229,8 @@ mod tests {
             for anchor in 0..trace.len() {
                 // Looked up when it was new, and followed while the record grew.
                 let mut causality = Causality::new(EventId(anchor as u32), 6);
-                causality.follow(&trace[..=anchor], &lines[..=anchor]);
-                causality.follow(&trace, &lines);
+                follow(&mut causality, &trace[..=anchor], &lines[..=anchor]);
+                follow(&mut causality, &trace, &lines);
                 let mut counts = [0; 3];
                 for event in 0..trace.len() {
                     let expected = if event == anchor {
@@ -251,7 +256,7 @@ mod tests {
                 let told = [causality.before, causality.after, causality.concurrent];
                 assert_eq!(told, counts, "seed {seed}, anchor {anchor}");
                 let mut at_once = Causality::new(EventId(anchor as u32), 6);
-                at_once.follow(&trace, &lines);
+                follow(&mut at_once, &trace, &lines);
                 assert_eq!(at_once, causality, "following is the same as looking at once");
             }
         }
@@ -260,7 +265,7 @@ mod tests {
     #[test]
     fn an_event_that_is_not_in_the_record_has_no_past() {
         let mut causality = Causality::new(EventId::NONE, 3);
-        causality.follow(&[], &[]);
+        follow(&mut causality, &[], &[]);
         assert_eq!((causality.before, causality.after, causality.concurrent), (0, 0, 0));
     }
 }

@@ -131,6 +131,8 @@ pub fn figure(run: &mut Run, of: &'static str) -> Figure {
     }
 
     let nines = (chart == Chart::Availability).then(|| availability(run));
+    let cleared =
+        run.cleared(from).filter(|_| matches!(chart, Chart::Queue | Chart::Utilisation | Chart::Traffic));
     let mut says = texts::each_point(units::tick(step.as_ms()));
     let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();
     if chart == Chart::Latency && (operations.len() as u64) < counted {
@@ -144,7 +146,7 @@ pub fn figure(run: &mut Run, of: &'static str) -> Figure {
         let broken = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
         let mut trouble: Vec<&str> = broken.map(|band| band.text.as_str()).collect();
         trouble.dedup();
-        let count = (!counts.is_empty()).then_some(Some(measured.count as f64));
+        let count = (!counts.is_empty()).then_some((!measured.is_cleared).then_some(measured.count as f64));
         let values = [Some(to)].into_iter().chain(count).chain(measured.values.iter().copied());
         let mut row = Row::new(Cell::Number(Some(from)), values);
         row.cells.push(Cell::Text(trouble.join(", ")));
@@ -167,7 +169,13 @@ pub fn figure(run: &mut Run, of: &'static str) -> Figure {
         plots,
         height: 138.0,
         places: windows.iter().enumerate().map(place).chain(places(&operations, &run.names)).collect(),
-        notes: formulas.into_iter().map(|formula| formula.text).chain(nines).chain(more).collect(),
+        notes: formulas
+            .into_iter()
+            .map(|formula| formula.text)
+            .chain(nines)
+            .chain(more)
+            .chain(cleared)
+            .collect(),
         table,
         about: says,
     }

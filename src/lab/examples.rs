@@ -438,7 +438,10 @@ mod tests {
                 matches!(kind, EventKind::Noted { node, note }
                 if node == leader && notes[usize::from(note)].name == "cut off a conflict")
             };
-            assert!(session.machine().trace().iter().any(|event| cuts_off(event.kind)), "cut at {cut_ms} ms");
+            assert!(
+                session.machine().trace().kept().iter().any(|event| cuts_off(event.kind)),
+                "cut at {cut_ms} ms"
+            );
         }
     }
 
@@ -461,6 +464,6 @@ mod tests {
         let made = session.machine().about().notes.iter().position(|note| note.name == "siblings made");
         let made = made.map(|note| note as u8);
         let seen = |kind| matches!(kind, EventKind::Noted { note, .. } if Some(note) == made);
-        assert!(session.machine().trace().iter().any(|event| seen(event.kind)));
+        assert!(session.machine().trace().kept().iter().any(|event| seen(event.kind)));
     }
 }

@@ -10,7 +10,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::measure::is_noticed;
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
-use netsplit_sim::trace::EventKind;
+use netsplit_sim::trace::{Event, EventKind, Trace};
 
 use crate::causality::endpoint_of;
 use crate::texts::runs as texts;
@@ -83,14 +83,13 @@ pub struct Filter {
 
 impl Filter {
     /// `search` is in lower case.
-    fn lists(&self, id: u32, search: &str, session: &Session, names: &Names) -> bool {
-        let event = &session.machine().trace()[id as usize];
+    fn lists(&self, (id, event): (EventId, &Event), search: &str, session: &Session, names: &Names) -> bool {
         let is_there =
             |endpoint| endpoints(event.kind, session.machine().history()).contains(&Some(endpoint));
         !self.hidden.contains(kind(event.kind))
             && self.endpoint.is_none_or(is_there)
             && self.eyes.is_none_or(|eyes| is_noticed(event, eyes))
-            && (search.is_empty() || event_words(EventId(id), session, names).to_lowercase().contains(search))
+            && (search.is_empty() || event_words(id, session, names).to_lowercase().contains(search))
     }
 }
 
@@ -100,6 +99,8 @@ pub struct Happened {
     /// The filter that the matches belong to.
     done: Filter,
     pub known: usize,
+    /// How far the record was thinned when they were found.
+    whole_from: usize,
     pub matches: Vec<u32>,
     /// Whether the result of a search still has to be announced.
     searching: bool,
@@ -111,8 +112,12 @@ impl Happened {
         self.matches.clear();
     }
 
-    /// The record has this length now. Events that it lost may come back as others.
-    pub(crate) fn saw(&mut self, length: usize) {
+    /// Events that the record lost may come back as others.
+    pub(crate) fn saw(&mut self, trace: &Trace) {
+        if std::mem::replace(&mut self.whole_from, trace.whole_from()) != trace.whole_from() {
+            self.forget();
+        }
+        let length = trace.len();
         self.known = self.known.min(length);
         self.matches.truncate(self.matches.partition_point(|id| (*id as usize) < length));
     }
@@ -132,10 +137,11 @@ impl Happened {
         let length = session.machine().trace().len();
         let search = self.done.search.trim().to_lowercase();
         while self.known < length {
-            let batch = self.known..(self.known + BATCH).min(length);
-            self.known = batch.end;
-            let ids = batch.map(|index| index as u32);
-            self.matches.extend(ids.filter(|id| self.done.lists(*id, &search, session, names)));
+            let mut events = session.machine().trace().numbered(self.known);
+            let batch =
+                events.by_ref().take(BATCH).filter(|event| self.done.lists(*event, &search, session, names));
+            self.matches.extend(batch.map(|(id, _)| id.0));
+            self.known = events.next().map_or(length, |(id, _)| id.index());
             if !has_time() {
                 break;
             }

@@ -89,7 +89,7 @@ impl Lab {
             }
         }
         let (trace, history) = (self.run.session.machine().trace(), self.run.session.machine().history());
-        if trace[known.min(trace.len())..].iter().any(|event| is_remarkable(event.kind, history)) {
+        if trace.since(known).iter().any(|event| is_remarkable(event.kind, history)) {
             self.clock.easing.notice(self.clock.clock_ms);
         }
         self.refresh();
@@ -281,13 +281,12 @@ impl Lab {
         };
         let event = machine
             .trace()
-            .iter()
-            .enumerate()
+            .numbered(0)
             .rev()
             .take(2_000)
             .find(|(_, event)| worth_telling(event.kind) && self.run.is_in_sight(event));
-        let Some((index, event)) = event else { return texts::runs::NOTHING_YET.to_owned() };
-        let mut text = self.run.event_words(EventId(index as u32));
+        let Some((id, event)) = event else { return texts::runs::NOTHING_YET.to_owned() };
+        let mut text = self.run.event_words(id);
         // Other events start with the name of a node or client, which keeps its case.
         if let (EventKind::Acted { .. }, Some(first)) = (event.kind, text.get_mut(..1)) {
             first.make_ascii_uppercase();

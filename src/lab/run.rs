@@ -105,7 +105,7 @@ impl Run {
         Self {
             names: Names::of(session.scenario()),
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
-            session,
+            session: session.long(),
             versions: Versions::default(),
             sides: Sides::default(),
             parted: None,
@@ -160,7 +160,7 @@ impl Run {
         let machine = self.session.machine();
         self.moments.follow(machine.trace());
         self.views.spacetime.index.saw(machine.trace().len());
-        self.views.happened.saw(machine.trace().len());
+        self.views.happened.saw(machine.trace());
         self.views.operations.saw(machine.history());
         if self.ground.attention.hovered.is_some_and(|message| !self.is_under_way(message)) {
             self.ground.attention.hovered = None;
@@ -237,6 +237,12 @@ impl Run {
 
     pub fn term_words(&self, term: u64) -> String {
         format!("{} {term}", self.term_word())
+    }
+
+    /// What a view of messages says if it reaches back to `from`, and the record is thinned there.
+    pub fn cleared(&self, from: Time) -> Option<String> {
+        let until = self.session.thinned_until().filter(|until| from <= *until)?;
+        Some(texts::messages_cleared(crate::units::playhead(until)))
     }
 
     pub(crate) fn is_under_way(&self, message: MessageId) -> bool {

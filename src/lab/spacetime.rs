@@ -90,7 +90,7 @@ impl SpaceTime {
             }
             _ => Vec::new(),
         };
-        anchors.retain(|anchor| anchor.index() < trace.len());
+        anchors.retain(|anchor| (trace.whole_from()..trace.len()).contains(&anchor.index()));
         if !self.causality.iter().map(|known| known.anchor).eq(anchors.iter().copied()) {
             let count = self.index.of_line.len();
             self.causality = anchors.into_iter().map(|anchor| Causality::new(anchor, count)).collect();

@@ -93,7 +93,7 @@ impl Lab {
         };
         let trace = session.machine().trace();
         // After a step back in time it may happen again.
-        asked.refused = trace[asked.seen.min(trace.len())..].iter().any(is_refusal);
+        asked.refused = trace.since(asked.seen).iter().any(is_refusal);
         asked.seen = trace.len();
         if let Some(text) = self.refusal() {
             self.notice(Tone::Bad, text);

@@ -5,7 +5,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::measure;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::{History, Outcome};
-use netsplit_sim::ids::{EventId, NodeId};
+use netsplit_sim::ids::NodeId;
 use netsplit_sim::trace::EventKind;
 
 use crate::texts;
@@ -75,7 +75,7 @@ impl Announcer {
         if level == Telling::Own || !plays || from >= trace.len() {
             return None;
         }
-        for (index, event) in trace.iter().enumerate().skip(from) {
+        for (id, event) in trace.numbered(from) {
             let returned = matches!(event.kind, EventKind::Returned { .. });
             let worth = level == Telling::Everything
                 || (level == Telling::Operations && returned)
@@ -84,7 +84,7 @@ impl Announcer {
                 continue;
             }
             if self.sentences.len() < SENTENCES {
-                self.sentences.push(words::event(EventId(index as u32), machine, session.about(), names));
+                self.sentences.push(words::event(id, machine, session.about(), names));
             } else {
                 self.more += 1;
             }

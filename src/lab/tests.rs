@@ -27,6 +27,8 @@ pub(crate) mod faulty;
 
 mod links;
 
+mod long;
+
 mod moments;
 
 mod returning;

@@ -1,7 +1,7 @@
 //! The events of a run that are marked on the time bar.
 
 use netsplit_sim::ids::EventId;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{Event, EventKind, Trace};
 
 /// The most marks: the latest.
 pub const NOTES: usize = 150;
@@ -15,25 +15,25 @@ pub struct Moments {
 
 impl Moments {
     /// Takes in what is new. If the record got shorter, so does this.
-    pub fn follow(&mut self, trace: &[Event]) {
+    pub fn follow(&mut self, trace: &Trace) {
         if trace.len() < self.seen {
             self.found.retain(|index| *index < trace.len());
             self.seen = trace.len();
         }
-        for (index, event) in trace.iter().enumerate().skip(self.seen) {
+        for (id, event) in trace.numbered(self.seen) {
             let worth_a_mark = matches!(
                 event.kind,
                 EventKind::Noted { .. } | EventKind::Held { .. } | EventKind::Released { .. }
             );
             if worth_a_mark {
-                self.found.push(index);
+                self.found.push(id.index());
             }
         }
         self.seen = trace.len();
     }
 
     /// The latest first.
-    pub fn latest<'a>(&'a self, trace: &'a [Event]) -> impl Iterator<Item = (EventId, &'a Event)> {
+    pub fn latest<'a>(&'a self, trace: &'a Trace) -> impl Iterator<Item = (EventId, &'a Event)> {
         let found = self.found.iter().rev();
         found.filter_map(|&index| Some((EventId(index as u32), trace.get(index)?)))
     }

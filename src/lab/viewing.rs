@@ -6,6 +6,7 @@ use netsplit_scenario::session::watching::handler;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{EventId, OpId};
 use netsplit_sim::time::Time;
+use netsplit_sim::trace::Event;
 
 use crate::charts::{figure, view};
 use crate::code::{LONG, asked};
@@ -161,19 +162,20 @@ impl Lab {
         }
         self.pause();
         let trace = self.run.session.machine().trace();
-        let is_next =
-            |index: &usize| handler(trace[*index].kind) == Some(node) && self.run.is_in_sight(&trace[*index]);
-        let mut found =
-            if forward { (from + 1..trace.len()).find(is_next) } else { (0..from).rev().find(is_next) };
+        let is_its = |(_, event): &(EventId, &Event)| handler(event.kind) == Some(node);
+        let is_next = |one: &(EventId, &Event)| is_its(one) && self.run.is_in_sight(one.1);
+        let found =
+            if forward { trace.numbered(from + 1).find(is_next) } else { trace.before(from).find(is_next) };
+        let mut found = found.map(|(id, _)| id);
         let mut known = trace.len();
         let end = if forward { known + FAR } else { 0 };
         while found.is_none() && known < end && self.run.session.step() {
             let trace = self.run.session.machine().trace();
-            found = (known..trace.len()).find(|index| handler(trace[*index].kind) == Some(node));
+            found = trace.numbered(known).find(is_its).map(|(id, _)| id);
             known = trace.len();
         }
         match found {
-            Some(index) => self.go_to(EventId(index as u32)),
+            Some(event) => self.go_to(event),
             None => {
                 let name = self.run.names.node(node);
                 let text = if forward {

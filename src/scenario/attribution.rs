@@ -4,6 +4,7 @@
 
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{EventId, OpId};
+use netsplit_sim::tail::Tail;
 use netsplit_sim::trace::{Event, EventKind};
 
 /// What caused an event.
@@ -15,11 +16,14 @@ pub(crate) enum Owner {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Owners(Vec<Option<Owner>>);
+pub(crate) struct Owners(Tail<Option<Owner>>);
 
 impl Owners {
-    /// Takes in the next event, and says what caused it.
-    pub(crate) fn follow(&mut self, event: &Event) -> Option<Owner> {
+    /// Takes in the next event, and says what caused it. The first may be anywhere in the run.
+    pub(crate) fn follow(&mut self, id: EventId, event: &Event) -> Option<Owner> {
+        if self.0.end() != id.index() {
+            self.0 = Tail::new(id.index(), Vec::new());
+        }
         let owner = match event.kind {
             // The answer that a cache gives is caused by that to another operation.
             EventKind::Invoked { op } | EventKind::Retried { op, .. } | EventKind::Returned { op } => {
@@ -27,8 +31,7 @@ impl Owners {
             }
             EventKind::Asked { query } => Some(Owner::Query(query)),
             EventKind::TimerFired { .. } => None,
-            _ if event.cause == EventId::NONE => None,
-            _ => self.0.get(event.cause.0 as usize).copied().flatten(),
+            _ => self.0.get(event.cause.index()).copied().flatten(),
         };
         self.0.push(owner);
         owner

@@ -1,10 +1,13 @@
 //! States to come back to, so that a step back needn't replay from the start. When there are too many, every second
 //! one goes, and new ones are taken half as often.
+//!
+//! They also bring back what a long run has thinned out: the replay records it again.
 
-use netsplit_sim::cluster::Cluster;
+use netsplit_sim::cluster::{Cluster, Extent};
 use netsplit_sim::time::Time;
 
 use crate::limits;
+use crate::load::Load;
 use crate::play::{Moment, Play};
 
 /// Events between two checkpoints at first. A run that outgrows the limit has them half as often, so a replay is at
@@ -15,16 +18,20 @@ const INTERVAL: u64 = 500;
 pub(crate) struct Checkpoints {
     list: Vec<Saved>,
     interval: u64,
+    /// The summary of the thinned part of the record.
+    pub(crate) thinned: Option<Load>,
 }
 
 struct Saved {
     moment: Moment,
     events: u64,
+    /// The summary up to here, if the record is thinned this far.
+    thinned: Option<Load>,
 }
 
 impl Checkpoints {
     pub(crate) fn new(play: &Play) -> Self {
-        let mut checkpoints = Self { list: Vec::new(), interval: INTERVAL };
+        let mut checkpoints = Self { list: Vec::new(), interval: INTERVAL, thinned: None };
         checkpoints.keep(play);
         checkpoints
     }
@@ -36,10 +43,9 @@ impl Checkpoints {
     }
 
     pub(crate) fn keep(&mut self, play: &Play) {
-        self.list.push(Saved { moment: play.moment(), events: play.cluster.totals().events });
-        while self.list.len() > 2
-            && (self.list.len() > limits::CHECKPOINTS || self.bytes() > limits::CHECKPOINT_BYTES)
-        {
+        self.list.push(Saved { moment: play.moment(), events: play.cluster.totals().events, thinned: None });
+        let most = if self.thinned.is_some() { limits::CHECKPOINTS_WHEN_LONG } else { limits::CHECKPOINTS };
+        while self.list.len() > 2 && (self.list.len() > most || self.bytes() > limits::CHECKPOINT_BYTES) {
             self.interval = self.interval.saturating_mul(2);
             let mut index = 0;
             // The first stays, and so does every second one after it.
@@ -48,6 +54,20 @@ impl Checkpoints {
                 index % 2 == 1
             });
         }
+    }
+
+    /// Sums up the old part of the record, and thins it.
+    pub(crate) fn thin(&mut self, play: &mut Play, old: Extent) -> &Load {
+        let load = self.thinned.get_or_insert_with(|| Load::of(&play.scenario));
+        let passed =
+            self.list.iter_mut().filter(|kept| kept.thinned.is_none() && kept.moment.checkpoint.at < old.at);
+        for kept in passed {
+            load.sum_up(&play.cluster, kept.moment.checkpoint.extent());
+            kept.thinned = Some(load.clone());
+        }
+        load.sum_up(&play.cluster, old);
+        play.cluster.thin(old);
+        load
     }
 
     fn bytes(&self) -> usize {
@@ -59,7 +79,17 @@ impl Checkpoints {
     pub(crate) fn rewind(&mut self, play: &mut Play, at: Time, cursor: usize) {
         let fits = |kept: &Saved| kept.moment.checkpoint.at <= at && kept.moment.applied <= cursor;
         // The start always fits.
-        let keep = self.list.iter().rposition(fits).unwrap_or(0);
+        let mut keep = self.list.iter().rposition(fits).unwrap_or(0);
+        // From one more back, the replay also brings the messages that led up to that moment.
+        if self.list[keep.saturating_sub(1)].thinned.is_some() {
+            keep = keep.saturating_sub(1);
+            if keep == 0 {
+                play.restart();
+                *self = Self::new(play);
+                return;
+            }
+            self.thinned.clone_from(&self.list[keep].thinned);
+        }
         self.list.truncate(keep + 1);
         play.go_back(&self.list[keep].moment);
     }

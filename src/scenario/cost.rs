@@ -14,7 +14,7 @@ use netsplit_sim::history::{Call, CallKind, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
 use netsplit_sim::setup::{LinkQuality, Pace, Position};
 use netsplit_sim::time::{Span, Time};
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{EventKind, Trace};
 
 use crate::attribution::{Owner, Owners};
 use crate::model::{Client, Home, Node, ParameterValue, Scenario, Step, StepAction};
@@ -282,11 +282,11 @@ struct Sent {
     owner: Option<OpId>,
 }
 
-fn sent(trace: &[Event], queries: &[Query]) -> Vec<Sent> {
+fn sent(trace: &Trace, queries: &[Query]) -> Vec<Sent> {
     let mut owners = Owners::default();
     let mut list = Vec::new();
-    for event in trace {
-        let owner = match owners.follow(event) {
+    for (id, event) in trace.numbered(0) {
+        let owner = match owners.follow(id, event) {
             Some(Owner::Operation(op)) => Some(op),
             Some(Owner::Query(query)) => queries.get(query.0 as usize).map(|query| query.first),
             None => None,
@@ -307,6 +307,7 @@ fn sent(trace: &[Event], queries: &[Query]) -> Vec<Sent> {
 mod tests {
     use super::*;
     use netsplit_sim::ids::EventId;
+    use netsplit_sim::trace::Event;
 
     #[test]
     fn every_protocol_costs_what_the_literature_says() {
@@ -349,7 +350,8 @@ mod tests {
             event(2, 1, EventKind::TimerFired { node: netsplit_sim::ids::NodeId(0), label: 0 }),
             event(2, 2, send(1, 1)),
         ];
-        let owners: Vec<Option<OpId>> = sent(&trace, &[]).iter().map(|sent| sent.owner).collect();
+        let owners: Vec<Option<OpId>> =
+            sent(&trace.to_vec().into(), &[]).iter().map(|sent| sent.owner).collect();
         assert_eq!(owners, [Some(OpId(3)), None]);
     }
 }

@@ -28,6 +28,7 @@ pub mod files;
 pub mod layouts;
 pub mod limits;
 pub mod link;
+mod load;
 pub mod measure;
 pub mod metrics;
 pub mod model;

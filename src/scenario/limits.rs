@@ -68,5 +68,7 @@ pub const SCRIPT_VALUES: u64 = 1_000_001;
 /// Changes that a session remembers.
 pub const UNDO: usize = 500;
 pub const CHECKPOINTS: usize = 64;
+/// Once the record is thinned, so that a step back takes no longer than before.
+pub const CHECKPOINTS_WHEN_LONG: usize = 256;
 /// Of all checkpoints of a session.
 pub const CHECKPOINT_BYTES: usize = 64 * 1024 * 1024;

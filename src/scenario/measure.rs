@@ -230,7 +230,7 @@ impl<'a> Window<'a> {
     fn diverged_keys(&self) -> f64 {
         let machine = self.session.machine();
         let mut shown: BTreeMap<Key, BTreeMap<NodeId, BTreeSet<OpId>>> = BTreeMap::new();
-        for event in machine.trace().iter().take_while(|event| event.at <= self.to) {
+        for event in machine.trace().kept().iter().take_while(|event| event.at <= self.to) {
             if let EventKind::Visible { node, key, op } = event.kind {
                 let copy = shown.entry(key).or_default().entry(node).or_default();
                 let call = machine.history().operations.get(op.index()).map(|operation| operation.call);
@@ -285,11 +285,17 @@ impl<'a> Window<'a> {
         share(up_ns as f64, self.to.since(self.from).0 as f64)
     }
 
+    /// `None` if the window begins where the record is thinned.
+    fn every_event(&self) -> Option<impl Iterator<Item = &Event>> {
+        let events = self.session.machine().trace().kept().iter();
+        let is_whole = self.session.thinned_until().is_none_or(|thinned| self.from > thinned);
+        is_whole.then(|| events.filter(|event| self.from <= event.at && event.at < self.to))
+    }
+
     /// The kinds of messages that reached a node from an endpoint in the window.
     fn heard(&self, node: &str, endpoint: &str) -> Option<Vec<u8>> {
         let (node, endpoint) = (self.session.find(node)?, self.session.find(endpoint)?);
-        let trace = self.session.machine().trace();
-        let inside = trace.iter().filter(|event| self.from <= event.at && event.at < self.to);
+        let inside = self.every_event()?;
         let label = |event: &Event| match event.kind {
             EventKind::Delivered { from, to, label, .. } if from == endpoint && to == node => Some(label),
             _ => None,
@@ -298,8 +304,7 @@ impl<'a> Window<'a> {
     }
 
     fn seen(&self, node: NodeId, figure: &str) -> Option<f64> {
-        let trace = self.session.machine().trace();
-        let inside = trace.iter().filter(|event| self.from <= event.at && event.at < self.to);
+        let inside = self.every_event()?;
         let seen = inside.filter_map(|event| Some((event.at.since(self.from).0, noticed(event, node)?)));
         match figure {
             "count" => Some(seen.count() as f64),

@@ -10,7 +10,6 @@ pub(crate) mod queries;
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::Replicas;
-use netsplit_sim::activity::Activity;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, QueryId};
@@ -22,6 +21,7 @@ use netsplit_sim::trace::{Event, EventKind};
 use crate::availability::{Felt, Usual};
 use crate::built::Timed;
 use crate::fates::Fates;
+use crate::load::Load;
 use crate::model::Scenario;
 use crate::queueing::{Gathering, Queueing, Work};
 use crate::sharding::Sharding;
@@ -30,8 +30,9 @@ use crate::visibility::{Found, Visibility};
 
 use queries::{Jobs, Queries};
 
+pub use crate::load::Traffic;
 pub use crate::visibility::WriteStrip;
-pub use charts::{NodeWork, Quantity, Traffic};
+pub use charts::{NodeWork, Quantity};
 pub use csv::Series;
 pub use queries::QueryPoint;
 
@@ -92,10 +93,6 @@ pub struct Metrics {
     points: Vec<Point>,
     /// By point: how long a stale read's value had been out of date.
     behind: Vec<Span>,
-    /// When each message was sent.
-    sent: Vec<Time>,
-    /// By message: all bytes sent up to it.
-    bytes: Vec<u64>,
     visibility: Visibility,
     acknowledged: BTreeMap<Key, Acknowledged>,
     /// Keys that hold counters or sets.
@@ -103,7 +100,7 @@ pub struct Metrics {
     tally: Tally,
     /// Only if the data is sharded.
     queries: Option<Queries>,
-    queueing: Queueing,
+    pub(crate) load: Load,
     /// By client.
     usual: Vec<Usual>,
     felt: Felt,
@@ -149,8 +146,8 @@ impl Metrics {
     pub fn new(nodes: Vec<String>, clients: Vec<String>) -> Self {
         let tally = Tally::new(nodes.len(), clients.len());
         let visibility = Visibility::new(nodes.len());
-        let queueing = Queueing::new(nodes.iter().map(|_| 1));
-        Self { nodes, clients, tally, visibility, queueing, ..Self::default() }
+        let load = Load::new(Queueing::new(nodes.iter().map(|_| 1)));
+        Self { nodes, clients, tally, visibility, load, ..Self::default() }
     }
 
     /// Measures the run of a scenario: its data may be split, its nodes have workers and prices, its clients paces.
@@ -159,7 +156,7 @@ impl Metrics {
         let clients = scenario.clients.iter().map(|client| client.name.clone()).collect();
         Self {
             queries: is_split.then(Queries::default),
-            queueing: Queueing::new(scenario.nodes.iter().map(|node| node.workers)),
+            load: Load::of(scenario),
             jobs: Jobs::new(scenario.clients.iter().map(|client| client.pace).collect()),
             price: scenario.nodes.iter().map(|node| node.price).sum(),
             ..Self::new(nodes, clients)
@@ -167,19 +164,17 @@ impl Metrics {
     }
 
     /// Takes in what is new since the last call. After a rewind start from [`Metrics::of`].
-    pub fn observe(&mut self, trace: &[Event], history: &History, activity: &Activity, script: &[Timed]) {
-        self.queueing.observe(activity);
-        for bytes in activity.bytes.get(self.bytes.len()..).unwrap_or_default() {
-            self.bytes.push(self.bytes.last().copied().unwrap_or(0) + u64::from(*bytes));
-        }
-        for event in trace.get(self.seen..).unwrap_or_default() {
+    pub fn observe(&mut self, machine: &Cluster, script: &[Timed]) {
+        let history = machine.history();
+        self.load.observe(machine, machine.extent());
+        for (id, event) in machine.trace().numbered(self.seen) {
             self.event(event, history);
             self.jobs.event(event, history, script);
             if let Some(queries) = &mut self.queries {
-                queries.event(event, history);
+                queries.event(id, event, history);
             }
         }
-        self.seen = trace.len();
+        self.seen = machine.trace().len();
     }
 
     pub fn refresh(&mut self, frame: &Frame, machine: &Cluster, sharding: Option<Sharding>, fates: &Fates) {
@@ -197,7 +192,7 @@ impl Metrics {
             sharding,
         };
         self.take_ended();
-        self.tally.messages = self.sent.len();
+        self.tally.messages = Some(totals.messages);
         (self.tally.elapsed, self.tally.price) = (Span(self.now.0), self.price);
         self.usual = self.tally.usual();
         self.felt = self.felt(history, |_| true);
@@ -254,8 +249,7 @@ impl Metrics {
         self.jobs.done.iter().filter(|(at, ..)| inside(at)).for_each(|(.., took)| tally.add_job(*took));
         tally.by_time = self.felt.between(from, to);
         (tally.works, tally.gathered) = self.work(from, to);
-        let before = |time: Time| self.sent.partition_point(|sent| *sent < time);
-        tally.messages = before(to).saturating_sub(before(from));
+        tally.messages = self.traffic(from, to).map(|sent| sent.messages);
         (tally.elapsed, tally.price) = (to.min(self.now).since(from), self.price);
         tally.list(&self.nodes, &self.clients, None)
     }
@@ -287,9 +281,12 @@ impl Metrics {
 
     /// The work of the nodes in a window, and the batches of clients, if they send any.
     fn work(&self, from: Time, to: Time) -> (Vec<Option<Work>>, Option<Gathering>) {
-        let nodes = (0..self.nodes.len()).map(|n| self.queueing.node(NodeId(n as u16)));
-        let works = nodes.map(|node| Some(node?.between(from, to, self.now))).collect();
-        (works, self.queueing.has_gathered().then(|| self.queueing.gathered(from, to)))
+        let works = (0..self.nodes.len()).map(|n| self.work_of(NodeId(n as u16), from, to)).collect();
+        (works, self.load.queueing.has_gathered().then(|| self.load.queueing.gathered(from, to)))
+    }
+
+    fn work_of(&self, node: NodeId, from: Time, to: Time) -> Option<Work> {
+        Some(self.load.queueing.node(node).filter(|_| self.load.knows(from, to))?.between(from, to, self.now))
     }
 
     fn take_ended(&mut self) {
@@ -306,7 +303,6 @@ impl Metrics {
 
     fn event(&mut self, event: &Event, history: &History) {
         match event.kind {
-            EventKind::Sent { .. } => self.sent.push(event.at),
             EventKind::Invoked { op } => {
                 let Some(operation) = history.operations.get(op.index()) else { return };
                 let key = operation.call.key();

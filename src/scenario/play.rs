@@ -9,7 +9,6 @@ use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Checkpoint, Cluster, Progress};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::time::Time;
-use netsplit_sim::trace::TRACE_LIMIT;
 
 use crate::built::{Built, build_with};
 use crate::check::Check;
@@ -79,7 +78,7 @@ impl Play {
 
     /// Whether the run can go no further because its record is full.
     pub fn is_full(&self) -> bool {
-        self.cluster.trace().len() >= TRACE_LIMIT
+        self.cluster.is_full()
     }
 
     /// The next event, or action of the script.

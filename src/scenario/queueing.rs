@@ -62,6 +62,8 @@ pub(crate) struct NodeWork {
     is_flushing: bool,
     busy_workers: Course,
     waiting: Course,
+    /// In the part that is summed up.
+    longest_line: u32,
     pub(crate) served: Vec<ServedPoint>,
     /// By index in `served`: the sums up to it.
     sums: Vec<Sums>,
@@ -108,13 +110,14 @@ impl Queueing {
         Self { nodes: workers.map(NodeWork::new).collect(), ..Self::default() }
     }
 
-    pub(crate) fn observe(&mut self, activity: &Activity) {
-        for step in activity.nodes.get(self.seen..).unwrap_or_default() {
+    /// Takes in what is new among the first `steps`.
+    pub(crate) fn observe(&mut self, activity: &Activity, steps: usize) {
+        for step in &activity.nodes.since(self.seen)[..steps - self.seen] {
             if let Some(node) = self.nodes.get_mut(step.node.index()) {
                 node.step(step.at, step.what);
             }
         }
-        self.seen = activity.nodes.len();
+        self.seen = steps;
         for sent in activity.sent.get(self.gathered.len()..).unwrap_or_default() {
             let before = self.gathered.last().map(|(_, sums)| *sums).unwrap_or_default();
             let sums = Gathering {
@@ -123,6 +126,22 @@ impl Queueing {
                 waited: before.waited + u128::from(sent.waited.0),
             };
             self.gathered.push((sent.at, sums));
+        }
+    }
+
+    /// Keeps only the last sums. Batches are taken in again, since the record keeps them all.
+    pub(crate) fn sum_up(&mut self) {
+        self.gathered = Vec::new();
+        for node in &mut self.nodes {
+            // The last level may still change at its instant.
+            let settled = node.waiting.levels.iter().rev().skip(1);
+            node.longest_line = settled.fold(node.longest_line, |most, level| most.max(level.count));
+            for course in [&mut node.busy_workers, &mut node.waiting] {
+                keep_last(&mut course.levels, 2);
+                keep_last(&mut course.sums, 2);
+            }
+            keep_last(&mut node.served, 1);
+            keep_last(&mut node.sums, 1);
         }
     }
 
@@ -148,6 +167,10 @@ impl Queueing {
             waited: end.waited - start.waited,
         }
     }
+}
+
+fn keep_last<T>(list: &mut Vec<T>, count: usize) {
+    *list = list.split_off(list.len().saturating_sub(count));
 }
 
 impl Gathering {
@@ -206,6 +229,7 @@ impl NodeWork {
             is_flushing: false,
             busy_workers: Course::default(),
             waiting: Course::default(),
+            longest_line: 0,
             served: Vec::new(),
             sums: Vec::new(),
         }
@@ -266,10 +290,11 @@ impl NodeWork {
         let messages = end.messages - start.messages;
         let (waited, served) = ((end.waited - start.waited) as f64, (end.served - start.served) as f64);
         let each = |sum: f64| (messages > 0).then(|| sum / messages as f64 / 1e6);
+        let earlier = if from == Time::ZERO { self.longest_line } else { 0 };
         Work {
             utilisation: share(busy),
             line_mean: share(self.waiting.between(from, to)),
-            line_max: self.line(from, before_end).iter().map(|level| level.count).max().unwrap_or(0),
+            line_max: self.line(from, before_end).iter().fold(earlier, |most, level| most.max(level.count)),
             waited_ms: each(waited),
             served_ms: each(served),
             response_over_service: (served > 0.0).then(|| (waited + served) / served),
@@ -284,6 +309,7 @@ mod tests {
     use super::*;
     use netsplit_sim::activity::{Gathered, Step};
     use netsplit_sim::ids::ClientId;
+    use netsplit_sim::tail::Tail;
     use netsplit_sim::time::Span;
 
     const NODE: NodeId = NodeId(0);
@@ -299,7 +325,7 @@ mod tests {
     fn with_workers(workers: u16, steps: &[(u64, What)]) -> Queueing {
         let mut queueing = Queueing::new([workers].into_iter());
         let nodes = steps.iter().map(|&(at, what)| Step { at: ms(at), node: NODE, what }).collect();
-        queueing.observe(&Activity { nodes, ..Activity::default() });
+        queueing.observe(&Activity { nodes: Tail::new(0, nodes), ..Activity::default() }, steps.len());
         queueing
     }
 
@@ -409,9 +435,9 @@ mod tests {
         };
         let mut queueing = Queueing::new([1].into_iter());
         let mut activity = Activity { sent: vec![sent(5, 10, 20)], ..Activity::default() };
-        queueing.observe(&activity);
+        queueing.observe(&activity, 0);
         activity.sent.push(sent(9, 5, 25));
-        queueing.observe(&activity);
+        queueing.observe(&activity, 0);
         let all = queueing.gathered(ms(0), ms(100));
         assert_eq!((all.size(), all.waited_ms()), (Some(7.5), Some(3.0)));
         assert_eq!(queueing.gathered(ms(6), ms(10)).waited_ms(), Some(5.0));

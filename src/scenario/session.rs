@@ -23,7 +23,7 @@ use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::{About, Promise};
 use netsplit_sim::setup::Setup;
 use netsplit_sim::time::Time;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{EventKind, Trace};
 
 use crate::built::{Built, build, build_with};
 use crate::changes::{Affects, Changes};
@@ -31,6 +31,7 @@ use crate::checkpoints::Checkpoints;
 use crate::fates::{Fates, Together};
 use crate::faults;
 use crate::limits;
+use crate::load::Load;
 use crate::model::{Step, StepAction};
 use crate::names::Names;
 use crate::settled::is_settled;
@@ -58,6 +59,8 @@ pub struct Session {
     checkpoints: Checkpoints,
     changes: Changes,
     measured: Measured,
+    /// Whether it thins a full record and goes on.
+    is_long: bool,
 }
 
 /// What is derived from the record, and how far.
@@ -92,9 +95,9 @@ impl Measured {
         }
     }
 
-    fn follow_shown(&mut self, trace: &[Event], operations: usize) {
+    fn follow_shown(&mut self, trace: &Trace, operations: usize) {
         self.shown.resize(operations, false);
-        for event in &trace[self.shown_of..] {
+        for event in trace.since(self.shown_of) {
             if let EventKind::Visible { op, .. } = event.kind {
                 self.shown[op.index()] = true;
             }
@@ -125,7 +128,18 @@ impl Session {
             changes: Changes::default(),
             measured: Measured::new(&play),
             play,
+            is_long: false,
         }
+    }
+
+    /// Lets the run go on when its record is full, by thinning the older part ([`netsplit_sim::trace`]).
+    pub fn long(self) -> Self {
+        Self { is_long: true, ..self }
+    }
+
+    /// Up to here most messages and timers are gone from the record. Going back there brings them back.
+    pub fn thinned_until(&self) -> Option<Time> {
+        self.checkpoints.thinned.as_ref()?.thinned
     }
 
     pub fn scenario(&self) -> &Scenario {
@@ -214,6 +228,7 @@ impl Session {
                 }
                 (Some(_), None) => unreachable!("an event without an action was handled above"),
             }
+            self.make_room();
         }
         self.horizon = self.horizon.max(self.now());
         self.play.cluster.trace().len() > before
@@ -381,8 +396,7 @@ impl Session {
             self.play.cluster.frame(&mut frame);
             let sharding = self.sharding_in(&frame);
             let measured = &mut self.measured;
-            let (trace, history) = (self.play.cluster.trace(), self.play.cluster.history());
-            measured.metrics.observe(trace, history, self.play.cluster.activity(), &self.play.built.script);
+            measured.metrics.observe(&self.play.cluster, &self.play.built.script);
             measured.fates.follow(&self.play.cluster);
             measured.metrics.refresh(&frame, &self.play.cluster, sharding, &measured.fates);
             measured.frame = frame;
@@ -402,7 +416,8 @@ impl Session {
         if measured.verdicts_of != Some(state) {
             measured.live.observe(self.play.cluster.history());
             self.play.cluster.frame(&mut measured.frame);
-            let settled = is_settled(&self.play.built.about, &measured.frame, self.play.cluster.trace());
+            let settled =
+                is_settled(&self.play.built.about, &measured.frame, self.play.cluster.trace().kept());
             let mut replicas = Replicas::from_frame(&measured.frame, settled);
             for replica in &mut replicas.replicas {
                 replica.name = self.play.built.names.node(replica.node).to_owned();
@@ -451,7 +466,10 @@ impl Session {
             let slice = left.min(self.checkpoints.due_in(&self.play).max(1));
             let done = |play: &Play| play.cluster.totals().events + play.applied as u64;
             let before = done(&self.play);
-            let progress = self.play.run(until, slice);
+            let mut progress = self.play.run(until, slice);
+            if self.make_room() && progress == Progress::TraceFull {
+                progress = Progress::OutOfBudget;
+            }
             left = left.saturating_sub(done(&self.play) - before);
             if self.checkpoints.due_in(&self.play) == 0 {
                 self.checkpoints.keep(&self.play);
@@ -464,6 +482,17 @@ impl Session {
         self.goal = (progress == Progress::OutOfBudget).then_some(until);
         self.horizon = self.horizon.max(self.now());
         progress
+    }
+
+    /// Thins a full record, if it may and can.
+    fn make_room(&mut self) -> bool {
+        let old = (self.is_long && self.is_full()).then(|| self.play.cluster.old_part());
+        let Some(old) = old.flatten() else { return false };
+        // The load is taken in again from the summary. Its memory is free for making that.
+        self.measured.metrics.load = Load::default();
+        self.measured.metrics.load = self.checkpoints.thin(&mut self.play, old).clone();
+        self.measured.metrics_of = None;
+        true
     }
 
     /// Whether something is still to come at this instant.
@@ -493,6 +522,9 @@ impl Session {
     /// Drops what was measured; the next look starts over.
     fn forget(&mut self) {
         self.measured = Measured::new(&self.play);
+        if let Some(summary) = &self.checkpoints.thinned {
+            self.measured.metrics.load = summary.clone();
+        }
     }
 
     /// Takes up the changed scenario and heads for the present time. Always `true`.

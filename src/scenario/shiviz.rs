@@ -28,7 +28,7 @@ pub fn log(session: &Session) -> String {
     let mut hosts = Hosts::default();
     let mut sent: BTreeMap<MessageId, Vec<u32>> = BTreeMap::new();
     let mut text = format!("{PARSER}\n\n");
-    for event in machine.trace() {
+    for event in machine.trace().kept() {
         let Some(endpoint) = host(&event.kind, machine) else { continue };
         let index = hosts.index(endpoint, &name);
         if let EventKind::Delivered { message, .. } = event.kind

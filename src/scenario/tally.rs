@@ -44,7 +44,7 @@ pub(crate) struct Tally {
     /// How many reads were how many versions behind.
     by_versions_behind: BTreeMap<u32, usize>,
     behind: Samples,
-    pub(crate) messages: usize,
+    pub(crate) messages: Option<u64>,
     pub(crate) elapsed: Span,
     /// Of all nodes for an hour.
     pub(crate) price: f64,
@@ -319,9 +319,10 @@ impl Tally {
     }
 
     fn list_cost(&self, list: &mut List, instant: Option<&Instant>) {
-        list.count("messages", texts::MESSAGES, self.messages, texts::MESSAGES_MEANS);
+        let messages = self.messages.map(|messages| messages as f64);
+        list.add("messages", texts::MESSAGES, "count", messages, texts::MESSAGES_MEANS);
         let each = |sum: f64| ratio(sum, self.all.whole as f64);
-        let messages = each(self.messages as f64);
+        let messages = messages.and_then(each);
         list.add(
             "messages_per_operation",
             texts::MESSAGES_EACH,

@@ -14,13 +14,13 @@ use netsplit_sim::trace::{DropCause, EventKind, REQUEST, RESPONSE};
 pub fn transcript(machine: &Cluster, name: &dyn Fn(Endpoint) -> String) -> String {
     let about = machine.about();
     let mut text = String::new();
-    for (index, event) in machine.trace().iter().enumerate() {
+    for (id, event) in machine.trace().numbered(0) {
         let ms = format!("{}.{:06}", event.at.0 / 1_000_000, event.at.0 % 1_000_000);
         let words = words(&event.kind, &about, machine, name);
         let cause =
             if event.cause == EventId::NONE { String::new() } else { format!("  <- {}", event.cause.0) };
         // Writing to a string can't fail.
-        let _ = writeln!(text, "{ms:>14} ms  {index:>5}  {words}{cause}");
+        let _ = writeln!(text, "{ms:>14} ms  {:>5}  {words}{cause}", id.0);
     }
     text
 }

@@ -10,7 +10,7 @@ use netsplit_sim::protocol::{About, Consistency, Contract};
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
-use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE};
+use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace};
 
 use crate::model::{Overrides, ParameterValue, StepAction};
 pub use crate::names::Names;
@@ -303,8 +303,8 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
 const LOOK_BACK: usize = 50_000;
 
 /// A message by its number, such as `Append from n1 to n2`.
-pub fn message(trace: &[Event], wanted: MessageId, about: &About, names: &Names) -> String {
-    let sent = trace.iter().rev().take(LOOK_BACK).find_map(|event| match event.kind {
+pub fn message(trace: &Trace, wanted: MessageId, about: &About, names: &Names) -> String {
+    let sent = trace.kept().iter().rev().take(LOOK_BACK).find_map(|event| match event.kind {
         EventKind::Sent { message, from, to, label } if message == wanted => Some((from, to, label)),
         _ => None,
     });
@@ -376,7 +376,7 @@ pub fn leaderless(why: Leaderless, names: &Names) -> String {
     }
 }
 
-fn bare_event(event: &Event, trace: &[Event], history: &History, about: &About, names: &Names) -> String {
+fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, names: &Names) -> String {
     let kind = |label| message_kind(label, about);
     let operation = |op: netsplit_sim::ids::OpId| history.operations.get(op.index());
     match event.kind {

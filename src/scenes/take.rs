@@ -291,7 +291,7 @@ impl Take {
             EventKind::Noted { .. } => self.play.built().layout.is_some(),
             _ => false,
         };
-        self.play.cluster().trace()[self.seen..].iter().any(stays)
+        self.play.cluster().trace().since(self.seen).iter().any(stays)
     }
 
     /// The next event, action or buyer.

@@ -6,15 +6,16 @@
 //! is kept: nobody ever waits there.
 
 use crate::ids::{ClientId, NodeId};
+use crate::tail::Tail;
 use crate::time::{Span, Time};
 
 #[derive(Clone, Debug, Default)]
 pub struct Activity {
-    pub nodes: Vec<Step>,
+    pub nodes: Tail<Step>,
     /// The messages that clients made of several operations, or of one that waited for others, in the order of time.
     pub sent: Vec<Gathered>,
     /// By message: its length in bytes.
-    pub bytes: Vec<u32>,
+    pub bytes: Tail<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +60,7 @@ pub struct Gathered {
 impl Activity {
     /// For a checkpoint.
     pub(crate) fn lengths(&self) -> (usize, usize, usize) {
-        (self.nodes.len(), self.sent.len(), self.bytes.len())
+        (self.nodes.end(), self.sent.len(), self.bytes.end())
     }
 
     pub(crate) fn truncate(&mut self, (nodes, sent, bytes): (usize, usize, usize)) {

@@ -8,10 +8,12 @@
 
 mod acting;
 mod clients;
+mod effects;
 mod holding;
 mod looking;
 mod losing;
 mod messages;
+mod thinning;
 
 use std::any::Any;
 use std::hash::{Hash, Hasher};
@@ -21,20 +23,22 @@ use crate::activity::{Activity, Step, What};
 use crate::client::Client;
 use crate::digest::Digest;
 use crate::history::{HISTORY_LIMIT, History};
-use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId, Value};
+use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::ledger::{How, Ledger, Loss, Missing, Overwrite};
 use crate::network::Network;
 use crate::node::{Node, Work};
 use crate::ordered::OrderedMap;
-use crate::protocol::{About, Answer, Effects, Environment, Label, Protocol, TimerId, TimerSlots, Token};
+use crate::protocol::{About, Effects, Environment, Protocol, TimerId, TimerSlots, Token};
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
 use crate::setup::Setup;
 use crate::stamp::Stamps;
 use crate::time::{Span, Time};
-use crate::trace::{DropCause, Event, EventKind, RESPONSE, TRACE_LIMIT, Trace};
+use crate::trace::{DropCause, Event, EventKind, TRACE_LIMIT, Trace};
 use crate::watch;
-use messages::{CLIENT_MESSAGE_BYTES, Flight, Payload};
+use messages::{Flight, Payload};
+
+pub use thinning::Extent;
 
 #[derive(Clone)]
 pub struct Cluster {
@@ -156,7 +160,7 @@ impl Cluster {
                 gone_early: Vec::new(),
                 stamps: Stamps::default(),
             },
-            trace: Trace::new(),
+            trace: Trace::default(),
             history: History::default(),
             activity: Activity::default(),
             reasons: Vec::new(),
@@ -196,11 +200,13 @@ impl Cluster {
         self.state.queue.next_at()
     }
 
+    /// Handles the next event; `false` if there is none, or the record is full.
     pub fn step(&mut self) -> bool {
-        if self.is_full() {
-            return false;
-        }
-        let Some((at, due)) = self.state.queue.pop() else { return false };
+        !self.is_full() && self.step_until(Time::MAX)
+    }
+
+    fn step_until(&mut self, until: Time) -> bool {
+        let Some((at, due)) = self.state.queue.pop(until) else { return false };
         debug_assert!(at >= self.state.now, "time runs forward");
         self.state.now = at;
         self.state.totals.events += 1;
@@ -216,29 +222,31 @@ impl Cluster {
             Due::Deadline { query } => self.gave_up(query),
             Due::Gathered { client, node, gathering } => self.gathered(client, node, gathering),
         }
-        self.settle_missing();
+        if !self.state.missing.is_empty() {
+            self.settle_missing();
+        }
         true
     }
 
     /// Handles events up to and including an instant, but no more than `budget` of them.
     pub fn run_until(&mut self, until: Time, budget: u64) -> Progress {
         for _ in 0..budget {
-            if self.next_at().is_none_or(|at| at > until) {
+            if self.is_full() && self.next_at().is_some_and(|at| at <= until) {
+                return Progress::TraceFull;
+            }
+            if !self.step_until(until) {
                 self.state.now = self.state.now.max(until);
                 return Progress::Reached;
-            }
-            if !self.step() {
-                return Progress::TraceFull;
             }
         }
         Progress::OutOfBudget
     }
 
-    fn is_full(&self) -> bool {
-        self.trace.len() >= TRACE_LIMIT || self.history.operations.len() >= HISTORY_LIMIT
+    pub fn is_full(&self) -> bool {
+        self.trace.kept().len() >= TRACE_LIMIT || self.history.operations.len() >= HISTORY_LIMIT
     }
 
-    pub fn trace(&self) -> &[Event] {
+    pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
@@ -316,15 +324,15 @@ impl Cluster {
         self.idle.truncate(checkpoint.idle);
     }
 
+    #[inline(always)]
     fn record(&mut self, cause: EventId, kind: EventKind) -> EventId {
         let event = Event { at: self.state.now, cause, kind };
         event.hash(&mut self.state.digest);
-        let id = EventId(self.trace.len() as u32);
-        self.trace.push(event);
-        id
+        self.trace.push(event)
     }
 
     /// Records a node's activity.
+    #[inline]
     fn note(&mut self, node: NodeId, what: What) {
         if self.state.nodes[node.index()].takes_time() {
             self.activity.nodes.push(Step { at: self.state.now, node, what });
@@ -418,43 +426,45 @@ impl Cluster {
                 let cause = self.record(set_by, EventKind::TimerFired { node: id, label });
                 self.handle_task(id, cause, None, Task::Timer(slot));
             }
-            Work::Message { slot } => {
-                let Flight { message, from, to, label, sent_event, .. } = self.state.flights[slot as usize];
-                let payload = self.land(slot);
-                let delivered = EventKind::Delivered { message, from, to, label: label.kind };
-                let cause = self.record(sent_event, delivered);
-                // A node that forgets at once handles the message and then is what it was before.
-                let forgets = self.state.nodes[id.index()].lie == Some(Lie::EmptyPromises);
-                if forgets {
-                    self.state.replicas.remember(id);
-                }
-                match (payload, from.kind()) {
-                    (Payload::Peer(letter), EndpointKind::Node(from)) => {
-                        self.handle_task(id, cause, None, Task::Message(from, letter));
-                    }
-                    (Payload::Request(request, token), _) => {
-                        self.take_request(id, cause, request, token);
-                        self.drain(id, cause);
-                    }
-                    (Payload::Batch(requests), _) => {
-                        for (request, token) in requests {
-                            self.take_request(id, cause, request, token);
-                        }
-                        // One message: one wait for the disk.
-                        self.drain(id, cause);
-                    }
-                    (Payload::Ask(ask), _) => {
-                        self.take_ask(id, cause, ask);
-                        self.drain(id, cause);
-                    }
-                    (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_), _) => {
-                        unreachable!("clients send requests only, and only clients get answers")
-                    }
-                }
-                if forgets {
-                    self.state.replicas.put_back(id);
-                }
+            Work::Message { slot } => self.deliver(id, slot),
+        }
+    }
+
+    fn deliver(&mut self, id: NodeId, slot: u32) {
+        let Flight { message, from, to, label, sent_event, .. } = self.state.flights[slot as usize];
+        let payload = self.land(slot);
+        let delivered = EventKind::Delivered { message, from, to, label: label.kind };
+        let cause = self.record(sent_event, delivered);
+        // A node that forgets at once handles the message and then is what it was before.
+        let forgets = self.state.nodes[id.index()].lie == Some(Lie::EmptyPromises);
+        if forgets {
+            self.state.replicas.remember(id);
+        }
+        match (payload, from.kind()) {
+            (Payload::Peer(letter), EndpointKind::Node(from)) => {
+                self.handle_task(id, cause, None, Task::Message(from, letter));
             }
+            (Payload::Request(request, token), _) => {
+                self.take_request(id, cause, request, token);
+                self.drain(id, cause);
+            }
+            (Payload::Batch(requests), _) => {
+                for (request, token) in requests {
+                    self.take_request(id, cause, request, token);
+                }
+                // One message: one wait for the disk.
+                self.drain(id, cause);
+            }
+            (Payload::Ask(ask), _) => {
+                self.take_ask(id, cause, ask);
+                self.drain(id, cause);
+            }
+            (Payload::Peer(_) | Payload::Answer(..) | Payload::Told(_), _) => {
+                unreachable!("clients send requests only, and only clients get answers")
+            }
+        }
+        if forgets {
+            self.state.replicas.put_back(id);
         }
     }
 
@@ -478,111 +488,6 @@ impl Cluster {
         watch::begin(cause);
         self.state.replicas.handle(id, task, environment);
         watch::end();
-    }
-
-    /// Carries out what a handler asked for: timers at once, the rest when the disk is done.
-    fn drain(&mut self, id: NodeId, cause: EventId) {
-        let now = self.state.now;
-        let mut effects = std::mem::take(&mut self.effects);
-        let clock = self.state.nodes[id.index()].clock;
-        for (after, TimerId { slot, generation }, label) in effects.timers.drain(..) {
-            if self.state.timers.len() <= slot as usize {
-                self.state.timers.resize(slot as usize + 1, None);
-            }
-            let due = now + clock.really(after);
-            self.state.timers[slot as usize] = Some(Timer { node: id, label, set_by: cause, due });
-            self.state.queue.push(due, Due::Timer { slot, generation });
-        }
-        for timer_id in effects.cancelled.drain(..) {
-            if self.state.timer_slots.release(timer_id) {
-                self.state.timers[timer_id.slot as usize] = None;
-            }
-        }
-        self.ledger.names.extend(effects.fates.names.drain(..).map(|name| (name, ())));
-        // Notes follow each other in the trace: a reason is known by how many were made before it.
-        let before = self.trace.len() as u32;
-        for note in effects.notes.drain(..) {
-            self.record(cause, EventKind::Noted { node: id, note });
-        }
-        for (notes, reason) in effects.reasons.drain(..) {
-            let event = if notes == 0 { cause } else { EventId(before + notes as u32 - 1) };
-            self.reasons.push((event, reason));
-        }
-        if std::mem::take(&mut effects.synced) {
-            let node = &mut self.state.nodes[id.index()];
-            if node.setup.fsync > Span::ZERO {
-                node.held = Some((cause, effects));
-                self.flush(id);
-                return;
-            }
-            self.state.replicas.synced(id);
-        }
-        self.emit(id, cause, effects);
-    }
-
-    fn flush(&mut self, id: NodeId) {
-        let now = self.state.now;
-        let node = &mut self.state.nodes[id.index()];
-        let takes = node.fsync();
-        node.works(takes);
-        let due = Due::Flushed { node: id, incarnation: node.incarnation };
-        self.state.queue.push(now + takes, due);
-        self.note(id, What::Flushing);
-    }
-
-    fn flushed(&mut self, id: NodeId, incarnation: u32) {
-        let node = &mut self.state.nodes[id.index()];
-        if node.incarnation != incarnation {
-            return;
-        }
-        let held = node.held.take();
-        self.state.replicas.synced(id);
-        self.touch(id);
-        self.note(id, What::Flushed);
-        if let Some((cause, effects)) = held {
-            self.emit(id, cause, effects);
-        }
-        self.finish(id);
-        self.serve(id);
-    }
-
-    /// Sends out the effects of a handler.
-    fn emit(&mut self, id: NodeId, cause: EventId, mut effects: Effects) {
-        self.enter_fates(id, cause, &mut effects.fates);
-        let lie = self.state.nodes[id.index()].lie;
-        for (key, op) in effects.visible.drain(..) {
-            // What a node forgets at once is not visible there.
-            if lie != Some(Lie::EmptyPromises) {
-                self.record(cause, EventKind::Visible { node: id, op, key });
-            }
-        }
-        for (request, mut answer, token) in effects.replies.drain(..) {
-            if lies_to(lie, request.client.0) {
-                forge(&mut answer, Value::forged(id));
-            }
-            if matches!(answer, Answer::Written(_) | Answer::Swapped(_)) {
-                self.ledger.confirm(request.op, cause);
-            }
-            let version = answer.version().map(|version| (request.call.key(), version));
-            let label = Label { kind: RESPONSE, bytes: CLIENT_MESSAGE_BYTES, op: Some(request.op), version };
-            let payload = Payload::Answer(request.op, answer, token);
-            self.send(cause, id.into(), request.client.into(), label, payload);
-        }
-        for (to, letter, mut label) in effects.sends.drain(..) {
-            if lies_to(lie, to.0) {
-                label = self.state.replicas.forge(letter, Value::forged(id));
-            }
-            self.send(cause, id.into(), to.into(), label, Payload::Peer(letter));
-        }
-        for mut told in effects.tells.drain(..) {
-            if lies_to(lie, told.client.0) {
-                told.answers.iter_mut().for_each(|(_, answer)| forge(answer, Value::forged(id)));
-            }
-            let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
-            let label = Label { kind: RESPONSE, bytes, op: None, version: None };
-            self.send(cause, id.into(), told.client.into(), label, Payload::Told(told));
-        }
-        self.effects = effects;
     }
 
     fn timer_due(&mut self, slot: u32, generation: u32) {
@@ -659,23 +564,5 @@ impl Cluster {
             self.flush(id);
         }
         self.serve(id);
-    }
-}
-
-/// Whether a node with this lie tells it to the node or client with this number.
-fn lies_to(lie: Option<Lie>, number: u16) -> bool {
-    match lie {
-        Some(Lie::WrongValues) => true,
-        Some(Lie::TwoFaced) => number.is_multiple_of(2),
-        Some(Lie::EmptyPromises) | None => false,
-    }
-}
-
-/// Replaces every value, for a node that lies.
-fn forge(answer: &mut Answer, value: Value) {
-    match answer {
-        Answer::Read(Some((told, _))) => *told = value,
-        Answer::Values(several) => several.iter_mut().for_each(|(told, _)| *told = value),
-        _ => {}
     }
 }

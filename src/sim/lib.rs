@@ -34,6 +34,7 @@ pub mod sharding;
 pub mod sites;
 pub mod sorting;
 pub mod stamp;
+pub mod tail;
 pub mod time;
 pub mod trace;
 pub mod watch;

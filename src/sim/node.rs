@@ -46,7 +46,7 @@ pub(crate) struct Node {
     /// The slots of those that took long enough, but can't be handled before the disk is done.
     pub(crate) finished: VecDeque<u32>,
     /// A handler's effects and cause, kept until the disk is done.
-    pub(crate) held: Option<(EventId, Effects)>,
+    pub(crate) held: Option<(EventId, Box<Effects>)>,
     /// How long its workers were busy, on average.
     pub(crate) worked: Span,
     pub(crate) random: Random,
@@ -144,6 +144,9 @@ const MILLION: i128 = 1_000_000;
 impl Clock {
     /// How far it is ahead at a true time.
     pub(crate) fn ahead(self, now: Time) -> i64 {
+        if self.drift_ppm == 0 {
+            return self.ahead_ns;
+        }
         let drifted = i128::from(now.since(self.since).0) * i128::from(self.drift_ppm) / MILLION;
         self.ahead_ns.saturating_add(i64::try_from(drifted).unwrap_or(i64::MAX))
     }

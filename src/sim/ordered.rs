@@ -72,9 +72,10 @@ impl<K, V> OrderedMap<K, V> {
 
 impl<K: Ord, V> OrderedMap<K, V> {
     fn place(&self, key: &K) -> Result<usize, usize> {
-        // Most new keys are greater than all others.
-        match self.0.back() {
-            Some((last, _)) if last < key => Err(self.0.len()),
+        // Most new keys are greater than all others, and most that go are the least.
+        match (self.0.front(), self.0.back()) {
+            (_, Some((last, _))) if last < key => Err(self.0.len()),
+            (Some((first, _)), _) if first == key => Ok(0),
             _ => self.0.binary_search_by(|(held, _)| held.cmp(key)),
         }
     }

@@ -3,9 +3,12 @@
 //! A binary heap is the quickest queue below about fifty pending events, which is what a small cluster has,
 //! and a clone of it is one copy of a flat array. Once it has more, later events wait outside in slices of about a
 //! millisecond, unsorted, and come into the heap when their slice does. So it stays small in a large cluster, too.
+//!
+//! Most of what is pending are timeouts and timers that will come to nothing. They are set for the same span again and
+//! again, so they come in order, and wait in plain lines instead.
 
 use std::cmp::Ordering;
-use std::collections::BinaryHeap;
+use std::collections::{BinaryHeap, VecDeque};
 
 use crate::history::QueryId;
 use crate::ids::{ClientId, NodeId, OpId};
@@ -70,6 +73,8 @@ pub(crate) struct Queue {
     /// The slice of the last event that was taken. No event is before it.
     now: u64,
     later: Later,
+    /// Clients' timeouts and nodes' timers, each in order.
+    lines: [VecDeque<Scheduled>; 2],
 }
 
 /// With fewer events the heap has them all.
@@ -144,9 +149,18 @@ impl PartialEq for Scheduled {
 impl Eq for Scheduled {}
 
 impl Queue {
+    #[inline(always)]
     pub(crate) fn push(&mut self, at: Time, due: Due) {
         let scheduled = Scheduled { at, number: self.scheduled, due };
         self.scheduled += 1;
+        let line = match due {
+            Due::Timeout { .. } => self.lines.first_mut(),
+            Due::Timer { .. } => self.lines.last_mut(),
+            _ => None,
+        };
+        if let Some(line) = line.filter(|line| line.back().is_none_or(|last| last.at <= at)) {
+            return line.push_back(scheduled);
+        }
         let waits = self.heap.len() >= FEW
             && slice(at) < self.now + SLICES
             && self.heap.peek().is_some_and(|first| slice(first.at) < slice(at));
@@ -157,13 +171,31 @@ impl Queue {
         }
     }
 
-    pub(crate) fn next_at(&self) -> Option<Time> {
-        self.heap.peek().map(|first| first.at)
+    /// When the next event is due, and in which line it waits, if not in the heap.
+    #[inline(always)]
+    fn next(&self) -> Option<(Time, Option<usize>)> {
+        let mut next = self.heap.peek().map(|first| (first, None));
+        for (place, line) in self.lines.iter().enumerate() {
+            if let Some(first) = line.front().filter(|first| next.is_none_or(|(next, _)| *first > next)) {
+                next = Some((first, Some(place)));
+            }
+        }
+        next.map(|(first, line)| (first.at, line))
     }
 
-    pub(crate) fn pop(&mut self) -> Option<(Time, Due)> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
+        self.next().map(|(at, _)| at)
+    }
+
+    /// Takes the next event, unless it is later than `until`.
+    #[inline(always)]
+    pub(crate) fn pop(&mut self, until: Time) -> Option<(Time, Due)> {
+        let (at, line) = self.next().filter(|(at, _)| *at <= until)?;
+        self.now = slice(at);
+        if let Some(line) = line {
+            return self.lines[line].pop_front().map(|first| (at, first.due));
+        }
         let first = self.heap.pop()?;
-        self.now = slice(first.at);
         while self.later.count > 0 && self.heap.peek().is_none_or(|next| slice(next.at) >= self.later.first) {
             self.later.pour(&mut self.heap);
         }
@@ -171,7 +203,7 @@ impl Queue {
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.heap.len() + self.later.count
+        self.heap.len() + self.later.count + self.lines.iter().map(VecDeque::len).sum::<usize>()
     }
 }
 
@@ -188,8 +220,8 @@ mod tests {
         }
         queue.push(Time(9), Due::Tick { client: ClientId(0), generation: 0 });
         assert_eq!(queue.next_at(), Some(Time(9)));
-        queue.pop();
-        let order: Vec<_> = std::iter::from_fn(|| queue.pop())
+        queue.pop(Time::MAX);
+        let order: Vec<_> = std::iter::from_fn(|| queue.pop(Time::MAX))
             .map(|(_, due)| match due {
                 Due::Timeout { op, .. } => op.0,
                 _ => unreachable!("only time-outs are left"),
@@ -208,15 +240,21 @@ mod tests {
                 if list.len() < most && random.below(5) > 1 {
                     let far = [100, 1_000_000, 200_000_000, 2_000_000_000][random.below(4) as usize];
                     let at = now + random.below(far);
-                    queue.push(Time(at), Due::Timeout { op: OpId(op), attempt: 0 });
+                    let due = match random.below(3) {
+                        0 => Due::Timeout { op: OpId(op), attempt: 0 },
+                        1 => Due::Timer { slot: op, generation: 0 },
+                        _ => Due::Retry { op: OpId(op) },
+                    };
+                    queue.push(Time(at), due);
                     list.push((at, op));
                     continue;
                 }
                 let first = list.iter().copied().min();
                 assert_eq!((queue.len(), queue.next_at()), (list.len(), first.map(|(at, _)| Time(at))));
-                let popped = queue.pop().map(|(at, due)| match due {
-                    Due::Timeout { op, .. } => (at.0, op.0),
-                    _ => unreachable!("there are only time-outs"),
+                let popped = queue.pop(Time::MAX).map(|(at, due)| match due {
+                    Due::Timeout { op, .. } | Due::Retry { op } => (at.0, op.0),
+                    Due::Timer { slot, .. } => (at.0, slot),
+                    _ => unreachable!("nothing else was pushed"),
                 });
                 assert_eq!(popped, first);
                 list.retain(|event| Some(*event) != first);

@@ -2,7 +2,7 @@
 // machine changes its speed while it works and only a ratio from one run means anything.
 //
 // Usage: node bench.mjs NATIVE_BINARY PROBE.wasm [FOLDER_OF_HISTORIES]
-// The folder may also be told by NETSPLIT_HISTORIES.
+// The folder may also be told by NETSPLIT_HISTORIES. NETSPLIT_MADSIM names the program of tests/madsim.
 
 import { execFileSync } from 'node:child_process';
 import { readFile, readdir } from 'node:fs/promises';
@@ -35,6 +35,22 @@ const inWasm = (workload, protocol, seconds) => {
   } while (used < 400_000);
   return [counted / used, (runs * seconds * 1e6) / used];
 };
+
+if (process.env.NETSPLIT_MADSIM) {
+  const raft = protocols.indexOf('raft');
+  const messages = Number(exported.bench(1, raft, 60n));
+  inWasm(1, raft, 60);
+  const rounds = Array.from({ length: ROUNDS }, () => {
+    const [madsim, theirs] = JSON.parse(execFileSync(process.env.NETSPLIT_MADSIM, { encoding: 'utf8' }));
+    if (Math.abs(theirs / messages - 1) > 0.2) throw new Error(`madsim delivers ${theirs} messages, and Netsplit ${messages}`);
+    return { madsim, native: JSON.parse(execFileSync(native, ['1', String(raft), '60'], { encoding: 'utf8' }))[0], wasm: inWasm(1, raft, 60)[0] };
+  });
+  console.log(`Raft, five nodes, million delivered messages per second of processor time (medians of ${ROUNDS} rounds):`);
+  for (const side of ['madsim', 'native', 'wasm']) {
+    const [rate, times] = [(round) => round[side], (round) => round[side] / round.madsim].map((of) => median(rounds.map(of)).toFixed(2));
+    console.log(`${side.padEnd(16)} ${rate}, ${times}x madsim`);
+  }
+}
 
 for (const [workload, { name, seconds, counts }] of WORKLOADS.entries()) {
   console.log(`\n${name} (medians of ${ROUNDS} rounds, per second of processor time):`);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 
 import { closePage, dist, launch, openPage, startServer } from './harness.mjs';
-import { control, linkOf, openLab, play } from './lab.mjs';
+import { control, linkOf, openLab, play, run } from './lab.mjs';
 
 const SECONDS = 6;
 
@@ -36,6 +36,13 @@ function worldwide(perSecond) {
   const nodes = Array.from({ length: 32 }, (_, n) => `[[nodes]]\nname = "n${n}"\nsite = "site${n % 9}"`);
   return ['[protocol]\nname = "raft"\ntimeout_ms = 900\nspread_ms = 900', ...sites, ...nodes].join('\n');
 }
+
+/** Nine nodes with 2,300 events a second: the record is full after a quarter of an hour. */
+const NINE = [
+  '[protocol]\nname = "raft"',
+  ...Array.from({ length: 9 }, (_, n) => `[[nodes]]\nname = "n${n + 1}"\nx_km = ${(n % 3) * 500}\ny_km = ${Math.floor(n / 3) * 500}`),
+  '[[clients]]\nname = "c1"\npace = { kind = "open", per_second = 35 }',
+].join('\n');
 
 const LONG = `
 [protocol]
@@ -86,6 +93,58 @@ async function frames(page) {
   };
 }
 
+/** Milliseconds from a move of the slider until the run stands there and is drawn. */
+const scrub = (page, ms) => page.evaluate(async (ms) => {
+  const slider = document.querySelector('input[data-control="time"]');
+  const began = performance.now();
+  slider.value = String(ms);
+  slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
+  const stage = document.querySelector('[data-run-hash]');
+  do await new Promise((done) => requestAnimationFrame(done));
+  while (Math.abs(Number(stage.dataset.runTimeNs) / 1e6 - Number(slider.value)) > 1 || stage.dataset.replaying !== 'false');
+  await new Promise((done) => requestAnimationFrame(done));
+  return (performance.now() - began).toFixed(0);
+}, ms);
+
+/** Of the next second, in milliseconds. */
+const longestFrame = (page) => page.evaluate(async () => {
+  let longest = 0;
+  for (const began = performance.now(); performance.now() - began < 1000;) {
+    const before = performance.now();
+    await new Promise((done) => requestAnimationFrame(done));
+    longest = Math.max(longest, performance.now() - before);
+  }
+  return longest.toFixed(0);
+});
+
+/** Plays nine nodes at top speed, and says at some minutes what that takes. */
+async function longRun(browser, url) {
+  const prepare = (page) => page.addInitScript(() => {
+    const instantiate = WebAssembly.instantiateStreaming;
+    WebAssembly.instantiateStreaming = async (...all) => {
+      const made = await instantiate(...all);
+      globalThis.memory ??= made.instance.exports.memory;
+      return made;
+    };
+  });
+  const page = await openLab(browser, url, NINE, { viewport: { width: 1280, height: 720 }, prepare });
+  await control(page, 'speed').fill('20');
+  for (const minutes of [14, 60, 120]) {
+    await play(page, true);
+    const isThere = (ns) => Number(document.querySelector('[data-run-hash]').dataset.runTimeNs) >= ns || !document.querySelector('[data-playing="true"]');
+    const began = performance.now();
+    await page.waitForFunction(isThere, minutes * 60e9, { timeout: 600_000, polling: 100 });
+    await play(page, false);
+    const [seconds, ms] = [(performance.now() - began) / 1e3, Number((await run(page)).ns / 1_000_000n)];
+    const megabytes = await page.evaluate(() => globalThis.memory.buffer.byteLength / 1e6);
+    console.log(
+      `9 nodes at top speed, at ${(ms / 60_000).toFixed(0)} minutes after ${seconds.toFixed(0)} s more: ${megabytes.toFixed(0)} MB of memory; ` +
+        `five minutes back in ${await scrub(page, ms - 300_000)} ms, and then the figures in ${await longestFrame(page)} ms`,
+    );
+  }
+  await closePage(page);
+}
+
 async function files(folder) {
   const found = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {
@@ -99,9 +158,10 @@ async function files(folder) {
 const server = await startServer();
 const browser = await launch();
 try {
+  await longRun(browser, `${server.url}lab.html`);
   const runs = [['9 nodes', crowded(240)], ['9 nodes', crowded(620)], ['9 nodes', crowded(620), 'spacetime'], ['32 nodes at 9 sites', worldwide(3)]];
   for (const [name, scenario, view] of runs) {
-    const page = await openLab(browser, server.url, scenario, { viewport: { width: 1280, height: 720 } });
+    const page = await openLab(browser, `${server.url}lab.html`, scenario, { viewport: { width: 1280, height: 720 } });
     // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
     if (!scenario.includes('raft')) await control(page, 'start').click();
     if (view) await control(page, `dock-${view}`).click();
@@ -124,18 +184,7 @@ try {
   // A run of ten minutes, from its end to its start by the slider.
   const long = await openPage(browser, `${server.url}lab.html#/lab/${linkOf(LONG, 600_000)}`, { viewport: { width: 1280, height: 720 } });
   await long.waitForFunction(() => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === '600000000000', null, { timeout: 120_000 });
-  const scrub = await long.evaluate(async () => {
-    const slider = document.querySelector('input[data-control="time"]');
-    const began = performance.now();
-    slider.value = '0';
-    slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
-    const stage = document.querySelector('[data-run-hash]');
-    while (stage.dataset.runTimeNs !== '0' || stage.dataset.replaying !== 'false') {
-      await new Promise((done) => requestAnimationFrame(done));
-    }
-    return performance.now() - began;
-  });
-  console.log(`a run of 10 minutes, from the end to the start: ${scrub.toFixed(0)} ms until it is drawn`);
+  console.log(`a run of 10 minutes, from the end to the start: ${await scrub(long, 0)} ms until it is drawn`);
   await closePage(long);
 
   // What a first visit asks for, each file compressed as a static host would.

@@ -26,7 +26,7 @@ fn settle(machine: &mut Cluster) {
 fn noted(machine: &Cluster, name: &str) -> usize {
     let notes = machine.about().notes;
     let is = |kind: &EventKind| matches!(kind, EventKind::Noted { note, .. } if notes[usize::from(*note)].name == name);
-    machine.trace().iter().filter(|event| is(&event.kind)).count()
+    machine.trace().kept().iter().filter(|event| is(&event.kind)).count()
 }
 
 #[test]

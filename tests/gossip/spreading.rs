@@ -35,7 +35,7 @@ fn rounds(nodes: u16, exchange: u64, fan_out: u64, interval: Span) -> f64 {
         let from = cluster.now();
         cluster.act(&Action::Operate(ClientId(0), write(1)));
         run_for(&mut cluster, interval * 60);
-        let seen: Vec<Time> = (cluster.trace().iter())
+        let seen: Vec<Time> = (cluster.trace().kept().iter())
             .filter(|event| matches!(event.kind, EventKind::Visible { .. }))
             .map(|event| event.at)
             .collect();
@@ -90,6 +90,7 @@ fn a_thousand_nodes_leave_the_residue_that_their_traffic_predicts() {
         run_for(&mut cluster, INTERVAL * 60);
         let told = cluster
             .trace()
+            .kept()
             .iter()
             .filter(|event| matches!(event.kind, EventKind::Sent { label, .. } if label == RUMOURS));
         let traffic = told.count() as f64 / f64::from(NODES);

@@ -30,7 +30,7 @@ fn messages<P: Protocol>(nodes: u16, parameters: &[u64]) -> BTreeMap<&'static st
     assert!(cluster.history().operations.iter().all(|op| op.outcome == Outcome::Written));
     let kinds = P::about().messages;
     let mut counted = BTreeMap::new();
-    for event in &cluster.trace()[begin..] {
+    for event in &cluster.trace().kept()[begin..] {
         if let EventKind::Sent { label, .. } = event.kind {
             let name = match label {
                 REQUEST => "request",

@@ -153,7 +153,7 @@ fn a_request_that_survives_a_failover_is_applied_once() {
     play.until(2_000);
     assert_eq!(play.outcome(add), Outcome::Written);
     let retried = |kind| matches!(kind, EventKind::Retried { .. });
-    let trace = play.cluster.trace();
+    let trace = play.cluster.trace().kept();
     assert!(trace.iter().any(|event| retried(event.kind)));
     assert_eq!(play.nodes()[1], (true, Some(5)));
 }
@@ -162,7 +162,7 @@ fn a_request_that_survives_a_failover_is_applied_once() {
 fn a_client_is_sent_on_or_its_request_is() {
     let requests = |play: &Play| {
         let retried = |kind| matches!(kind, EventKind::Retried { node: N1, .. });
-        let trace = play.cluster.trace();
+        let trace = play.cluster.trace().kept();
         trace.iter().filter(|event| retried(event.kind)).count()
     };
     for (routing, redirected) in [(0, 0), (1, 1)] {

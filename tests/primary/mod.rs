@@ -147,7 +147,7 @@ impl Play {
     /// When a node marked this moment, each time.
     fn noted(&self, node: NodeId, note: u8) -> Vec<Time> {
         let mine = |kind| kind == EventKind::Noted { node, note };
-        self.cluster.trace().iter().filter(|event| mine(event.kind)).map(|event| event.at).collect()
+        self.cluster.trace().kept().iter().filter(|event| mine(event.kind)).map(|event| event.at).collect()
     }
 
     /// By node: whether it believes that it leads, and what its copy holds of the key.

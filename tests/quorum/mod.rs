@@ -132,7 +132,7 @@ fn noted(machine: &Cluster, name: &str) -> usize {
     let notes = machine.about().notes;
     let index = notes.iter().position(|note| note.name == name).expect("there is such a note");
     let is_it = |kind| matches!(kind, EventKind::Noted { note, .. } if usize::from(note) == index);
-    machine.trace().iter().filter(|event| is_it(event.kind)).count()
+    machine.trace().kept().iter().filter(|event| is_it(event.kind)).count()
 }
 
 /// How many messages of a kind were sent.
@@ -140,7 +140,7 @@ fn sent(machine: &Cluster, name: &str) -> usize {
     let kinds = machine.about().messages;
     let index = kinds.iter().position(|kind| kind.name == name).expect("there is such a message");
     let is_it = |kind| matches!(kind, EventKind::Sent { label, .. } if usize::from(label) == index);
-    machine.trace().iter().filter(|event| is_it(event.kind)).count()
+    machine.trace().kept().iter().filter(|event| is_it(event.kind)).count()
 }
 
 fn table(machine: &Cluster, of: u16, title: &str) -> Option<TableView> {

@@ -118,7 +118,7 @@ fn a_sibling_that_was_refused_is_not_made_after_all() {
 /// How many requests reached a node.
 fn requests(machine: &Cluster) -> usize {
     let is_it = |kind| matches!(kind, EventKind::Delivered { label: REQUEST, .. });
-    machine.trace().iter().filter(|event| is_it(event.kind)).count()
+    machine.trace().kept().iter().filter(|event| is_it(event.kind)).count()
 }
 
 /// Every message arrives twice. A replica that answers twice counts once.

@@ -211,7 +211,7 @@ impl<B: Flaws> Lab<B> {
     /// How often a node, or any of them, marked a moment.
     fn noted(&self, note: u8) -> usize {
         let noted = |kind: &EventKind| matches!(kind, EventKind::Noted { note: n, .. } if *n == note);
-        self.cluster.trace().iter().filter(|event| noted(&event.kind)).count()
+        self.cluster.trace().kept().iter().filter(|event| noted(&event.kind)).count()
     }
 
     /// What was said of the events, in order.

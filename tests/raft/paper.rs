@@ -102,7 +102,7 @@ fn figure_7_a_leader_brings_every_log_in_line_with_its_own() {
         matches!(event.kind, EventKind::Sent { from, to, label: 4 | 5, .. }
             if from == endpoint(0) && to == endpoint(6))
     };
-    let sent = lab.cluster.trace().iter().filter(told).count();
+    let sent = lab.cluster.trace().kept().iter().filter(told).count();
     assert!(sent <= 3 + 8, "{sent} messages, of which eight are heartbeats at the most");
 }
 

@@ -145,7 +145,7 @@ fn judge<B: Flaws>(run: &Run) -> Result<Judged, String> {
     }
     let rest = at_rest::<B>(&cluster, nodes);
     let mut notes = BTreeMap::new();
-    for event in cluster.trace() {
+    for event in cluster.trace().kept() {
         if let EventKind::Noted { note, .. } = event.kind {
             *notes.entry(note).or_insert(0) += 1;
         }

@@ -169,7 +169,10 @@ fn clients_learn_where_a_key_is_and_are_told_when_it_has_moved() {
     case.client(WRITES, Span::from_ms(2)).home = Home::Node(NodeId(0));
     let mut machine = case.build();
     let told = |machine: &Cluster, from: usize| {
-        machine.trace()[from..].iter().filter(|event| matches!(event.kind, EventKind::Retried { .. })).count()
+        machine.trace().kept()[from..]
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Retried { .. }))
+            .count()
     };
     machine.run_until(at(1_000), u64::MAX);
     let first = told(&machine, 0);
@@ -239,7 +242,7 @@ fn what_can_not_be_done_is_refused_and_changes_nothing() {
     machine.run_until(at(600), u64::MAX);
     assert_eq!(newest(&machine), before);
     let about = machine.about();
-    let refused = machine.trace().iter().filter(|event| {
+    let refused = machine.trace().kept().iter().filter(|event| {
         matches!(event.kind, EventKind::Noted { note, .. } if about.notes[usize::from(note)].name == "refused a change")
     });
     assert_eq!(refused.count(), 6);

@@ -79,7 +79,7 @@ fn cluster(seed: u64, servers: u16, live: u16, latency: Span) -> Running {
 fn first(kind: u8, machine: &mut Cluster) -> Option<Time> {
     let mut seen = 0;
     loop {
-        let mut new = machine.trace()[seen..].iter();
+        let mut new = machine.trace().since(seen).iter();
         let found = new.find(|event| matches!(event.kind, EventKind::Noted { note, .. } if note == kind));
         if let Some(event) = found {
             return Some(event.at);

@@ -89,7 +89,7 @@ pub(super) fn holders(asked: &mut Running, key: Key) -> Vec<NodeId> {
         _ => None,
     };
     let mut holders: Vec<NodeId> =
-        asked.machine().trace().iter().filter_map(|event| holder(event.kind)).collect();
+        asked.machine().trace().kept().iter().filter_map(|event| holder(event.kind)).collect();
     holders.sort_unstable();
     holders
 }

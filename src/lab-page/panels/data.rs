@@ -105,7 +105,7 @@ fn selected(lab: &Lab) -> Option<OpId> {
 fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     let (run, only_differing) = (lab.run(), lab.run().views.data.differing && nodes.len() > 1);
     let keys = keys(nodes, logs, &run.views.data);
-    let trace = run.session.machine().trace();
+    let trace = run.session.machine().trace().kept();
     let (since, moment) = if lab.clock().playing {
         let moment = Span((units::SPEEDS[lab.clock().speed].0 as f64 * MOMENT) as u64);
         let since = Time(run.session.now().0.saturating_sub(moment.0));
@@ -278,7 +278,7 @@ fn log_cell(
     };
     let words = html! {
         <>
-            if let Some(term) = entry.term { <i>{ format!("t{term} ") }</i> }
+            if let Some(term) = entry.term { <i>{ format!("{:.1}{term} ", lab.run().term_word()) }</i> }
             { entry.text.clone() }
         </>
     };

@@ -154,7 +154,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
                     texts::NO_EVENT_MATCHES
                 } }</p>
             } else {
-                <p class="happened-hint small">{ texts::EVENTS_HINT }</p>
+                <p class="happened-hint small">{ lab.run().cleared(Time::ZERO).unwrap_or_else(|| texts::EVENTS_HINT.to_owned()) }</p>
             }
         </div>
     }

@@ -63,10 +63,10 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
         | EventKind::Released { message: of } => of == message,
         _ => false,
     };
-    let trace = lab.run().session.machine().trace().iter().enumerate();
+    let trace = lab.run().session.machine().trace().numbered(0);
     let mut menu = Menu::new(texts::A_MESSAGE);
-    for (index, event) in trace.filter(|(_, event)| is_of(event)).take(STAGES) {
-        let (id, at) = (EventId(index as u32), units::playhead(event.at));
+    for (id, event) in trace.filter(|(_, event)| is_of(event)).take(STAGES) {
+        let at = units::playhead(event.at);
         let what = match event.kind {
             EventKind::Sent { from, to, label, .. } => {
                 let kind = words::message_kind(label, lab.run().session.about());
@@ -118,10 +118,9 @@ fn event(lab: &Lab) -> Option<Menu> {
         let there = Does::GoTo(event.cause);
         menu.item("go-cause", texts::GO_TO_CAUSE, units::playhead(cause.at), there);
     }
-    let later = trace.iter().enumerate().skip(id.index() + 1).take(LOOK_AHEAD);
+    let later = trace.numbered(id.index() + 1).take(LOOK_AHEAD);
     let led_to = later.filter(|(_, other)| other.cause == id && lab.run().is_in_sight(other));
-    for (index, other) in led_to.take(EFFECTS) {
-        let effect = EventId(index as u32);
+    for (effect, other) in led_to.take(EFFECTS) {
         menu.fact(texts::EFFECT, lab.run().event_words(effect));
         menu.item("go-effect", texts::GO_TO_EFFECT, units::playhead(other.at), Does::GoTo(effect));
     }
@@ -138,7 +137,7 @@ mod tests {
         let mut lab = fresh();
         play(&mut lab, 75);
         assert_eq!(inspected(&lab), None);
-        for (index, event) in lab.run().session.machine().trace().to_vec().into_iter().enumerate() {
+        for (index, event) in lab.run().session.machine().trace().kept().to_vec().into_iter().enumerate() {
             lab.select(Some(Selected::Event(EventId(index as u32))));
             let shown = inspected(&lab).expect("every event can be inspected");
             assert!(!shown.title.is_empty() && !shown.facts.is_empty());

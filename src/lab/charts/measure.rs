@@ -29,6 +29,8 @@ pub(crate) struct Measured {
     pub(crate) values: Vec<Option<f64>>,
     /// How many operations, reads, writes or messages the chart counted.
     pub(crate) count: u64,
+    /// Its messages are no longer in the record, so they were not counted.
+    pub(crate) is_cleared: bool,
     pub(crate) slowest: Option<OpId>,
     pub(crate) dots: Vec<Point>,
     settled: bool,
@@ -138,8 +140,9 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
         }
         Chart::Traffic => {
             let sent = ask.metrics.traffic(from, to);
-            measured.count = sent.messages;
-            measured.values = vec![rate(sent.messages as f64), rate(sent.bytes as f64 / 1_000.0)];
+            (measured.count, measured.is_cleared) = (sent.map_or(0, |sent| sent.messages), sent.is_none());
+            let rates = sent.map(|sent| [rate(sent.messages as f64), rate(sent.bytes as f64 / 1_000.0)]);
+            measured.values = rates.unwrap_or_default().into();
         }
     }
     measured

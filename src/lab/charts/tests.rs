@@ -95,7 +95,7 @@ fn the_windows_add_up_to_the_run() {
     // A rate and a count have the same name.
     let count = |row: &Row| if let Cell::Number(Some(count)) = row.cells[2] { count } else { 0.0 };
     assert_eq!(figure.table.rows.iter().map(count).sum::<f64>(), totals.messages as f64);
-    let all = lab.run.session.metrics().traffic(Time::ZERO, Time::MAX);
+    let all = lab.run.session.metrics().traffic(Time::ZERO, Time::MAX).expect("nothing is thinned");
     assert_eq!((all.messages, all.bytes), (totals.messages, totals.bytes));
     // The whole window counts, even if nothing was sent in part of it.
     let seconds = column(&figure, "to")[0].expect("an end") / 1_000.0;

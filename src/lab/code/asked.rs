@@ -15,9 +15,8 @@ const FAR: usize = 50_000;
 pub fn event(run: &Run) -> Option<EventId> {
     let trace = run.session.machine().trace();
     let latest = |wanted: &dyn Fn(EventKind) -> bool| {
-        let first = trace.len().saturating_sub(FAR);
-        let found = trace[first..].iter().rposition(|event| wanted(event.kind) && run.is_in_sight(event));
-        found.map(|index| EventId((first + index) as u32))
+        let mut events = trace.before(trace.len()).take(FAR);
+        events.find(|(_, event)| wanted(event.kind) && run.is_in_sight(event)).map(|(id, _)| id)
     };
     let selected = match run.selected {
         Some(Selected::Event(id)) => Some(id),
@@ -31,12 +30,12 @@ pub fn event(run: &Run) -> Option<EventId> {
             let operation = run.session.machine().history().operations.get(op.index());
             operation.map(|operation| operation.invoked_event).and_then(|invoked| {
                 let caused = |by: EventId| {
-                    let after = trace.iter().enumerate().skip(invoked.index()).take(FAR);
+                    let after = trace.numbered(invoked.index()).take(FAR);
                     after.filter(move |(_, event)| event.cause == by)
                 };
-                let sent = EventId(caused(invoked).next()?.0 as u32);
+                let sent = caused(invoked).next()?.0;
                 let arrived = caused(sent).find(|(_, event)| handler(event.kind).is_some());
-                Some(arrived.map_or(invoked, |(index, _)| EventId(index as u32)))
+                Some(arrived.map_or(invoked, |(id, _)| id))
             })
         }
         Some(Selected::Target(Target::Endpoint(endpoint))) => {

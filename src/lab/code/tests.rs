@@ -40,7 +40,7 @@ fn the_latest_handled_event_is_shown_with_its_handler() {
 #[test]
 fn every_kind_of_event_has_its_code_or_says_why_not() {
     let mut lab = played(2_500);
-    let trace = lab.run.session.machine().trace().to_vec();
+    let trace = lab.run.session.machine().trace().kept().to_vec();
     let (mut with, mut without) = (0, 0);
     for (index, event) in trace.iter().enumerate().step_by(7) {
         let id = EventId(index as u32);

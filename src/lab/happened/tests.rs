@@ -55,7 +55,7 @@ fn the_list_is_as_long_as_the_record() {
 #[test]
 fn filters_and_search_find_what_is_there_and_nothing_else() {
     let mut lab = open(1_500);
-    let trace = lab.run.session.machine().trace().to_vec();
+    let trace = lab.run.session.machine().trace().kept().to_vec();
     for (name, _) in KINDS {
         lab.run.views.happened.filter.hidden = [name].into();
         let left = trace.iter().filter(|event| kind(event.kind) != name).count();
@@ -102,7 +102,7 @@ fn what_changed_while_the_list_was_closed_is_looked_through_again() {
     lab.refresh();
     lab.shown.dock = Some(Panel::EVENTS);
     settle(&mut lab);
-    let trace = lab.run.session.machine().trace().iter().enumerate();
+    let trace = lab.run.session.machine().trace().kept().iter().enumerate();
     let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);
     assert!(lab.run.views.happened.listed().iter().copied().eq(left));
 }
@@ -125,7 +125,7 @@ fn nothing_is_listed_that_the_eyes_cannot_see() {
     lab.tick(1.0, &mut || true);
     let seen = settle(&mut lab);
     assert!(seen < all && seen > 0);
-    let trace = lab.run.session.machine().trace();
+    let trace = lab.run.session.machine().trace().kept();
     assert!(lab.run.views.happened.listed().iter().all(|id| lab.run.is_in_sight(&trace[*id as usize])));
 }
 

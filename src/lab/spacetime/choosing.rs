@@ -40,7 +40,7 @@ pub(crate) fn next(run: &mut Run, key: &str) -> Option<EventId> {
     let trace = run.session.machine().trace();
     let shown = |event: &&u32| !is_hidden(run, **event);
     let selected = match run.selected {
-        Some(Selected::Event(event)) if event.index() < trace.len() => Some(event.0),
+        Some(Selected::Event(event)) if trace.get(event.index()).is_some() => Some(event.0),
         _ => run.views.spacetime.causality.first().map(|causality| causality.anchor.0),
     };
     let Some(event) = selected.filter(|event| index.line_of(*event) != NOWHERE) else {

@@ -1,6 +1,6 @@
 //! An index of the record for the space-time diagram. It grows with the record and has the events of every line, where
 //! every message was sent and ended, and which events are routine. So a picture costs only what is in view, however
-//! long the run is.
+//! long the run is. It leaves out the part that is thinned.
 //!
 //! **Routine** follows from the record, not from names. A node's timer is routine if it set itself: its cause, followed
 //! back to the last timer or operation, is the same timer of the same node, and the operation that started the chain is
@@ -13,7 +13,8 @@ use std::ops::Range;
 
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EndpointKind, EventId, MessageId};
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::tail::Tail;
+use netsplit_sim::trace::{Event, EventKind, Trace};
 
 use crate::causality::{NOWHERE, endpoint_of};
 
@@ -26,16 +27,16 @@ const BLOCK: usize = 256;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Index {
     nodes: usize,
-    pub(super) lines: Vec<u16>,
+    pub(super) lines: Tail<u16>,
     /// By event: the timer event that it goes back to, or [`CALLED`] and the event of a call. For a timer event: the
     /// call that started its chain.
-    origin: Vec<u32>,
+    origin: Tail<u32>,
     beats: BTreeSet<u32>,
     /// Timer events whose round had an effect, with the first event that did.
     news: BTreeMap<u32, u32>,
     pub(super) of_line: Vec<Vec<u32>>,
     /// By message: the event of its sending, and of its first end or [`NONE`].
-    messages: Vec<(u32, u32)>,
+    messages: Tail<(u32, u32)>,
     /// Further ends of duplicated messages.
     copies: BTreeSet<(u32, u32)>,
     /// By block of messages: the latest end.
@@ -52,26 +53,25 @@ impl Index {
     }
 
     /// Takes in what is new. Returns whether something was removed.
-    pub(super) fn follow(
-        &mut self,
-        trace: &[Event],
-        history: &History,
-        nodes: usize,
-        clients: usize,
-    ) -> bool {
-        if self.nodes != nodes || self.of_line.len() != nodes + clients {
-            *self = Self { nodes, of_line: vec![Vec::new(); nodes + clients], ..Self::default() };
+    pub(super) fn follow(&mut self, trace: &Trace, history: &History, nodes: usize, clients: usize) -> bool {
+        let first = trace.whole_from();
+        let is_other =
+            self.nodes != nodes || self.of_line.len() != nodes + clients || self.lines.start() != first;
+        if is_other {
+            let (lines, origin) = (Tail::new(first, Vec::new()), Tail::new(first, Vec::new()));
+            *self =
+                Self { nodes, lines, origin, of_line: vec![Vec::new(); nodes + clients], ..Self::default() };
         }
-        let kept = self.shortest.min(trace.len());
-        let is_cut = kept < self.lines.len();
+        let kept = self.shortest.clamp(first, trace.len());
+        let is_cut = kept < self.lines.end();
         if is_cut {
             self.cut(kept as u32);
         }
-        for (index, event) in trace.iter().enumerate().skip(self.lines.len()) {
-            self.add(index as u32, event, trace, history);
+        for (id, event) in trace.numbered(self.lines.end()) {
+            self.add(id.0, event, trace, history);
         }
-        self.shortest = self.lines.len();
-        is_cut
+        self.shortest = self.lines.end();
+        is_cut || is_other
     }
 
     fn cut(&mut self, length: u32) {
@@ -89,7 +89,12 @@ impl Index {
         self.copies.retain(|(_, end)| *end < length);
         self.reach.fill(0);
         self.open.clear();
-        let firsts = self.messages.iter().zip(0..).map(|((_, end), message)| (message, *end));
+        let firsts = self
+            .messages
+            .since(0)
+            .iter()
+            .zip(self.messages.start() as u32..)
+            .map(|((_, end), message)| (message, *end));
         for (message, end) in firsts.chain(self.copies.iter().copied()) {
             if end == NONE {
                 self.open.insert(message);
@@ -100,7 +105,7 @@ impl Index {
         }
     }
 
-    fn add(&mut self, id: u32, event: &Event, trace: &[Event], history: &History) {
+    fn add(&mut self, id: u32, event: &Event, trace: &Trace, history: &History) {
         let line = endpoint_of(event.kind, history).map_or(NOWHERE, |endpoint| self.line(endpoint));
         self.lines.push(line);
         if let Some(events) = self.of_line.get_mut(usize::from(line)) {
@@ -109,9 +114,12 @@ impl Index {
         let origin = self.origin_of(id, event, trace, history);
         self.origin.push(origin);
         match event.kind {
-            EventKind::Sent { message, .. } if message.0 as usize == self.messages.len() => {
+            EventKind::Sent { message, .. } => {
+                if self.messages.end() != message.0 as usize {
+                    self.messages = Tail::new(message.0 as usize, Vec::new());
+                }
                 self.messages.push((id, NONE));
-                self.reach.resize(self.messages.len().div_ceil(BLOCK), 0);
+                self.reach.resize(self.messages.end().div_ceil(BLOCK), 0);
                 self.open.insert(message.0);
             }
             EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } => {
@@ -132,7 +140,7 @@ impl Index {
         }
     }
 
-    fn origin_of(&mut self, id: u32, event: &Event, trace: &[Event], history: &History) -> u32 {
+    fn origin_of(&mut self, id: u32, event: &Event, trace: &Trace, history: &History) -> u32 {
         let cause = event.cause.0;
         let inherited = match trace.get(cause as usize).map(|cause| cause.kind) {
             Some(EventKind::TimerFired { .. }) => cause,
@@ -150,7 +158,7 @@ impl Index {
                     return NONE;
                 }
                 // The same timer of the same node again.
-                let root = self.origin[inherited as usize];
+                let root = self.origin.get(inherited as usize).copied().unwrap_or(NONE);
                 if !is_pending(root, id, trace, history) {
                     self.beats.insert(id);
                 }
@@ -214,15 +222,12 @@ impl Index {
             (first..last.min((block + 1) * BLOCK)).step_by(stride)
         });
         let numbers = numbers.map(|message| message as u32);
-        numbers.filter(move |message| match self.messages[*message as usize].1 {
-            NONE => false,
-            end => end >= start || self.ends(MessageId(*message)).any(|end| end >= start),
-        })
+        numbers.filter(move |message| self.ends(MessageId(*message)).any(|end| end >= start))
     }
 }
 
 /// Whether the operation or query of a call was still incomplete at an event.
-fn is_pending(root: u32, at: u32, trace: &[Event], history: &History) -> bool {
+fn is_pending(root: u32, at: u32, trace: &Trace, history: &History) -> bool {
     if root == NONE || root < CALLED {
         return false;
     }

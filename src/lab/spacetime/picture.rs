@@ -7,7 +7,7 @@ use netsplit_scenario::trouble::Trouble;
 use netsplit_sim::ids::{EventId, MessageId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{EventKind, Trace};
 
 use super::USUAL;
 use super::index::{Index, NONE};
@@ -162,7 +162,7 @@ pub(super) fn is_hidden(run: &Run, event: u32) -> bool {
 
 struct Plan<'a> {
     run: &'a Run,
-    trace: &'a [Event],
+    trace: &'a Trace,
     index: &'a Index,
     window: &'a Window,
     now: Time,

@@ -37,7 +37,7 @@ pub fn note(run: &Run, picture: &Picture) -> String {
         let messages = count(picture.left_out as u64, texts::MORE_MESSAGE);
         return texts::not_drawn(&messages);
     }
-    String::new()
+    run.cleared(run.views.spacetime.window.from()).unwrap_or_default()
 }
 
 /// The selected event, message or operation; empty if there is none.

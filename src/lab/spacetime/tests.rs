@@ -21,7 +21,7 @@ fn whole(lab: &mut Lab) -> Picture {
 }
 
 fn count(lab: &Lab, wanted: impl Fn(EventKind) -> bool) -> usize {
-    lab.run.session.machine().trace().iter().filter(|event| wanted(event.kind)).count()
+    lab.run.session.machine().trace().kept().iter().filter(|event| wanted(event.kind)).count()
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
     // With clients that ask, every answer stays.
     let mut lab = played(600);
     let _ = picture(&mut lab.run);
-    for (id, event) in lab.run.session.machine().trace().iter().enumerate() {
+    for (id, event) in lab.run.session.machine().trace().kept().iter().enumerate() {
         if let EventKind::Returned { .. } | EventKind::Visible { .. } | EventKind::Noted { .. } = event.kind {
             assert!(!lab.run.views.spacetime.index.is_routine(id as u32), "{event:?}");
         }

@@ -68,7 +68,7 @@ impl Window<'_> {
         let notes = &self.session.about().notes;
         let note = notes.iter().position(|note| note.name.replace(' ', "-") == what)?;
         let is_it = |kind| matches!(kind, EventKind::Noted { node: of, note: noted } if of == node && usize::from(noted) == note);
-        let trace = self.session.machine().trace().iter();
+        let trace = self.session.machine().trace().kept().iter();
         let inside = trace.filter(|event| self.from <= event.at && event.at <= self.to);
         Some(inside.filter(|event| is_it(event.kind)).count() as f64)
     }

@@ -6,7 +6,7 @@ use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use super::{Ended, Metrics, Point};
+use super::{Ended, Metrics, Point, Traffic};
 use crate::distribution::Distribution;
 use crate::queueing::{Level, ServedPoint};
 
@@ -31,12 +31,6 @@ pub enum Quantity {
     Service(NodeId),
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Traffic {
-    pub messages: u64,
-    pub bytes: u64,
-}
-
 /// A node's work in a window.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct NodeWork {
@@ -48,16 +42,14 @@ pub struct NodeWork {
 }
 
 impl Metrics {
-    pub fn traffic(&self, from: Time, to: Time) -> Traffic {
-        let start = self.sent.partition_point(|sent| *sent < from);
-        let end = self.sent.partition_point(|sent| *sent < to).max(start);
-        let bytes = |messages: usize| messages.checked_sub(1).and_then(|last| self.bytes.get(last)).copied();
-        Traffic { messages: (end - start) as u64, bytes: bytes(end).unwrap_or(0) - bytes(start).unwrap_or(0) }
+    /// `None` if the window begins or ends where the record is thinned.
+    pub fn traffic(&self, from: Time, to: Time) -> Option<Traffic> {
+        self.load.traffic(from, to)
     }
 
-    /// `None` if the node's work takes no time, or it had none yet.
+    /// `None` if the node's work takes no time, if it had none yet, or as for [`Metrics::traffic`].
     pub fn node_work(&self, node: NodeId, from: Time, to: Time) -> Option<NodeWork> {
-        let work = self.queueing.node(node)?.between(from, to, self.now);
+        let work = self.work_of(node, from, to)?;
         Some(NodeWork { utilisation: work.utilisation, line_mean: work.line_mean, line_max: work.line_max })
     }
 
@@ -143,13 +135,13 @@ impl Metrics {
 
     /// Messages that a node finished in a window; none if its work takes no time.
     pub fn served(&self, node: NodeId, from: Time, to: Time) -> &[ServedPoint] {
-        let served = self.queueing.node(node).map_or(&[][..], |node| &node.served);
+        let served = self.load.queueing.node(node).map_or(&[][..], |node| &node.served);
         let start = served.partition_point(|point| point.ended < from);
         &served[start..served.partition_point(|point| point.ended < to).max(start)]
     }
 
     /// How many messages waited for a node: at the start of the window, and every change in it.
     pub fn line(&self, node: NodeId, from: Time, to: Time) -> &[Level] {
-        self.queueing.node(node).map_or(&[], |node| node.line(from, to))
+        self.load.queueing.node(node).map_or(&[], |node| node.line(from, to))
     }
 }

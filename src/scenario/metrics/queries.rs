@@ -63,8 +63,12 @@ pub(crate) struct Queries {
 }
 
 impl Queries {
-    pub(crate) fn event(&mut self, event: &Event, history: &History) {
-        let owner = self.owners.follow(event);
+    pub(crate) fn event(&mut self, id: EventId, event: &Event, history: &History) {
+        // Nothing belongs to a query before the first is asked.
+        if self.met.is_empty() && !matches!(event.kind, EventKind::Asked { .. }) {
+            return;
+        }
+        let owner = self.owners.follow(id, event);
         match (event.kind, owner) {
             (EventKind::Asked { query }, _) => self.met.resize(query.0 as usize + 1, Met::default()),
             (EventKind::Sent { .. }, Some(Owner::Query(query))) => {

@@ -63,7 +63,7 @@ impl Session {
         let end = known + FAR;
         while known < end && self.step() {
             let trace = self.play.cluster.trace();
-            if trace[known..].iter().any(|event| stride.ends_with(event.kind)) {
+            if trace.since(known).iter().any(|event| stride.ends_with(event.kind)) {
                 return true;
             }
             known = trace.len();
@@ -76,11 +76,10 @@ impl Session {
         self.resume(u64::MAX);
         let horizon = self.horizon;
         let end = self.moment_before().and_then(|before| {
-            let trace = self.play.cluster.trace();
-            trace[..before].iter().rposition(|event| stride.ends_with(event.kind))
+            Some(self.play.cluster.trace().before(before).find(|(_, event)| stride.ends_with(event.kind))?.0)
         });
         let found = match end {
-            Some(index) => self.seek_event(EventId(index as u32)),
+            Some(event) => self.seek_event(event),
             None => {
                 self.start_over();
                 false
@@ -94,7 +93,7 @@ impl Session {
     /// start.
     fn moment_before(&mut self) -> Option<usize> {
         let length = self.play.cluster.trace().len();
-        let last = self.play.cluster.trace().last().map(|event| event.at)?;
+        let last = self.play.cluster.trace().kept().last().map(|event| event.at)?;
         if last < self.now() {
             return Some(length);
         }

@@ -84,7 +84,7 @@ impl Session {
         let contract = |members: u16| self.contract_of(standing.each_parameters(), members);
         let sources = Sources {
             frame,
-            trace: self.play.cluster.trace(),
+            trace: self.play.cluster.trace().kept(),
             history: self.play.cluster.history(),
             before: self.play.resharded.last().map(|(_, before)| before),
             contract: &contract,

@@ -7,7 +7,7 @@ use netsplit_protocols::SOURCES;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{EndpointKind, EventId, NodeId};
 use netsplit_sim::sorting::gathered;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{EventKind, Trace};
 use netsplit_sim::watch::{self, Mark, Source};
 
 use super::Session;
@@ -56,7 +56,7 @@ pub fn handler(kind: EventKind) -> Option<NodeId> {
 }
 
 /// The event whose handler caused this one, or the event itself. `None` if no protocol code was involved.
-pub fn handled(trace: &[Event], id: EventId) -> Option<EventId> {
+pub fn handled(trace: &Trace, id: EventId) -> Option<EventId> {
     let event = trace.get(id.index())?;
     if is_handled(event.kind) || matches!(event.kind, EventKind::Acted { .. }) {
         return Some(id);

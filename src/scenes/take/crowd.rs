@@ -50,7 +50,7 @@ impl Counter {
     /// Takes in what is new in the record.
     pub(super) fn follow(&mut self, cluster: &Cluster, is_one: impl Fn(&Operation) -> bool) -> Crowd {
         let (trace, history, now) = (cluster.trace(), &cluster.history().operations, cluster.now());
-        for event in &trace[self.events..] {
+        for event in trace.since(self.events) {
             match event.kind {
                 EventKind::Invoked { op } if is_one(&history[op.index()]) => {
                     self.pass(event.at);
@@ -67,7 +67,7 @@ impl Counter {
         self.events = trace.len();
         self.pass(now);
         let steps = &cluster.activity().nodes;
-        for step in &steps[self.steps..] {
+        for step in steps.since(self.steps) {
             let Machine { workers, began } = &mut self.machines[step.node.index()];
             let ended = match step.what {
                 What::Began => {
@@ -81,7 +81,7 @@ impl Counter {
             let worked: f64 = began.drain(ended).map(|began| step.at.since(began).as_ms()).sum();
             self.crowd.busy_ms += worked / f64::from(*workers);
         }
-        self.steps = steps.len();
+        self.steps = steps.end();
         let waits = |op: &Operation| op.returned.is_none() && is_one(op);
         self.first += history[self.first..].iter().take_while(|op| !waits(op)).count();
         let waited = history.get(self.first).map_or(0.0, |op| now.since(op.invoked).as_ms());

@@ -4,7 +4,7 @@ use netsplit_sim::frame::{FlightFrame, Frame, KeyView, NodeFrame};
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
 use netsplit_sim::sharding::ShardMap;
-use netsplit_sim::trace::{Event, EventKind};
+use netsplit_sim::trace::{Event, EventKind, Trace};
 
 use super::Take;
 use crate::film::{Flight, Kind, Parts, Person, Shop, Shot};
@@ -16,7 +16,7 @@ impl Take {
     /// What can be seen now, and what was lost since the last look.
     pub(super) fn shot(&mut self, lost_before: usize) -> Shot {
         let acted = |event: &Event| matches!(event.kind, EventKind::Acted { .. });
-        let is_new = self.serves.is_none() || self.play.cluster().trace()[self.seen..].iter().any(acted);
+        let is_new = self.serves.is_none() || self.play.cluster().trace().since(self.seen).iter().any(acted);
         if is_new && self.wears {
             self.serves = Some(self.would_serve(ClientId(0)));
         }
@@ -86,7 +86,7 @@ impl Take {
     /// Takes apart the time of an answer that has just come.
     fn measure(&mut self, frame: &Frame) {
         let trace = self.play.cluster().trace();
-        let returned = trace[self.seen..].iter().rev().find_map(|event| match event.kind {
+        let returned = trace.since(self.seen).iter().rev().find_map(|event| match event.kind {
             EventKind::Returned { op } => Some((op, event)),
             _ => None,
         });
@@ -149,7 +149,7 @@ impl Take {
     }
 
     /// A message that an event lost, if it is drawn.
-    fn lost(&self, trace: &[Event], history: &[Operation], event: usize) -> Option<Flight> {
+    fn lost(&self, trace: &Trace, history: &[Operation], event: usize) -> Option<Flight> {
         let Event { at, kind, mut cause } = trace[event];
         let EventKind::Dropped { message, from, to, .. } = kind else { return None };
         // A message that was lost on its way was drawn before.

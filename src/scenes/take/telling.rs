@@ -18,7 +18,7 @@ impl Take {
         let asks = |op: &&Operation| {
             op.client.index() < people && clients[op.client.index()].pace != netsplit_sim::setup::Pace::Silent
         };
-        let returned = cluster.trace()[self.seen..].iter().filter_map(|event| match event.kind {
+        let returned = cluster.trace().since(self.seen).iter().filter_map(|event| match event.kind {
             EventKind::Returned { op } => Some(&history[op.index()]),
             _ => None,
         });

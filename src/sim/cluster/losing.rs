@@ -5,7 +5,6 @@ use super::messages::{Payload, Stage};
 use crate::history::Outcome;
 use crate::ids::{EventId, NodeId, OpId};
 use crate::ledger::{How, Loss, Missing, Overwrite, Written};
-use crate::protocol::Fates;
 use crate::trace::EventKind;
 
 impl Cluster {
@@ -17,7 +16,11 @@ impl Cluster {
     }
 
     /// Records what a handler did to earlier writes.
-    pub(super) fn enter_fates(&mut self, node: NodeId, event: EventId, fates: &mut Fates) {
+    pub(super) fn enter_fates(&mut self, node: NodeId, event: EventId) {
+        let fates = &mut self.effects.fates;
+        if fates.overwrites.is_empty() && fates.given_up.is_empty() && !fates.gave_up_a_copy {
+            return;
+        }
         for (op, by, stood) in fates.overwrites.drain(..) {
             let heard = !stood && !self.ledger.is_confirmed(by);
             self.ledger.overwrites.push(Overwrite { op, by, node, event, heard });
@@ -116,10 +119,8 @@ impl Cluster {
     }
 
     /// A missing write is lost once all messages of that time have arrived, and no node has it in memory.
+    #[cold]
     pub(super) fn settle_missing(&mut self) {
-        if self.state.missing.is_empty() {
-            return;
-        }
         let carries =
             |payload: &Option<Payload>| !matches!(payload, Some(Payload::Answer(..) | Payload::Told(_)));
         let under_way = self.state.flights.iter().filter(|flight| flight.stage != Stage::Free);

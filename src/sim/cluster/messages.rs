@@ -123,6 +123,7 @@ impl Cluster {
         self.take_off(copy);
     }
 
+    #[inline(always)]
     fn take_off(&mut self, mut flight: Flight) {
         let arrives = flight.arrives;
         let (slot, generation) = match self.state.free_flights.pop() {
@@ -142,6 +143,7 @@ impl Cluster {
     }
 
     /// Frees a flight's slot and returns its payload.
+    #[inline(always)]
     pub(super) fn land(&mut self, slot: u32) -> Payload {
         let flight = &mut self.state.flights[slot as usize];
         flight.stage = Stage::Free;
@@ -210,6 +212,11 @@ impl Cluster {
             EndpointKind::Node(node) => {
                 if flight.from.node().is_none() && self.is_too_busy(node) {
                     return self.drop_flight(slot, DropCause::Busy);
+                }
+                let receiver = &self.state.nodes[node.index()];
+                // Where nothing takes time, nobody waits in line.
+                if !receiver.takes_time() && !receiver.paused && receiver.line.is_empty() {
+                    return self.deliver(node, slot);
                 }
                 self.state.flights[slot as usize].stage = Stage::InLine;
                 self.state.nodes[node.index()].line.push_back(Work::Message { slot });

@@ -125,12 +125,12 @@ impl<'a> Striker<'a> {
         self.rare_actor();
         while moment != Moment::Any && self.events_left() > 0 && self.session.now() < end {
             let cluster = self.session.machine();
-            let (events, steps) = (cluster.trace().len(), cluster.activity().nodes.len());
+            let (events, steps) = (cluster.trace().len(), cluster.activity().nodes.end());
             if !self.session.step() {
                 break;
             }
             let cluster = self.session.machine();
-            let mut new = cluster.trace()[events..].iter().map(|event| event.kind);
+            let mut new = cluster.trace().since(events).iter().map(|event| event.kind);
             let actor = match moment {
                 Moment::Any => None,
                 Moment::Write => {
@@ -141,7 +141,10 @@ impl<'a> Striker<'a> {
                 Moment::Answer => new.find_map(|kind| {
                     if let EventKind::Sent { from, label: RESPONSE, .. } = kind { from.node() } else { None }
                 }),
-                Moment::Flush => cluster.activity().nodes[steps..]
+                Moment::Flush => cluster
+                    .activity()
+                    .nodes
+                    .since(steps)
                     .iter()
                     .find(|step| step.what == What::Flushing)
                     .map(|step| step.node),
@@ -161,7 +164,7 @@ impl<'a> Striker<'a> {
         let (trace, (counts, known)) = (self.session.machine().trace(), &mut self.seen);
         let rare = (4 * self.session.scenario().nodes.len()).max(trace.len() / 200) as u32;
         let mut actor = None;
-        for event in &trace[*known..] {
+        for event in trace.since(*known) {
             let (count, node) = match event.kind {
                 EventKind::Sent { from, to, label, .. } if to.node().is_some() => {
                     (&mut counts[0][usize::from(label)], from.node())

@@ -5,6 +5,7 @@ mod faults;
 mod generate;
 mod holding;
 mod link;
+mod long;
 mod look;
 mod many;
 mod measure;

@@ -98,7 +98,7 @@ fn longer_strides_stop_where_they_say() {
             stops.push(here(&session));
         }
         for pair in stops.windows(2) {
-            let new = &session.machine().trace()[pair[0].0..pair[1].0];
+            let new = &session.machine().trace().kept()[pair[0].0..pair[1].0];
             assert!(new.iter().any(|event| stride.ends_with(event.kind)), "{stride:?}");
         }
         for stop in stops.iter().rev().skip(1) {

@@ -287,7 +287,7 @@ fn a_gesture_in_the_past_leaves_what_the_script_does_later() {
     assert_eq!(script[1].action, StepAction::Do(Action::Pause(NodeId(1))));
     session.advance(ms(1_000), u64::MAX);
     let acted = |session: &Session| {
-        let acted = session.machine().trace().iter();
+        let acted = session.machine().trace().kept().iter();
         acted.filter(|event| matches!(event.kind, EventKind::Acted { .. })).count()
     };
     assert_eq!(acted(&session), 6);

@@ -172,7 +172,7 @@ impl Run {
     }
 
     fn value(&mut self, name: &str) -> Option<f64> {
-        self.metrics.observe(self.cluster.trace(), self.cluster.history(), self.cluster.activity(), &[]);
+        self.metrics.observe(&self.cluster, &[]);
         let mut frame = Frame::default();
         self.cluster.frame(&mut frame);
         self.metrics.refresh(&frame, &self.cluster, None, &Fates::default());

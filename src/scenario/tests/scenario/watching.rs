@@ -57,7 +57,7 @@ fn what_a_node_handled_has_its_handler() {
         session.act(Action::Crash(NodeId(0))).expect("may be done");
         session.advance(Time(1_500_000_000), u64::MAX);
         let (hash, now) = (session.hash(), session.now());
-        let trace = session.machine().trace().to_vec();
+        let trace = session.machine().trace().clone();
         let (mut messages, mut requests, mut timers, mut others) = (0, 0, 0, 0);
         let step = (trace.len() / 300).max(1);
         for index in (0..trace.len()).step_by(step) {
@@ -93,7 +93,7 @@ fn what_a_node_handled_has_its_handler() {
             assert!(first.ran[0] && source(first.path).is_some());
         }
         assert_eq!((session.hash(), session.now()), (hash, now), "watching changes nothing");
-        assert_eq!(session.machine().trace(), trace);
+        assert_eq!(*session.machine().trace(), trace);
         // Where one node has the only key, or clients ask every node, nodes have nothing to say to each other.
         let alone = ["single", "masking"].contains(&session.about().id) || session.about().transactions;
         assert!(requests > 0 && others > 0 && (alone || messages + timers > 0), "{}", session.about().id);

@@ -166,7 +166,7 @@ fn a_node_stumbles_over_its_share_of_messages() {
     assert_eq!(played(&scenario, seconds(100)).hash(), usual, "without a share nothing is drawn");
     scenario.nodes[0].hiccup_share = 0.01;
     let session = played(&scenario, seconds(100));
-    let trace = session.machine().trace();
+    let trace = session.machine().trace().kept();
     let stumbles = trace.iter().filter(|event| matches!(event.kind, EventKind::Hiccup { .. })).count();
     let served = trace
         .iter()

@@ -1,0 +1,166 @@
+//! Carries out what a handler asked for. Most handlers ask for one or two things, so each list is first checked for being empty.
+
+use std::mem::take;
+
+use super::messages::{CLIENT_MESSAGE_BYTES, Payload};
+use super::{Cluster, Timer};
+use crate::action::Lie;
+use crate::activity::What;
+use crate::ids::{EventId, NodeId, Value};
+use crate::protocol::{Answer, Label, TimerId};
+use crate::queue::Due;
+use crate::time::Span;
+use crate::trace::{EventKind, RESPONSE};
+
+impl Cluster {
+    /// Timers at once, the rest when the disk is done.
+    pub(super) fn drain(&mut self, id: NodeId, cause: EventId) {
+        self.set_timers(id, cause);
+        if !self.effects.fates.names.is_empty() {
+            self.ledger.names.extend(self.effects.fates.names.drain(..).map(|name| (name, ())));
+        }
+        if !(self.effects.notes.is_empty() && self.effects.reasons.is_empty()) {
+            self.take_notes(id, cause);
+        }
+        if take(&mut self.effects.synced) {
+            let node = &mut self.state.nodes[id.index()];
+            if node.setup.fsync > Span::ZERO {
+                node.held = Some((cause, Box::new(take(&mut self.effects))));
+                return self.flush(id);
+            }
+            self.state.replicas.synced(id);
+        }
+        self.emit(id, cause);
+    }
+
+    fn set_timers(&mut self, id: NodeId, cause: EventId) {
+        for &(after, TimerId { slot, generation }, label) in &self.effects.timers {
+            if self.state.timers.len() <= slot as usize {
+                self.state.timers.resize(slot as usize + 1, None);
+            }
+            let due = self.state.now + self.state.nodes[id.index()].clock.really(after);
+            self.state.timers[slot as usize] = Some(Timer { node: id, label, set_by: cause, due });
+            self.state.queue.push(due, Due::Timer { slot, generation });
+        }
+        for &timer in &self.effects.cancelled {
+            if self.state.timer_slots.release(timer) {
+                self.state.timers[timer.slot as usize] = None;
+            }
+        }
+        self.effects.timers.clear();
+        self.effects.cancelled.clear();
+    }
+
+    fn take_notes(&mut self, id: NodeId, cause: EventId) {
+        // Notes follow each other in the trace: a reason is known by how many were made before it.
+        let before = self.trace.len() as u32;
+        for note in take(&mut self.effects.notes) {
+            self.record(cause, EventKind::Noted { node: id, note });
+        }
+        for (notes, reason) in self.effects.reasons.drain(..) {
+            let event = if notes == 0 { cause } else { EventId(before + notes as u32 - 1) };
+            self.reasons.push((event, reason));
+        }
+    }
+
+    pub(super) fn flush(&mut self, id: NodeId) {
+        let now = self.state.now;
+        let node = &mut self.state.nodes[id.index()];
+        let takes = node.fsync();
+        node.works(takes);
+        let due = Due::Flushed { node: id, incarnation: node.incarnation };
+        self.state.queue.push(now + takes, due);
+        self.note(id, What::Flushing);
+    }
+
+    pub(super) fn flushed(&mut self, id: NodeId, incarnation: u32) {
+        let node = &mut self.state.nodes[id.index()];
+        if node.incarnation != incarnation {
+            return;
+        }
+        let held = node.held.take();
+        self.state.replicas.synced(id);
+        self.touch(id);
+        self.note(id, What::Flushed);
+        if let Some((cause, effects)) = held {
+            self.effects = *effects;
+            self.emit(id, cause);
+        }
+        self.finish(id);
+        self.serve(id);
+    }
+
+    /// Sends out the effects of a handler.
+    fn emit(&mut self, id: NodeId, cause: EventId) {
+        self.enter_fates(id, cause);
+        let lie = self.state.nodes[id.index()].lie;
+        // What a node forgets at once is not visible there.
+        if lie != Some(Lie::EmptyPromises) {
+            for place in 0..self.effects.visible.len() {
+                let (key, op) = self.effects.visible[place];
+                self.record(cause, EventKind::Visible { node: id, op, key });
+            }
+        }
+        self.effects.visible.clear();
+        if !self.effects.replies.is_empty() {
+            self.reply(id, cause, lie);
+        }
+        for place in 0..self.effects.sends.len() {
+            let (to, letter, mut label) = self.effects.sends[place];
+            if lies_to(lie, to.0) {
+                label = self.state.replicas.forge(letter, Value::forged(id));
+            }
+            self.send(cause, id.into(), to.into(), label, Payload::Peer(letter));
+        }
+        self.effects.sends.clear();
+        if !self.effects.tells.is_empty() {
+            self.tell(id, cause, lie);
+        }
+    }
+
+    fn reply(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
+        let mut replies = take(&mut self.effects.replies);
+        for (request, mut answer, token) in replies.drain(..) {
+            if lies_to(lie, request.client.0) {
+                forge(&mut answer, Value::forged(id));
+            }
+            if matches!(answer, Answer::Written(_) | Answer::Swapped(_)) {
+                self.ledger.confirm(request.op, cause);
+            }
+            let version = answer.version().map(|version| (request.call.key(), version));
+            let label = Label { kind: RESPONSE, bytes: CLIENT_MESSAGE_BYTES, op: Some(request.op), version };
+            let payload = Payload::Answer(request.op, answer, token);
+            self.send(cause, id.into(), request.client.into(), label, payload);
+        }
+        self.effects.replies = replies;
+    }
+
+    fn tell(&mut self, id: NodeId, cause: EventId, lie: Option<Lie>) {
+        for mut told in take(&mut self.effects.tells) {
+            if lies_to(lie, told.client.0) {
+                told.answers.iter_mut().for_each(|(_, answer)| forge(answer, Value::forged(id)));
+            }
+            let bytes = CLIENT_MESSAGE_BYTES + 24 * told.answers.len() as u32;
+            let label = Label { kind: RESPONSE, bytes, op: None, version: None };
+            self.send(cause, id.into(), told.client.into(), label, Payload::Told(told));
+        }
+    }
+}
+
+/// Whether a node with this lie tells it to the node or client with this number.
+fn lies_to(lie: Option<Lie>, number: u16) -> bool {
+    match lie {
+        Some(Lie::WrongValues) => true,
+        Some(Lie::TwoFaced) => number.is_multiple_of(2),
+        Some(Lie::EmptyPromises) | None => false,
+    }
+}
+
+/// Replaces every value, for a node that lies.
+fn forge(answer: &mut Answer, value: Value) {
+    match answer {
+        Answer::Read(Some((told, _))) => *told = value,
+        Answer::Values(several) => several.iter_mut().for_each(|(told, _)| *told = value),
+        _ => {}
+    }
+}

@@ -1,0 +1,64 @@
+//! Makes room in the record of a long run: see [`crate::trace`]. The run itself and its hash stay the same.
+
+use super::{Checkpoint, Cluster};
+use crate::ids::EventId;
+use crate::sorting::InOrder;
+use crate::time::Time;
+use crate::trace::{Event, EventKind};
+
+/// How many of the latest events stay whole, and how many have to go for thinning to be worth it.
+const RECENT: usize = 150_000;
+/// A run with more events is not thinned any further, so that no link takes minutes to open.
+const LONGEST: usize = 30_000_000;
+
+/// The beginning of a record, up to some point.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Extent {
+    /// Nothing in it is later.
+    pub at: Time,
+    pub events: usize,
+    /// Of [`crate::activity::Activity::nodes`].
+    pub steps: usize,
+}
+
+impl Checkpoint {
+    pub fn extent(&self) -> Extent {
+        Extent { at: self.at, events: self.events, steps: self.activity.0 }
+    }
+}
+
+impl Cluster {
+    /// The whole record so far.
+    pub fn extent(&self) -> Extent {
+        Extent { at: self.state.now, events: self.trace.len(), steps: self.activity.nodes.end() }
+    }
+
+    /// The part that is worth thinning: everything before some instant. A run with queries has none, because their
+    /// messages are counted along the causes.
+    pub fn old_part(&self) -> Option<Extent> {
+        let at = self.trace.get(self.trace.len().checked_sub(RECENT)?)?.at;
+        let events = self.trace.partition_point(|event| event.at < at);
+        let old = &self.trace.since(self.trace.whole_from())[..events - self.trace.whole_from()];
+        let is_worth = old.iter().filter(|event| !event.kind.is_lasting()).count() >= RECENT;
+        (is_worth && self.history.queries.is_empty() && self.trace.len() < LONGEST).then(|| Extent {
+            at,
+            events,
+            steps: self.activity.nodes.partition_point(|step| step.at < at),
+        })
+    }
+
+    /// Thins what [`Cluster::old_part`] found.
+    pub fn thin(&mut self, old: Extent) {
+        // What cost a write is still told long after.
+        let missing = self.state.missing.iter().map(|missing| &missing.loss);
+        let losses = self.ledger.losses.iter().chain(&self.state.gone_early).chain(missing);
+        let mut fatal: Vec<EventId> = losses.map(|loss| loss.event).collect();
+        fatal.extend(self.ledger.overwrites.iter().filter(|one| !one.heard).map(|one| one.event));
+        fatal.put_in_order();
+        self.trace.thin(old.events, |id, event| event.kind.is_lasting() || fatal.binary_search(&id).is_ok());
+        let is_sent = |event: &&Event| matches!(event.kind, EventKind::Sent { .. });
+        let recent = self.trace.since(old.events).iter().filter(is_sent).count();
+        self.activity.bytes.forget_before(self.activity.bytes.end() - recent);
+        self.activity.nodes.forget_before(old.steps);
+    }
+}
