@@ -13,7 +13,6 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use crate::assignment::guessing::GUESSES;
 use crate::assignment::marks::{Mark, Marker};
 use crate::assignment::token::Token;
 use crate::assignment::{Assignment, open};
@@ -206,7 +205,11 @@ impl Bench {
             Task::Measure { group, effort } => Doing::Measure(group, effort),
             Task::Judge { link, until_ns } => Doing::Judge { link, until: Time(until_ns) },
             Task::Export { link, until_ns, format } => match begin(&link) {
-                Ok(session) => Doing::Export { session: Box::new(session), until: Time(until_ns), format },
+                Ok(session) => {
+                    // A log for ShiViz needs every message.
+                    let session = if format == files::SHIVIZ { session } else { session.long() };
+                    Doing::Export { session: Box::new(session), until: Time(until_ns), format }
+                }
                 Err(problem) => Doing::Fail(problem),
             },
             Task::Open { name, text, initial, columns } => Doing::Open { name, text, initial, columns },
@@ -243,10 +246,10 @@ impl Bench {
             Doing::ReadScenario { name, text } => vec![read_scenario(name, &text), Report::Done],
             Doing::Mark { round, mut marker, answers, next } => {
                 let mark = match answers.get(next) {
-                    Some(token) => marker.mark(token),
-                    None if answers.is_empty() && next < GUESSES.into() => marker.mark_guess(next as u16),
-                    None => return vec![Report::Done],
+                    None if answers.is_empty() => marker.mark_guess(next as u16),
+                    token => token.map(|token| marker.mark(token)),
                 };
+                let Some(mark) = mark else { return vec![Report::Done] };
                 self.task = Some(Doing::Mark { round, marker, answers, next: next + 1 });
                 vec![Report::Marked { round, mark }]
             }
@@ -294,7 +297,7 @@ impl Bench {
         let (link, mut session) = match known {
             Some(judged) => judged,
             None => match begin(&link) {
-                Ok(session) => (link, session),
+                Ok(session) => (link, session.long()),
                 Err(problem) => return vec![Report::Failed(problem)],
             },
         };

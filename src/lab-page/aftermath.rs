@@ -53,7 +53,7 @@ pub(crate) fn Fork(LiveProps { live }: &LiveProps) -> Html {
 pub(crate) fn TwoLogs(LiveProps { live }: &LiveProps) -> Html {
     let Some(Parting { says, logs }) = live.write().parting() else { return Html::default() };
     let entry = |Entry { term, value, is_doomed }| {
-        html! { <td class={classes!(term_hue(term), is_doomed.then_some("doomed"))}><small>{ term.map(texts::term) }</small>{ value }</td> }
+        html! { <td class={classes!(term_hue(term), is_doomed.then_some("doomed"))}><small>{ term.map(|term| live.read().run().term_words(term)) }</small>{ value }</td> }
     };
     html! {
         <table class="two-logs">

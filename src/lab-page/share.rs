@@ -8,10 +8,10 @@ mod tests;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use netsplit_experiments::files;
-use netsplit_lab::share::Card;
 use netsplit_lab::share::code::Code;
 use netsplit_lab::share::embed::Host;
 use netsplit_lab::share::locks::title;
+use netsplit_lab::share::{Card, only_here};
 use netsplit_lab::{Effect, Route};
 use netsplit_scenario::limits;
 use netsplit_scenario::metrics::Series;
@@ -51,7 +51,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                         { press("copy-link", texts::COPY, copy(live, &card.address)) }
                     </div>
                 }
-                <p class="small">{ card.opens.clone() }</p>
+                <p class="small">{ card.opens.clone() }{ for only_here(&card.address).map(|warning| format!(" {warning}")) }</p>
             </section>
             <details class="share-part" name="share">
                 <summary data-control="share-code">{ texts::QR_CODE }</summary>

@@ -74,7 +74,6 @@ texts! {
     ZOOM_OUT_WITH_KEY = "Zoom out (−)";
     ZOOM_OUT = "Zoom out";
     SHOW_EVERYTHING = "Show everything";
-    term(number) = "term {number}";
     and_more(count) = "and {count} more";
     queued(count) = "{count} queued";
     menu_of(endpoint) = "Menu of {endpoint}";
@@ -294,7 +293,7 @@ texts! {
     median_write(client) = "{client}’s median write";
     STOPS_AT_BOOKMARKS = "The run begins where it stood when you added it, and stops at each later bookmark.";
     LOG_INDEX = "log index";
-    HOW_TO_READ_LOGS = "Each box is an entry, with its term. Filled: the node knows that it is committed.";
+    how_to_read_logs(term) = "Each box is an entry, with its {term}. Filled: the node knows that it is committed.";
     HAS_NO_LOGS = "This run has no logs to show.";
     HAS_NO_SHARDS = "This run isn’t sharded, so no keys move.";
     PRESENT_RUN = "Present this run";
@@ -475,9 +474,11 @@ texts! {
     GOAL_TRIAL = "When it must hold";
     ADD_A_GOAL = "Add a goal";
     REMOVE_GOAL = "Remove";
-    CAN_IT_BE_GUESSED = "Can it be solved by guessing?";
-    guesses_solve(solved, all) = "Solved by {solved} of {all} random guesses. ";
-    SOLVE_IT_FIRST = "It may be impossible: solve it yourself before you hand it out.";
+    CAN_IT_BE_SOLVED = "Can it be solved?";
+    guesses_solve(solved, all) = "It can be solved: {solved} of {all} random guesses did it.";
+    search_solves(guesses, tries) = "It can be solved, but none of {guesses} random guesses did it. A search needed {tries} more tries.";
+    no_solution_yet(tries) = "Looking for a solution: {tries} tries so far.";
+    solve_it_first(tries) = "No solution in {tries} tries. It may be impossible, so solve it yourself before you hand it out.";
     LINK_FOR_STUDENTS = "The link for your students. Keep it for marking.";
     MARK_THE_ANSWERS = "Mark the answers";
     PASTE_ANSWERS = "Paste them here, all at once";

@@ -153,7 +153,7 @@ fn logs(lab: &Lab) -> Html {
                 <tr><th scope="col">{ texts::LOG_INDEX }</th>{ for (first..first + count).map(|index| html! { <th scope="col">{ index }</th> }) }</tr>
                 { for logs.into_iter().map(row) }
             </table>
-            <p>{ texts::HOW_TO_READ_LOGS }</p>
+            <p>{ texts::how_to_read_logs(lab.run().term_word()) }</p>
         </>
     }
 }

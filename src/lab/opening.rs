@@ -98,6 +98,7 @@ impl Lab {
             Some(_) if is_same => (Tone::Good, texts::SAME_RUN.to_owned()),
             Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),
             Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
+            None if is_back => return,
             None => (Tone::Plain, texts::no_hash(&here)),
         };
         self.notice(tone, text);

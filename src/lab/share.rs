@@ -72,6 +72,14 @@ impl Card {
     }
 }
 
+/// A warning, if an address leads to the computer that opens it.
+pub fn only_here(address: &str) -> Option<&'static str> {
+    let host = address.split_once("://")?.1;
+    let is_own = |own: &&str| host.strip_prefix(own).is_some_and(|rest| rest.starts_with([':', '/']));
+    (address.starts_with("file:") || ["localhost", "127.0.0.1", "[::1]"].iter().any(is_own))
+        .then_some(texts::ONLY_HERE)
+}
+
 pub fn hex(hash: u64) -> String {
     format!("{hash:016x}")
 }

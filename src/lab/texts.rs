@@ -103,6 +103,7 @@ texts! {
     SAME_RUN = "This is exactly the run that was shared.";
     other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs part ways some time before {there}. Nodes, faults and workload are those of the link, so this is what your version makes of them. To see the original, open the link on the page it came from.";
     cant_compare(there, here) = "This run can’t be compared with the shared one: that one runs until {there}, but this recording hit its limit at {here}. You are still seeing the scenario from the link, run by this version of Netsplit.";
+    ONLY_HERE = "This address works only on this computer. To hand it out, open Netsplit from a web server first.";
     no_hash(here) = "Opened at {here}. The link has no hash, so this run can’t be compared with the one that was \
         shared.";
     MORE_PROBLEMS = " There are more problems like this.";

@@ -1,4 +1,5 @@
 //! What a student would try who has understood nothing: a few changes at random, of protocol and machines as far as they are free.
+//! And, if no guess solves a task, a search that goes on from the best cluster so far.
 
 use netsplit_scenario::{Scenario, layouts};
 use netsplit_sim::ids::{NodeId, SiteId};
@@ -8,13 +9,15 @@ use netsplit_sim::random::{Purpose, stream};
 use super::{Part, Terms};
 
 pub const GUESSES: u16 = 100;
-const STEPS: usize = 4;
+/// Guesses and search together.
+pub const TRIES: u16 = 400;
 
-pub(crate) fn guess(terms: &Terms, start: &Scenario, number: u16) -> Scenario {
+/// A guess changes the task's cluster up to four times. A step of the search changes the best one once or twice.
+pub(crate) fn guess(terms: &Terms, start: &Scenario, best: &Scenario, number: u16) -> Scenario {
     let mut random = stream(start.seed, Purpose::Trials, number, 0);
     let mut below = |bound: usize| random.below(bound.max(1) as u64) as usize;
-    let mut own = start.clone();
-    for _ in 0..STEPS {
+    let (mut own, steps) = if number < GUESSES { (start.clone(), 4) } else { (best.clone(), 1 + number % 2) };
+    for _ in 0..steps {
         let (node, group) = (below(own.nodes.len()), own.group());
         match (below(4), terms.free.contains(&Part::Protocol), terms.free.contains(&Part::Nodes)) {
             (0, true, _) => {

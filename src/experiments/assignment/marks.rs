@@ -8,7 +8,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use super::guessing::guess;
+use super::guessing::{GUESSES, TRIES, guess};
 use super::judge::{Reached, admitted, judge, settled, solves};
 use super::token::Token;
 use super::{Assignment, Terms, open};
@@ -30,12 +30,15 @@ pub struct Marker {
     start: Scenario,
     wants_check: bool,
     known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
+    /// The latest guess that reached the most goals, and how many.
+    best: (Scenario, usize),
 }
 
 impl Marker {
     pub fn new(assignment: Assignment) -> Result<Self, String> {
         let Assignment { terms, start, wants_check } = assignment;
-        Ok(Self { start: open(&start)?, terms, wants_check, known: Vec::new() })
+        let start = open(&start)?;
+        Ok(Self { best: (start.clone(), 0), start, terms, wants_check, known: Vec::new() })
     }
 
     pub fn mark(&mut self, token: &Token) -> Mark {
@@ -51,8 +54,18 @@ impl Marker {
         }
     }
 
-    pub fn mark_guess(&mut self, number: u16) -> Mark {
-        self.mark_run(String::new(), guess(&self.terms, &self.start, number))
+    /// To be called with one number after the other. `None` once the guesses are through and the task is solved, or
+    /// the search has given up.
+    pub fn mark_guess(&mut self, number: u16) -> Option<Mark> {
+        if number >= if self.best.1 == self.terms.goals.len().max(1) { GUESSES } else { TRIES } {
+            return None;
+        }
+        let own = guess(&self.terms, &self.start, &self.best.0, number);
+        let mark = self.mark_run(String::new(), own.clone());
+        if mark.judged.is_ok() && mark.reached() >= self.best.1 {
+            self.best = (own, mark.reached());
+        }
+        Some(mark)
     }
 
     fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
@@ -101,6 +114,10 @@ fn way(own: &Scenario) -> Vec<String> {
 impl Mark {
     pub fn is_solved(&self) -> bool {
         solves(&self.judged)
+    }
+
+    fn reached(&self) -> usize {
+        self.judged.iter().flatten().filter(|goal| goal.holds).count()
     }
 
     /// The numbers of the goals that it didn't reach, from 1.
@@ -156,7 +173,7 @@ pub fn csv(marks: &[Mark]) -> String {
     };
     let mut out = "name,solved,goals_reached,how,same_run_as,link\n".to_owned();
     for (place, mark) in marks.iter().enumerate() {
-        let reached = mark.judged.iter().flatten().filter(|goal| goal.holds).count();
+        let reached = mark.reached();
         let same = marks[..place].iter().find(|other| !mark.link.is_empty() && other.link == mark.link);
         let [name, how, same] =
             [mark.name.as_str(), &mark.how(), same.map_or("", |other| &other.name)].map(cell);

@@ -168,11 +168,26 @@ fn the_loss_of_a_site_tells_solutions_apart() {
 fn some_guesses_solve_an_easy_task_and_none_beats_light() {
     let solved = |task| {
         let mut marker = Marker::new(task).expect("it opens");
-        (0..40).filter(|number| marker.mark_guess(*number).is_solved()).count()
+        (0..40).filter(|number| marker.mark_guess(*number).is_some_and(|mark| mark.is_solved())).count()
     };
     assert!((1..20).contains(&solved(task())));
     let mut impossible = task();
     impossible.terms.goals[0].trial = Trial::AnySite;
     impossible.terms.goals[2].condition = "write.p99_ms < 50".to_owned();
     assert_eq!(solved(impossible), 0);
+}
+
+#[test]
+fn a_search_solves_what_no_guess_does() {
+    let mut hard = Assignment::new(task().start);
+    hard.terms.goals[2].condition = "write.p99_ms < 100 and write.success_share > 0.98".to_owned();
+    let mut marker = Marker::new(hard).expect("it opens");
+    let solved: Vec<bool> =
+        (0..).map_while(|number| marker.mark_guess(number)).map(|mark| mark.is_solved()).collect();
+    let first = solved.iter().position(|is_solved| *is_solved);
+    assert!(
+        first == Some(solved.len() - 1) && solved.len() > guessing::GUESSES.into(),
+        "{first:?} {}",
+        solved.len()
+    );
 }

@@ -183,7 +183,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live)
     let words = html! {
         <>
             <span class="index">{ entry.index.to_string() }if applied { { " ✓" } }
-                if let Some(term) = entry.term { <i>{ texts::term(term) }</i> }</span>
+                if let Some(term) = entry.term { <i>{ lab.run().term_words(term) }</i> }</span>
             <span class="says">{ entry.text.clone() }</span>
             <span class="unseen">{ state }</span>
         </>

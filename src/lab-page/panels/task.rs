@@ -1,9 +1,11 @@
 //! The lecturer's side of a task: its words and goals, how hard it is, and the marks of the class.
 
+use netsplit_experiments::assignment::guessing::TRIES;
 use netsplit_experiments::assignment::marks::{Mark, by_way};
 use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
 use netsplit_lab::desk::Pile;
 use netsplit_lab::homework::Marks;
+use netsplit_lab::share::only_here;
 use netsplit_scenario::limits;
 
 use crate::fields::{file, link, options, press, read, toggle, words_field};
@@ -45,6 +47,7 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             </details>
             { guesses(lab.work().homework.pile(Pile::Guesses), live) }
             { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.task_address(), live) }
+            if let Some(warning) = only_here(&lab.task_address()) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
                 oninput={live.enter(|lab, text| lab.take_answers(&text))} />
@@ -87,14 +90,17 @@ fn open(mark: &Mark, live: &Live) -> Html {
 }
 
 fn guesses(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
-    // Students can open this panel too, so it shows none of them.
-    let solved = marks.iter().filter(|mark| mark.is_solved()).count();
+    // Students can open this panel too, so it shows no solution.
+    let (guessed, searched) = marks.split_at(marks.len().min(*of));
+    let says = match guessed.iter().filter(|mark| mark.is_solved()).count() {
+        solved @ 1.. => texts::guesses_solve(solved, guessed.len()),
+        0 if searched.iter().any(Mark::is_solved) => texts::search_solves(of, searched.len()),
+        0 if marks.len() < TRIES.into() => texts::no_solution_yet(marks.len()),
+        0 => texts::solve_it_first(TRIES),
+    };
     html! {
-        <p data-guessed={marks.len().to_string()}>
-            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_GUESSED, live.press(Lab::try_guessing)) } } else {
-                { texts::guesses_solve(solved, marks.len()) }
-                if solved == 0 && marks.len() == *of { { texts::SOLVE_IT_FIRST } }
-            }
+        <p data-guessed={guessed.len().to_string()}>
+            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, live.press(Lab::try_guessing)) } } else { { says } }
         </p>
     }
 }

@@ -87,3 +87,14 @@ fn a_replay_that_differs_is_accounted_for() {
     }
     assert!(open(None).contains("has no hash"));
 }
+
+#[test]
+fn an_address_on_this_computer_is_not_for_handing_out() {
+    let warns = |address| crate::share::only_here(address).is_some();
+    assert!(
+        ["http://127.0.0.1:8080/lab.html", "http://localhost/", "file:///E:/netsplit.html"]
+            .into_iter()
+            .all(warns)
+    );
+    assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
+}
