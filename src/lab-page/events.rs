@@ -38,7 +38,10 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
         // A field keeps the focus after it has changed the run. Only words that are still being typed are the field's to undo.
         let is_settled = on
             .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
-        return command.filter(|_| is_settled);
+        // The card for sharing opens with the focus in its link.
+        let closes =
+            key.find(|sign| does(Lab::close_share).filter(|_| sign == "Escape" && lab.share().is_some()));
+        return command.filter(|_| is_settled).or(closes);
     }
     if command.is_some() || lab.page().help {
         return command;

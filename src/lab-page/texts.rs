@@ -267,7 +267,8 @@ texts! {
     STOP_PRESENTING = "Stop presenting";
     WALL_IS_BLACK = "The screen is black: bring it back";
     OUTCOME_HIDDEN = "What the clients saw is hidden.";
-    PRESENT_SAYS = "You ask, the class bets, and the run answers. Page Down goes on, Page Up goes back, B turns the screen black, Escape stops.";
+    PRESENT_SAYS = "You ask, the class bets, and the run shows the answer. Page Down goes forward, Page Up goes back, B turns the \
+        screen black, Escape stops.";
     ADD_TO_MY_LIST = "Add these to my list";
     WITHOUT_A_NETWORK = "Use it without a network";
     HANDOUT = "A handout to print";
@@ -327,7 +328,7 @@ texts! {
     judging(file) = "Reading and checking {file} …";
     CHOOSE_A_COLUMN = "choose a column";
     NO_COLUMN = "no column";
-    which_columns(file) = "Which column of {file} is which?";
+    which_columns(file) = "What does each column of {file} hold?";
     ALL_KEYS = "all";
     JUDGE_IT = "Judge it";
     history_has(format, operations, sessions, keys) = "{format}: {operations} by {sessions} on {keys}.";
@@ -342,7 +343,8 @@ texts! {
     events_from(first) = "from event {first} on";
 
     // The page “How do we know?”.
-    EVIDENCE_SAYS = "A simulator can show anything. So here is what others have published, beside what this page measures when asked the same question. Press a button, and your own browser works it out.";
+    EVIDENCE_SAYS = "A simulator can be made to show anything. So here are published results, side by side with this page’s own. Press \
+        a button, and your own browser works it out.";
     MEASURE_ALL = "Measure everything";
     STOP = "Stop";
     MORE_TRIALS = " More trials (takes minutes)";
@@ -436,7 +438,7 @@ pub(crate) const MARKS: &[(&str, &str)] = &[
     ("cross", "A message was lost here."),
     (
         "bands",
-        "On the time bar, from the top: links cut; a node down; a node paused or slow; trouble with the network or a clock.",
+        "From the top, the time bar’s rows show cut links, crashed nodes, paused or slow nodes, and trouble with the network or a clock.",
     ),
     (
         "strokes",
@@ -476,9 +478,9 @@ texts! {
     REMOVE_GOAL = "Remove";
     CAN_IT_BE_SOLVED = "Can it be solved?";
     guesses_solve(solved, all) = "It can be solved: {solved} of {all} random guesses did it.";
-    search_solves(guesses, tries) = "It can be solved, but none of {guesses} random guesses did it. A search needed {tries} more tries.";
+    search_solves(guesses) = "It can be solved: a step-by-step search found a way. None of {guesses} random guesses did.";
     no_solution_yet(tries) = "Looking for a solution: {tries} tries so far.";
-    solve_it_first(tries) = "No solution in {tries} tries. It may be impossible, so solve it yourself before you hand it out.";
+    solve_it_first(tries, reached, goals) = "No solution in {tries} tries: the best met {reached} of {goals} goals. It may be impossible, so solve it yourself before you hand it out.";
     LINK_FOR_STUDENTS = "The link for your students. Keep it for marking.";
     MARK_THE_ANSWERS = "Mark the answers";
     PASTE_ANSWERS = "Paste them here, all at once";

@@ -81,19 +81,25 @@ fn machines(of: usize) -> String {
     if of == 1 { texts::ONE_MACHINE.to_owned() } else { texts::machines(number(of)) }
 }
 
-/// The cities of a built-in layout, if the sites are just those.
+/// A site may have only clients.
+fn with_machines(scenario: &Scenario) -> Vec<&Site> {
+    let sites = scenario.site_ids().zip(&scenario.sites);
+    sites.filter(|(id, _)| scenario.nodes_at(*id).next().is_some()).map(|(_, site)| site).collect()
+}
+
+/// The cities of a built-in layout, if the machines are in just those.
 fn known_places(scenario: &Scenario) -> Option<usize> {
+    let sites = with_machines(scenario);
     let is_in = |site: &Site, cities: &[&str]| {
         cities.iter().any(|city| City::find(city) == Some(City::nearest(site.place)))
     };
-    let stands_in = |cities: &[&str]| {
-        cities.len() == scenario.sites.len() && scenario.sites.iter().all(|site| is_in(site, cities))
-    };
+    let stands_in =
+        |cities: &[&str]| cities.len() == sites.len() && sites.iter().all(|site| is_in(site, cities));
     PLACES.iter().position(|(_, cities)| stands_in(cities))
 }
 
 fn places(scenario: &Scenario) -> String {
-    let names: Vec<String> = scenario.sites.iter().map(|site| site.name.clone()).collect();
+    let names: Vec<String> = with_machines(scenario).iter().map(|site| site.name.clone()).collect();
     match known_places(scenario) {
         Some(place) => PLACES[place].0.to_owned(),
         None if names.len() > NAMED => texts::in_many_cities(number(names.len()).to_lowercase()),

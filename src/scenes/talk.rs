@@ -216,7 +216,12 @@ impl<'a> Talk<'a> {
         let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));
         // It tries every setting before it leaves the scene.
         let button = main.filter(|main| main.press != Press::Next).or(untried).or(main);
-        let cue = if matches!(self.on().cue, Cue::Spend(_)) { Press::Spend } else { Press::Go };
+        let cue = match &self.on().cue {
+            Cue::Spend(_) => Press::Spend,
+            // Nothing happens unless a seat is picked.
+            Cue::Bet(answers) if answers.iter().all(|answer| answer.seat.is_some()) => Press::Answer(0),
+            _ => Press::Go,
+        };
         button.map(|button| button.press).or(self.waits.then_some(cue))
     }
 

@@ -67,6 +67,17 @@ fn a_clicker_alone_leads_through_every_scene() {
     }
 }
 
+#[test]
+fn a_clicker_picks_a_seat_where_the_story_needs_one() {
+    let mut player =
+        Player::new(scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"), &ALL);
+    while !player.sentence().starts_with("Tap a free seat") {
+        player.onward().into_iter().for_each(|press| player.press(press));
+        player.tick(LOOK_S);
+    }
+    assert_eq!(player.onward(), Some(Press::Answer(0)));
+}
+
 /// Plays a scene to its end. Where there is a choice, `choice` says which; `look` is called all the time.
 fn play(scene: &Rc<Scene>, choice: usize, mut look: impl FnMut(&Player)) -> Player {
     let mut player = Player::new(Rc::clone(scene), &ALL);

@@ -123,6 +123,7 @@ test('pages without a stage, the card and the help: as before, and readable in b
     assert.deepEqual(await accessibilityProblems(page), [], 'share');
     await assertLooksAsBefore(page, `page-${colorScheme}-share`);
     await page.keyboard.press('Escape');
+    await page.locator('.share').waitFor({ state: 'detached' });
     await page.evaluate(() => document.activeElement.blur());
     await page.keyboard.press('?');
     await page.locator('dialog[open]').waitFor();

@@ -116,7 +116,8 @@ impl Mark {
         solves(&self.judged)
     }
 
-    fn reached(&self) -> usize {
+    /// How many goals.
+    pub fn reached(&self) -> usize {
         self.judged.iter().flatten().filter(|goal| goal.holds).count()
     }
 

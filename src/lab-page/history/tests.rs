@@ -50,7 +50,9 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     workers.take(lab.does(To::Page, &|lab| lab.take_history("shop.csv", Ok(table.to_owned()))));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
-    assert!(html.contains("Which column of shop.csv is which?") && !html.contains("Reading and checking"));
+    assert!(
+        html.contains("What does each column of shop.csv hold?") && !html.contains("Reading and checking")
+    );
     let chosen = |html: &str, name: &str| {
         let field = html.split_once(&format!("data-control=\"column-{name}\"")).expect("it is asked for").1;
         let field = field.split_once("</select>").expect("a list").0;
@@ -74,7 +76,7 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert_eq!(values(&html, "data-state")[0], "broken");
-    assert!(html.contains("2 operations by 2 sessions on 1 key") && !html.contains("Which column"));
+    assert!(html.contains("2 operations by 2 sessions on 1 key") && !html.contains("each column"));
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
                 { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, live)) }
                 if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, live.press(|lab| lab.change_terms(&|terms| terms.goals.push(Goal::default())))) } }
             </details>
-            { guesses(lab.work().homework.pile(Pile::Guesses), live) }
+            { guesses(lab.work().homework.pile(Pile::Guesses), wanted.len(), live) }
             { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.task_address(), live) }
             if let Some(warning) = only_here(&lab.task_address()) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
@@ -89,14 +89,14 @@ fn open(mark: &Mark, live: &Live) -> Html {
     }
 }
 
-fn guesses(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
+fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, live: &Live) -> Html {
     // Students can open this panel too, so it shows no solution.
     let (guessed, searched) = marks.split_at(marks.len().min(*of));
     let says = match guessed.iter().filter(|mark| mark.is_solved()).count() {
         solved @ 1.. => texts::guesses_solve(solved, guessed.len()),
-        0 if searched.iter().any(Mark::is_solved) => texts::search_solves(of, searched.len()),
+        0 if searched.iter().any(Mark::is_solved) => texts::search_solves(of),
         0 if marks.len() < TRIES.into() => texts::no_solution_yet(marks.len()),
-        0 => texts::solve_it_first(TRIES),
+        0 => texts::solve_it_first(TRIES, marks.iter().map(Mark::reached).max().unwrap_or(0), goals),
     };
     html! {
         <p data-guessed={guessed.len().to_string()}>

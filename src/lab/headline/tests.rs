@@ -109,3 +109,10 @@ fn no_word_gets_around_a_lock() {
         assert!(*lab.run.session.scenario() == locked, "{word:?}");
     }
 }
+
+#[test]
+fn a_site_without_machines_is_not_where_the_machines_are() {
+    let mut scenario = layouts::dealt("raft", layouts::THREE_CONTINENTS, 3);
+    scenario.relocate(NodeId(0).into(), netsplit_sim::ids::SiteId(1));
+    assert_eq!((scenario.sites.len(), places(&scenario).as_str()), (3, "in London and Tokyo"));
+}
