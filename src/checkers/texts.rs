@@ -10,8 +10,8 @@ texts! {
     LINEARIZABLE_MEANS = "The cluster behaves as if there were one copy of the data. Every operation takes effect at one \
         instant between its call and its answer, so once a write is acknowledged, nobody reads anything older.";
     SEQUENTIAL = "Sequential";
-    SEQUENTIAL_MEANS = "Everybody agrees on one order of all operations, and it keeps the order of each session. But it may \
-        lag behind real time: you may read what was replaced long ago.";
+    SEQUENTIAL_MEANS = "Everybody agrees on one order of all operations, in which each session’s own stay in sequence. But reads can \
+        be stale: you may see a value that was overwritten long ago.";
     CAUSAL_MEMORY = "Causal memory";
     CAUSAL_MEMORY_MEANS = "Nobody sees an effect without its cause, and each session sees all writes in one order that never changes. Two sessions may order concurrent writes differently, and may never agree.";
     CAUSAL_CONVERGENCE = "Causal convergence";
@@ -35,7 +35,8 @@ texts! {
     MONOTONIC_READS = "Monotonic reads";
     MONOTONIC_READS_MEANS = "Once you have read something, it won’t disappear. Reload the page, and you’ll never see an older version.";
     MONOTONIC_WRITES = "Monotonic writes";
-    MONOTONIC_WRITES_MEANS = "If you’ve seen one of my writes, you also see the ones I made before it. Nobody finds a link while the page behind it is still missing.";
+    MONOTONIC_WRITES_MEANS = "If you’ve seen one of my writes, you also see the ones I made before it. If I write a page and then link \
+        to it, nobody sees the link before the page.";
     WRITES_FOLLOW_READS = "Writes follow reads";
     WRITES_FOLLOW_READS_MEANS = "If you have seen my write, you also see what I had read before I made it. Nobody reads the \
         answer without the question.";

@@ -12,7 +12,9 @@ texts! {
     PBS_PROTOCOL_ABOUT = "These are the same figures, measured on the leaderless store itself, with the paper’s message delays. Each trial is one write, and one read that begins when the write is acknowledged. If they agree with the model’s figures, the model describes the protocol, and the protocol does what it should.";
     PBS_SOURCE = "Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB 2012";
     K_STALENESS = "How many versions behind";
-    K_STALENESS_ABOUT = "If each write and read reaches only a random quorum, a read misses the latest write with a fixed probability p, and misses all of the last k writes with probability p to the power of k. This is measured with the leaderless store: for each operation, the links to all nodes outside its quorum are cut.";
+    K_STALENESS_ABOUT = "Suppose that each operation reaches only a random quorum. If a read misses the latest write with probability \
+        p, it misses every one of the last k writes with probability p to the power of k. This is measured with the leaderless store: \
+        for each operation, the links to all nodes outside its quorum are cut.";
     K_STALENESS_SOURCE = "Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB \
         2012, section 3";
     NINES = "What the nines mean in a year";
@@ -22,11 +24,13 @@ texts! {
     K_OF_N_ABOUT = "There is a quorum as long as enough nodes are up, no matter which ones. The probability of having one is the tail of a binomial distribution. We measure this probability on the leaderless store: its nodes crash and restart at random while a client tries one node after another.";
     K_OF_N_SOURCE = "The binomial distribution";
     TAIL = "The tail at scale";
-    TAIL_ABOUT = "A request that needs an answer from every node is as slow as the slowest of them. What is rare on one node is \
-        common when many are asked.";
+    TAIL_ABOUT = "A request that needs an answer from every node is as slow as the slowest of them. A delay that is rare on one node \
+        becomes common when you ask many nodes.";
     TAIL_SOURCE = "Dean and Barroso, The Tail at Scale, CACM 2013";
     DATACENTRE = "The data centre as a computer";
-    DATACENTRE_ABOUT = "A job computes for 1 ms and needs data from all nodes equally. A local access takes 100 ns, and a remote one takes 100 µs. In a large cluster nearly all the data is already remote, so adding more nodes hardly slows the job down. In the cluster measured here, all times are scaled up a thousandfold.";
+    DATACENTRE_ABOUT = "A job computes for 1 ms and reads the same amount of data from every node. A local access takes 100 ns, and a \
+        remote one takes 100 µs. In a large cluster nearly all the data is already remote, so adding more nodes hardly slows the job \
+        down. In the cluster measured here, each of these times is 1,000 times longer.";
     DATACENTRE_SOURCE = "Barroso, Clidaras and Hölzle, The Datacenter as a Computer, 2nd edition 2013, figure 3.2";
     PARTITIONING = "Spreading keys over nodes";
     PARTITIONING_ABOUT = "These figures show how evenly each scheme spreads the keys, and how many keys move when a node joins or leaves. Hashing is effectively random, so they are measured over many rings or sets of keys.";
@@ -39,20 +43,22 @@ texts! {
     BATCHING_ABOUT = "A message costs the node 1 ms, and each operation in it another 0.02 ms, so a batch spreads that 1 ms over many operations. But a batch takes time to fill: throughput is paid for with latency.";
     BATCHING_SOURCE = "The model itself: b / (1 + 0.02 b) operations per millisecond, a wait of (b - 1) / 2 gaps";
     ELECTIONS = "Who stands for election first";
-    ELECTIONS_ABOUT = "Raft's servers wait a random time before they stand for election. The more servers, the sooner the first one stands. The longer a message takes, the more likely it is that others stand before they hear from the first candidate, which can leave nobody with a majority.";
+    ELECTIONS_ABOUT = "Raft's servers wait a random time before they start an election. The more servers there are, the sooner one of \
+        them does. With slower messages, others may become candidates before they hear from the first, which can split the vote.";
     ELECTIONS_SOURCE = "Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 9";
 
     // Each figure, and why it may differ.
     setting(store, r, w) = "{store}, R = {r}, W = {w}";
     reads_current(setting, ms) = "{setting}: reads current {ms} ms after the acknowledgement";
-    YMMR_SHAPE = "The shape is 3.5 here, as in the paper’s simulator. The paper itself says 3.35.";
+    YMMR_SHAPE = "The shape parameter is 3.5 here, as in the authors’ simulator, although their text says 3.35.";
     latency(setting, kind) = "{setting}: {kind}, p99.9 in ms";
     ONE_PERCENT_LOW = "Running the model for 200 million trials gives 32.94, so the published number is 1 % too low.";
     YMMR_AS_PRINTED = "YMMR with the shape 3.35, R = 1, W = 1: reads current 0 ms after the acknowledgement";
-    MISPRINT = "With the shape parameter as published, the result is too far off to be down to chance, so it must be a misprint.";
+    MISPRINT = "The published shape parameter must be a misprint: its result is further off than chance can explain.";
     STALE_WHERE_QUORUMS_MEET = "stale reads with R + W > N, in all of these stores, at any time";
     quantile(store) = "{store}, R = 1, W = 1: t in ms at which 99.9 % of reads are current";
-    FIRST_CROSSING = "The paper's number is too low. They tried one value after another and took the first at which 50,000 trials happened to give 99.9 %. The next line does what the paper did.";
+    FIRST_CROSSING = "The paper's number is too low. Its authors tried one value after another, and stopped as soon as 50,000 trials \
+        happened to give 99.9 %. The next line does what the paper did.";
     first_found(store) = "{store}, R = 1, W = 1: mean t in ms at which a sweep first finds 99.9 %";
     sweeps(step) = "200 sweeps in steps of {step} ms, with 50,000 trials in each step; the paper ran one such sweep.";
     BY_THE_MODEL = "This number isn’t in the paper; it comes from the model.";
@@ -66,11 +72,11 @@ texts! {
     k_of_n_up(k, n, p) = "{k} of {n} nodes up, each with probability {p}, by the formula";
     served_by_k_of_n(k, n, p) = "operations served by {k} of {n} replicas, each up with probability {p}";
     BOTH_NEEDED = "Two nodes are worse than one if both have to be up.";
-    MOSTLY_DOWN = "If each node is down more often than up, a majority is worse than one node.";
+    MOSTLY_DOWN = "If each node is down more than half the time, a majority is available less often than a single node.";
     first_candidate(live) = "mean share of the spread that has passed when the first of {live} servers stands for election";
     split_votes(live, servers, latency) = "split votes, {live} of {servers} servers up, one-way latency {latency} % of the spread";
     response_time(load) = "response time as a multiple of the work, at {load} % load";
-    LONG_MEMORY = "The busier a node is, the more slowly its queue changes, so it takes more operations to measure a mean.";
+    LONG_MEMORY = "On a busier node, long queues take longer to clear, so a reliable average needs more operations.";
     batch_throughput(batch) = "most operations per millisecond, batches of {batch}";
     batch_wait(batch) = "added wait in ms, batches of {batch}, 20 arrivals in a millisecond";
     keys_moved(scheme) = "{scheme}: keys on a different node after a fifth node joined under load";
@@ -151,15 +157,15 @@ texts! {
     not_allowed(part) = "The task doesn’t allow changing {part}.";
     cant_be_replayed(why) = "Can’t be replayed: {why}.";
     bad_goal(number, why) = "Goal {number} can’t be read: {why}.";
-    TOO_BUSY = "This cluster is too busy to be judged: use fewer machines or requests.";
+    TOO_BUSY = "Too much happens in this cluster to judge it. Use fewer machines or requests.";
     NO_ANSWER_AT_ALL = "no request was answered";
     measure_is(measure, value) = "{measure} is {value}";
     not_measured(measure) = "nothing was measured for {measure}";
     without(lost, measured) = "without {lost}, {measured}";
     machines_in(count, site) = "{count} in {site}";
     MACHINE = "machine";
-    NO_TOKENS = "There is no answer in this text. Each begins with “netsplit:”.";
-    EDITED = "This token was edited or cut short: its check letters don’t fit its name and run.";
+    NO_TOKENS = "No answers were found in this text. An answer begins with “netsplit:”.";
+    EDITED = "This token was edited or cut short: its check letters don’t match its name and run.";
 }
 
 pub(crate) const PARTS: [&str; 5] =

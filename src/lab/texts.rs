@@ -26,7 +26,7 @@ texts! {
     STEP = "step";
     and_more(count) = " and {count} more";
     NOT_SHARDED_NOW = "Every node has all keys now";
-    sharded_now(scheme) = "Now sharded: {scheme}. The run was changed from the start.";
+    sharded_now(scheme) = "Now sharded: {scheme}. The change applies from the beginning of the run.";
     more_keys_now(keys) = " It has {keys} keys now, so that there is something to shard.";
 
     // Playing
@@ -101,9 +101,12 @@ texts! {
     // Links that are opened
     link_unreadable(problem) = "This link can’t be opened: {problem}. You still see the run that was here before.";
     SAME_RUN = "This is exactly the run that was shared.";
-    other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs part ways some time before {there}. Nodes, faults and workload are those of the link, so this is what your version makes of them. To see the original, open the link on the page it came from.";
+    other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; \
+        here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs \
+        diverge before {there}. You are seeing the same nodes, faults and workload, played by your version. To see the original, open \
+        the link on the page it came from.";
     cant_compare(there, here) = "This run can’t be compared with the shared one: that one runs until {there}, but this recording hit its limit at {here}. You are still seeing the scenario from the link, run by this version of Netsplit.";
-    ONLY_HERE = "This address works only on this computer. To hand it out, open Netsplit from a web server first.";
+    ONLY_HERE = "This address works only on this computer. To hand it out, put Netsplit on a web server (see its README) and share from there.";
     no_hash(here) = "Opened at {here}. The link has no hash, so this run can’t be compared with the one that was \
         shared.";
     MORE_PROBLEMS = " There are more problems like this.";
@@ -146,7 +149,7 @@ texts! {
     comparison_ended(side) = "The comparison has ended, leaving only {side}. To return to it, press your browser’s Back button.";
     now_shows(side) = "Controls and panels now show {side}";
     no_such_command(protocol, command) = "{protocol} has no command “{command}”";
-    only_done_in(side, other, problem) = "Done in {side} only. In {other}: {problem}.";
+    only_done_in(side, other, problem) = "This worked only in {side}. It failed in {other}: {problem}.";
     record_is_full_of(side) = "The recording of {side} has reached its size limit, so both runs end here. Go back in time or start again.";
     comparison_unreadable(side, problem) = "This comparison can’t be opened, because the link for {side} is broken: {problem}. Nothing was changed.";
     shared_at(side, there, here) = "{side} was shared at {there}, but is shown at {here}";

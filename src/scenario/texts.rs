@@ -180,7 +180,8 @@ texts! {
 texts! {
     ANOTHER = "another";
     more_than(count) = "more than {count}";
-    no_majority(needed, members, reached) = "Nobody can lead: a leader needs {needed} of the {members} members, and no node can contact {reached}.";
+    no_majority(needed, members, reached) = "Nobody can lead: a leader needs {needed} of the {members} members, and no node can \
+        contact {reached} of them.";
     old_log(node, newer) = "Nobody can lead: {node} reaches a majority, but its log is older than {newer}’s.";
     leads_no_majority(leader) = "{leader} still leads, but it no longer has a majority. It does not step down, and as long as the others hear it they elect nobody else.";
     cut_off(leader) = "{leader} is cut off. The others can elect a new leader.";
@@ -203,11 +204,11 @@ texts! {
 texts! {
     NO_PROMISE = "no promise";
     SOME_PROMISES = "some promises";
-    LAST_WRITER_WINS = "Not promised: if two writes happen at the same time, one is silently dropped.";
+    LAST_WRITER_WINS = "Not promised. If two writes happen at the same time, one is silently dropped.";
     CACHED = "Not promised, because a client serves reads from its cache.";
     PROMISED = "Promised by this protocol.";
-    PROMISED_AT_A_SITE = "Promised only to clients that stay at one site: writes made elsewhere may not have arrived yet.";
-    WANDERS = "Promised only to clients that stick to one site. Here, some may use several.";
+    PROMISED_AT_A_SITE = "Promised only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
+    WANDERS = "Promised only to clients that stick to one site. Here, some clients might use more than one.";
     NOT_PROMISED = "Not promised with these settings.";
 }
 

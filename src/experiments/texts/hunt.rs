@@ -20,7 +20,7 @@ texts! {
 
     RUN = "run";
     held(runs) = "It held in {runs}.";
-    CANT_TELL = "The hunt can’t tell: no run had a clear result.";
+    CANT_TELL = "The hunt was inconclusive: no run had a clear result.";
     bound(runs) = "That is no proof. With 95 % confidence, fewer than 1 in {runs} runs like these would break it.";
     undecided(runs) = "Not counted: {runs} with no clear result.";
     tried(faults) = "Tried: {faults}.";

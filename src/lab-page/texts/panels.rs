@@ -5,14 +5,17 @@ use netsplit_texts::texts;
 /// What a panel or a view is called on its tab, its heading, and what it is for.
 pub(crate) type TabTexts = [&'static str; 3];
 
-pub(crate) const CLIENTS_TAB: TabTexts =
-    ["Clients", "What the clients saw", "How long each answer took, whether it was right, and every figure."];
+pub(crate) const CLIENTS_TAB: TabTexts = [
+    "Clients",
+    "What the clients saw",
+    "How long each answer took and whether it was right, with all the numbers.",
+];
 pub(crate) const INSIDE_TAB: TabTexts =
     ["Inside", "What is inside", "What a node holds and believes, and the messages on their way."];
 pub(crate) const SPLIT_TAB: TabTexts =
     ["Data", "How the data is split", "Which node has which shard. Drag a shard to move it."];
 pub(crate) const MODELS_TAB: TabTexts =
-    ["Models", "Consistency models", "Which of them this run kept, from the strongest to the weakest."];
+    ["Models", "Consistency models", "The models that held in this run, from the strongest to the weakest."];
 pub(crate) const TASK_TAB: TabTexts =
     ["Task", "Set and mark the task", "Its goals, its link, and the answers of your class."];
 pub(crate) const HUNT_TAB: TabTexts =
@@ -398,7 +401,7 @@ texts! {
     NOT_ITS_KEY = "not its key";
     NO_CONFLICTS = "No entries conflict.";
     logs_part(index, entries) = "The logs diverge at {index}: {entries} in conflict.";
-    logs_thrown_away(index, entries) = "The logs differ from {index} on: {entries} will be thrown away.";
+    logs_thrown_away(index, entries) = "The logs diverge at {index}: {entries} will be thrown away.";
     FOLLOW_THE_RUN = "Follow the run";
     log_state(committed, applied) = "committed {committed}, applied {applied}";
     IN_A_SNAPSHOT = "in a snapshot";
@@ -434,7 +437,7 @@ texts! {
 
     // Bookmarks and branches.
     BOOKMARKS = "Bookmarks";
-    BOOKMARKS_SAY = "Captioned moments. The run’s link includes them.";
+    BOOKMARKS_SAY = "Moments that you gave a caption. The link to this run includes them.";
     at_moment(time) = "At {time}: ";
     WHAT_TO_SEE = "What is there to see?";
     KEEP = "Keep";

@@ -264,7 +264,7 @@ fn what_only_one_side_can_do_is_done_there_and_said() {
     lab.does(To::Shown, &|lab| lab.act_by_menu(Action::Crash(NodeId(2))));
     assert_eq!(steps(&mut lab), [start[0] + 1, start[1]]);
     let notice = lab.page.notices.last().expect("it is said").text.clone();
-    assert!(notice.starts_with("Done in A only. In B:"), "{notice}");
+    assert!(notice.starts_with("This worked only in A. It failed in B:"), "{notice}");
     // Each run has its own messages.
     settle(&mut lab);
     for _ in 0..200 {

@@ -35,7 +35,7 @@ texts! {
     have_bought(names, seat) = "{names} were each sold {seat}.";
     waits(name) = "{name} is waiting for an answer.";
     got_no_ticket(name) = "{name} got no ticket: the shop couldn’t confirm the sale.";
-    went_through(name) = "A shop has written down {name}’s name anyway. Not hearing back doesn’t mean that the sale failed.";
+    went_through(name) = "A shop has recorded the sale to {name} anyway. Not hearing back doesn’t mean that the sale failed.";
     SHOPS_DISAGREE = "Each shop has sold the same seat to a different buyer. Who keeps it once they compare their lists?";
     has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free. Let somebody buy it!";
     shops_agree(name) = "The shops agree: the seat is {name}’s.";

@@ -70,8 +70,8 @@ texts! {
     EXPECTED = "expected";
     LOAD = "load";
     load(load, from) = "Load, {load}: {from}.";
-    floor(ms, formula, stretch, base) = "Lower limit, {ms}: {formula}. That is the shortest way from a client to a \
-        node that it asks, at 200 km per ms, with path length × {stretch} and {base} of extra delay each way.";
+    floor(ms, formula, stretch, base) = "Lower limit, {ms}: {formula}. That is the shortest path from a client to its node, at 200 km \
+        per ms. The distance is multiplied by {stretch}, and {base} is added each way.";
     load_from(rate, work) = "{rate} operations per second × {work} of work each";
     load_shared(load, workers) = "{load}, shared by {workers} workers";
     queue(formula, name, load, from) = "{formula} ({name}); load {load} from {from}.";

@@ -77,7 +77,7 @@ texts! {
         from {endpoint} at {at}, after {took}.";
     had_enough(called, at, took) = "Called at {called}. It asked every node, and had enough answers at {at}, after {took}.";
     was_cached(called, client, age) = "Called at {called}. {client} didn’t contact any node: it answered from its cache, using a value it had received {age} earlier.";
-    gave_up(called, asked, at, took) = "Called at {called}. It asked {asked} first and gave up at {at}, after {took}.";
+    gave_up(called, asked, at, took) = "Called at {called}. The client asked {asked}, and gave up at {at}, after {took}.";
     unknown(first, rest) = "{first}{rest}. The client can’t know whether it took effect.";
     was_refused(why) = "It was refused: {why}. So it had no effect.";
     WAS_ACKNOWLEDGED = "It was acknowledged, so it took effect at some moment between the call and the answer.";
@@ -88,8 +88,8 @@ texts! {
     acknowledged_before(at, before) = "acknowledged at {at}, {before} before this call";
     acknowledged_after(at) = "acknowledged at {at}, after this call";
     NOT_ACKNOWLEDGED = "not acknowledged";
-    returned_write(value, writer, called, acknowledged) = "It returned {value}. {writer} called that write at \
-        {called}, and it was {acknowledged}.";
+    returned_write(value, writer, called, acknowledged) = "It returned {value}. {writer} began that write at {called}, and the write \
+        was {acknowledged}.";
     out_of_date(writer, value, at) = "That was out of date: {writer}’s newer write of {value} was acknowledged at {at}, before this read began.";
     reading(client) = "{client} reading";
     changing(client, call) = "{client} ({call})";
@@ -99,8 +99,7 @@ texts! {
 
     // The write that is pointed at
     OVERLAPPED = "They overlapped in time, and neither knew of the other.";
-    NOT_SEEN = "One ended before the other began, but the later writer had not seen the earlier write: to this \
-        replica they are concurrent.";
+    NOT_SEEN = "One write ended before the other began, but the second writer had not seen it, so this replica treats them as concurrent.";
     concurrent_write(write, why) = "Concurrent with it: {write} {why}";
     acknowledged_at(time) = "acknowledged at {time}";
     no_answer_by(time) = "without an answer by {time}";

@@ -42,7 +42,7 @@ texts! {
     MEDIAN = "Median jitter";
     MEDIAN_HELP = "Half of the random delays are longer.";
     SIGMA = "Spread";
-    SIGMA_HELP = "The larger it is, the longer the rare delays.";
+    SIGMA_HELP = "Higher values make the occasional long delays even longer.";
     USUAL = "Usual";
     USUAL_HELP = "The share of delays that are close to the shortest; the others form the tail.";
     USUAL_MINIMUM_HELP = "The shortest usual delay.";
@@ -61,7 +61,7 @@ texts! {
     INSIDE = "in the cluster";
     STANDING_BY = "standing by";
     PRICE = "Price";
-    PRICE_HELP = "What a node costs per hour, in any currency. The figures then show what operations cost.";
+    PRICE_HELP = "What a node costs per hour, in any currency. With it, you can see how much an operation costs.";
     HOLDS = "Holds";
     HOLDS_HELP = "The most keys that a node can hold. When it is full, clients can’t write new ones. 0: any number.";
     ANY_NUMBER = "= any number";
@@ -72,7 +72,7 @@ texts! {
     QUEUE = "Longest queue";
     QUEUE_HELP = "A node drops a client’s request if this many messages are already waiting. 0: any number may wait.";
     SHED = "Shed load after";
-    SHED_HELP = "A node drops a client’s request if the first message in line has waited longer than this. 0: never.";
+    SHED_HELP = "A node drops clients’ requests while the oldest message in its queue has waited longer than this. At 0 it never does.";
     NO_LIMIT = "= no limit";
     NEVER = "= never";
     FSYNC = "Disk flush";
@@ -98,7 +98,7 @@ texts! {
     BATCH = "Send together";
     BATCH_HELP = "How many operations for the same node are batched into one message. A batch costs the node no more than a single operation.";
     LINGER = "Wait for others";
-    LINGER_HELP = "The longest that an operation is held back so that it can be sent with others.";
+    LINGER_HELP = "How long an operation may wait to be sent together with others.";
     CACHE = "Cache answers";
     CACHE_HELP = "How long it serves a key from its cache before fetching it again. 0 turns the cache off.";
     TIMEOUT = "Timeout";
@@ -108,7 +108,7 @@ texts! {
     BACKOFF = "Backoff";
     BACKOFF_HELP = "How long it waits before the first retry. The wait doubles with each retry, up to 64 times the first wait.";
     BACKOFF_JITTER = "Jitter of the backoff";
-    BACKOFF_JITTER_HELP = "Each wait is shortened by a random amount, up to this share, so that clients don’t all retry at once.";
+    BACKOFF_JITTER_HELP = "Each wait is shortened by a random amount, up to this fraction of its length, so that clients don’t all retry at once.";
     BUDGET = "Retry budget";
     BUDGET_HELP = "The share of its operations that it may retry or hedge. It can bank up to ten unused retries. 0 means no limit.";
     BREAKER = "Circuit breaker";
@@ -128,7 +128,7 @@ texts! {
     CAS = "Compare-and-set";
     CAS_HELP = "How often it uses compare-and-set: a write that takes effect only if nobody has changed the value meanwhile.";
     ADDITIONS = "Additions";
-    ADDITIONS_HELP = "How often it adds 1 to the number that a key holds.";
+    ADDITIONS_HELP = "How often it adds 1 to a key’s value.";
     INSERTIONS = "Insertions";
     INSERTIONS_HELP = "How often it adds a new element to a key’s set.";
     REMOVALS = "Removals";
