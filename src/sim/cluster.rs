@@ -324,7 +324,6 @@ impl Cluster {
         self.idle.truncate(checkpoint.idle);
     }
 
-    #[inline(always)]
     fn record(&mut self, cause: EventId, kind: EventKind) -> EventId {
         let event = Event { at: self.state.now, cause, kind };
         event.hash(&mut self.state.digest);

@@ -149,7 +149,6 @@ impl PartialEq for Scheduled {
 impl Eq for Scheduled {}
 
 impl Queue {
-    #[inline(always)]
     pub(crate) fn push(&mut self, at: Time, due: Due) {
         let scheduled = Scheduled { at, number: self.scheduled, due };
         self.scheduled += 1;
