@@ -136,10 +136,13 @@ test('the smallest drawings of the theatre have large letters on the wall, and a
       await theatre.waitForSelector('[data-through], .row button, .stage [role=button]', { state: 'attached' });
       assert.deepEqual(await illegible(theatre), [], scene);
       if (await theatre.locator('[data-through]').count()) break;
+      // Past the lab, where one press too many would lead to the next scene.
+      await theatre.locator('body').dispatchEvent('keydown', { key: 'PageDown' });
+    }
+    while (scene !== scenes.at(-1) && (await page.locator(`iframe[src$="${scene}"]`).count())) {
       await page.keyboard.press('PageDown');
       await settled(page);
     }
-    await page.keyboard.press('PageDown');
   }
   assertClean(page);
   await closePage(page);
