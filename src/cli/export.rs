@@ -2,9 +2,10 @@
 
 use netsplit_checkers::Observations;
 use netsplit_checkers::formats::{self, Format};
+use netsplit_experiments::files;
+use netsplit_scenario::Session;
 use netsplit_scenario::metrics::Series;
 use netsplit_scenario::problem::one_of;
-use netsplit_scenario::{Session, shiviz};
 use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
@@ -15,11 +16,8 @@ use crate::reply::{Reply, did_you_mean, sentences};
 pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let source = &options.source;
     let shared = open(source, read)?;
-    let mut session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
-    // A log for ShiViz needs every message.
-    if options.format != SHIVIZ {
-        session = session.long();
-    }
+    let session = Session::new(shared.scenario).map_err(|problems| sentences(source, &problems))?;
+    let mut session = files::session_for(&options.format, session);
     session.seek(options.until.unwrap_or(shared.until), u64::MAX);
     let format = match options.format.as_str() {
         other @ (CSV | SHIVIZ) if options.key.is_some() => {
@@ -28,7 +26,11 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
         CSV => {
             return Ok(Reply::good(session.metrics().csv(Series::Operations, Time::ZERO, Time::MAX)));
         }
-        SHIVIZ => return Ok(Reply::good(shiviz::log(&session))),
+        SHIVIZ => {
+            let log = files::write(&mut session, SHIVIZ)?;
+            let error = log.left_out.lines().map(|note| format!("{source}: {note}\n")).collect();
+            return Ok(Reply { error, ..Reply::good(log.text) });
+        }
         history => Format::find(history).expect("the arguments take no other"),
     };
     let observations = Observations::from_history(session.machine().history());

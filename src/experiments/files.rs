@@ -126,6 +126,11 @@ pub fn forms() -> Vec<(&'static str, &'static str)> {
     histories.chain([(SHIVIZ, texts::SHIVIZ)]).collect()
 }
 
+/// A session that gets as far as this form allows: a log for ShiViz needs every message.
+pub fn session_for(form: &str, session: Session) -> Session {
+    if form == SHIVIZ { session } else { session.long() }
+}
+
 pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
     if form == RUN {
         let text = crate::run_file::write(session);

@@ -205,11 +205,11 @@ impl Bench {
             Task::Measure { group, effort } => Doing::Measure(group, effort),
             Task::Judge { link, until_ns } => Doing::Judge { link, until: Time(until_ns) },
             Task::Export { link, until_ns, format } => match begin(&link) {
-                Ok(session) => {
-                    // A log for ShiViz needs every message.
-                    let session = if format == files::SHIVIZ { session } else { session.long() };
-                    Doing::Export { session: Box::new(session), until: Time(until_ns), format }
-                }
+                Ok(session) => Doing::Export {
+                    session: files::session_for(&format, session).into(),
+                    until: Time(until_ns),
+                    format,
+                },
                 Err(problem) => Doing::Fail(problem),
             },
             Task::Open { name, text, initial, columns } => Doing::Open { name, text, initial, columns },

@@ -34,14 +34,14 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
         "y" => does(Lab::redo),
         _ => None,
     });
-    if tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox")) {
+    let is_field = tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox"));
+    // A field that is only there to be copied has no use for Escape.
+    let escapes = event.key() == "Escape" && on.as_ref().is_some_and(|on| on.has_attribute("readonly"));
+    if is_field && !escapes {
         // A field keeps the focus after it has changed the run. Only words that are still being typed are the field's to undo.
         let is_settled = on
             .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
-        // The card for sharing opens with the focus in its link.
-        let closes =
-            key.find(|sign| does(Lab::close_share).filter(|_| sign == "Escape" && lab.share().is_some()));
-        return command.filter(|_| is_settled).or(closes);
+        return command.filter(|_| is_settled);
     }
     if command.is_some() || lab.page().help {
         return command;

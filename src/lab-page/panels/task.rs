@@ -47,7 +47,7 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             </details>
             { guesses(lab.work().homework.pile(Pile::Guesses), wanted.len(), live) }
             { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.task_address(), live) }
-            if let Some(warning) = only_here(&lab.task_address()) { <p class="small">{ warning }</p> }
+            if let Some(warning) = only_here(&lab.page().base) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
                 oninput={live.enter(|lab, text| lab.take_answers(&text))} />

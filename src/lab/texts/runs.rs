@@ -143,7 +143,7 @@ texts! {
     PLAY_THE_RUN = "Nothing has happened yet. Play the run.";
     MORE_MESSAGE = "more message";
     not_drawn(messages) = "{messages} not drawn: zoom in to see them all.";
-    messages_cleared(until) = "Messages before {until} were cleared to make room. Go back in time to see them again.";
+    messages_cleared(until) = "Most messages before {until} were cleared to make room. Move the time slider back to see them again.";
     AFTER_THE_PLAYHEAD = "The selected event comes after the playhead, so it is not in the record.";
     NOT_HANDLED_YET = "it has not been handled yet.";
     at(time, words) = "{time}: {words}.";
