@@ -26,6 +26,8 @@ NATIVE := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # The tests find these by their names.
 export NETSPLIT_CLI := $(NATIVE)/debug/netsplit
 export NETSPLIT_PROBE_WASM := $(CURDIR)/$(PROBE)
+# The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
+export PROPTEST_RNG_SEED ?= 1
 BINDGEN := $(NATIVE)/debug/netsplit-bindgen-tool
 CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features in-two --bin netsplit-cutter --
 

@@ -1,5 +1,6 @@
 //! The lattice of models: its arrows on random histories, and the small history of each model.
 
+use netsplit_sim::ids::Value;
 use proptest::prelude::*;
 
 use super::causal::{anything, short};
@@ -54,24 +55,44 @@ proptest! {
 
     #[test]
     fn an_unknown_outcome_is_never_treated_as_failed(seed: u64, count in 3..10usize) {
-        // What holds goes on to hold when somebody no longer knows what became of his write: it may have
-        // taken effect, and that is all that was needed.
-        let seen = anything(&mut Numbers(seed), count, 6);
-        for index in 0..seen.operations.len() {
-            if seen.operations[index].outcome != Outcome::Done {
-                continue;
-            }
-            let mut less = seen.clone();
-            less.operations[index].outcome = Outcome::Unknown;
-            for model in MODELS {
-                let (sure, unsure) = (judge(model.checker, &seen), judge(model.checker, &less));
-                prop_assert!(
-                    sure != Verdict::Holds || !matches!(unsure, Verdict::Broken(_)),
-                    "{} {} {:?}\n{}", model.checker, index, unsure, short(&seen)
-                );
-            }
+        doubt_breaks_nothing(&anything(&mut Numbers(seed), count, 6));
+    }
+}
+
+/// What holds still holds when a client no longer knows what became of its write: it may have taken effect, and that is all
+/// that was needed.
+fn doubt_breaks_nothing(seen: &Observations) {
+    let holds = |checker| judge(checker, seen) == Verdict::Holds;
+    for index in (0..seen.operations.len()).filter(|index| seen.operations[*index].outcome == Outcome::Done) {
+        let mut less = seen.clone();
+        less.operations[index].outcome = Outcome::Unknown;
+        for model in MODELS.iter().filter(|model| holds(model.checker)) {
+            // A stale read that no other session guarantee explains counts against writes follow reads. So the blame for one
+            // may move there: see the next test.
+            let may_take_the_blame = model.checker == "writes-follow-reads" && !holds("causal");
+            let unsure = judge(model.checker, &less);
+            assert!(
+                may_take_the_blame || !matches!(unsure, Verdict::Broken(_)),
+                "{} {index} {unsure:?}\n{}",
+                model.checker,
+                short(seen)
+            );
         }
     }
+}
+
+/// A client writes 4 and swaps it for 2, and another one reads 2 and then 4. If the write is in doubt, its session no longer
+/// puts it before the swap. Only what the swap found does.
+#[test]
+fn doubt_may_move_the_blame_for_a_stale_read() {
+    let mut seen = anything(&mut Numbers(5_429_542_903_096_995_649), 6, 6);
+    doubt_breaks_nothing(&seen);
+    let verdicts =
+        |seen: &Observations| ["monotonic-reads", "writes-follow-reads"].map(|name| judge(name, seen).name());
+    assert_eq!(verdicts(&seen), ["broken", "holds"]);
+    assert_eq!(seen.operations[2].call, Call::Write(Some(Value(4))));
+    seen.operations[2].outcome = Outcome::Unknown;
+    assert_eq!(verdicts(&seen), ["holds", "broken"]);
 }
 
 #[test]
