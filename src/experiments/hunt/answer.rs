@@ -107,7 +107,11 @@ fn words(session: &Session, step: &StepAction) -> String {
         StepAction::Do(Action::ReleaseMessage(id)) => texts::released(message(id)),
         StepAction::Do(Action::Partition(ref sides)) if sides.len() == 2 => {
             let side = |side: usize| {
-                sides[side].iter().map(|one| names.endpoint(*one)).collect::<Vec<_>>().join(texts::AND)
+                let all: Vec<_> = sides[side].iter().map(|one| names.endpoint(*one)).collect();
+                match all.split_last() {
+                    Some((last, others @ [_, ..])) => texts::and(others.join(", "), last),
+                    _ => all.concat(),
+                }
             };
             texts::cut_off(side(0), side(1))
         }

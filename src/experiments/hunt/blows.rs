@@ -1,6 +1,7 @@
 //! One run of a hunt. Its faults are planned as blows, such as "wait, and when a disk flushes, crash that node". They become
 //! steps with a time and a name only while the run plays, so they land where it hurts.
 
+mod planning;
 mod striking;
 
 use netsplit_checkers::Verdict;
@@ -14,10 +15,6 @@ use netsplit_sim::time::Span;
 use super::{Catch, Hunt, Means, Outcome};
 use striking::Striker;
 
-/// Most runs have few blows, so that most catches are small already.
-const BLOWS: [usize; 12] = [1, 2, 2, 3, 3, 4, 4, 5, 6, 8, 12, 16];
-/// This many blows may be repeated, up to [`MOST_BLOWS`].
-const MOTIF: usize = 4;
 pub(super) const MOST_BLOWS: usize = 40;
 /// Timers beyond this are housekeeping, and no hunt waits for them.
 const LONGEST: Span = Span::from_s(30);
@@ -32,6 +29,10 @@ pub(super) struct Blow {
     /// After that moment.
     late: Span,
     target: Target,
+    /// A cut leaves its node alone with its clients, in place of any cut before it.
+    isolates: bool,
+    /// The clients stop after it, since later writes would hide what it has left behind in the copies.
+    is_hushed: bool,
     /// Decides the details.
     dice: u64,
 }
@@ -45,8 +46,10 @@ enum Moment {
     Answer,
     /// A node waits for its disk.
     Flush,
-    /// Something rare happens, as in an election or a takeover; after letting this many such events pass.
+    /// Something rare happens, as in an election or a takeover; after letting this many kinds of such events pass.
     Stir(u8),
+    /// The same, but only a message to a single node counts: a vote, say, that its sender must not forget.
+    Word(u8),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,12 +62,30 @@ enum Target {
     Anybody,
 }
 
+impl Blow {
+    /// The repair of some earlier blow, after this long.
+    fn repair(wait: Span) -> Self {
+        Self {
+            means: None,
+            wait,
+            moment: Moment::Any,
+            late: Span::ZERO,
+            target: Target::Anybody,
+            isolates: false,
+            is_hushed: false,
+            dice: 0,
+        }
+    }
+}
+
 /// The times that matter in a cluster.
 pub(super) struct Tempo {
     /// The longest way of a message.
     way: Span,
     /// Timers, timeouts and pauses of clients; the longest last.
     spans: Vec<Span>,
+    /// Whether one leader follows another.
+    has_terms: bool,
 }
 
 impl Tempo {
@@ -90,7 +111,7 @@ impl Tempo {
         spans.push(way * 10);
         spans.sort_unstable();
         spans.dedup();
-        Self { way, spans }
+        Self { way, spans, has_terms: frame.nodes.iter().any(|node| node.replica.term.is_some()) }
     }
 
     pub(super) fn longest(&self) -> Span {
@@ -116,68 +137,9 @@ impl Hunt {
     /// The first run has no faults at all, since some promises need none to break.
     pub(super) fn attempt(&self, number: u32) -> Result<Catch, Outcome> {
         let random = &mut self.random(0, number);
-        // Each run takes only a few kinds, so that rare combinations get their turn (Groce et al., Swarm Testing, 2012).
-        let kinds: Vec<Means> = (0..=random.below(3)).map(|_| one_of(random, &self.means).0).collect();
-        let count = if number == 0 { 0 } else { one_of(random, &BLOWS) };
-        let blow = |place| {
-            let means = Some(one_of(random, &kinds)).filter(|_| place == 0 || random.below(3) > 0);
-            self.blow(means, random)
-        };
-        let mut blows: Vec<Blow> = (0..count).map(blow).collect();
-        // Some bugs need the same thing done to one leader after another.
-        if count <= MOTIF && random.below(3) == 0 {
-            blows.extend((0..random.below(3)).map(|_| self.blow(None, random)));
-            let again = blows.iter().cycle().take(if number == 0 { 0 } else { MOST_BLOWS });
-            blows = again
-                .map(|blow| Blow {
-                    dice: random.bits(),
-                    wait: random.span_between(Span::ZERO, blow.wait * 2),
-                    ..*blow
-                })
-                .collect();
-        }
+        let blows = if number == 0 { Vec::new() } else { self.plan(random) };
         let seed = if number.is_multiple_of(2) { self.start.seed } else { 1 + random.below(1_000) };
         self.play(&blows, seed, &self.promises, usize::MAX)
-    }
-
-    pub(super) fn blow(&self, means: Option<Means>, random: &mut Random) -> Blow {
-        let Tempo { way, spans } = &self.tempo;
-        let (long, dice) = (one_of(random, spans) * 2, random.bits());
-        if !self.quarry.aims {
-            let wait = random.span_between(Span::ZERO, self.tempo.longest() * 2);
-            return Blow {
-                means,
-                wait,
-                moment: Moment::Any,
-                late: Span::ZERO,
-                target: Target::Anybody,
-                dice,
-            };
-        }
-        let wait = one_of(random, &[Span::ZERO, *way * 2, long, long]);
-        let stir = Moment::Stir(random.below(8) as u8);
-        let late = one_of(random, &[Span::ZERO, Span::ZERO, Span(way.0 / 4), *way * 2]);
-        Blow {
-            means,
-            wait: random.span_between(Span::ZERO, wait),
-            moment: one_of(
-                random,
-                &[Moment::Any, Moment::Any, Moment::Write, Moment::Answer, Moment::Flush, stir, stir],
-            ),
-            late: random.span_between(Span::ZERO, late),
-            target: one_of(
-                random,
-                &[
-                    Target::Actor,
-                    Target::Actor,
-                    Target::Leader,
-                    Target::Leader,
-                    Target::Same,
-                    Target::Anybody,
-                ],
-            ),
-            dice,
-        }
     }
 
     /// Strikes the blows and waits; repairs all and waits; lets the clients stop and waits. It ends once a promise is
@@ -191,18 +153,19 @@ impl Hunt {
     ) -> Result<Catch, Outcome> {
         let mut start = Scenario { seed, ..self.start.clone() };
         let mut striker = Striker::new(self, self.begin(start.clone()).ok_or(Outcome::Undecided)?);
-        let (patience, dice) = (self.tempo.longest() * 3, blows.first().map_or(0, |first| first.dice));
-        // Every other run is at work before its first blow.
-        if dice & 1 == 1 {
-            striker.wait(self.tempo.longest());
+        let patience = self.tempo.longest() * 3;
+        // Copies are only compared at rest.
+        let rests = promises.contains(&Promise::Converges.checker());
+        for blow in blows {
+            striker.strike(blow);
+            if rests && blow.is_hushed {
+                striker.stop_clients(&mut start);
+            }
         }
-        blows.iter().for_each(|blow| striker.strike(blow));
         striker.wait(patience);
         let mut ended = self.judge(&mut striker.session, promises);
-        // Copies are only compared at rest. Writes after the repair would hide what it left undone.
-        let rests = promises.contains(&Promise::Converges.checker());
-        let rests_early = rests && dice & 2 == 2;
-        if ended.is_err() && rests_early {
+        // Writes after the repair would hide what it left undone.
+        if ended.is_err() && rests && blows.first().is_some_and(|first| first.dice & 1 == 1) {
             striker.stop_clients(&mut start);
         }
         if ended.is_err() && striker.repair_all(most) {

@@ -11,7 +11,7 @@ texts! {
     THEN = ", then ";
     the_hunt(done) = "The hunt {done}.";
     cut_off(some, others) = "cut {some} off from {others}";
-    AND = " and ";
+    and(others, last) = "{others} and {last}";
     dropped(message) = "dropped {message}";
     duplicated(message) = "duplicated {message}";
     held_back(message) = "held back {message}";

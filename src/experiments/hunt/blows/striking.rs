@@ -17,6 +17,9 @@ use netsplit_sim::trace::{EventKind, RESPONSE};
 use super::{Blow, Moment, Target, one_of};
 use crate::hunt::{EVENTS, Hunt, Means};
 
+/// A kind of event is a message's label, or this plus a note.
+const NOTES: usize = 256;
+
 pub(super) struct Striker<'a> {
     hunt: &'a Hunt,
     pub(super) session: Session,
@@ -26,7 +29,7 @@ pub(super) struct Striker<'a> {
     /// Who has suffered what, in order.
     victims: Vec<(Means, NodeId)>,
     /// How often each kind of message and each note has come, and in how many events.
-    seen: ([[u32; 256]; 2], usize),
+    seen: ([u32; 2 * NOTES], usize),
 }
 
 impl<'a> Striker<'a> {
@@ -37,7 +40,7 @@ impl<'a> Striker<'a> {
             steps: Vec::new(),
             repairs: Vec::new(),
             victims: Vec::new(),
-            seen: ([[0; 256]; 2], 0),
+            seen: ([0; 2 * NOTES], 0),
         }
     }
 
@@ -69,7 +72,7 @@ impl<'a> Striker<'a> {
         self.session.frame(&mut frame);
         let node = self.victim(means, blow.target, actor, &frame, random);
         let struck = match means {
-            Means::Fault(fault) => self.fault(fault, node, &frame, random),
+            Means::Fault(fault) => self.fault(fault, node, blow.isolates, &frame, random),
             Means::ByHand => self.by_hand(node, &frame, random).map(|action| (action, None)),
         };
         if let Some((action, repair)) = struck {
@@ -81,14 +84,7 @@ impl<'a> Striker<'a> {
 
     /// Returns whether there was something to repair, in no more than `most` steps in all.
     pub(super) fn repair_all(&mut self, most: usize) -> bool {
-        let blow = Blow {
-            means: None,
-            wait: self.hunt.tempo.longest(),
-            moment: Moment::Any,
-            late: Span::ZERO,
-            target: Target::Same,
-            dice: 0,
-        };
+        let blow = Blow::repair(self.hunt.tempo.longest());
         let repairs = std::mem::take(&mut self.repairs);
         let fits = !repairs.is_empty() && self.steps.len() + repairs.len() <= most;
         if fits {
@@ -120,9 +116,17 @@ impl<'a> Striker<'a> {
     fn watch_for(&mut self, moment: Moment) -> Option<NodeId> {
         let has_disks = self.session.scenario().nodes.iter().any(|node| node.fsync > Span::ZERO);
         let moment = if moment == Moment::Flush && !has_disks { Moment::Write } else { moment };
-        let mut passes = if let Moment::Stir(passes) = moment { passes } else { 0 };
+        let mut passed = Vec::new();
+        let mut first_after = |passes: u8, events: Vec<(usize, NodeId)>| {
+            events.into_iter().find_map(|(kind, node)| {
+                if !passed.contains(&kind) {
+                    passed.push(kind);
+                }
+                (passed.len() > usize::from(passes)).then_some(node)
+            })
+        };
         let end = self.session.now() + self.hunt.tempo.longest() * 2;
-        self.rare_actor();
+        self.rare_events();
         while moment != Moment::Any && self.events_left() > 0 && self.session.now() < end {
             let cluster = self.session.machine();
             let (events, steps) = (cluster.trace().len(), cluster.activity().nodes.end());
@@ -148,35 +152,38 @@ impl<'a> Striker<'a> {
                     .iter()
                     .find(|step| step.what == What::Flushing)
                     .map(|step| step.node),
-                Moment::Stir(_) => self.rare_actor(),
+                Moment::Stir(passes) => first_after(passes, self.rare_events()),
+                Moment::Word(passes) => {
+                    let mut rare = self.rare_events();
+                    rare.retain(|(kind, _)| *kind < NOTES);
+                    if rare.len() == 1 { first_after(passes, rare) } else { None }
+                }
             };
-            match actor {
-                Some(_) if passes > 0 => passes -= 1,
-                Some(actor) => return Some(actor),
-                None => {}
+            if actor.is_some() {
+                return actor;
             }
         }
         None
     }
 
-    /// Counts the new events, and says who did the last one of a rare kind.
-    fn rare_actor(&mut self) -> Option<NodeId> {
+    /// Counts the new events. Returns those of a rare kind: that kind, and who acted.
+    fn rare_events(&mut self) -> Vec<(usize, NodeId)> {
         let (trace, (counts, known)) = (self.session.machine().trace(), &mut self.seen);
-        let rare = (4 * self.session.scenario().nodes.len()).max(trace.len() / 200) as u32;
-        let mut actor = None;
+        let few = (4 * self.session.scenario().nodes.len()).max(trace.len() / 200) as u32;
+        let mut rare = Vec::new();
         for event in trace.since(*known) {
-            let (count, node) = match event.kind {
+            let (kind, node) = match event.kind {
                 EventKind::Sent { from, to, label, .. } if to.node().is_some() => {
-                    (&mut counts[0][usize::from(label)], from.node())
+                    (usize::from(label), from.node())
                 }
-                EventKind::Noted { node, note } => (&mut counts[1][usize::from(note)], Some(node)),
+                EventKind::Noted { node, note } => (NOTES + usize::from(note), Some(node)),
                 _ => continue,
             };
-            *count += 1;
-            actor = node.filter(|_| *count <= rare).or(actor);
+            counts[kind] += 1;
+            rare.extend(node.filter(|_| counts[kind] <= few).map(|node| (kind, node)));
         }
         *known = trace.len();
-        actor
+        rare
     }
 
     fn victim(
@@ -212,6 +219,7 @@ impl<'a> Striker<'a> {
         &self,
         fault: Fault,
         node: NodeId,
+        isolates: bool,
         frame: &Frame,
         random: &mut Random,
     ) -> Option<(Action, Option<Action>)> {
@@ -225,7 +233,8 @@ impl<'a> Striker<'a> {
             .collect();
         let message = (self.hunt.quarry.aims && !flying.is_empty() && random.below(2) == 0)
             .then(|| one_of(random, &flying));
-        let takes_site = !scenario.sites.is_empty()
+        let takes_site = !isolates
+            && !scenario.sites.is_empty()
             && self.most(Means::Fault(fault)) == usize::MAX
             && random.below(3) == 0;
         let site = SiteId(scenario.nodes[node.index()].region);
@@ -242,7 +251,7 @@ impl<'a> Striker<'a> {
                 (Action::Site(site, Together::Lose), Some(Action::Site(site, Together::BringBack)))
             }
             // Its clients still reach it.
-            (Fault::Cut, _) if !others.is_empty() && random.below(2) == 0 => {
+            (Fault::Cut, _) if !others.is_empty() && (isolates || random.below(2) == 0) => {
                 (Action::Partition(vec![vec![me], others]), Some(Action::HealAll))
             }
             _ => {
