@@ -40,8 +40,8 @@ NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1
 WASM_OPT := $(BINARYEN)/node_modules/.bin/wasm-opt --enable-bulk-memory --enable-sign-ext --enable-mutable-globals \
   --enable-nontrapping-float-to-int --enable-reference-types --enable-multivalue
 MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite
-# Only in the browser: the command line's checkers stay built for speed.
-SMALL := --config 'profile.release.package.netsplit-checkers.opt-level="s"'
+# Only in the browser: the command line stays built for speed.
+SMALL := $(foreach crate,protocols=s checkers=s scenario=z,--config 'profile.release.package.netsplit-$(subst =,.opt-level=",$(crate))"')
 STEP = @printf '\n== %s\n'
 
 .DEFAULT_GOAL := help
@@ -102,7 +102,7 @@ lint: $(NODE_MODULES) $(DENY) ## Check the code without running it, and what it 
 
 test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
-	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe $(ONLY)
+	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe --tests $(ONLY)
 
 RELEASE_TEST := tests/browser/release.test.mjs tests/browser/offline.test.mjs
 test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) ## Run the tests of the built site in Chromium
@@ -195,7 +195,7 @@ assets: $(NETSPLIT_CLI)
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
 	$(STEP) 'the tools (about a minute, once)'
-	@cargo build $(LOCKED) -p netsplit-bindgen-tool -p netsplit-cli
+	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(NETSPLIT_CLI)),,-p netsplit-cli)
 	@touch $@
 
 $(NETSPLIT_CLI): $(BELOW_THE_PAGE) | have-rust

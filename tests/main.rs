@@ -4,8 +4,6 @@ mod arrows;
 
 mod damaged;
 
-mod documents;
-
 mod goldens;
 
 mod gossip;

@@ -77,7 +77,7 @@ impl Page {
 }
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 fn pages() -> Vec<Page> {
@@ -87,15 +87,6 @@ fn pages() -> Vec<Page> {
     paths.extend(["README.md", "CONTRIBUTING.md"].map(|name| root().join(name)));
     paths.sort();
     paths.into_iter().map(Page::read).collect()
-}
-
-/// The folder of the command, built anew if it is older than the code.
-fn folder_of_the_command() -> PathBuf {
-    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().expect("it lies in the target folder");
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(root()).args(["build", "--quiet", "-p", "netsplit-cli", "--target-dir"]).arg(target);
-    assert!(cargo.status().expect("cargo runs").success());
-    target.join("debug")
 }
 
 #[test]
@@ -125,7 +116,7 @@ fn scenarios_are_accepted() {
 
 #[test]
 fn commands_run_as_printed() {
-    let commands = folder_of_the_command();
+    let commands = Path::new(env!("CARGO_BIN_EXE_netsplit")).parent().expect("it lies in a folder");
     let path = format!("{}:{}", commands.display(), std::env::var("PATH").unwrap_or_default());
     for page in pages() {
         let name = page.path.file_stem().expect("it has a name");
