@@ -173,7 +173,12 @@ export async function clickMessage(page, touch = false, tries = 3) {
   if (touch) await page.touchscreen.tap(x, y);
   else await page.mouse.click(x, y);
   const opened = page.locator('.menu [data-action="hold"]').waitFor({ timeout: tries > 1 ? 5_000 : 30_000 });
-  if (!(await opened.then(() => true, (error) => { if (tries === 1) throw error; }))) return clickMessage(page, touch, tries - 1);
+  if (!(await opened.then(() => true, (error) => { if (tries === 1) throw error; }))) {
+    // A press that misses the message may have cut its link.
+    await play(page, false);
+    if (await control(page, 'undo').isEnabled()) await control(page, 'undo').click();
+    return clickMessage(page, touch, tries - 1);
+  }
   const id = await page.locator('.menu').getAttribute('data-menu-of');
   return id.replace('message-', '');
 }
