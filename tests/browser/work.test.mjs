@@ -266,4 +266,10 @@ test('workers hunt down the run that the command line finds, and it opens at its
   await page.waitForSelector(`[data-run-hash="${hash}"]`);
   assertClean(page);
   await closePage(page);
+
+  const phone = await openPage(site.browser, `${site.url}#/lab/${found.link}`, { newcomer: true, viewport: { width: 390, height: 844 } });
+  await phone.getByText(/writes? lost$/).click();
+  const { x, width } = await phone.locator('.aftermath .menu').boundingBox();
+  assert.ok(x >= 0 && x + width <= 390, `the list of lost writes begins at ${x} px`);
+  await closePage(phone);
 });
