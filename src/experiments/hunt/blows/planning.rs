@@ -51,8 +51,7 @@ impl Hunt {
         blows
     }
 
-    /// Cuts off the leader, and then whoever takes over, so that each leaves something half done. Figure 8 of the Raft
-    /// paper is such a run.
+    /// Cuts off one leader after another, so that each leaves work half done (figure 8 of the Raft paper).
     fn moving_cut(&self, random: &mut Random) -> Option<Vec<Blow>> {
         let cut = self.allowed(Means::Fault(Fault::Cut))?;
         let mut blows = vec![self.at_leader(cut, random)];
