@@ -8,6 +8,7 @@
 use netsplit_experiments::knob::{knobs, turn};
 use netsplit_experiments::sweep::{Axis, Plan, Results, Sweep, measures};
 use netsplit_scenario::Scenario;
+use netsplit_sim::time::Time;
 use serde_json::{Value, json};
 
 use crate::arguments::{SweepOptions, spelled};
@@ -30,16 +31,6 @@ pub(crate) fn sweep(
         return Ok(Reply::good(choices(&scenario)));
     }
     let axes = axes.into_iter().map(|text| axis(text, &scenario)).collect::<Result<_, _>>()?;
-    let known = measures(&scenario);
-    for measure in &options.measure {
-        let is_known = known.iter().any(|(name, ..)| name == measure) || measure.starts_with("broken.");
-        if !is_known {
-            let near = did_you_mean(measure, known.iter().map(|(name, ..)| name.as_str()));
-            return Err(format!(
-                "there is no measure called {measure:?}; netsplit sweep FILE without --vary lists them{near}\n"
-            ));
-        }
-    }
     let plan = Plan {
         axes,
         seeds: options.seeds,
@@ -47,6 +38,7 @@ pub(crate) fn sweep(
         measures: options.measure.clone(),
     };
     let sweep = Sweep::new(scenario, plan).map_err(|problem| format!("{problem}\n"))?;
+    check_measures(&sweep)?;
     let results = play(&sweep, options.threads, watcher);
     let broken = broken(options, &sweep, &results);
     Ok(Reply::good(if options.json {
@@ -56,6 +48,25 @@ pub(crate) fn sweep(
     } else {
         as_table(&sweep, &results) + &as_commands(&sweep, &broken)
     }))
+}
+
+/// A name that a run lacks at its start is looked for at its end, with the first values and with the last.
+fn check_measures(sweep: &Sweep) -> Result<(), String> {
+    let until = Time(sweep.plan().until_ns);
+    let mut looks = [(0, Time::ZERO), (0, until), (sweep.cells() - 1, until)].into_iter();
+    let mut known = Vec::new();
+    for measure in &sweep.plan().measures {
+        while !known.contains(measure) {
+            let Some((cell, at)) = looks.next() else {
+                let near = did_you_mean(measure, known.iter().map(String::as_str));
+                return Err(format!(
+                    "there is no measure called {measure:?}; netsplit sweep FILE without --vary lists them{near}\n"
+                ));
+            };
+            known.extend(measures(&sweep.scenario_of(cell), at).into_iter().map(|(name, ..)| name));
+        }
+    }
+    Ok(())
 }
 
 struct Broken {
@@ -227,7 +238,9 @@ fn choices(scenario: &Scenario) -> String {
     });
     text.push_str(&table(&rows.collect::<Vec<_>>()));
     text.push_str("\nWhat can be measured (--measure NAME,NAME):\n");
-    let rows = measures(scenario).into_iter().map(|(name, title, unit)| vec![name, unit.to_owned(), title]);
+    let rows = measures(scenario, Time::ZERO)
+        .into_iter()
+        .map(|(name, title, unit)| vec![name, unit.to_owned(), title]);
     text.push_str(&table(&rows.collect::<Vec<_>>()));
     text
 }
@@ -312,6 +325,15 @@ name = \"c1\"
         assert_eq!(cells["cells"][1]["broke"], Value::Null);
         assert!(run("run a:b.toml --set acks=0..1").error.contains("expected one value, and found 2"));
         assert!(run("run a:b.toml --set axe=0").error.contains("nothing called \"axe\""));
+    }
+
+    #[test]
+    fn a_measure_may_appear_in_the_course_of_a_run() {
+        let line = "sweep a.toml --vary cache_ms=0,500 --measure read.c1.p50_ms,cached_reads --seeds 1 --until 2s --json";
+        let reply = run(line);
+        let cells: Value = serde_json::from_str(&reply.out).expect(&reply.error);
+        let mean = |cell: usize, name: &str| cells["cells"][cell]["measures"][name]["mean"].as_f64();
+        assert!(mean(0, "read.c1.p50_ms") > Some(0.0) && mean(1, "cached_reads") > Some(0.0), "{cells}");
     }
 
     #[test]

@@ -291,9 +291,11 @@ impl Results {
     }
 }
 
-/// What a reader may choose from: the measures that a run of this scenario has, with title, unit and meaning.
-pub fn measures(scenario: &Scenario) -> Vec<(String, String, &'static str)> {
+/// The measures that a run of this scenario has at a moment, with title and unit. Some appear only after their first event,
+/// such as a read from a cache.
+pub fn measures(scenario: &Scenario, at: Time) -> Vec<(String, String, &'static str)> {
     let Ok(mut session) = Session::new(scenario.clone()) else { return Vec::new() };
+    session.advance(at, u64::MAX);
     let mut measures: Vec<(String, String, &'static str)> = session
         .metrics()
         .list()

@@ -5,6 +5,7 @@ use crate::texts;
 use netsplit_experiments::knob::{self, Knob};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
 use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::time::Time;
 
 /// The most values of the second knob, because each has a line in the chart.
 const LINES: usize = 4;
@@ -61,7 +62,7 @@ impl Sweeping {
         }
         let is_first = self.of.replace(session.scenario().clone()).is_none();
         self.knobs = knob::knobs(session.scenario());
-        self.measures = sweep::measures(session.scenario());
+        self.measures = sweep::measures(session.scenario(), Time::ZERO);
         if is_first {
             let seconds = (session.horizon().as_ms() / 1_000.0).clamp(2.0, 20.0);
             self.seconds = libm::ceil(seconds).to_string();
