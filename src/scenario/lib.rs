@@ -6,7 +6,7 @@
 //! Reading order: [`model`] (the data), [`settings`] (each number's name, range and place), [`limits`], [`problem`],
 //! [`built`] (checks a scenario and builds the run), [`text`] (TOML), [`link`] (for the address bar), [`play`] (plays
 //! a scenario and records what is done to it), [`session`] (adds going back, undo, measures and verdicts),
-//! [`sharding`], [`metrics`] with [`distribution`], [`availability`] and [`queueing`], `texts` (what people read) and
+//! [`sharding`], [`metrics`] with [`distribution`], [`availability`] and `queueing`, `texts` (what people read) and
 //! [`words`] (picks it, with [`queries`] and [`units`]), [`faults`], [`cost`], [`measure`] (between two instants)
 //! with [`condition`] and [`telling`], [`cities`] and [`layouts`] (what new runs are made of).
 
@@ -39,7 +39,7 @@ pub mod plain;
 pub mod play;
 pub mod problem;
 pub mod queries;
-pub mod queueing;
+mod queueing;
 pub mod read;
 mod relocate;
 mod resize;

@@ -15,24 +15,11 @@ use netsplit_sim::activity::{Activity, What};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
-/// A finished message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ServedPoint {
-    /// When it joined the node's line.
-    pub came: Time,
-    /// When the node took it up, for the last time if it was paused.
-    pub began: Time,
-    /// When the node finished it.
-    pub ended: Time,
-    /// How many operations it carried.
-    pub operations: u16,
-}
-
 /// How many there are of something, from an instant on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Level {
-    pub at: Time,
-    pub count: u32,
+struct Level {
+    at: Time,
+    count: u32,
 }
 
 /// How many there were of something at any time.
@@ -64,9 +51,8 @@ pub(crate) struct NodeWork {
     waiting: Course,
     /// In the part that is summed up.
     longest_line: u32,
-    pub(crate) served: Vec<ServedPoint>,
-    /// By index in `served`: the sums up to it.
-    sums: Vec<Sums>,
+    /// When it finished each message, and the sums up to it.
+    served: Vec<(Time, Sums)>,
 }
 
 /// One node's work in a window.
@@ -141,7 +127,6 @@ impl Queueing {
                 keep_last(&mut course.sums, 2);
             }
             keep_last(&mut node.served, 1);
-            keep_last(&mut node.sums, 1);
         }
     }
 
@@ -231,7 +216,6 @@ impl NodeWork {
             waiting: Course::default(),
             longest_line: 0,
             served: Vec::new(),
-            sums: Vec::new(),
         }
     }
 
@@ -244,14 +228,14 @@ impl NodeWork {
                 let (came, began) = (self.line.remove(place), self.began.get(place).copied());
                 let (Some(came), Some(began)) = (came, began) else { return };
                 self.began.remove(place);
-                let before = self.sums.last().copied().unwrap_or_default();
-                self.sums.push(Sums {
+                let before = self.served.last().map(|(_, sums)| *sums).unwrap_or_default();
+                let sums = Sums {
                     messages: before.messages + 1,
                     operations: before.operations + u64::from(operations),
                     waited: before.waited + began.since(came).0,
                     served: before.served + at.since(began).0,
-                });
-                self.served.push(ServedPoint { came, began, ended: at, operations });
+                };
+                self.served.push((at, sums));
             }
             What::Flushing => self.is_flushing = true,
             What::Flushed => self.is_flushing = false,
@@ -269,7 +253,7 @@ impl NodeWork {
     }
 
     /// The line's length at `from`, and every change before `to`.
-    pub(crate) fn line(&self, from: Time, to: Time) -> &[Level] {
+    fn line(&self, from: Time, to: Time) -> &[Level] {
         let levels = &self.waiting.levels;
         let start = levels.partition_point(|level| level.at <= from).saturating_sub(1);
         let end = levels.partition_point(|level| level.at < to).max(start);
@@ -283,8 +267,8 @@ impl NodeWork {
         let share = |part: f64| (elapsed > 0).then(|| part / elapsed as f64);
         let busy = self.busy_workers.between(from, to) / f64::from(self.workers);
         let before = |time: Time| {
-            let place = self.served.partition_point(|point| point.ended < time);
-            place.checked_sub(1).map(|last| self.sums[last]).unwrap_or_default()
+            let place = self.served.partition_point(|(at, _)| *at < time);
+            place.checked_sub(1).map(|last| self.served[last].1).unwrap_or_default()
         };
         let (start, end) = (before(from), before(before_end.max(from)));
         let messages = end.messages - start.messages;
@@ -391,7 +375,8 @@ mod tests {
         ]);
         let node = paused.node(NODE).expect("it worked");
         assert_eq!(node.between(ms(0), ms(18), ms(30)).utilisation, Some(14.0 / 18.0));
-        assert_eq!(node.served, [ServedPoint { came: ms(0), began: ms(8), ended: ms(18), operations: 2 }]);
+        let one = node.between(ms(18), ms(19), ms(30));
+        assert_eq!((one.waited_ms, one.served_ms), (Some(8.0), Some(10.0)));
         let line: Vec<_> = node.line(ms(0), ms(100)).iter().map(|p| (p.at.0 / 1_000_000, p.count)).collect();
         assert_eq!(line, [(0, 0), (4, 1), (8, 0), (21, 1), (24, 0)]);
         assert_eq!(node.between(ms(18), ms(28), ms(30)).utilisation, Some(0.4));
@@ -416,8 +401,8 @@ mod tests {
             ],
         );
         let node = work.node(NODE).expect("it worked");
-        let came_and_began: Vec<_> = node.served.iter().map(|point| (point.came, point.began)).collect();
-        assert_eq!(came_and_began, [(ms(0), ms(0)), (ms(0), ms(0)), (ms(1), ms(4))]);
+        let waited = [4, 10, 12].map(|at| node.between(ms(at), ms(at + 1), ms(20)).waited_ms);
+        assert_eq!(waited, [0.0, 0.0, 3.0].map(Some));
         let all = node.between(ms(0), ms(20), ms(20));
         // 4, 8 and 10 ms of work by two workers in 20 ms; the third message waited for 3.
         assert_eq!((all.utilisation, all.waited_ms), (Some(22.0 / 40.0), Some(1.0)));

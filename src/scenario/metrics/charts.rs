@@ -8,7 +8,6 @@ use netsplit_sim::time::{Span, Time};
 
 use super::{Ended, Metrics, Point, Traffic};
 use crate::distribution::Distribution;
-use crate::queueing::{Level, ServedPoint};
 
 /// A time that is measured again and again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,10 +24,6 @@ pub enum Quantity {
     VisibleEverywhereAfterAck,
     /// Of stale reads: how long the value had been out of date when the read began.
     OutOfDate,
-    /// How long messages waited for a node.
-    Waiting(NodeId),
-    /// How long a node worked on them.
-    Service(NodeId),
 }
 
 /// A node's work in a window.
@@ -72,8 +67,7 @@ impl Metrics {
         &self.points[self.places(from, to)]
     }
 
-    /// How a quantity is spread in a window. An operation counts when it ends, a write when it becomes visible, and a
-    /// message when its node has finished it.
+    /// How a quantity is spread in a window. An operation counts when it ends, and a write when it becomes visible.
     pub fn distribution(&self, of: Quantity, from: Time, to: Time) -> Distribution {
         let mut spread = Distribution::default();
         let inside = |time: Time| from <= time && time < to;
@@ -110,16 +104,6 @@ impl Metrics {
                 let stale = stale.filter(|(point, _)| point.versions_behind.is_some_and(|behind| behind > 0));
                 stale.for_each(|(_, behind)| spread.add(*behind));
             }
-            Quantity::Waiting(node) => {
-                self.served(node, from, to)
-                    .iter()
-                    .for_each(|point| spread.add(point.began.since(point.came)));
-            }
-            Quantity::Service(node) => {
-                self.served(node, from, to)
-                    .iter()
-                    .for_each(|point| spread.add(point.ended.since(point.began)));
-            }
         }
         spread
     }
@@ -131,17 +115,5 @@ impl Metrics {
             *reads.entry(versions).or_default() += 1;
         }
         reads.into_iter().collect()
-    }
-
-    /// Messages that a node finished in a window; none if its work takes no time.
-    pub fn served(&self, node: NodeId, from: Time, to: Time) -> &[ServedPoint] {
-        let served = self.load.queueing.node(node).map_or(&[][..], |node| &node.served);
-        let start = served.partition_point(|point| point.ended < from);
-        &served[start..served.partition_point(|point| point.ended < to).max(start)]
-    }
-
-    /// How many messages waited for a node: at the start of the window, and every change in it.
-    pub fn line(&self, node: NodeId, from: Time, to: Time) -> &[Level] {
-        self.load.queueing.node(node).map_or(&[], |node| node.line(from, to))
     }
 }

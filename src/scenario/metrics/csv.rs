@@ -2,10 +2,9 @@
 
 use std::fmt::Write;
 
-use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
-use super::{Ended, Metrics, Quantity};
+use super::{Ended, Metrics};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Series {
@@ -14,14 +13,6 @@ pub enum Series {
     Operations,
     /// Writes, with the time from the call until each node's copy showed it.
     Writes,
-    /// A cumulative distribution, in thousandths.
-    Cumulative(Quantity),
-    /// Eight bars to a doubling.
-    Histogram(Quantity),
-    /// How many messages waited for a node.
-    Line(NodeId),
-    /// Messages that a node finished.
-    Served(NodeId),
 }
 
 impl Metrics {
@@ -78,31 +69,6 @@ impl Metrics {
                     let facts = [strip.op.0.to_string(), strip.key.0.to_string(), ms(strip.invoked)];
                     let times = [strip.acknowledged].into_iter().chain(strip.visible.iter().copied());
                     table.row(facts.into_iter().chain(times.map(after)));
-                }
-            }
-            Series::Cumulative(of) => {
-                table.row(["ms", "share"]);
-                for rise in self.distribution(of, from, to).cumulative(1_000) {
-                    table.row([rise.ms.to_string(), rise.share.to_string()]);
-                }
-            }
-            Series::Histogram(of) => {
-                table.row(["from_ms", "to_ms", "count"]);
-                for bar in self.distribution(of, from, to).histogram(8) {
-                    table.row([bar.from_ms.to_string(), bar.to_ms.to_string(), bar.count.to_string()]);
-                }
-            }
-            Series::Line(node) => {
-                table.row(["at_ms", "waiting"]);
-                for point in self.line(node, from, to) {
-                    table.row([ms(point.at), point.count.to_string()]);
-                }
-            }
-            Series::Served(node) => {
-                table.row(["came_ms", "began_ms", "ended_ms", "operations"]);
-                for point in self.served(node, from, to) {
-                    let times = [point.came, point.began, point.ended].map(ms);
-                    table.row(times.into_iter().chain([point.operations.to_string()]));
                 }
             }
         }

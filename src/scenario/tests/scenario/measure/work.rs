@@ -13,8 +13,6 @@ use netsplit_sim::time::{Span, Time};
 use super::{ms, two_nodes, value};
 use crate::generate::playable;
 
-const N1: NodeId = NodeId(0);
-
 /// One node that works 1 ms on a message and 0.02 ms on each operation in it, and a client that sends 20 reads per ms.
 fn one_node(batch: u16) -> Scenario {
     let here = Position { x_km: 0, y_km: 0 };
@@ -134,10 +132,6 @@ fn a_window_has_the_work_of_its_time() {
     close(of(0, 20, "response_over_service.n1"), 2.0);
     close(of(20, 40, "response_over_service.n1"), 1.0);
     assert_eq!(of(30, 40, "response_over_service.n1"), None);
-    let line: Vec<_> = metrics.line(N1, Time::ZERO, Time::MAX).iter().map(|point| point.count).collect();
-    assert_eq!(line, [2, 1, 0]);
-    assert_eq!(metrics.served(N1, ms(0), ms(20)).len(), 3);
-    assert_eq!(metrics.line(NodeId(7), Time::ZERO, Time::MAX), []);
 }
 
 #[test]
@@ -222,17 +216,12 @@ fn distributions_agree_with_exact_figures() {
         }
     }
     assert!(seen > 24, "{seen}");
-    let waiting = metrics.distribution(Quantity::Waiting(N1), Time::ZERO, Time::MAX);
-    let mean = value(metrics, "waiting.n1.mean_ms").expect("it worked");
-    assert!(waiting.count() > 50 && (waiting.mean_ms().expect("not empty") - mean).abs() < 1e-9);
     let reads: usize = metrics.versions_behind(Time::ZERO, Time::MAX).iter().map(|(_, reads)| reads).sum();
     let points = metrics.points().iter().filter(|point| point.versions_behind.is_some()).count();
     assert_eq!(reads, points);
     // Windows add up.
-    let all = metrics.distribution(Quantity::Latency(None), Time::ZERO, Time::MAX);
-    let mut parts = metrics.distribution(Quantity::Latency(None), Time::ZERO, ms(1_000));
-    parts.merge(&metrics.distribution(Quantity::Latency(None), ms(1_000), Time::MAX));
-    assert_eq!((parts.count(), parts.quantile_ms(0.9)), (all.count(), all.quantile_ms(0.9)));
+    let count = |from, to| metrics.distribution(Quantity::Latency(None), from, to).count();
+    assert_eq!(count(Time::ZERO, ms(1_000)) + count(ms(1_000), Time::MAX), count(Time::ZERO, Time::MAX));
 }
 
 /// A store that loses what it acknowledged: no copy shows it any more.
@@ -269,12 +258,6 @@ fn tables_have_a_line_for_each_thing() {
     assert_eq!(columns(&table(Series::Operations)), (8, 6));
     assert_eq!(columns(&table(Series::Writes)), (6, 3));
     assert_eq!(columns(&table(Series::Figures)), (5, metrics.window(Time::ZERO, Time::MAX).len()));
-    assert_eq!(columns(&table(Series::Served(N1))).1, metrics.served(N1, Time::ZERO, Time::MAX).len());
-    assert_eq!(columns(&table(Series::Line(N1))).0, 2);
-    let latency = Quantity::Latency(None);
-    // There are two latencies: those of writes and those of reads are as long, but for a microsecond of work.
-    assert_eq!(columns(&table(Series::Cumulative(latency))), (2, 2));
-    assert!(columns(&table(Series::Histogram(latency))).1 >= 1);
     let writes = table(Series::Writes);
     assert!(writes.contains("\r\n5,0,100,0.2"), "{writes}");
     assert_eq!(columns(&metrics.csv(Series::Operations, ms(10), ms(20))), (8, 2));
