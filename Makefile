@@ -15,6 +15,7 @@ WITH_WASM := $(SETUP)/with-wasm $(WASM32)
 SITE := target/site
 DIST := dist
 PROBE := target/netsplit-probe.wasm
+PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 
 # With the folders themselves, so that a deleted file counts as a change too.
 CODE := Cargo.toml Cargo.lock $(shell find src -not -name '*.md')
@@ -98,7 +99,7 @@ lint: $(NODE_MODULES) $(DENY) ## Check the code without running it, and what it 
 	$(STEP) 'clippy'
 	@cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 	$(STEP) 'links in comments'
-	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --no-deps --document-private-items
+	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
 
 test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
@@ -154,7 +155,7 @@ site: $(SITE)/netsplit-lab-page.js
 # The modules, each with the JavaScript between it and the browser. $(1): cargo's options, $(2) its folder, $(3) what writes the JavaScript.
 define modules
 	@mkdir -p $(@D)
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(1) --target wasm32-unknown-unknown -p netsplit-scenes-page -p netsplit-lab-page
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(1) --target wasm32-unknown-unknown $(PAGES)
 	@$(3) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(2)" $(@D)
 endef
 
@@ -204,9 +205,11 @@ $(NETSPLIT_CLI): $(BELOW_THE_PAGE) | have-rust
 
 # The simulator as a bare module, for the test that both compilations of it agree to the last bit, and for the benchmark.
 $(PROBE): PROFILE := dev
+# Named beside the pages, it gets their features, and so what was compiled for them.
+$(PROBE): BESIDE := $(PAGES)
 $(PROBE) $(PROBE:.wasm=-release.wasm): $(CODE) $(shell find tests/wasm) | $(WASM32)
 	$(STEP) 'probe'
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(PROFILE) --target wasm32-unknown-unknown -p netsplit-wasm-probe
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(PROFILE) --target wasm32-unknown-unknown -p netsplit-wasm-probe $(BESIDE)
 	@$(WITH_WASM) sh -c 'cp "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(PROFILE:dev=debug)/netsplit_wasm_probe.wasm" $@'
 
 have-rust:

@@ -9,24 +9,28 @@ use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
 
-pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
+pub(crate) type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// The folders are the program's arguments. `prepare` gets the lab's module and the second folder, and names the module to use.
 pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>) -> Outcome<()> {
     let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
     let [from, to] = arguments.as_slice() else { return Err("expected two folders: FROM TO".into()) };
-    for name in ["netsplit-front", "netsplit-theatre", "netsplit-lab-page", "netsplit-worker"] {
+    let one = |name: &str| -> Outcome<()> {
         let module = from.join(name).with_extension("wasm");
         let written = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
         if written(&to.join(name).with_extension("js")) > written(&module) {
-            continue;
+            return Ok(());
         }
         let mut bindgen = Bindgen::new();
         // Not every browser lets a worker load JavaScript's modules.
         let bindgen =
             if name == "netsplit-worker" { bindgen.no_modules(true)? } else { bindgen.web(true)? };
         let module = if name == "netsplit-lab-page" { prepare(&module, to, bindgen)? } else { module };
-        bindgen.input_path(module).typescript(false).generate(to)?;
-    }
-    Ok(())
+        Ok(bindgen.input_path(module).typescript(false).generate(to)?)
+    };
+    std::thread::scope(|scope| {
+        let names = ["netsplit-front", "netsplit-theatre", "netsplit-lab-page", "netsplit-worker"];
+        let threads = names.map(|name| scope.spawn(move || one(name)));
+        threads.into_iter().try_for_each(|thread| thread.join().map_err(|_| "wasm-bindgen has crashed")?)
+    })
 }

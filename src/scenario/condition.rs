@@ -257,20 +257,18 @@ impl Reader {
     }
 
     fn sum(&mut self, depth: usize) -> Result<Sum, String> {
-        self.chain(depth, &[Join::Plus, Join::Minus], |reader| {
-            reader.chain(depth, &[Join::Times, Join::Over], |reader| {
-                reader.chain(depth, &[Join::Power], |reader| reader.factor(depth))
+        self.chain(&[Join::Plus, Join::Minus], |reader| {
+            reader.chain(&[Join::Times, Join::Over], |reader| {
+                reader.chain(&[Join::Power], |reader| reader.factor(depth))
             })
         })
     }
 
     fn chain(
         &mut self,
-        depth: usize,
         joins: &[Join],
         part: impl Fn(&mut Self) -> Result<Sum, String>,
     ) -> Result<Sum, String> {
-        debug_assert!(depth <= DEPTH);
         let mut sum = part(self)?;
         while let Some(&Token::Join(join)) = self.peek() {
             if !joins.contains(&join) {
