@@ -62,14 +62,7 @@ test('every protocol can be read and chosen in turn, and the run goes on', async
     }
     assert.ok((await page.locator('[data-contract="writes"]').textContent()).length > 3);
     assert.equal(await page.locator('[data-fault-row]').count(), 14);
-    const { ns } = await run(page);
-    await play(page, true);
-    await page.waitForFunction(
-      (ns) => BigInt(document.querySelector('[data-run-hash]').dataset.runTimeNs) > BigInt(ns) + 20_000_000n,
-      String(ns),
-    );
-    await play(page, false);
-    await page.waitForFunction(() => document.querySelector('[data-replaying]').dataset.replaying === 'false');
+    await playUntil(page, Number((await run(page)).ns / 1_000_000n) + 20);
     assertClean(page);
   }
   await closePage(page);

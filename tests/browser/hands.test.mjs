@@ -64,7 +64,7 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
     const [box, top] = [await slider.boundingBox(), await scrolled(page)];
     const far = top > 200 ? 90 : -90;
     const from = { x: box.x + box.width * (place % 2 ? 0.2 : 0.6), y: box.y + box.height / 2 };
-    await touchDrag(page, from, { x: from.x + 9, y: from.y + far });
+    await touchDrag(page, from, { x: from.x + 9, y: from.y + far }, { steps: 4 });
     assert.notEqual(await scrolled(page), top, 'the page is scrolled');
   }
   await settled(page);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, problems, useSite, waitForApp } from './harness.mjs';
-import { centre, control, drag, menuOf, playUntil, run } from './lab.mjs';
+import { centre, control, drag, menuOf, playUntil, run, settled } from './lab.mjs';
 import { serve } from './serve.mjs';
 
 const site = useSite();
@@ -165,6 +165,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   const free = await linkOf(page);
   await shareCard(page, 'locks');
   for (const lock of ['move', 'faults', 'protocol', 'time']) await control(page, `lock-${lock}`).check();
+  await settled(page);
   const locked = (await control(page, 'link').inputValue()).replace(/^.*#\//, '');
   assert.notEqual(locked, free);
 
@@ -306,6 +307,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   const node = page.locator('[data-node="n1"]');
   const from = await centre(node);
   await drag(page, from, { x: from.x + 60, y: from.y + 40 });
+  await settled(page);
   const to = await centre(node);
   assert.ok(Math.abs(to.x - from.x - 60) < 4 && Math.abs(to.y - from.y - 40) < 4, JSON.stringify([from, to]));
   await page.keyboard.press('PageDown');
