@@ -37,8 +37,8 @@ pub(crate) fn sweep(
         until_ns: options.until.unwrap_or(shared.until).0,
         measures: options.measure.clone(),
     };
-    let sweep = Sweep::new(scenario, plan).map_err(|problem| format!("{problem}\n"))?;
-    check_measures(&sweep)?;
+    let sweep = Sweep::new(scenario.clone(), plan).map_err(|problem| format!("{problem}\n"))?;
+    check_measures(&scenario, &sweep)?;
     let results = play(&sweep, options.threads, watcher);
     let broken = broken(options, &sweep, &results);
     Ok(Reply::good(if options.json {
@@ -50,20 +50,20 @@ pub(crate) fn sweep(
     }))
 }
 
-/// A name that a run lacks at its start is looked for at its end, with the first values and with the last.
-fn check_measures(sweep: &Sweep) -> Result<(), String> {
-    let until = Time(sweep.plan().until_ns);
-    let mut looks = [(0, Time::ZERO), (0, until), (sweep.cells() - 1, until)].into_iter();
-    let mut known = Vec::new();
+/// Some measures appear only during a run, so a name that the scenario lacks is also looked for in the first and the last cell.
+fn check_measures(scenario: &Scenario, sweep: &Sweep) -> Result<(), String> {
+    let mut cells = [0, sweep.cells() - 1].into_iter();
+    let names = |scenario: &Scenario, at| measures(scenario, at).into_iter().map(|(name, ..)| name);
+    let mut known: Vec<String> = names(scenario, Time::ZERO).collect();
     for measure in &sweep.plan().measures {
         while !known.contains(measure) {
-            let Some((cell, at)) = looks.next() else {
+            let Some(cell) = cells.next() else {
                 let near = did_you_mean(measure, known.iter().map(String::as_str));
                 return Err(format!(
                     "there is no measure called {measure:?}; netsplit sweep FILE without --vary lists them{near}\n"
                 ));
             };
-            known.extend(measures(&sweep.scenario_of(cell), at).into_iter().map(|(name, ..)| name));
+            known.extend(names(&sweep.scenario_of(cell), Time(sweep.plan().until_ns)));
         }
     }
     Ok(())
