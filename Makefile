@@ -205,7 +205,7 @@ $(NETSPLIT_CLI): $(BELOW_THE_PAGE) | have-rust
 
 # The simulator as a bare module, for the test that both compilations of it agree to the last bit, and for the benchmark.
 $(PROBE): PROFILE := dev
-# Named beside the pages, it gets their features, and so what was compiled for them.
+# Built together with the pages, it reuses the crates that were compiled for them.
 $(PROBE): BESIDE := $(PAGES)
 $(PROBE) $(PROBE:.wasm=-release.wasm): $(CODE) $(shell find tests/wasm) | $(WASM32)
 	$(STEP) 'probe'
