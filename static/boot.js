@@ -41,7 +41,7 @@
   if (door === 'front') {
     // The first picture is that of the start page.
     if (/^#\/scene/.test(location.hash)) document.documentElement.dataset.elsewhere = 'true';
-    // Who cuts the cable of the first picture before the program is there has cut it.
+    // A cut in the first picture counts, even before the program has loaded.
     const cut = () => { document.documentElement.dataset.cut = 'true'; };
     addEventListener('click', ({ target }) => target instanceof Element && target.closest('.handle') && cut());
     addEventListener('keydown', ({ key }) => /^(Enter| )$/.test(key) && cut());

@@ -1,4 +1,4 @@
-//! An adversary for trials, who goes for whoever leads.
+//! An adversary for trials that always attacks the leader.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;

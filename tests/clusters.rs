@@ -114,7 +114,7 @@ pub fn paced(seed: u64, nodes: u16) -> Setup {
     setup
 }
 
-/// Runs a benchmark under one of the registered protocols with its default parameters, for so many
+/// Runs a benchmark under one of the registered protocols with its default parameters, for a number of
 /// simulated seconds. Answers how many events it handled, or how many messages it delivered.
 #[must_use]
 pub fn run_benchmark(workload: Workload, protocol: usize, seconds: u64) -> u64 {

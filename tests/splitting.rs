@@ -88,7 +88,7 @@ pub fn layout(split: Split, nodes: u16, setup: &mut Setup, random: &mut Random) 
     }
 }
 
-/// So many different nodes.
+/// Draws `count` different nodes.
 fn distinct(count: usize, nodes: u16, random: &mut Random) -> Vec<NodeId> {
     let mut all: Vec<NodeId> = (0..nodes).map(NodeId).collect();
     (0..count.min(all.len())).map(|_| all.remove(random.below(all.len() as u64) as usize)).collect()

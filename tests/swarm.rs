@@ -171,7 +171,7 @@ fn planted_bugs_are_caught() {
 /// A contract also says which nodes are enough to be served. The rest crash, pause or are cut off, for good; after some
 /// time to notice, every client that talks to the nodes that are left is answered.
 #[test]
-fn whoever_has_enough_nodes_is_served() {
+fn a_client_that_reaches_enough_nodes_is_served() {
     for entry in ALL {
         let subject = Subject::from(entry);
         let about = (entry.about)();

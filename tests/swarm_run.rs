@@ -4,7 +4,7 @@
 //!
 //! Every partitioning scheme with every protocol gets a tenth of the seeds.
 //!
-//! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs so many seeds (ten thousand if not given) of one protocol or of
+//! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
 //! all, from the first seed on.
 
 use std::collections::BTreeMap;

@@ -104,7 +104,7 @@ pub struct Trial {
     pub script: Vec<(Time, Deed)>,
     /// Whether faults come thick and fast.
     storm: bool,
-    /// Who is after the leaders of this run, if somebody is.
+    /// The adversary that attacks the leaders of this run, if there is one.
     assassin: Option<Assassin>,
     /// What has to hold.
     pub contract: Contract,
@@ -345,7 +345,7 @@ impl Deed {
     }
 }
 
-/// An adversary who goes for whoever leads, again and again: what protects a change of leaders is tried by
+/// An adversary that attacks the leader, again and again: what protects a change of leaders is tried by
 /// nothing else so hard.
 fn hunt_leaders(survived: &[(Fault, Option<u16>)], random: &mut Random, script: &mut Vec<(Time, Deed)>) {
     let may = |fault| survived.contains(&(fault, None));

@@ -21,7 +21,7 @@ pub const WARS: [(&str, Model); 5] = [
     ("WAN", Model::WAN),
 ];
 
-/// Draws so many trials of a model, for every R and W, and answers with a digest of what they came to.
+/// Draws trials of a model, for every R and W, and returns a digest of the results.
 #[must_use]
 pub fn run_wars(model: usize, trials: u64) -> u64 {
     let (_, model) = WARS[model.min(WARS.len() - 1)];

@@ -58,7 +58,7 @@ impl Model {
     /// [`Model::LNKD_DISK`] with each replica in another data centre, 75 ms from the others.
     pub const WAN: Self = Self { apart_ms: Some(75.0), ..Self::LNKD_DISK };
 
-    /// So many replicas; `write` is what a write takes to get there, `other` what every other message takes.
+    /// `write` is what a write takes to reach a replica, `other` what every other message takes.
     pub const fn new(replicas: u8, write: Delay, other: Delay) -> Self {
         Self { replicas, w: write, a: other, r: other, s: other, apart_ms: None }
     }

@@ -93,7 +93,7 @@ impl Lab {
             return;
         }
         let (tone, text) = match expected {
-            // Who comes from the theatre has just seen it.
+            // A visitor from the theatre has just seen it.
             Some(_) if is_same && (is_back || self.run.is_theatre()) => return,
             Some(_) if is_same => (Tone::Good, texts::SAME_RUN.to_owned()),
             Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),

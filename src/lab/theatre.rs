@@ -16,7 +16,7 @@ use crate::{units, words};
 const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
 /// The most shops with signs.
 const SHOPS: usize = 6;
-/// Who is nearer to a shop stands at it.
+/// A person nearer than this to a shop stands at it.
 const COUNTER_KM: f64 = 50.0;
 /// People stand at least this far from machines and from each other, in pixels.
 const APART: f64 = NODE_RADIUS + CLIENT_RADIUS + 32.0;

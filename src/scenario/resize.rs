@@ -121,7 +121,7 @@ fn free_place(scenario: &Scenario, find: impl FnOnce(&Ground) -> Position) -> Po
     if scenario.sites.is_empty() { find(&Ground::of(scenario)) } else { Position::default() }
 }
 
-/// What stands where, for who comes next.
+/// What stands where, so that the next one finds a free place.
 struct Ground {
     /// The centre of the nodes, in kilometres.
     x: f64,

@@ -171,7 +171,7 @@ fn entry(EntryProps { term, see }: &EntryProps) -> Html {
     }
 }
 
-/// Every term under its topic, for who has no word for it.
+/// Every term under its topic, for readers who don't know the word yet.
 fn topics(terms: &[Term]) -> Html {
     let topic = |terms: &[Term]| {
         let link = |term: &Term| html! { <a href={address(Some(term))}>{ term.name.clone() }</a> };

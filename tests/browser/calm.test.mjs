@@ -71,7 +71,7 @@ test('every panel and view is one press away, says what it is for, and closes ag
   await closePage(page);
 });
 
-test('who wants every tool has them all, also after a reload, and can go back', async () => {
+test('all tools can be shown, stay after a reload, and can be hidden again', async () => {
   const page = await open();
   await control(page, 'look-closer').locator('summary').click();
   await control(page, 'tools').click();

@@ -70,7 +70,7 @@ test('a finger that goes through the cable cuts it, and so does a key', async ()
   await closePage(other);
 });
 
-test('who cuts the cable of the first picture need not wait for the program', async () => {
+test('the cable of the first picture can be cut before the program has loaded', async () => {
   const page = await openPage(site.browser, site.url, {
     prepare: (page) => page.route('**/*.wasm', (route) => page.waitForSelector('[data-cut]').then(() => route.continue())),
   });
@@ -80,7 +80,7 @@ test('who cuts the cable of the first picture need not wait for the program', as
   await closePage(page);
 });
 
-test('who comes to a scene sees nothing of the start page before it', async () => {
+test('a link to a scene shows nothing of the start page first', async () => {
   let seen;
   const look = async (page, route) => {
     await page.waitForSelector('#front .strip', { state: 'attached' });
@@ -93,7 +93,7 @@ test('who comes to a scene sees nothing of the start page before it', async () =
   await closePage(page);
 });
 
-test('who comes back finds what was played, and the menu leads everywhere', async () => {
+test('a returning visitor finds what was played, and the menu leads everywhere', async () => {
   const page = await openPage(site.browser, site.url);
   await alive(page);
   await page.keyboard.press('Enter');

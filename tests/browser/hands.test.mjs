@@ -214,7 +214,7 @@ test('while one holds a node, another presses pause', async () => {
   assert.ok(Math.hypot(to.x - further.x, to.y - further.y) < 4, 'the node is where the first finger left it');
   assert.equal((await run(page)).playing, false);
 
-  // And the other way round: whoever was there first may rest on something else.
+  // And the other way round: the first finger may rest on something else.
   await touch('touchStart', { x: pause.x + 90, y: pause.y, id: 3 });
   await touch('touchStart', { ...to, id: 4 });
   await touch('touchMove', { ...from, id: 4 });

@@ -12,7 +12,7 @@ import { serve } from './serve.mjs';
 const checkout = new URL('../../', import.meta.url);
 const screenshots = fileURLToPath(new URL('out/', import.meta.url));
 
-/** The built site's folder; another one for who builds elsewhere. */
+/** The built site's folder; NETSPLIT_SITE names another. */
 export const dist = process.env.NETSPLIT_SITE ?? fileURLToPath(new URL('target/site/', checkout));
 
 /** Serves the built site; `prefix` puts it under a path, as some static hosts do. */

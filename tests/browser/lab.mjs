@@ -14,7 +14,7 @@ export function netsplit(...words) {
   return execFileSync(cli, words, { encoding: 'utf8' });
 }
 
-/** The link payload of a scenario given as text, at so many milliseconds. */
+/** The link payload of a scenario given as text, at the moment `ms`. */
 export function linkOf(text, ms) {
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'scenario.toml');
   writeFileSync(file, text);
@@ -107,7 +107,7 @@ export async function drag(page, from, to, steps = 12) {
   await page.mouse.up();
 }
 
-/** Drags with a finger, by the browser's own touch events; with `sideways` it first goes so far to the right. */
+/** Drags with a finger, by the browser's own touch events; with `sideways` it first goes that far to the right. */
 export async function touchDrag(page, from, to, { steps = 12, sideways = 0 } = {}) {
   const session = await page.context().newCDPSession(page);
   const send = (type, points) => session.send('Input.dispatchTouchEvent', { type, touchPoints: points });

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 
 const ask = (...words) => JSON.parse(execFileSync(process.env.NETSPLIT_CLI, words, { encoding: 'utf8' }));
 
-// What the protocols and the schemes say of themselves, for clusters of three nodes; the scenarios have at least so many.
+// What the protocols and the schemes say of themselves, for clusters of three nodes; no scenario has fewer.
 const PROTOCOLS = ask('protocols', '--json').protocols;
 const PARTITIONERS = ask('partitioners', '--json');
 

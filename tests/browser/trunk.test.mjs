@@ -1,4 +1,4 @@
-// Who works with Trunk gets the same site, by Trunk.toml and index.html as they are.
+// Trunk builds the same site, from Trunk.toml and index.html as they are.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

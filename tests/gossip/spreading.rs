@@ -22,7 +22,7 @@ fn quick(seed: u64, nodes: u16, parameters: &[u64]) -> Cluster {
     Cluster::new::<Gossip>(&setup, parameters)
 }
 
-/// How many intervals it takes until the last of so many nodes shows a write, on average.
+/// How many intervals it takes until the last node shows a write, on average.
 fn rounds(nodes: u16, exchange: u64, fan_out: u64, interval: Span) -> f64 {
     const SEEDS: u64 = 12;
     let mut sum = 0.0;

@@ -173,7 +173,11 @@ fn who_is_chosen_by_hand_stays_whatever_the_scheme_says() {
         assert_eq!(same, 1, "{scheme}");
         layout.reshape(&Reshape::Leave(NodeId(4))).expect("it can be done");
         let after = &super::owners(&layout)[33];
-        assert_eq!((after.len(), after[0]), (2, NodeId(1)), "{scheme}: another stands in for who left");
+        assert_eq!(
+            (after.len(), after[0]),
+            (2, NodeId(1)),
+            "{scheme}: another stands in for the one that left"
+        );
         for wrong in [vec![], ids([1, 1]), ids([4]), ids([20])] {
             assert!(layout.reshape(&Reshape::Assign(Key(33), wrong)).is_err(), "{scheme}");
         }

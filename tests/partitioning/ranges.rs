@@ -152,7 +152,7 @@ fn a_block_of_the_directory_has_the_owners_that_it_names() {
     assert_eq!(found(&layout)[1..3], [ids([2, 3, 0]), ids([2, 3, 0])]);
     done(&mut layout, Reshape::Merge(Key(30)));
     assert_eq!(found(&layout)[..2], [ids([0]), ids([2, 3, 0])]);
-    // For who leaves another stands in, and who joins gets nothing.
+    // A node that leaves is replaced, and one that joins gets nothing.
     done(&mut layout, Reshape::Leave(NodeId(2)));
     assert_eq!(found(&layout)[1], ids([3, 0, 1]));
     let before = found(&layout);

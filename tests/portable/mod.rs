@@ -62,7 +62,7 @@ impl Tried {
     }
 }
 
-/// The parameters of a protocol in a group of so many: these, and the defaults for the rest.
+/// The parameters of a protocol in a group of this size: these, and the defaults for the rest.
 fn parameters(id: &str, nodes: u16, chosen: &[(&str, u64)]) -> Vec<u64> {
     let about = (find(id).expect("it is registered").about)();
     let value = |parameter: &Parameter| {

@@ -60,7 +60,7 @@ fn careless_movers_are_caught() {
     }
 }
 
-/// Seals so many random members of a group at rest, and has clients ask every node afterwards. Answers with what
+/// Seals some random members of a group at rest, and has clients ask every node afterwards. Answers with what
 /// was done all the same.
 pub(super) fn deaf<P: Portable>(parameters: &[u64], nodes: u16, seed: u64, sealed: u16) -> Done {
     handover::begin();

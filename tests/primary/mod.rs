@@ -29,7 +29,7 @@ const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
 const N3: NodeId = NodeId(2);
 
-/// A room with so many nodes, a client beside each that asks only when told to, and a millisecond between
+/// A room with this many nodes, a client beside each that asks only when told to, and a millisecond between
 /// any two.
 fn room(nodes: u16) -> Setup {
     let here = Position { x_km: 0, y_km: 0 };

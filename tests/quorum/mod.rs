@@ -19,7 +19,7 @@ use netsplit_sim::trace::EventKind;
 
 const K: Key = Key(0);
 
-/// Nodes on a line, so many kilometres from its end, each with a client beside it that does only what it is told.
+/// Nodes on a line, at these distances from its end, each with a client beside it that does only what it is told.
 fn line(kilometres: &[i32]) -> Setup {
     let place = |&x_km: &i32| Position { x_km, y_km: 0 };
     let node = |(n, at)| NodeSetup {

@@ -99,7 +99,7 @@ fn room(seed: u64, nodes: u16, clients: u16) -> Setup {
     }
 }
 
-/// The default parameters for so many nodes.
+/// The default parameters for a cluster of this size.
 fn defaults(nodes: u16) -> Vec<u64> {
     <Raft>::about().parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect()
 }
@@ -144,7 +144,7 @@ impl<B: Flaws> Lab<B> {
         self.cluster.run_until(until, u64::MAX);
     }
 
-    /// Runs until something holds; `false` if it does not within so many milliseconds.
+    /// Runs until something holds; `false` if it does not in time.
     fn run_until(&mut self, ms: u64, mut holds: impl FnMut(&Self) -> bool) -> bool {
         let end = self.now() + Span::from_ms(ms);
         while !holds(self) {

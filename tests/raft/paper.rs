@@ -55,7 +55,7 @@ impl Flaws for Figure7 {
     }
 }
 
-/// Runs for so long with the safety properties looked at after every event.
+/// Runs for a while, and checks the safety properties after every event.
 fn watch<B: Flaws>(lab: &mut Lab<B>, safety: &mut Safety, ms: u64) -> Result<(), String> {
     let end = lab.now() + netsplit_sim::time::Span::from_ms(ms);
     let nodes = lab.nodes;

@@ -18,7 +18,7 @@ pub(super) struct Safety {
     /// The committed entries by index, from 1 on, each with the term in which that was first seen. One is not
     /// known if it came, was committed and gave way to a snapshot within one event.
     committed: Vec<Option<(Entry, u64)>>,
-    /// What a copy of the data held when it had applied so many entries.
+    /// What a copy of the data held after each number of applied entries.
     states: BTreeMap<u64, Vec<KeyView>>,
     nodes: Vec<Seen>,
 }

@@ -22,7 +22,7 @@ struct Case {
 }
 
 impl Case {
-    /// So many nodes in the cluster and one more that stands by, so many keys, one copy of each shard.
+    /// A cluster with one spare node, and one copy of each shard.
     fn new(scheme: &str, protocol: &'static str, nodes: u16, keys: u32) -> Self {
         let place = |id: &str| partitioning::ALL.iter().position(|entry| (entry.about)().id == id).expect(id);
         let about = (partitioning::ALL[place(scheme)].about)();

@@ -78,7 +78,7 @@ fn the_slow_tail_of_a_query_grows_with_the_nodes_that_it_needs() {
         });
         let share = slow.count() as f64 / f64::from(queries);
         let formula = 1.0 - libm::pow(0.99, f64::from(nodes));
-        // Three standard deviations of so many queries, and what reports add to a node's messages.
+        // Three standard deviations for this number of queries, and what reports add to a node's messages.
         let spread = 3.0 * libm::sqrt(formula * (1.0 - formula) / f64::from(queries)) + 0.15 * formula;
         assert!((share - formula).abs() < spread, "n = {nodes}: {share}, by the formula {formula}");
     }

@@ -43,14 +43,14 @@ pub extern "C" fn run(until_ns: u64) -> u64 {
     })
 }
 
-/// Runs a kernel benchmark of one protocol for so many simulated seconds; how much of what it counts it did.
+/// Runs a kernel benchmark of one protocol for some simulated seconds, and returns what it counted.
 #[unsafe(no_mangle)]
 pub extern "C" fn bench(workload: usize, protocol: usize, seconds: u64) -> u64 {
     let workload = netsplit_tests::clusters::Workload::ALL[workload];
     netsplit_tests::clusters::run_benchmark(workload, protocol, seconds)
 }
 
-/// Draws so many trials of one of the models of quorums; a digest of what they came to.
+/// Draws trials of a model of quorums, and returns a digest of the results.
 #[unsafe(no_mangle)]
 pub extern "C" fn wars(model: usize, trials: u64) -> u64 {
     netsplit_tests::wars::run_wars(model, trials)

@@ -14,8 +14,8 @@ pub(super) fn lay_out(sizes: &[usize]) -> Vec<(u32, u64)> {
     sessions.flat_map(|(session, &size)| (0..size as u64).map(move |slot| (session, slot))).collect()
 }
 
-/// Every history with sessions of these sizes, of reads and writes on so many keys. With `values` zero every write has a
-/// value of its own, and a read returns one that is written to its key, or nothing; else both choose among so many.
+/// Every history with sessions of these sizes, of reads and writes on `keys` keys. With `values` zero every write has a
+/// value of its own, and a read returns one that is written to its key, or nothing; else both choose among that many.
 /// The first operation is on the first key.
 pub(super) fn every_history(sizes: &[usize], keys: u32, values: u64, look: &mut dyn FnMut(&Observations)) {
     let places = lay_out(sizes);

@@ -221,7 +221,7 @@ pub(super) fn closed(mut order: Relation) -> Option<Relation> {
     }
 }
 
-/// Every partial order of so many elements: there are 1, 1, 3, 19, 219, 4231, 130023.
+/// Every partial order of a set of this size: there are 1, 1, 3, 19, 219, 4231, 130023.
 pub(super) fn partial_orders(count: usize) -> Vec<Relation> {
     let Some(last) = count.checked_sub(1) else { return vec![Vec::new()] };
     let mut all = Vec::new();

@@ -8,7 +8,7 @@ use crate::observation::{Call, Observation, Observations, Outcome};
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
 use crate::{Input, Verdict, sequential};
 
-/// What a key holds, in so many words.
+/// What a key holds, spelled out.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Cell {
     value: Option<Value>,
@@ -96,7 +96,7 @@ fn is_sequential(observations: &Observations) -> bool {
     }
 }
 
-/// Every history of so many operations, each one of `deeds`, in sessions of these lengths, one operation after
+/// Every history whose operations are all among `deeds`, in sessions of these lengths, one operation after
 /// another in each session, the sessions side by side.
 fn every(deeds: &[&str], sessions: &[usize], mut judge: impl FnMut(&Observations, &str)) {
     let count: usize = sessions.iter().sum();

@@ -100,7 +100,7 @@ fn one_way(from: NodeId, to: NodeId, delay: &Delay, further_ms: f64) -> LinkSetu
     LinkSetup { a: from.into(), b: to.into(), quality, one_way: true }
 }
 
-/// So many trials with the protocol: a write, and a read `after_ms` after it was acknowledged.
+/// Trials with the real protocol: a write, and a read `after_ms` after it was acknowledged.
 pub fn run(model: &Model, r: u8, w: u8, after_ms: f64, trials: u64, seed: u64) -> Outcomes {
     let roles = Roles::new(model);
     let parameters = [

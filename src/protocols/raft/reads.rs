@@ -6,7 +6,7 @@
 //! has everything that was ever acknowledged.
 //!
 //! A lease needs no round for each read: while the last confirmed round began less than an election timeout
-//! ago, nobody has been elected, because those who answered it vote for nobody so long. The leader counts
+//! ago, nobody has been elected, because those who answered it give no vote in that time. The leader counts
 //! that time by a timer that it sets when the round begins.
 
 use netsplit_watch_macro::watched;

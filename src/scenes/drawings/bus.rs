@@ -1,4 +1,4 @@
-//! A bus for each number of people that it waits for: who sits in it, who stands at the stop, and a beard for who has waited longest.
+//! A bus for each number of people that it waits for: who sits in it, who stands at the stop, and a beard for the longest wait.
 
 use super::folk;
 use super::person::Mood;
@@ -9,7 +9,7 @@ use crate::texts;
 
 /// How many milliseconds of the run are a minute of the scene.
 const MINUTE_MS: f64 = 10.0;
-/// Who has waited for this many minutes grows a beard.
+/// A person who has waited this many minutes grows a beard.
 const BEARD: f64 = 40.0;
 
 /// All of them.

@@ -14,7 +14,7 @@ use crate::texts;
 /// From London to Tokyo, and how far light gets in a millisecond and back.
 const FAR_KM: f64 = 9_560.0;
 const KM_PER_MS: f64 = 100.0;
-/// Who is this near to a shop stands beside it.
+/// A person this near to a shop stands beside it.
 const NEAR_KM: f64 = 500.0;
 const EYE: &str = "M-15 0Q0 -15 15 0Q0 15 -15 0Z";
 

@@ -208,7 +208,7 @@ fn line(stage: &Stage<'_>, shot: &Shot, shop: NodeId) -> Vec<ClientId> {
     came(stage, shot).filter(|(_, wants)| shot.shops[shop.index()].keeps[*wants]).map(|(id, _)| id).collect()
 }
 
-/// How somebody feels after waiting for so long.
+/// How somebody feels after a wait of this length.
 fn patience(film: &Film, shot: &Shot, person: ClientId) -> Mood {
     let waited = |person: &Person| {
         let is_served = !matches!(person.told, Reply::Nothing | Reply::Waits);

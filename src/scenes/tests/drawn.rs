@@ -102,7 +102,7 @@ fn as_many_people_are_drawn_as_wait() {
         }
         let waiting = |way: &crate::player::Way| match scene.below {
             Below::Bus => way.end().crowd.waiting as usize,
-            // Who works at a second till is drawn like those who stand before it.
+            // The clerk at a second till is drawn like the customers.
             _ => {
                 let line = facts::crowd("line", &way.film.shots[0], way.end()).expect("it is known");
                 let tills: usize = way.end().shops.iter().map(|shop| usize::from(shop.workers)).sum();
