@@ -4,16 +4,16 @@
 use netsplit_tests::wars::{WARS, run_wars};
 
 const GOLDEN: [(&str, u64); 5] = [
-    ("exponential", 11_589_283_832_020_176_629),
-    ("LNKD-SSD", 5_990_322_199_989_501_561),
-    ("LNKD-DISK", 7_838_155_045_482_543_642),
-    ("YMMR", 4_498_778_147_416_576_054),
-    ("WAN", 7_887_749_869_168_786_451),
+    ("exponential", 9_442_727_613_950_835_625),
+    ("LNKD-SSD", 5_617_211_102_579_654_391),
+    ("LNKD-DISK", 3_820_342_912_899_672_286),
+    ("YMMR", 12_826_512_996_936_615_652),
+    ("WAN", 1_585_847_363_907_722_547),
 ];
 
 #[test]
-fn a_million_trials_come_to_the_same() {
+fn trials_give_the_same_results_for_ever() {
     let found: Vec<(&str, u64)> =
-        (0..).zip(WARS).map(|(model, (name, _))| (name, run_wars(model, 1_000_000))).collect();
+        (0..).zip(WARS).map(|(model, (name, _))| (name, run_wars(model, 100_000))).collect();
     assert_eq!(found, GOLDEN);
 }

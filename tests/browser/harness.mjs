@@ -64,7 +64,7 @@ const records = new WeakMap();
 
 // Pages that tests are done with. The browser still knows the compiled program there, so the next test's page is there in a
 // third of the time.
-const idle = { mouse: [], touch: [] };
+const idle = {};
 
 /**
  * Opens `url` in a page without any storage; close it with `closePage`.
@@ -74,7 +74,7 @@ const idle = { mouse: [], touch: [] };
 export async function openPage(browser, url, options = {}) {
   const { viewport = { width: 1280, height: 800 }, colorScheme = 'light', reducedMotion = 'reduce' } = options;
   const { touch = false, javaScript = true, newcomer = false, prepare } = options;
-  const again = prepare || newcomer || !javaScript ? null : idle[touch ? 'touch' : 'mouse'];
+  const again = prepare || !javaScript ? null : (idle[[touch, newcomer].join()] ??= []);
   const page = again?.pop() ?? (await newPage(browser, { hasTouch: touch, isMobile: touch, javaScriptEnabled: javaScript }, newcomer));
   Object.assign(records.get(page), { url, again, consoleErrors: [], consoleWarnings: [], pageErrors: [], foreignRequests: [] });
   await page.setViewportSize(viewport);

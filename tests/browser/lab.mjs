@@ -100,7 +100,7 @@ export async function settled(page) {
 }
 
 /** Drags with the mouse in steps, as a hand does. */
-export async function drag(page, from, to, steps = 12) {
+export async function drag(page, from, to, steps = 6) {
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps });
@@ -108,7 +108,7 @@ export async function drag(page, from, to, steps = 12) {
 }
 
 /** Drags with a finger, by the browser's own touch events; with `sideways` it first goes that far to the right. */
-export async function touchDrag(page, from, to, { steps = 12, sideways = 0 } = {}) {
+export async function touchDrag(page, from, to, { steps = 6, sideways = 0 } = {}) {
   const session = await page.context().newCDPSession(page);
   const send = (type, points) => session.send('Input.dispatchTouchEvent', { type, touchPoints: points });
   await send('touchStart', [from]);

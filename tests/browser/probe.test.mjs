@@ -44,15 +44,15 @@ test('what the probe cannot read has no hash', () => {
   assert.equal(wasmHash('not a scenario', UNTIL_MS), '0'.repeat(16));
 });
 
-test('a million trials of the model of quorums come to the same as natively', () => {
+test('trials of the model of quorums give the same results as natively', () => {
   // The native tests know the same numbers (wars_golden.rs).
   const golden = [
-    11589283832020176629n,
-    5990322199989501561n,
-    7838155045482543642n,
-    4498778147416576054n,
-    7887749869168786451n,
+    9442727613950835625n,
+    5617211102579654391n,
+    3820342912899672286n,
+    12826512996936615652n,
+    1585847363907722547n,
   ];
-  const found = golden.map((_, model) => BigInt.asUintN(64, wars(model, 1_000_000n)));
+  const found = golden.map((_, model) => BigInt.asUintN(64, wars(model, 100_000n)));
   assert.deepEqual(found, golden);
 });

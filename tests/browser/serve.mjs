@@ -100,7 +100,7 @@ async function answer(root, prefix, request, response) {
     'Cache-Control': 'no-cache',
   });
   if (request.method === 'HEAD') response.end();
-  else createReadStream(path).on('error', () => response.destroy()).pipe(response);
+  else createReadStream(path, { highWaterMark: 1 << 21 }).on('error', () => response.destroy()).pipe(response);
 }
 
 // The file a request means, or null if that lies outside the folder or cannot be a path at all.
