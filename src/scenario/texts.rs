@@ -209,7 +209,7 @@ texts! {
     PROMISED = "Promised by this protocol.";
     PROMISED_AT_A_SITE = "Promised only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
     WANDERS = "Promised only to clients that stick to one site. Here, some clients might use more than one.";
-    NOT_PROMISED = "These settings don’t make this promise.";
+    NOT_PROMISED = "Not promised with these settings.";
 }
 
 // Why an acknowledged write is gone.
