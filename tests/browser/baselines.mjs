@@ -1,6 +1,6 @@
-// Screenshots as baselines. A test takes a picture of a page that stands still and compares it with the one that is kept;
-// UPDATE=1 keeps the new one. Fonts are the page's own and the browser is the one that the set-up installs, but how glyphs
-// are smoothed still differs a little between machines, so a small share of pixels may differ.
+// Pixel baselines, for drawings that no assertion can describe. A test takes a picture of a drawing that stands still and compares it
+// with the one that is kept; UPDATE=1 keeps the new one. How edges are smoothed differs a little between machines, so a small
+// fraction of pixels may differ.
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,14 +9,41 @@ import { fileURLToPath } from 'node:url';
 import pixelmatch from 'pixelmatch';
 import { PNG } from 'pngjs';
 import { screenshot } from './harness.mjs';
+import { settled } from './lab.mjs';
 
 const kept = fileURLToPath(new URL('baselines/', import.meta.url));
 /** The share of pixels that may differ. */
-const TOLERANCE = 0.01;
+const TOLERANCE = 0.001;
+/** Prose takes no room and labels are invisible, so that rewording a text changes no picture. */
+const WITHOUT_WORDS = 'p, figcaption, .st-words { display: none !important } text, label, summary, select, button { visibility: hidden !important }';
 
-/** Fails if the page does not look as it did; the difference is in tests/browser/out/NAME.difference.png then. */
-export async function assertLooksAsBefore(page, name) {
-  const path = await screenshot(page, name, { animations: 'disabled', caret: 'hide' });
+/**
+ * @param {import('playwright-core').Locator} drawing
+ * @param {string} name
+ */
+async function pictureOf(drawing, name) {
+  const page = drawing.page();
+  // A constructed style sheet, because the page's policy forbids inline ones.
+  await page.evaluate((rules) => {
+    document.adoptedStyleSheets = [new CSSStyleSheet()];
+    document.adoptedStyleSheets[0].replaceSync(rules);
+  }, WITHOUT_WORDS);
+  // In the middle, clear of the bars that stay in view on a phone.
+  await drawing.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  await settled(page);
+  const path = await screenshot(drawing, name, { animations: 'disabled', caret: 'hide' });
+  await page.evaluate(() => { document.adoptedStyleSheets = []; });
+  await settled(page);
+  return path;
+}
+
+/**
+ * Fails if a drawing in the lab does not look as it did; the difference is in tests/browser/out/NAME.difference.png then.
+ * @param {import('playwright-core').Locator} drawing
+ * @param {string} name
+ */
+export async function assertLooksAsBefore(drawing, name) {
+  const path = await pictureOf(drawing, name);
   const baseline = `${kept}${name}.png`;
   if (process.env.UPDATE || !existsSync(baseline)) {
     assert.ok(process.env.UPDATE, `there is no baseline ${name}: look at ${path}, then keep it with UPDATE=1`);

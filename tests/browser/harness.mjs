@@ -93,7 +93,8 @@ function showAllTools() {
 }
 
 async function newPage(browser, options, newcomer) {
-  const context = await browser.newContext(options);
+  // A full Chromium lets pages write to the clipboard, and the headless shell doesn't, unless they are told.
+  const context = await browser.newContext({ ...options, permissions: ['clipboard-read', 'clipboard-write'] });
   const page = await context.newPage();
   page.setDefaultTimeout(30_000);
   if (!newcomer) await page.addInitScript(showAllTools);
@@ -225,7 +226,7 @@ export async function waitForApp(page) {
   await page.waitForSelector('#boot-status', { state: 'detached' });
 }
 
-/** Writes tests/browser/out/NAME.png, and resolves to its path. */
+/** Writes a picture of a page or of a locator to tests/browser/out/NAME.png, and resolves to its path. */
 export async function screenshot(page, name, options = {}) {
   mkdirSync(screenshots, { recursive: true });
   const path = `${screenshots}${name}.png`;

@@ -236,16 +236,25 @@ test('bad links get their sentence and the page stays usable', async () => {
   await closePage(page);
 });
 
+test('sharing puts the link on the clipboard', async () => {
+  const page = await openLab(site.browser, site.url, SYNCHRONOUS);
+  await play(page, false);
+  await control(page, 'share').click();
+  await page.getByText('The link is on your clipboard.').first().waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await control(page, 'link').inputValue());
+  await closePage(page);
+});
+
 test('a refused clipboard still shows the link', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS, {
-    prepare: (page) =>
-      page.addInitScript(() => {
-        Object.defineProperty(navigator, 'clipboard', {
-          value: { writeText: () => Promise.reject(new Error('refused')) },
-        });
-      }),
+    prepare: async (page) => {
+      await page.context().clearPermissions();
+      // Whatever is not in this list is denied.
+      await page.context().grantPermissions([]);
+    },
   });
   await control(page, 'share').click();
+  await page.getByText('won’t let this page copy').first().waitFor();
   assert.match(await control(page, 'link').inputValue(), /#\/lab\/3\./);
   await closePage(page);
 });

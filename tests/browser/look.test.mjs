@@ -1,4 +1,4 @@
-// How every view looks: a picture compared with the one that is kept, axe in both themes, and texts that cover each other.
+// How every view looks: axe in both themes, texts that cover each other, and each drawing compared with the picture that is kept.
 // UPDATE=1 keeps the new pictures.
 
 import assert from 'node:assert/strict';
@@ -65,6 +65,22 @@ const SIZES = {
 };
 const THEMES = ['light', 'dark'];
 
+const DRAWINGS = {
+  stage: '#stage',
+  timeline: '.timebar .scrub',
+  spacetime: '#spacetime',
+  operations: '#operations',
+  charts: '.dock .chart > svg',
+  models: '.lattice',
+};
+/** Every drawing is kept at both sizes and in both themes. A canvas reads the theme's colours itself, so it has all four combinations. */
+const KEPT = {
+  'desk-light': Object.keys(DRAWINGS),
+  'phone-dark': Object.keys(DRAWINGS),
+  'desk-dark': ['stage', 'spacetime'],
+  'phone-light': ['stage', 'spacetime'],
+};
+
 async function open(hash, options) {
   const page = await openPage(site.browser, `${site.url}${hash}`, options);
   await waitForApp(page);
@@ -78,6 +94,10 @@ for (const [size, options] of Object.entries(SIZES)) {
   for (const colorScheme of THEMES) {
     test(`every view of a run, ${size}, ${colorScheme}: as before, readable, nothing over anything`, async () => {
       const page = await open(`#/lab/${linkOf(EVENTFUL, 250)}`, { ...options, colorScheme });
+      const look = `${size}-${colorScheme}`;
+      const compare = async (name) => {
+        if (KEPT[look].includes(name)) await assertLooksAsBefore(page.locator(DRAWINGS[name]).first(), `${look}-${name}`);
+      };
       for (const view of VIEWS) {
         await control(page, `dock-${view}`).click();
         await page.mouse.move(2, 2);
@@ -86,7 +106,7 @@ for (const [size, options] of Object.entries(SIZES)) {
         await page.locator('.dock-row').evaluate((row) => row.scrollIntoView({ block: innerWidth < 800 ? 'start' : 'nearest' }));
         await settled(page);
         await assertGood(page, '.dock');
-        await assertLooksAsBefore(page, `${size}-${colorScheme}-${view}`);
+        await compare(view);
       }
       await control(page, 'dock-story').click();
       for (const panel of PANELS) {
@@ -97,8 +117,10 @@ for (const [size, options] of Object.entries(SIZES)) {
         await page.locator('.panels').evaluate((panels) => panels.scrollIntoView({ block: innerWidth < 800 ? 'start' : 'nearest' }));
         await settled(page);
         await assertGood(page, '.panels');
-        await assertLooksAsBefore(page, `${size}-${colorScheme}-panel-${panel}`);
+        await compare(panel);
       }
+      await compare('stage');
+      await compare('timeline');
       await assertGood(page);
       assertClean(page);
       await closePage(page);
@@ -106,14 +128,13 @@ for (const [size, options] of Object.entries(SIZES)) {
   }
 }
 
-test('pages without a stage, the card and the help: as before, and readable in both themes', async () => {
+test('pages without a stage, the card and the help: readable in both themes', async () => {
   for (const colorScheme of THEMES) {
     for (const [name, hash] of [['evidence', '#/evidence'], ['history', '#/history'], ['chapter', '#/chapter/1/light-floor']]) {
       const page = await open(hash, { ...SIZES.desk, colorScheme });
       // A guided run comes a moment after the page.
       if (name === 'chapter') await page.locator('[data-step]').waitFor();
       await assertGood(page);
-      await assertLooksAsBefore(page, `page-${colorScheme}-${name}`);
       assertClean(page);
       await closePage(page);
     }
@@ -121,14 +142,12 @@ test('pages without a stage, the card and the help: as before, and readable in b
     await control(page, 'share').click();
     await page.locator('.share').waitFor();
     assert.deepEqual(await accessibilityProblems(page), [], 'share');
-    await assertLooksAsBefore(page, `page-${colorScheme}-share`);
     await page.keyboard.press('Escape');
     await page.locator('.share').waitFor({ state: 'detached' });
     await page.evaluate(() => document.activeElement.blur());
     await page.keyboard.press('?');
     await page.locator('dialog[open]').waitFor();
     assert.deepEqual(await accessibilityProblems(page), [], 'help');
-    await assertLooksAsBefore(page, `page-${colorScheme}-help`);
     await closePage(page);
   }
 });
