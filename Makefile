@@ -2,6 +2,8 @@
 # lie in .tools/ (and tests/browser/node_modules), so deleting those folders undoes the set-up.
 
 SHELL := bash
+# Where the set-up puts a Node if the machine's is missing or too old.
+export PATH := $(CURDIR)/.tools/node/bin:$(PATH)
 
 SETUP := .ci/setup
 WASM32 := .tools/wasm32-$(or $(NETSPLIT_WASM),auto)
@@ -14,6 +16,9 @@ WITH_WASM := $(SETUP)/with-wasm $(WASM32)
 # Two sites of the same parts: one that is built fast and served here, and one that is built small and deployed.
 SITE := target/site
 DIST := dist
+# The deployed site's modules, which take minutes, and all its files before they are packed into dist/.
+OPTIMISED := target/optimised
+UNPACKED := target/unpacked
 PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 
@@ -23,9 +28,11 @@ BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share task map calm older print)
 
-NATIVE := $(abspath $(or $(CARGO_TARGET_DIR),target))
+# make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
+NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
+CLI := $(NATIVE)/debug/netsplit
 # The tests find these by their names.
-export NETSPLIT_CLI := $(NATIVE)/debug/netsplit
+export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/debug/netsplit
 export NETSPLIT_PROBE_WASM := $(CURDIR)/$(PROBE)
 # The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
 export PROPTEST_RNG_SEED ?= 1
@@ -58,14 +65,13 @@ help: ## Say what can be made (the default)
 serve: site | have-node ## Build the site, serve it on this machine (PORT=8080), and show every change at once
 	@MAKE='$(MAKE)' node tests/browser/live.mjs $(SITE) $(or $(PORT),8080)
 
-build: $(DIST)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
-	@$(MAKE) --no-print-directory assets INTO=$(DIST)
-	@rm -f $(DIST)/service-worker.js
-	@$(MINIFY) $(DIST)/*.css $(DIST)/static/*.js --outdir=$(DIST)
-# A host may let browsers keep files for a while: what has changed has another address.
-	@version=$$(cat $(DIST)/*.js $(DIST)/*.wasm $(DIST)/*.css $(DIST)/static/*.js | cksum | cut -d' ' -f1) && for page in index.html theatre.html lab.html; do \
-	  sed -E -e '/data-trunk/d' -e '/For Trunk/d' -e "s/(\.css|boot\.js|netsplit-[a-z]+\.js|_bg\.wasm)\"/\1?v=$$version\"/" $$page > $(DIST)/$$page; done
-	@node tests/browser/pack.mjs $(DIST)
+build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
+	@rm -rf $(UNPACKED)
+	@cp -R $(OPTIMISED) $(UNPACKED)
+	@$(MAKE) --no-print-directory assets INTO=$(UNPACKED)
+	@sed -e '/data-trunk/d' -e '/For Trunk/d' index.html > $(UNPACKED)/index.html
+	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
+	@node tests/browser/pack.mjs $(UNPACKED) $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
 
 single: build ## Build the whole site as one file that opens by a double click
@@ -74,11 +80,13 @@ single: build ## Build the whole site as one file that opens by a double click
 size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, file by file and crate by crate
 	@node tests/browser/size.mjs
 
+# The browser tests of the deployed site.
+RELEASE := release offline redeploy
 # ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
 IS_NATIVE := $(if $(wildcard tests/browser/$(ONLY).test.mjs),,$(ONLY))
 test: have-rust ## Run every check and test but that of the deployed site (ONLY=lab: one file)
 ifdef ONLY
-	@$(MAKE) --no-print-directory test-$(if $(IS_NATIVE),native,$(if $(filter release offline,$(ONLY)),release,browser))
+	@$(MAKE) --no-print-directory test-$(if $(IS_NATIVE),native,$(if $(filter $(RELEASE),$(ONLY)),release,browser))
 else
 	@$(MAKE) --no-print-directory format
 	@$(MAKE) --no-print-directory lint
@@ -105,7 +113,7 @@ test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
 	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe --tests $(ONLY)
 
-RELEASE_TEST := tests/browser/release.test.mjs tests/browser/offline.test.mjs
+RELEASE_TEST := $(RELEASE:%=tests/browser/%.test.mjs)
 test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) ## Run the tests of the built site in Chromium
 	$(STEP) 'browser tests'
 	@$(NODE_TEST) $(if $(ONLY),tests/browser/$(ONLY).test.mjs,$(filter-out $(RELEASE_TEST),$(wildcard tests/browser/*.test.mjs)))
@@ -164,44 +172,45 @@ $(SITE)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN)
 	$(call modules,,debug,$(BINDGEN))
 	@touch $@
 
-$(DIST)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
 	$(STEP) 'the page, optimised (some minutes)'
-	@rm -f $(DIST)/netsplit-*
+	@rm -rf $(@D)
 	$(call modules,--release --features netsplit-lab-page/in-two,release,$(CUTTER))
 # Functions of like names are alike, and compress better beside each other than inlined. Two steps, since `make size` reads the functions' names in what the first one wrote.
-	@for module in $(DIST)/*.wasm; do \
-	  named=target/$$(basename $$module | sed -E 's/(_bg|-[0-9a-f]{16})\.wasm/.small.wasm/') && \
+	@for module in $(@D)/*.wasm; do \
+	  named=target/$$(basename $$module | sed -E 's/(_bg)?\.wasm/.small.wasm/') && \
 	  $(WASM_OPT) --low-memory-unused -Oz --one-caller-inline-max-function-size=30 -g --reorder-functions-by-name $$module -o $$named && \
 	  $(WASM_OPT) --strip-debug --strip-producers $$named -o $$module || exit; \
 	done
-	@$(MINIFY) --bundle --format=esm $(DIST)/netsplit-lab-page.js --outdir=$(DIST) && rm $(DIST)/netsplit-loader.js
-	@$(MINIFY) $(DIST)/*.js --outdir=$(DIST)
+	@$(MINIFY) --bundle --format=esm $@ --outdir=$(@D) && rm $(@D)/netsplit-loader.js
+	@$(MINIFY) $(@D)/*.js --outdir=$(@D)
 	@touch $@
 
 # Everything of a site but its modules. Trunk has it done too (Trunk.toml), into the folder that it names.
 INTO ?= $(TRUNK_STAGING_DIR)
-assets: $(NETSPLIT_CLI)
-	@mkdir -p $(INTO)/static $(INTO)/source
-	@cp -R static/fonts static/*.js static/*.svg $(INTO)/static
-	@cp -R src/protocols/. $(INTO)/source
-	@cat $(STYLES) > $(INTO)/style.css
-	@cp theatre.html lab.html 404.html static/front.css static/course.css static/ticket.html $(INTO)/
-	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(INTO)/
-	@$(NETSPLIT_CLI) course static/course > $(INTO)/course.html
-	@$(NETSPLIT_CLI) lessons static/scenes > $(INTO)/lessons.new
-	@$(NETSPLIT_CLI) scenes static/scenes > $(INTO)/theatre.new
-	@$(NETSPLIT_CLI) scenes static/scenes --first > $(INTO)/scenes.new
-	@$(NETSPLIT_CLI) terms static/terms > $(INTO)/terms.new
-	@for pack in lessons theatre scenes terms; do mv $(INTO)/$$pack.new $(INTO)/$$pack.txt; done
+OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
+assets: $(CLI)
+	@mkdir -p $(OUT)/static $(OUT)/source
+	@cp -R static/fonts static/*.js static/*.svg $(OUT)/static
+	@cp -R src/protocols/. $(OUT)/source
+	@cat $(STYLES) > $(OUT)/style.css
+	@cp theatre.html lab.html 404.html static/front.css static/course.css static/ticket.html $(OUT)/
+	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(OUT)/
+	@$(CLI) course static/course > $(OUT)/course.html
+	@$(CLI) lessons static/scenes > $(OUT)/lessons.new
+	@$(CLI) scenes static/scenes > $(OUT)/theatre.new
+	@$(CLI) scenes static/scenes --first > $(OUT)/scenes.new
+	@$(CLI) terms static/terms > $(OUT)/terms.new
+	@for pack in lessons theatre scenes terms; do mv $(OUT)/$$pack.new $(OUT)/$$pack.txt; done
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
 	$(STEP) 'the tools (about a minute, once)'
-	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(NETSPLIT_CLI)),,-p netsplit-cli)
-	@touch $@
+	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(CLI)),,-p netsplit-cli)
+	@touch "$@"
 
-$(NETSPLIT_CLI): $(BELOW_THE_PAGE) | have-rust
+$(CLI): $(BELOW_THE_PAGE) | have-rust
 	@cargo build $(LOCKED) -p netsplit-cli
-	@touch $@
+	@touch "$@"
 
 # The simulator as a bare module, for the test that both compilations of it agree to the last bit, and for the benchmark.
 $(PROBE): PROFILE := dev

@@ -3,7 +3,6 @@
 
 mod glue;
 
-use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
@@ -21,22 +20,22 @@ fn cut(module: &Path, to: &Path, bindgen: &mut Bindgen) -> glue::Outcome<PathBuf
     (options.output_dir, options.main_out_path) = (&parts, &first);
     (options.link_name, options.main_module) = ("./netsplit-loader.js", "./netsplit-lab-page.js");
     transform(options)?;
-    // The two share their memory. A page that stayed open during an update must never get the tools of another build.
-    let mut digest = DefaultHasher::new();
-    digest.write(&whole);
-    let name = format!("netsplit-tools-{:016x}.wasm", digest.finish());
-    std::fs::copy(parts.join("split_tools.wasm"), to.join(&name))?;
+    std::fs::copy(parts.join("split_tools.wasm"), to.join("netsplit-tools.wasm"))?;
     let mut loader = std::fs::read_to_string(parts.join("netsplit-loader.js"))?;
-    // By the page's address, since the one file's scripts have none; and from hosts that don't know what .wasm is.
+    // The page names the folder, because scripts in the single file have no address. Streaming fails on hosts that don't know the
+    // type of .wasm.
     let changes = [
-        (r#"new URL("./split_tools.wasm", import.meta.url)"#, format!("{name:?}")),
-        ("instantiateStreaming(src,", "instantiate(await (await src).arrayBuffer(),".to_owned()),
+        (
+            r#"new URL("./split_tools.wasm", import.meta.url)"#,
+            r#"(document.documentElement.dataset.files ?? "") + "netsplit-tools.wasm""#,
+        ),
+        ("instantiateStreaming(src,", "instantiate(await (await src).arrayBuffer(),"),
     ];
     for (old, new) in changes {
         if !loader.contains(old) {
             return Err(format!("the loader of the tools no longer has {old}").into());
         }
-        loader = loader.replace(old, &new);
+        loader = loader.replace(old, new);
     }
     std::fs::write(to.join("netsplit-loader.js"), loader)?;
     bindgen.keep_lld_exports(true);

@@ -4,7 +4,7 @@ use netsplit_lab::geometry::Rect;
 use netsplit_lab::plates::{Plate, SIGN};
 use netsplit_lab::stage::Stage;
 
-use crate::platform::element_id;
+use crate::platform::{element_id, file_address};
 use crate::prelude::*;
 use crate::stage::px;
 
@@ -23,7 +23,7 @@ pub(crate) fn ground(stage: &Stage) -> Html {
     html! {
         <>
             if let Some((corner, width)) = stage.map {
-                <image href="static/land.svg" x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
+                <image href={file_address("static/land.svg")} x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
             }
             { for (0..sides).map(land) }
         </>

@@ -386,9 +386,16 @@ fn cores() -> u8 {
     if cores >= 1.0 { cores.min(64.0) as u8 } else { 2 }
 }
 
+/// The address of one of the site's files. A deployed page names the folder of its build in `data-files`.
+pub(crate) fn file_address(path: &str) -> String {
+    // The native tests draw components without a document.
+    let folder = if cfg!(test) { None } else { gloo::utils::document_element().get_attribute("data-files") };
+    folder.unwrap_or_default() + path
+}
+
 /// `None` if it can't be loaded.
 pub(crate) fn fetch(path: &str, done: Callback<Option<String>>) {
-    let answer = window().fetch_with_str(path);
+    let answer = window().fetch_with_str(&file_address(path));
     spawn_local(async move {
         // Some hosts answer with a page of their own for a missing file; the digest tells them apart.
         let answer = answer.await.ok().and_then(|answer| answer.dyn_into::<web_sys::Response>().ok());

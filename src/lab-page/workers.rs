@@ -13,6 +13,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{MessageEvent, Worker};
 
+use crate::platform::file_address;
 use crate::prelude::*;
 
 const SCRIPT: &str = "static/worker.js";
@@ -69,7 +70,7 @@ fn post(worker: &Worker, task: &Task) {
 
 impl Running {
     fn new(desk: Desk, live: &Live) -> Option<Self> {
-        let worker = Worker::new(SCRIPT).ok()?;
+        let worker = Worker::new(&file_address(SCRIPT)).ok()?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let heard = {
             let (live, waiting, worker) = (live.clone(), Rc::clone(&waiting), worker.clone());

@@ -158,9 +158,10 @@ pub(crate) fn let_go_of_focus(wanted: bool) -> bool {
     false
 }
 
-/// `None` if it can't be loaded.
+/// One of the site's files, or `None` if it can't be loaded. A deployed page names the folder of its build in `data-files`.
 pub(crate) async fn fetch(path: &str) -> Option<String> {
-    let response = JsFuture::from(window().fetch_with_str(path)).await.ok()?;
+    let folder = window().document()?.document_element()?.get_attribute("data-files").unwrap_or_default();
+    let response = JsFuture::from(window().fetch_with_str(&(folder + path))).await.ok()?;
     let response: Response = response.dyn_into().ok()?;
     let text = JsFuture::from(response.text().ok()?).await.ok()?;
     response.ok().then(|| JsValue::as_string(&text)).flatten()

@@ -1,17 +1,16 @@
 // The deployed site without a network: saved in the browser, and as one file.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 
+import { DOORS, deployed, pack, unpacked, useEverything } from './deployed.mjs';
 import { assertClean, assertGood, closePage, launch, openPage } from './harness.mjs';
-import { control, playUntil } from './lab.mjs';
+import { control } from './lab.mjs';
 import { serve } from './serve.mjs';
-import { DOORS, deployed } from './size.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
 let browser;
@@ -28,7 +27,6 @@ after(async () => {
 // A page that is prepared shares its storage with no other test.
 const open = (url) => openPage(browser, url, { prepare: () => {} });
 const says = (page, words) => page.getByText(words).waitFor();
-const goTo = (page, hash) => page.evaluate((hash) => { location.hash = hash; }, hash);
 
 async function host(t, folder = deployed) {
   const server = await serve(folder, { prefix: '/some/where/' });
@@ -39,30 +37,6 @@ async function host(t, folder = deployed) {
 async function save(page, outcome = 'now opens in this browser') {
   await page.click('#keep');
   await says(page, outcome);
-}
-
-/** From the start page through all three programs, and to everything that they fetch late. */
-async function useEverything(page) {
-  await page.waitForSelector(DOORS.front.ready);
-  await page.click('a.shelf');
-  await page.waitForSelector(DOORS.theatre.ready);
-  await goTo(page, '#/term/quorum');
-  await page.click('.terms article a[href*="lab.html#/lab/"]');
-  await page.waitForSelector(DOORS.lab.ready);
-  await page.goto(page.url().replace(/#.*/, ''));
-  await playUntil(page, 900);
-  await control(page, 'dock-events').click();
-  await page.locator('.happened-row[data-kind="handled"]', { hasText: /n\d handled/ }).last().click();
-  await control(page, 'dock-code').click();
-  await page.waitForSelector('.code-note[data-compiled="true"]');
-  await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())));
-  await goTo(page, '#/history');
-  await control(page, 'history-example').click();
-  await page.waitForSelector('.judging [data-verdict="linearizable"][data-state="broken"]');
-  assert.ok(page.workers().length > 0, 'a worker has judged');
-  await page.click('h1 a');
-  await page.waitForSelector(DOORS.front.ready);
-  assertClean(page);
 }
 
 test('nothing is saved unasked; once saved, everything works with the host gone', async (t) => {
@@ -76,29 +50,32 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
   const { start_url } = JSON.parse(readFileSync(join(deployed, 'netsplit.webmanifest'), 'utf8'));
   await page.goto(server.url + start_url, { waitUntil: 'commit' });
   await useEverything(page);
+  assertClean(page);
   await closePage(page);
 });
 
 test('half an upload is not saved, an update waits for the last open page, and the copy can be removed', async (t) => {
-  const folder = join(scratch, 'site');
+  const [built, folder] = [join(scratch, 'built'), join(scratch, 'site')];
   // It is packed and saved several times, so it has only what this test opens.
-  cpSync(deployed, folder, { recursive: true, filter: (path) => !/source\/.|netsplit-(front|theatre|worker)/.test(path.slice(deployed.length)) });
-  const change = (words) => appendFileSync(join(folder, 'source/raft.rs'), words);
-  const pack = () => execFileSync(process.execPath, [fileURLToPath(new URL('pack.mjs', import.meta.url)), folder]);
-  const lastLine = (page) => page.evaluate(async () => (await (await fetch('source/raft.rs')).text()).split('\n').pop());
+  cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|netsplit-(front|theatre|worker)/.test(path.slice(unpacked.length)) });
+  const deploy = (words) => {
+    writeFileSync(join(built, 'source/raft.rs'), words);
+    pack(built, folder);
+  };
+  const source = (page) => page.evaluate(async () => (await fetch(`${document.documentElement.dataset.files}source/raft.rs`)).text());
   const copies = (page) => page.evaluate(async () => (await caches.keys()).length);
+  deploy('old');
   const { url } = await host(t, folder);
   const page = await open(`${url}offline.html`);
-  change('\nold');
+  writeFileSync(join(folder, await page.getAttribute('html', 'data-files'), 'source/raft.rs'), 'ol');
   await save(page, 'couldn’t be saved');
-  pack();
+  deploy('old');
   await save(page);
 
   const lab = await page.context().newPage();
   await lab.goto(`${url}lab.html`);
   await lab.waitForSelector(DOORS.lab.ready);
-  change('\nnew');
-  pack();
+  deploy('new');
   // The browser decides when it looks for an update, so this has no time limit of its own.
   const untilWaiting = (wanted) => page.evaluate(async ({ url, wanted }) => {
     const saved = await navigator.serviceWorker.getRegistration(url);
@@ -112,11 +89,11 @@ test('half an upload is not saved, an update waits for the last open page, and t
   await says(page, 'A new version is ready');
   // The same host, but no page of the site.
   await page.goto(new URL('/elsewhere', url).href);
-  assert.equal(await lastLine(lab), 'old');
+  assert.equal(await source(lab), 'old');
   await lab.close();
   await untilWaiting(false);
   await page.goto(`${url}offline.html`);
-  assert.equal(await lastLine(page), 'new');
+  assert.equal(await source(page), 'new');
   assert.equal(await copies(page), 1);
 
   await page.click('#remove');
@@ -136,6 +113,7 @@ test('the one file is downloaded, and everything works from a folder, under any 
   await server.close();
   const page = await open(String(pathToFileURL(file)));
   await useEverything(page);
+  assertClean(page);
   await page.goBack();
   await control(page, 'history-example').waitFor();
 

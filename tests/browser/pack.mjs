@@ -1,32 +1,83 @@
-// Adds to a built site what it needs without a network: service-worker.js, and netsplit.html with all of the site in it.
-//   node pack.mjs FOLDER       the last step of `make build`
+// Packs a built site for a static host: its files under content-based addresses, service-worker.js, and netsplit.html.
+//   node pack.mjs FROM TO       the last step of `make build`; it replaces the site in TO
 
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-// Hosts often serve neither hidden files nor their own settings, and answer for 404.html with an error.
-const LEFT_OUT = /^(service-worker\.js|netsplit\.html|404\.html|CNAME)$|(^|\/)[._]/;
+/** @typedef {Map<string, Buffer>} Site the content of each path */
 
-const folder = process.argv[2];
-const read = (path) => readFileSync(join(folder, path));
+/** People link to the pages, and a browser knows an installed app by its manifest, so these keep their addresses. */
+const FIXED = /^[^/]+\.(html|webmanifest)$/;
+/** Hidden files and a host's own settings, such as .git, _headers and CNAME. They aren't part of the site. */
+const OF_THE_HOST = /^CNAME$|(^|\/)[._]/;
+/** It names no other file. Hosts serve it with an error status, so a browser can't save it. */
+const NOT_FOUND = '404.html';
+
+/** @param {Buffer | string} content */
 const digest = (content) => `sha256-${createHash('sha256').update(content).digest('base64')}`;
 
-const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((path) => !LEFT_OUT.test(path) && statSync(join(folder, path)).isFile())
-  .sort();
-const contents = paths.map(read);
-const lengths = paths.map((path, place) => [path, contents[place].length]);
-const all = Buffer.concat(contents);
+/** @param {[string, Buffer][]} files */
+const versionOf = (files) =>
+  createHash('sha256').update(String(files.map(([path, content]) => [path, digest(content)]))).digest('hex').slice(0, 12);
 
-// The digests keep a half-uploaded site from being saved. Pages have none, because some hosts write into them.
-const digests = Object.fromEntries(paths.map((path, place) => [path, path.endsWith('.html') ? '' : digest(contents[place])]));
-const version = createHash('sha256').update(String(lengths)).update(all).digest('hex').slice(0, 12);
-writeFileSync(join(folder, 'service-worker.js'), `${read('static/keeper.js')}\nkeepSite(self, '${version}', ${JSON.stringify(digests, null, 2)});\n`);
+/**
+ * @param {string} folder
+ * @returns {Site}
+ */
+function read(folder) {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path !== NOT_FOUND && !OF_THE_HOST.test(path) && statSync(join(folder, path)).isFile())
+    .sort();
+  return new Map(paths.map((path) => [path, readFileSync(join(folder, path))]));
+}
 
-const script = read('static/single.js');
-writeFileSync(join(folder, 'netsplit.html'), `<!DOCTYPE html>
+/**
+ * Moves everything but the pages into one folder that is named after its content. Nothing stays at a plain address, so no file can
+ * be cached under one by mistake. The files keep their places relative to each other, and programs read the folder from `data-files`.
+ * @param {Site} site
+ * @returns {Site}
+ */
+function versioned(site) {
+  const moves = (/** @type {string} */ path) => site.has(path) && !FIXED.test(path);
+  const folder = `files/${versionOf([...site].filter(([path]) => moves(path)))}/`;
+  const reload = String(site.get('static/reload.js')).trim();
+  return new Map([...site].map(([path, content]) => {
+    if (moves(path)) return [folder + path, content];
+    const text = String(content).replace(/( href="| src="|"src": ")([^"]*)/g, (whole, start, file) => (moves(file) ? start + folder + file : whole));
+    return [path, Buffer.from(path.endsWith('.html') ? withScript(path, text, reload).replace('<html', `<html data-files="${folder}"`) : text)];
+  }));
+}
+
+/**
+ * The page with an inline script that runs before any file is requested, and that the page's policy allows by its digest.
+ * @param {string} path
+ * @param {string} page
+ * @param {string} script
+ */
+function withScript(path, page, script) {
+  const [tag, start, policy] = /(<meta http-equiv="Content-Security-Policy" content=")(.*?)">/.exec(page) ?? [];
+  if (!tag) throw new Error(`${path}: expected a <meta> tag with a Content-Security-Policy`);
+  const rules = policy.includes('script-src') ? policy : `${policy}; script-src 'self'`;
+  return page.replace(tag, () => `${start}${rules.replace('script-src', `script-src '${digest(script)}'`)}">\n  <script>${script}</script>`);
+}
+
+/**
+ * @param {Site} site as it is deployed
+ * @param {Buffer} keeper
+ */
+function serviceWorker(site, keeper) {
+  // The digests keep a half-uploaded site from being saved. Pages have none, because some hosts write into them.
+  const digests = Object.fromEntries([...site].map(([path, content]) => [path, path.endsWith('.html') ? '' : digest(content)]));
+  return `${keeper}\nkeepSite(self, '${versionOf([...site])}', ${JSON.stringify(digests, null, 2)});\n`;
+}
+
+/** @param {Site} site with plain addresses, because nothing in the single file is cached */
+function singleFile(site) {
+  const script = site.get('static/single.js');
+  const lengths = [...site].map(([path, content]) => [path, content.length]);
+  return `<!DOCTYPE html>
 <html lang="en">
 <head>
   <meta charset="utf-8">
@@ -40,7 +91,26 @@ writeFileSync(join(folder, 'netsplit.html'), `<!DOCTYPE html>
 <body>
   <p role="status">Opening Netsplit…</p>
   <noscript>Please open this file in a browser, with JavaScript switched on.</noscript>
-  <script id="files" type="application/json">${JSON.stringify({ lengths, packed: gzipSync(all).toString('base64') })}</script>
+  <script id="files" type="application/json">${JSON.stringify({ lengths, packed: gzipSync(Buffer.concat([...site.values()])).toString('base64') })}</script>
 </body>
 </html>
-`);
+`;
+}
+
+const [from, to] = process.argv.slice(2);
+if (!to) throw new Error('expected two folders: FROM TO');
+const built = read(from);
+const deployed = versioned(built);
+const files = new Map([
+  ...deployed,
+  [NOT_FOUND, readFileSync(join(from, NOT_FOUND))],
+  ['service-worker.js', Buffer.from(serviceWorker(deployed, built.get('static/keeper.js')))],
+  ['netsplit.html', Buffer.from(singleFile(built))],
+]);
+
+mkdirSync(to, { recursive: true });
+for (const name of readdirSync(to)) if (!OF_THE_HOST.test(name)) rmSync(join(to, name), { recursive: true });
+for (const [path, content] of files) {
+  mkdirSync(dirname(join(to, path)), { recursive: true });
+  writeFileSync(join(to, path), content);
+}

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { DOORS, deployed } from './deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from './harness.mjs';
 import { control, linkOf, netsplit, run, settled } from './lab.mjs';
 import { randomScenario } from './scenarios.mjs';
 import { serve } from './serve.mjs';
-import { DOORS, deployed, firstVisit } from './size.mjs';
+import { firstVisit } from './size.mjs';
 
-/** In bytes as they are sent. */
+/** In bytes, compressed with brotli. */
 const BUDGET = { front: 405_000, theatre: 650_000, lab: 900_000 };
 
 let browser;
@@ -26,7 +27,7 @@ after(async () => {
 for (const [name, door] of Object.entries(DOORS)) {
   test(`a first visit to the ${name} keeps its budget`, async (t) => {
     const files = await firstVisit(browser, door);
-    const sent = files.reduce((all, file) => all + file.sent, 0);
+    const sent = files.reduce((all, file) => all + file.brotli, 0);
     t.diagnostic(`it takes ${(sent / 1000).toFixed(0)} kB of ${BUDGET[name] / 1000} kB`);
     assert.ok(sent <= BUDGET[name], `${sent} bytes; \`make size\` tells what weighs`);
   });
@@ -46,7 +47,7 @@ test('the optimised page starts, and comes to the hash of the native run', async
 });
 
 test('the lab works before its tools have come, says when they fail, and fetches them at the next press', async () => {
-  const tools = /netsplit-tools-/;
+  const tools = /netsplit-tools/;
   const page = await openPage(browser, `${server.url}lab.html`, { newcomer: true, prepare: (page) => page.route(tools, (route) => route.abort()) });
   const stage = await page.waitForSelector('[data-run-hash]');
   await page.locator('.headline .choose').first().click();

@@ -30,15 +30,16 @@ const portsTried = 50;
 /**
  * Serves `folder` under the path `prefix` at the first free port from `port` on (0: any free port).
  * Resolves to the address, with its closing slash, and a function that stops the server. What `answers` returns true for,
- * it has answered itself.
+ * it has answered itself. Browsers may keep a file for `maxAge` seconds; by default they ask each time, so that a rebuilt site shows
+ * at the next reload.
  * @param {string} folder
- * @param {{ port?: number, prefix?: string, answers?: (request: { url?: string }, response: import('node:http').ServerResponse) => boolean }} options
+ * @param {{ port?: number, prefix?: string, maxAge?: number, answers?: (request: { url?: string }, response: import('node:http').ServerResponse) => boolean }} options
  */
-export async function serve(folder, { port = 0, prefix = '/', answers = () => false } = {}) {
+export async function serve(folder, { port = 0, prefix = '/', maxAge = 0, answers = () => false } = {}) {
   const root = resolve(folder);
   const server = createServer((request, response) => {
     if (answers(request, response)) return;
-    answer(root, prefix, request, response).catch((error) => {
+    answer(root, prefix, maxAge, request, response).catch((error) => {
       console.error(error);
       response.destroy();
     });
@@ -68,7 +69,7 @@ async function listen(server, firstPort) {
   }
 }
 
-async function answer(root, prefix, request, response) {
+async function answer(root, prefix, maxAge, request, response) {
   if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(response, 405);
   const { pathname } = new URL(request.url, 'http://127.0.0.1');
   if (!pathname.startsWith(prefix)) return refuse(response, 404);
@@ -96,8 +97,7 @@ async function answer(root, prefix, request, response) {
     'Content-Type': contentTypes[extname(path)] ?? 'application/octet-stream',
     'Content-Length': found.size,
     'X-Content-Type-Options': 'nosniff',
-    // Ask again each time: a rebuilt site must show at the next reload.
-    'Cache-Control': 'no-cache',
+    'Cache-Control': isThere && maxAge > 0 ? `max-age=${maxAge}` : 'no-cache',
   });
   if (request.method === 'HEAD') response.end();
   else createReadStream(path, { highWaterMark: 1 << 21 }).on('error', () => response.destroy()).pipe(response);

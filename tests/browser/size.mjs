@@ -4,21 +4,13 @@
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { brotliCompressSync } from 'node:zlib';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 
+import { DOORS, deployed } from './deployed.mjs';
 import { launch } from './harness.mjs';
 import { serve } from './serve.mjs';
 
-export const deployed = fileURLToPath(new URL('../../dist/', import.meta.url));
-
-/** The doors: their pages, what is there when they can be used, and their modules with their functions' names. */
-export const DOORS = {
-  front: { page: '', ready: '.stage:not(.wide, .tall)', module: 'netsplit-front' },
-  theatre: { page: 'theatre.html#/chapter/1', ready: '.cards', module: 'netsplit-theatre' },
-  lab: { page: 'lab.html', ready: '[data-run-hash]', module: 'netsplit-lab-page' },
-};
-
-/** What a first visit to a door asks for: of each file its name, its bytes, and its bytes as a host compresses them. */
+/** What a first visit to a door asks for: of each file its name, its bytes, and its bytes with brotli and with gzip, at their default levels. */
 export async function firstVisit(browser, door) {
   const server = await serve(deployed);
   const context = await browser.newContext();
@@ -33,10 +25,10 @@ export async function firstVisit(browser, door) {
   const files = [...asked].map(async (path) => {
     const name = path === '/' ? 'index.html' : path.slice(1);
     const content = await readFile(join(deployed, name));
-    const sent = name.endsWith('.woff2') ? content : brotliCompressSync(content);
-    return { name, bytes: content.length, sent: sent.length };
+    const [brotli, gzip] = [brotliCompressSync, gzipSync].map((compress) => (name.endsWith('.woff2') ? content : compress(content)).length);
+    return { name: name.replace(/^files\/\w+\//, ''), bytes: content.length, brotli, gzip };
   });
-  return (await Promise.all(files)).toSorted((a, b) => b.sent - a.sent);
+  return (await Promise.all(files)).toSorted((a, b) => b.brotli - a.brotli);
 }
 
 /** The sections of a WebAssembly module: their ids, and readers that begin behind their lengths. */
@@ -123,10 +115,10 @@ if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.ur
   const browser = await launch();
   for (const [name, door] of Object.entries(DOORS)) {
     const files = await firstVisit(browser, door);
-    console.log(`\n${'kB'.padStart(9)}${'brotli'.padStart(10)}  a first visit to the ${name}`);
-    for (const { name, bytes, sent } of files) console.log(`${kB(bytes)} ${kB(sent)}  ${name}`);
+    console.log(`\n${'kB'.padStart(9)}${'brotli'.padStart(10)}${'gzip'.padStart(10)}  a first visit to the ${name}`);
+    for (const { name, bytes, brotli, gzip } of files) console.log(`${kB(bytes)} ${kB(brotli)} ${kB(gzip)}  ${name}`);
     const sum = (what) => files.reduce((all, file) => all + file[what], 0);
-    console.log(`${kB(sum('bytes'))} ${kB(sum('sent'))}  in all`);
+    console.log(`${kB(sum('bytes'))} ${kB(sum('brotli'))} ${kB(sum('gzip'))}  in all`);
     console.log(`\n${'kB'.padStart(9)}  its module by crate`);
     const named = new URL(`../../target/${door.module}.small.wasm`, import.meta.url);
     for (const [crate, bytes] of byCrate(await readFile(named))) if (bytes > 5000) console.log(`${kB(bytes)}  ${crate}`);
