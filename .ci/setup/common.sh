@@ -3,6 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 root=$PWD
+PATH=$root/.tools/node/bin:$PATH
 
 say() { printf 'set-up: %s\n' "$*" >&2; }
 
