@@ -273,14 +273,14 @@ pub(crate) struct FaultOptions {
     /// How long each lasts on average.
     #[arg(long, value_name = "TIME", default_value = "2s", value_parser = span)]
     pub(crate) lasting: Span,
-    /// Mean time between failures; replaces --kinds.
+    /// Mean time from repair to failure; replaces --kinds.
     #[arg(long, value_name = "TIME", value_parser = span, requires = "mttr")]
     #[arg(conflicts_with_all = ["kinds", "per_minute", "lasting"])]
     pub(crate) mtbf: Option<Span>,
     /// Mean time to repair.
     #[arg(long, value_name = "TIME", value_parser = span, requires = "mtbf")]
     pub(crate) mttr: Option<Span>,
-    /// Mean time between failures of a region as a whole.
+    /// Mean time from repair to failure of a region.
     #[arg(long, value_name = "TIME", value_parser = span, requires = "region_mttr")]
     #[arg(conflicts_with_all = ["kinds", "per_minute", "lasting"])]
     pub(crate) region_mtbf: Option<Span>,

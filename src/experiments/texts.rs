@@ -18,7 +18,7 @@ texts! {
     K_STALENESS_SOURCE = "Bailis, Venkataraman, Franklin, Hellerstein and Stoica, Probabilistically Bounded Staleness, VLDB \
         2012, section 3";
     NINES = "What the nines mean in a year";
-    NINES_ABOUT = "Availability is the share of time that a system is up, or the share of operations that succeed. Each extra nine cuts the downtime to a tenth. A node’s availability is MTBF / (MTBF + MTTR), where MTBF is its mean time between failures and MTTR its mean time to repair.";
+    NINES_ABOUT = "Availability is the share of time that a system is up, or the share of operations that succeed. Each extra nine cuts the downtime to a tenth. A node’s availability is MTBF / (MTBF + MTTR), where MTBF is its mean time from a repair to the next failure (also called MTTF) and MTTR its mean time to repair.";
     NINES_SOURCE = "The definition, with a year of 365.25 days";
     K_OF_N = "Available if k of n nodes are up";
     K_OF_N_ABOUT = "There is a quorum as long as enough nodes are up, no matter which ones. The probability of having one is the tail of a binomial distribution. We measure this probability on the leaderless store: its nodes crash and restart at random while a client tries one node after another.";

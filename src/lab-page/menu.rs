@@ -85,6 +85,7 @@ fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html
                 <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, place| lab.put(target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
                 </select>
+                <div class="items">{ item(lab, lab.cable_lengths(), live) }</div>
             }
             { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
             { facts(menu.facts) }

@@ -1,16 +1,20 @@
 //! Building a cluster by hand: who is at which site, and what everything is called. All of it holds from the start of the run.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::cities::{CITIES, City};
+use netsplit_scenario::cities::{CITIES, City, TYPICAL_STRETCH};
+use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
+use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::{Coordinates, Site};
 use netsplit_sim::sorting::InOrder;
 
 use crate::geometry::{Point, Rect};
 use crate::globe::on_the_globe;
+use crate::menu::Item;
 use crate::rules;
 use crate::selection::Target;
 use crate::state::Lab;
+use crate::texts::menus as texts;
 
 /// What is dropped this near to a plate belongs to it: beside it, and where its people stand.
 const REACH: (f64, f64) = (24.0, 70.0);
@@ -74,6 +78,20 @@ impl Lab {
         }
         all.put_in_order();
         others.map(|name| (name.clone(), name.clone())).chain(all).collect()
+    }
+
+    /// Switches between straight cables and realistic ones. It is offered beside the cloud regions, because people who
+    /// pick a region by name expect that region's real delays.
+    pub fn cable_lengths(&self) -> Item {
+        let network = self.scenario_now().network;
+        let set = |stretch| Action::SetNetwork(LinkQuality { stretch, ..network });
+        if network.stretch > 1.0 {
+            let hint = texts::straight_cables_hint(network.stretch);
+            Item::new("straight-cables", texts::STRAIGHT_CABLES, hint, set(1.0))
+        } else {
+            let hint = texts::realistic_cables_hint(TYPICAL_STRETCH);
+            Item::new("realistic-cables", texts::REALISTIC_CABLES, hint, set(TYPICAL_STRETCH))
+        }
     }
 
     pub fn put(&mut self, target: Target, place: &str) {

@@ -1,8 +1,8 @@
 //! Who decides, in plain words: protocols with the settings that people know them by, and a system that works like that.
 
-use netsplit_scenario::model::{Step, StepAction};
+use netsplit_scenario::model::{ParameterValue, Step, StepAction};
 use netsplit_scenario::{Scenario, Session, layouts};
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
 
 use crate::texts::headline as texts;
@@ -13,6 +13,7 @@ enum To {
     Exactly(u64),
     /// As many as it can be.
     All,
+    /// Of a key's replicas, which may be fewer than the nodes.
     Majority,
 }
 
@@ -82,12 +83,23 @@ pub(crate) static RULES: &[Rule] = &[
     rule("gossip", &[], texts::GOSSIP, texts::CRDTS),
 ];
 
-fn value(to: To, parameter: &Parameter, nodes: u16) -> u64 {
+fn value(to: To, parameter: &Parameter, nodes: u16, replicas: u64) -> u64 {
     match to {
         To::Exactly(value) => value,
         To::All => parameter.range.bounds(nodes).1,
-        To::Majority => u64::from(nodes) / 2 + 1,
+        To::Majority => replicas / 2 + 1,
     }
+}
+
+/// How many replicas each key has: as many as the sites ask for, or else `n`, or else one on every node.
+fn replicas(scenario: &Scenario, n: Option<u64>) -> u64 {
+    let at_site = |site: SiteId| {
+        u64::from(scenario.sites[site.index()].replicas).min(scenario.nodes_at(site).count() as u64)
+    };
+    let at_sites: u64 = scenario.site_ids().map(at_site).sum();
+    // Within a shard, the sites' numbers have already decided the size of the group.
+    let asked = if at_sites > 0 && scenario.partitioning.is_none() { Some(at_sites) } else { n };
+    asked.unwrap_or(u64::MAX).min(scenario.group().into())
 }
 
 impl Rule {
@@ -112,10 +124,14 @@ impl Rule {
 
     pub(crate) fn apply(&self, scenario: &mut Scenario) {
         let Some(entry) = netsplit_protocols::find(self.protocol) else { return };
-        let nodes = scenario.group();
+        let n = match scenario.protocol.parameters.get("n") {
+            Some(ParameterValue::Count(n)) => Some(*n),
+            _ => None,
+        };
+        let (nodes, replicas) = (scenario.group(), replicas(scenario, n));
         for parameter in (entry.about)().parameters {
             if let Some((_, to)) = self.settings.iter().find(|(id, _)| *id == parameter.id) {
-                scenario.protocol.set(&parameter, value(*to, &parameter, nodes), nodes);
+                scenario.protocol.set(&parameter, value(*to, &parameter, nodes, replicas), nodes);
             }
         }
     }
@@ -132,9 +148,10 @@ pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static Rule> {
 
 pub(crate) fn current(session: &Session) -> Option<&'static Rule> {
     let (about, values, nodes) = (session.about(), session.parameters(NodeId(0)), session.scenario().group());
+    let setting = |id: &str| about.parameters.iter().zip(values.iter()).find(|(one, _)| one.id == id);
+    let replicas = replicas(session.scenario(), setting("n").map(|(_, n)| *n));
     let is_set = |(id, to): &(&str, To)| {
-        let place = about.parameters.iter().position(|parameter| parameter.id == *id);
-        place.is_some_and(|place| values.get(place) == Some(&value(*to, &about.parameters[place], nodes)))
+        setting(id).is_some_and(|(parameter, set)| *set == value(*to, parameter, nodes, replicas))
     };
     RULES.iter().find(|rule| rule.protocol == about.id && rule.settings.iter().all(is_set))
 }
@@ -153,4 +170,31 @@ pub(crate) fn needs_most_nodes(session: &Session) -> bool {
         && !protocol.parameters.contains_key("members")
         && partitioning.is_none()
         && !is_told
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// R and W under the rule for QUORUM, which has to be recognised afterwards.
+    fn quorums(mut scenario: Scenario) -> [u64; 2] {
+        let rule = RULES.iter().find(|rule| rule.system == texts::QUORUM).expect("it is there");
+        rule.apply(&mut scenario);
+        let session = Session::new(scenario).expect("it is valid");
+        assert_eq!(words(&session).1, texts::QUORUM);
+        let values = session.parameters(NodeId(0));
+        [values[0], values[1]]
+    }
+
+    #[test]
+    fn quorum_is_a_majority_of_the_replicas_and_not_of_the_nodes() {
+        let seven = layouts::over("quorum", &[("oslo", 4), ("paris", 3)]);
+        assert_eq!(quorums(seven.clone()), [4, 4]);
+        let mut three_replicas = seven.clone();
+        three_replicas.protocol.parameters.insert("n".to_owned(), ParameterValue::Count(3));
+        assert_eq!(quorums(three_replicas), [2, 2]);
+        let mut two_per_site = seven;
+        two_per_site.sites.iter_mut().for_each(|site| site.replicas = 2);
+        assert_eq!(quorums(two_per_site), [3, 3]);
+    }
 }

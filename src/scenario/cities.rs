@@ -7,6 +7,10 @@
 
 use netsplit_sim::sites::{Coordinates, Site};
 
+/// How many times as long a round trip between two regions typically takes as light in a straight fibre: the median over
+/// 22 pairs in Microsoft's *Azure network round-trip latency statistics*, which range from 1.3 to 4.3.
+pub const TYPICAL_STRETCH: f64 = 1.7;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct City {
     /// Such as `São Paulo`.

@@ -98,7 +98,11 @@ pub(crate) const WORDS: &[(&str, &str, &str)] = &[
         "Counts the elections. A term has at most one leader, and a node that hears of a higher term adopts it.",
     ),
     ("raft", "[log]", "The writes, in the order in which every replica applies them."),
-    ("raft", "[committed]", "The write is safe on a majority of the nodes, so every later leader has it."),
+    (
+        "raft",
+        "[committed]",
+        "An entry from the leader’s current term is committed once a majority has stored it, and so is everything before it. Every later leader has it.",
+    ),
     ("raft", "applied", "The node has carried out the write, so reads see it."),
 ];
 

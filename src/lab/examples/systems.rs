@@ -62,7 +62,8 @@ fn mysql() -> Scenario {
 }
 
 fn cassandra() -> Scenario {
-    leisurely(triangle("quorum", &[("r", Count(1)), ("w", Count(1))]))
+    // A read at ONE compares no replicas, so it repairs none.
+    leisurely(triangle("quorum", &[("r", Count(1)), ("w", Count(1)), ("repair", choice("off"))]))
 }
 
 fn redis() -> Scenario {
@@ -73,7 +74,9 @@ fn redis() -> Scenario {
 }
 
 fn etcd() -> Scenario {
-    let mut scenario = leisurely(triangle("raft", &[("heartbeat", ms(100)), ("timeout", ms(1_000))]));
+    // etcd draws each election timeout between the configured one and twice that.
+    let timers = [("heartbeat", ms(100)), ("timeout", ms(1_000)), ("spread", ms(1_000))];
+    let mut scenario = leisurely(triangle("raft", &timers));
     scenario.nodes.iter_mut().for_each(|node| node.fsync = Span::from_ms(2));
     scenario.clients.iter_mut().for_each(|client| client.timeout = Span::from_s(2));
     scenario

@@ -138,7 +138,7 @@ fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
     assert_eq!(lab.side_titles()[1], "B: PostgreSQL, asynchronous");
     lab.does(To::Page, &|lab| lab.make_preset(0));
     settle(&mut lab);
-    assert_eq!(lab.side_titles(), ["A: PostgreSQL, asynchronous", "B: PostgreSQL, synchronous"]);
+    assert_eq!(lab.side_titles(), ["A: PostgreSQL, asynchronous", "B: PostgreSQL, all standbys synchronous"]);
     let table = lab.compare_table();
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
     assert_eq!(gist, ["thrown_away_writes", "availability_by_time"]);

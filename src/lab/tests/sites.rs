@@ -149,6 +149,20 @@ fn a_machine_moves_to_another_site_and_shares_its_fate() {
 }
 
 #[test]
+fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
+    let mut lab = lab();
+    let london_to_tokyo_ms = |lab: &Lab| lab.run.link(n(3), n(5)).expect("there").floor.as_ms();
+    let straight = london_to_tokyo_ms(&lab);
+    for (name, factor) in [("realistic-cables", 1.7), ("straight-cables", 1.0)] {
+        let item = lab.cable_lengths();
+        assert!(item.name == name && item.hint.contains("1.7 times"), "{item:?}");
+        lab.carry_out(&item.does);
+        super::play_on(&mut lab, 1);
+        assert!((london_to_tokyo_ms(&lab) / straight - factor).abs() < 0.01, "{name}");
+    }
+}
+
+#[test]
 fn a_site_that_everybody_has_left_is_gone() {
     let mut lab = lab();
     for site in [0, 2] {

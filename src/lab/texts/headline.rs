@@ -25,7 +25,7 @@ texts! {
 
     // Who decides, and a system that does it like that
     EVERY_COPY = "Every copy must answer.";
-    SYNCHRONOUS = "PostgreSQL, synchronous";
+    SYNCHRONOUS = "PostgreSQL, all standbys synchronous";
     ONE_FIRST = "One answers at once, and the copies follow.";
     ASYNCHRONOUS = "PostgreSQL, asynchronous";
     SENTINEL = "Asynchronous with automatic failover, as in Redis Sentinel";
@@ -44,7 +44,7 @@ texts! {
     ANY_COPIES = "There is no leader, and a set number of copies have to answer.";
     DYNAMO = "Quorums, as in Dynamo";
     GOSSIP = "Each changes its own copy, and the news goes round.";
-    CRDTS = "Gossip with CRDTs, as in Riak";
+    CRDTS = "Gossip with CRDTs";
 
     // What happens
     NEXT = "next";

@@ -68,6 +68,10 @@ texts! {
     FROM_THE_START = "from the start of the run";
     GO_INSIDE = "Go inside";
     GO_INSIDE_HINT = "its machines and their links";
+    REALISTIC_CABLES = "Use realistic delays";
+    realistic_cables_hint(factor) = "Delays here are the minimum for a straight fibre. Between real cloud regions they are typically {factor} times as long.";
+    STRAIGHT_CABLES = "Use minimum delays";
+    straight_cables_hint(factor) = "Cables are now {factor} times as long as a straight fibre.";
     cut_site_off(site) = "Cut {site} off";
     CUT_SITE_OFF_HINT = "all links between it and the rest";
     rejoin_site(site) = "Reconnect {site}";
@@ -186,17 +190,17 @@ texts! {
     FAULTS_FOR_HELP = "All faults end at this time.";
     FAULTS_SEED_HELP = "Another seed gives different faults of the same kind.";
     RUNS_FOR = "Runs for";
-    RUNS_FOR_HELP = "Average time between two crashes of a node (MTBF).";
+    RUNS_FOR_HELP = "Average time from a node’s repair to its next crash (MTTF).";
     REPAIR_TAKES = "Repair takes";
     REPAIR_TAKES_HELP = "On average (MTTR).";
     CHOOSE_A_FAULT = "Choose at least one kind.";
     about_faults(faults, from, until) = "About {faults} between {from} and {until}. Then everything is repaired.";
     FAULT = "fault";
     REGION_RUNS_FOR = "A region runs for";
-    REGION_RUNS_FOR_HELP = "Average time between two failures of a region: all its nodes crash together, as in a power cut.";
+    REGION_RUNS_FOR_HELP = "Average time from a region’s repair to its next failure, when all its nodes crash together, as in a power cut.";
     NEVER_FAILS = "= it never fails";
     REGION_REPAIR_TAKES = "Its repair takes";
     TIMES_ITS_REGION = ", times the same of its region";
-    about_wear(share, regions, from, until) = "Each node is up {share} of the time: MTBF / (MTBF + MTTR){regions}. It crashes at random \
+    about_wear(share, regions, from, until) = "Each node is up {share} of the time: MTTF / (MTTF + MTTR){regions}. It crashes at random \
         times from {from} to {until}.";
 }

@@ -87,9 +87,9 @@ pub(super) fn parameters() -> Vec<Parameter> {
         choice(
             "short",
             "When too few replicas answer",
-            "Refusing keeps the answers consistent. Accepting keeps the store available.",
+            "Refusing keeps read and write quorums overlapping, if R + W > N. Accepting keeps the store available.",
             0,
-            &[("refuse", "refuse (stay consistent)"), ("accept", "accept (stay available)")],
+            &[("refuse", "refuse (require a quorum)"), ("accept", "accept (stay available)")],
         ),
         choice(
             "repair",

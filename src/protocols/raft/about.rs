@@ -96,7 +96,7 @@ pub(super) fn about() -> About {
     About {
         id: "raft",
         title: "Raft",
-        summary: "The nodes elect a leader, which puts all operations into one log. An entry is committed once a majority has it. A leader can commit an entry of an earlier term only together with one of its own. If the leader falls silent, the others elect a new one.",
+        summary: "The nodes elect a leader, which puts all operations into one log. An entry from the leader’s current term is committed once a majority has stored it, and so is everything before it. If the leader falls silent, the others elect a new one.",
         paper: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014; Ongaro, \
                 Consensus: Bridging Theory and Practice, 2014",
         parameters: parameters(),

@@ -8,7 +8,7 @@ pub(super) fn about() -> About {
     About {
         id: "single",
         title: "Single copy",
-        summary: "One node holds all the data. That is simple and always consistent, until that node is gone.",
+        summary: "One node holds all the data. That is simple and always consistent, but the data is unavailable while that node is down.",
         paper: "Herlihy and Wing, Linearizability: A Correctness Condition for Concurrent Objects, 1990",
         parameters: vec![choice(
             "routing",

@@ -38,8 +38,9 @@ pub(super) fn about() -> About {
     About {
         id: "two-phase-commit",
         title: "Two-phase commit",
-        summary: "Each node keeps its own keys. What is written to several of them is written to all or to none: first \
-                  every node promises, then one decides. If that one is lost in between, the others have to wait.",
+        summary: "Each node keeps its own keys. A write to several nodes happens on all of them or on none: first each \
+                  participant votes, then the coordinator decides. If the coordinator crashes in between, the \
+                  participants are stuck, unless they can ask one that knows the decision.",
         paper: "Gray, Notes on Data Base Operating Systems, 1978; Mohan, Lindsay and Obermarck, Transaction Management \
                 in the R* Distributed Database Management System, 1986",
         parameters: vec![

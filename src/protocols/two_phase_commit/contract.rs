@@ -3,9 +3,11 @@
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 
+use super::about::Settings;
 use crate::describe::tolerance;
 
-pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
+pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
+    let asks_everyone = Settings::new(parameters).asks_all;
     Contract {
         consistency: Consistency::Linearizable,
         durability: "An acknowledged write is on one disk: that of the node that has the key. If that disk is lost, so \
@@ -20,7 +22,7 @@ pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
             Promise::NoLostWrites,
             Promise::ReadAtomic,
         ],
-        tolerances: Fault::ALL.map(survived).to_vec(),
+        tolerances: Fault::ALL.map(|fault| survived(fault, asks_everyone)).to_vec(),
         overwrites: false,
         by_hand: Vec::new(),
     }
@@ -30,8 +32,13 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add]
 }
 
-fn survived(fault: Fault) -> Tolerance {
+fn survived(fault: Fault, asks_everyone: bool) -> Tolerance {
     let (survives, then) = match fault {
+        Fault::Cut if asks_everyone => (
+            Survives::Any,
+            "A node that voted yes and can’t reach the coordinator holds its keys until the link is back, unless \
+             another participant that it can reach knows the decision.",
+        ),
         Fault::Cut => (
             Survives::Any,
             "A node that said yes and can’t reach the coordinator holds its keys until the link is back.",
@@ -45,6 +52,11 @@ fn survived(fault: Fault) -> Tolerance {
         ),
         Fault::Duplication => (Survives::Any, "A vote counts once, and a transaction is begun once."),
         Fault::Reordering => (Survives::Any, "A question that comes after the verdict gets the verdict."),
+        Fault::Crash if asks_everyone => (
+            Survives::Any,
+            "If the coordinator is down, nodes that voted yes hold their keys until it is back, unless another \
+             participant knows the decision.",
+        ),
         Fault::Crash => (
             Survives::Any,
             "If the coordinator is down, nodes that said yes hold their keys until it is back and has read its log.",
@@ -64,4 +76,18 @@ fn survived(fault: Fault) -> Tolerance {
         Fault::Retry => (Survives::Any, "A repeated request is answered, but not carried out again."),
     };
     tolerance(fault, survives, then)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn other_participants_are_a_way_out_only_if_they_are_asked() {
+        let ways_out = |asked| {
+            let tolerances = contract(&[1, 1, asked], 3).tolerances;
+            tolerances.iter().filter(|one| one.then.contains("knows the decision")).count()
+        };
+        assert_eq!([0, 1].map(ways_out), [2, 0]);
+    }
 }

@@ -87,6 +87,22 @@ fn etcd_minds_a_slow_leader_far_more_than_a_slow_follower() {
 }
 
 #[test]
+fn etcd_starts_an_election_after_one_to_two_seconds() {
+    let first_leader_ms = |seed| {
+        let mut session = Session::new(Scenario { seed, ..etcd() }).expect("an example is valid");
+        let mut frame = Frame::default();
+        (0..5_000).step_by(50).find(|ms| {
+            session.seek(Time::ZERO + Span::from_ms(*ms), u64::MAX);
+            session.frame(&mut frame);
+            frame.nodes.iter().any(|node| node.replica.leads)
+        })
+    };
+    let times: Vec<u64> = (1..=12).map(|seed| first_leader_ms(seed).expect("a leader")).collect();
+    assert!(times.iter().all(|ms| (1_000..=2_100).contains(ms)), "{times:?}");
+    assert!(times.iter().any(|ms| *ms > 1_400), "{times:?}");
+}
+
+#[test]
 fn a_rolling_restart_fails_nobody_until_two_are_down() {
     let mut session = played(rolling_restart(), 8, []);
     assert!(
