@@ -113,7 +113,8 @@ pub(crate) fn Terms(props: &Props) -> Html {
     };
     let row = |(place, term): (usize, &Term)| {
         if place == open {
-            html! { <Entry key={term.slug.clone()} term={term.clone()} see={see.clone()} /> }
+            let related = related(term, props.index.terms());
+            html! { <Entry key={term.slug.clone()} term={term.clone()} {related} see={see.clone()} /> }
         } else {
             html! { <a key={term.slug.clone()} href={address(Some(term))}><b>{ term.name.clone() }</b>{ term.says.clone() }</a> }
         }
@@ -140,15 +141,25 @@ fn address(term: Option<&Term>) -> String {
     format!("{}{}", browser::INDEX, term.map_or("", |term| &term.slug))
 }
 
+/// A term's related names as a text, with a link on each name that another entry explains.
+fn related(term: &Term, terms: &[Term]) -> String {
+    let name = |name: &String| match called(terms, name) {
+        Some(other) if other.slug != term.slug => format!("[{name}]"),
+        _ => name.clone(),
+    };
+    term.related.iter().map(name).collect::<Vec<_>>().join(", ")
+}
+
 #[derive(PartialEq, Properties)]
 struct EntryProps {
     term: Term,
+    related: String,
     /// The first place to see it.
     see: NodeRef,
 }
 
 #[component(Entry)]
-fn entry(EntryProps { term, see }: &EntryProps) -> Html {
+fn entry(EntryProps { term, related, see }: &EntryProps) -> Html {
     let place = |place: &See, link: NodeRef| {
         let say = if place.is_moment() { texts::SEE_IT } else { texts::PLAY_IT };
         html! { <a class="see" ref={link} href={place.address.clone()}><b>{ say }</b>{ place.say.clone() }</a> }
@@ -167,6 +178,9 @@ fn entry(EntryProps { term, see }: &EntryProps) -> Html {
             <p>{ linked(&term.unlike) }</p>
             { for term.questions.iter().map(|question| html! { <p><b>{ question.ask.clone() }</b>{ " " }{ linked(&question.say) }</p> }) }
             { for term.see.iter().skip(1).map(|other| place(other, NodeRef::default())) }
+            if !related.is_empty() {
+                <p><b>{ texts::RELATED }</b>{ " " }{ linked(related) }</p>
+            }
         </article>
     }
 }

@@ -46,6 +46,7 @@ texts! {
 // The list of all scenes.
 texts! {
     WHAT_TO_KNOW = "Chapter 1: what do you want to know?";
+    OTHER_SECTION = "Other";
     NOT_COPIED = "Your browser didn’t copy the link. Here it is:";
     COPIED = "The link is copied";
     SEND = "Send it to a friend";
@@ -60,6 +61,7 @@ texts! {
     SEE_IT = "See it happen";
     PLAY_IT = "Try it yourself";
     also_called(names) = "also {names}";
+    RELATED = "Related:";
     NOTHING_FOUND = "Nothing found. Try another word, or choose a term below.";
 }
 

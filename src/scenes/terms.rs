@@ -33,8 +33,10 @@ pub struct Term {
     pub name: String,
     /// What it is.
     pub says: String,
-    /// Its other names.
+    /// Its synonyms.
     pub also: Vec<String>,
+    /// Names of its parts, kinds and neighbours. One that has no entry of its own leads to this term.
+    pub related: Vec<String>,
     /// What it is taken for; empty if nothing.
     pub unlike: String,
     /// What people type who don’t know the word. It is not shown.
@@ -64,7 +66,7 @@ impl Term {
     }
 }
 
-/// The term with this name: its own, another, or one that people type.
+/// The term with this name: its own, a synonym, one that people type, or else a related one.
 pub fn called<'a>(terms: &'a [Term], name: &str) -> Option<&'a Term> {
     let name = slug(name);
     // “Timeouts” are explained under “timeout”.
@@ -73,7 +75,8 @@ pub fn called<'a>(terms: &'a [Term], name: &str) -> Option<&'a Term> {
         name.trim_end_matches('s') == other.trim_end_matches('s')
     };
     let has = |term: &&Term| term.also.iter().chain(&term.typed).any(is_it);
-    terms.iter().find(|term| is_it(&term.name)).or_else(|| terms.iter().find(has))
+    let named = terms.iter().find(|term| is_it(&term.name)).or_else(|| terms.iter().find(has));
+    named.or_else(|| terms.iter().find(|term| term.related.iter().any(is_it)))
 }
 
 impl See {
@@ -118,6 +121,7 @@ fn topic(
             name,
             says: fields.need_text("says", texts::ONE_SENTENCE),
             also: list_of_texts(fields, "also"),
+            related: list_of_texts(fields, "related"),
             unlike: fields.text("unlike"),
             typed: list_of_texts(fields, "typed"),
             questions: items(fields, "questions", |fields| Question {

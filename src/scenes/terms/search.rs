@@ -14,6 +14,7 @@ use super::Term;
 const NAME: f64 = 1.0;
 const OTHER_NAME: f64 = 0.95;
 const QUESTION: f64 = 0.9;
+const RELATED: f64 = 0.9;
 const TYPED: f64 = 0.85;
 const SENTENCE: f64 = 0.7;
 const ANSWER: f64 = 0.6;
@@ -52,21 +53,22 @@ impl Index {
     pub fn new(terms: Vec<Term>) -> Self {
         let mut phrases = Vec::new();
         for (place, term) in terms.iter().enumerate() {
-            let mut add = |text: &str, tells| {
+            let mut add = |text: &str, tells, is_name| {
                 let words = words(text);
                 // Some write “splitbrain”.
-                if let ([one, other], true) = (&words[..], tells >= OTHER_NAME) {
+                if let ([one, other], true) = (&words[..], is_name) {
                     phrases.push(Phrase { term: place, words: vec![format!("{one}{other}")], tells });
                 }
                 phrases.push(Phrase { term: place, words, tells });
             };
-            add(&term.name, NAME);
-            add(&term.says, SENTENCE);
-            term.also.iter().for_each(|name| add(name, OTHER_NAME));
-            term.typed.iter().for_each(|text| add(text, TYPED));
+            add(&term.name, NAME, true);
+            add(&term.says, SENTENCE, false);
+            term.also.iter().for_each(|name| add(name, OTHER_NAME, true));
+            term.related.iter().for_each(|name| add(name, RELATED, true));
+            term.typed.iter().for_each(|text| add(text, TYPED, false));
             for question in &term.questions {
-                add(&question.ask, QUESTION);
-                add(&question.say, ANSWER);
+                add(&question.ask, QUESTION, false);
+                add(&question.say, ANSWER, false);
             }
         }
         let mut having: BTreeMap<String, Vec<usize>> = BTreeMap::new();

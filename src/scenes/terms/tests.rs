@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use netsplit_scenario::fields::Reader;
-use netsplit_scenario::{link, text, toml_text};
-use netsplit_sim::time::Time;
+use netsplit_scenario::measure::Window;
+use netsplit_scenario::telling::Value;
+use netsplit_scenario::{Scenario, Session, link, text, toml_text};
+use netsplit_sim::time::{Span, Time};
 
 use super::linked::terms_in;
 use super::pack::{Places, RUN};
@@ -174,7 +176,7 @@ fn what_people_type_leads_to_its_term() {
 fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
     let index = Index::new(terms());
     let answers = [
-        ("vector clock", "quorum", "two values, each with a count for every node"),
+        ("version vector", "quorum", "n1 keeps both values"),
         ("why can Raft never have two leaders in one term", "raft", "n2 has only one vote"),
         ("why does two-phase commit block", "two-phase-commit", "Bo waits for k2"),
     ];
@@ -215,6 +217,52 @@ fn a_term_is_found_by_each_of_its_names() {
         assert_eq!(called(&terms, name).map(|term| &*term.slug), Some(slug), "{name}");
     }
     assert_eq!(called(&terms, "nothing"), None);
+}
+
+/// People have sent these addresses to each other.
+#[test]
+fn every_published_address_leads_to_its_term() {
+    let terms = terms();
+    for line in include_str!("addresses.txt").lines().filter(|line| !line.starts_with('#')) {
+        let wanted = line.split(' ').next();
+        for address in line.split(' ') {
+            assert_eq!(called(&terms, address).map(|term| &*term.slug), wanted, "{address}");
+        }
+    }
+}
+
+#[test]
+fn a_related_name_finds_its_own_entry_first_and_otherwise_the_term_that_lists_it() {
+    let index = Index::new(terms());
+    for (name, wanted) in [
+        ("Byzantine fault tolerance", "byzantine-fault-tolerance"),
+        ("multi-leader", "multi-leader-replication"),
+        ("version vector", "version-vector"),
+        ("SLO", "service-level-objective"),
+        ("commit index", "committed"),
+        ("dissemination quorum", "masking-quorum"),
+    ] {
+        assert_eq!(found(&index, name, 1), [wanted], "{name}");
+        assert_eq!(called(index.terms(), name).map(|term| &*term.slug), Some(wanted), "{name}");
+    }
+}
+
+/// FLP is about delays. A run in which only symmetry keeps a leader from being elected would teach something else.
+#[test]
+fn the_run_for_flp_elects_no_leader_with_any_seed_until_its_network_is_fast() {
+    let run = std::fs::read_to_string(folder("terms/runs/flp.toml")).expect("a run");
+    let elects = |run: &str, seed| {
+        let scenario = Scenario { seed, ..text::parse(run).expect("a scenario") };
+        let mut session = Session::new(scenario).expect("it is valid");
+        session.seek(Time::ZERO + Span::from_s(20), u64::MAX);
+        let mut window = Window::since(&mut session, Time::ZERO);
+        let times = |node| window.value(&format!("noted.{node}.became-leader")).expect("a count");
+        ["n1", "n2", "n3"].map(times).iter().any(|times| *times != Value::Number(0.0))
+    };
+    for seed in 1..=5 {
+        assert!(!elects(&run, seed), "seed {seed}");
+        assert!(elects(&run.replace("base_ms = 400", "base_ms = 4"), seed), "seed {seed}");
+    }
 }
 
 #[test]
