@@ -21,6 +21,7 @@ mod partitioners;
 mod protocols;
 mod reply;
 mod run;
+mod scenes;
 mod sweep;
 mod threads;
 mod verdict;
@@ -110,15 +111,11 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
         Command::Sweep(options) => sweep::sweep(&options, read, watcher),
         Command::Hunt(options) => hunt::hunt(&options, read, watcher),
         Command::Faults(options) => faults::faults(&options, read),
-        Command::Lessons { folder } => {
-            convert::packed(netsplit_scenes::read::pack(folder.as_ref(), Stage::Cluster))
-        }
+        Command::Lessons { folder } => scenes::pack(folder.as_ref(), Stage::Cluster),
         Command::Scenes { folder, first: true } => {
             convert::packed(netsplit_scenes::read::pack_first(folder.as_ref()))
         }
-        Command::Scenes { folder, first: false } => {
-            convert::packed(netsplit_scenes::read::pack(folder.as_ref(), Stage::Theatre))
-        }
+        Command::Scenes { folder, first: false } => scenes::pack(folder.as_ref(), Stage::Theatre),
         Command::Terms { folder } => convert::packed(netsplit_scenes::terms::pack(folder.as_ref())),
         Command::Course { folder } => convert::packed(netsplit_scenes::course::page(folder.as_ref())),
         Command::Mark { task, answers } => mark::mark(&task, &answers, read),

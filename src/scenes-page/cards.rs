@@ -43,7 +43,7 @@ pub(crate) fn Cards(props: &Props) -> Html {
     let scenes: Vec<&Rc<Scene>> =
         props.scenes.iter().chain(&props.others).filter(|scene| !scene.card.is_empty()).collect();
     let section = |name: &&str| {
-        let of = scenes.iter().filter(|scene| scene.section.0 == *name);
+        let of = scenes.iter().filter(|scene| heading(scene) == *name);
         html! {
             <section key={(*name).to_owned()}>
                 <h2>{ *name }</h2>
@@ -55,7 +55,7 @@ pub(crate) fn Cards(props: &Props) -> Html {
     html! {
         <section class="cards" aria-label={texts::CHAPTER}>
             <h1>{ texts::WHAT_TO_KNOW }</h1>
-            { for SECTIONS.iter().filter(|name| scenes.iter().any(|scene| scene.section.0 == **name)).map(section) }
+            { for SECTIONS.iter().chain(&[texts::OTHER_SECTION]).filter(|name| scenes.iter().any(|scene| heading(scene) == **name)).map(section) }
             <p class="row">
                 if is_refused {
                     <span>{ texts::NOT_COPIED }</span>
@@ -68,6 +68,11 @@ pub(crate) fn Cards(props: &Props) -> Html {
             </p>
         </section>
     }
+}
+
+/// The heading that a scene is listed under.
+fn heading(scene: &Scene) -> &str {
+    if scene.has_known_section() { &scene.section.0 } else { texts::OTHER_SECTION }
 }
 
 #[derive(PartialEq, Properties)]

@@ -9,6 +9,7 @@ use netsplit_scenes::{Player, Scene, repertoire};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
+use crate::cards::{self, Cards};
 use crate::stage;
 use crate::strip::Strip;
 use crate::top::Top;
@@ -80,9 +81,34 @@ fn the_pages_hold_what_is_seen_before_their_programs_run() {
     let within = ["<main id=\"front\">\n", "\n  </main>"];
     holds("index.html", within, &front);
     holds("theatre.html", within, &lines(render::<Curtain>(())));
-    // `static/boot.js` leads on to the theatre for all others.
-    let slugs: Vec<String> = scenes().iter().map(|scene| scene.slug.clone()).collect();
-    holds("index.html", ["data-scenes=\"", "\""], &slugs.join(" "));
+}
+
+/// `static/boot.js` leads on to the theatre for all others, so a new scene works without being named there.
+#[test]
+fn the_front_door_can_play_every_scene_that_its_page_names() {
+    let page = std::fs::read_to_string(file("index.html")).expect("the start page");
+    let named = page.split_once("data-scenes=\"").and_then(|(_, rest)| rest.split_once('"'));
+    let scenes = scenes();
+    for slug in named.expect("the page names its scenes").0.split(' ') {
+        assert!(
+            scenes.iter().any(|scene| scene.slug == slug),
+            "take {slug} out of data-scenes in index.html"
+        );
+    }
+}
+
+#[test]
+fn a_scene_without_a_known_section_is_listed_last_under_other() {
+    let first = Rc::clone(&scenes()[0]);
+    let scene = |(title, section): (&str, &str)| {
+        let (title, section) = (title.to_owned(), (section.to_owned(), String::new()));
+        Rc::new(Scene { slug: title.clone(), title, section, card: "c".to_owned(), ..(*first).clone() })
+    };
+    let scenes = [("Missing", ""), ("Misspelt", "Scalabilty"), ("Right", "Scalability")].map(scene).into();
+    let page = render::<Cards>(cards::Props { scenes, others: Vec::new(), played: Vec::new() });
+    let places = ["<h2>Scalability<", "<b>Right<", "<h2>Other<", "<b>Missing<", "<b>Misspelt<"]
+        .map(|part| page.find(part).unwrap_or_else(|| panic!("{part} is not in {page}")));
+    assert!(places.is_sorted(), "{places:?}");
 }
 
 #[test]
@@ -112,19 +138,35 @@ fn names_have_their_colours_and_buttons_their_words() {
     assert!(strip.contains("<button class=\"main\">Go on</button>"), "{strip}");
 }
 
-#[test]
-fn the_index_shows_the_term_in_the_address_and_every_other_one_below() {
+/// The open entry of the index at an address, what stands below it, and how many terms there are.
+fn index_at(slug: &str) -> (String, String, usize) {
     let packed = netsplit_scenes::terms::pack(&file("static/terms")).expect("terms without mistakes");
     let index = Index::new(netsplit_scenes::terms::unpack(&packed).expect("what was packed"));
     let count = index.terms().len();
-    let page = render::<Terms>(terms::Props { index: Rc::new(index), slug: "vector-clock".to_owned() });
+    let page = render::<Terms>(terms::Props { index: Rc::new(index), slug: slug.to_owned() });
     let entry = page.split_once("<article>").and_then(|(_, rest)| rest.split_once("</article>"));
     let (entry, below) = entry.expect("the open term");
+    (entry.to_owned(), below.to_owned(), count)
+}
+
+#[test]
+fn the_index_shows_the_term_in_the_address_and_every_other_one_below() {
+    let (entry, below, count) = index_at("version-vector");
     assert!(
-        entry.contains(">vector clock <")
-            && entry.contains("Not a <a href=\"theatre.html#/term/lamport-clock\""),
+        entry.contains(">version vector<") && entry.contains("<a href=\"theatre.html#/term/vector-clock\""),
         "{entry}"
     );
     assert!(entry.contains("href=\"lab.html#/lab/3."), "{entry}");
     assert_eq!(below.matches("<a href=\"#/term/").count(), count);
+}
+
+#[test]
+fn related_names_are_not_shown_as_synonyms_and_link_to_entries_of_their_own() {
+    let (entry, ..) = index_at("byzantine-quorum");
+    let (heading, rest) = entry.split_once("</h1>").expect("a heading");
+    assert!(heading.ends_with(">masking quorum"), "{heading}");
+    let (_, related) = rest.split_once("Related:").expect("related names");
+    assert!(related.contains("Byzantine quorum, "), "{related}");
+    assert!(related.contains("<a href=\"theatre.html#/term/byzantine-fault-tolerance\""), "{related}");
+    assert_eq!(related.matches("<a ").count(), 1, "{related}");
 }

@@ -2,13 +2,13 @@
 //! again.
 
 use netsplit_scenario::model::Step;
-use netsplit_scenario::problem::Problem;
+use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
 use netsplit_scenario::tree::Tree;
 use netsplit_scenario::{build, limits};
 
 use crate::guide::Guide;
 use crate::repertoire::ALL;
-use crate::scene::{Cue, Scene, Stage};
+use crate::scene::{Cue, SECTIONS, Scene, Stage};
 use crate::take::Take;
 use crate::texts;
 
@@ -26,6 +26,19 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
         }
         problems
     })
+}
+
+/// Reports a missing or unknown section. A scene without a card, such as the start page, isn't listed and needs none.
+pub(crate) fn section(scene: &Scene, tree: &Tree) -> Option<Problem> {
+    if scene.card.is_empty() || scene.has_known_section() {
+        return None;
+    }
+    let (name, known) = (&scene.section.0, SECTIONS.map(|name| format!("{name:?}")));
+    let known = one_of(known.iter().map(String::as_str));
+    let found = if name.is_empty() { texts::NO_SECTION.to_owned() } else { format!("{name:?}") };
+    let message = texts::listed_under_other(known, found, did_you_mean(name, SECTIONS));
+    let line = tree.line_of("section").filter(|_| !name.is_empty());
+    Some(Problem { line, ..Problem::at("section", message) })
 }
 
 /// What is measured in a beat needs one with that name.

@@ -3,7 +3,7 @@
 //!
 //! `docs/write-a-scene.md` shows a small complete scene. A mistake is told with its line and its field.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::path::Path;
 use std::rc::Rc;
 
@@ -31,6 +31,8 @@ use crate::{check, curves};
 
 /// In any list of a scene.
 const MOST: usize = 50;
+/// The highest number of a scene that the front door carries. The theatre plays the rest, so a first visit stays small.
+const LAST_AT_THE_DOOR: u32 = 80;
 /// In the order of [`crate::film::Parts::all`].
 const PARTS: [&str; 4] = ["work", "disk", "line", "light"];
 /// Each has one thing to give: a seat of the run.
@@ -42,16 +44,24 @@ pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
     packed(folder, |scene, tree| Some(if scene.stage == stage { tree } else { cover(&tree) }))
 }
 
-/// Packs the theatre's first scenes for the front door, as far as it can play them; of the others only what a menu shows.
+/// Packs the theatre's first scenes for the front door, those that it can play; of the others only what a menu shows.
 pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
-    let is_first = Cell::new(true);
     packed(folder, |scene, tree| {
         if scene.stage != Stage::Theatre {
             return None;
         }
-        is_first.set(is_first.get() && FIRST.plays(scene));
-        Some(if is_first.get() { tree } else { named_only(&tree) })
+        Some(if scene.order <= LAST_AT_THE_DOOR && FIRST.plays(scene) { tree } else { named_only(&tree) })
     })
+}
+
+/// Mistakes that don't keep a folder from being packed: scenes that the list can't put in a section of the book.
+pub fn warnings(folder: &Path) -> Result<Vec<FileProblem>, Vec<FileProblem>> {
+    let warnings = read_folder(folder, "toml", |file, text| {
+        let tree = toml_text::read(text)?;
+        let problem = check::section(&scene(file, &tree)?, &tree);
+        Ok(problem.map(|problem| FileProblem { file: file.to_owned(), problem }))
+    })?;
+    Ok(warnings.into_iter().flatten().collect())
 }
 
 /// `keep` says what a page needs of a scene.

@@ -371,6 +371,10 @@ impl Cue {
 }
 
 impl Scene {
+    pub fn has_known_section(&self) -> bool {
+        SECTIONS.contains(&self.section.0.as_str())
+    }
+
     /// Whether a beat between the last bet and this one has told how it went.
     pub(crate) fn has_told_bet(&self, beat: usize) -> bool {
         let since = self.beats[..beat].iter().rev().take_while(|beat| !matches!(beat.cue, Cue::Bet(_)));

@@ -11,8 +11,10 @@ use netsplit_scenario::condition::Condition;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Session, link, toml_text};
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::history::Outcome;
+use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Span;
 
 use crate::film::Film;
 use crate::picture::picture;
@@ -389,15 +391,55 @@ fn every_scene_leads_on() {
 fn the_front_door_has_the_first_scenes_and_the_titles_of_the_others() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
     let first = unpack(&pack_first(&folder).expect("no mistakes")).expect("what was packed");
-    let played = first.iter().take_while(|scene| !scene.beats.is_empty()).count();
-    assert!(played > 5 && first[played..].iter().all(|scene| scene.beats.is_empty()));
+    let played: Vec<&Scene> = first.iter().filter(|scene| !scene.beats.is_empty()).collect();
+    assert!(played.len() > 5 && played.len() < first.len());
     let titles = |scenes: Vec<&Scene>| scenes.iter().map(|scene| scene.title.clone()).collect::<Vec<_>>();
     let all = scenes();
     let all: Vec<&Scene> = all.iter().filter(|scene| !scene.is_play).map(|scene| &**scene).collect();
     assert_eq!(titles(first.iter().collect()), titles(all));
-    for scene in &first[..played] {
+    for scene in played {
         let needs = Player::new(Rc::new(scene.clone()), &FIRST);
         assert!(!picture(&needs, false).shapes.is_empty(), "{}", scene.slug);
+    }
+}
+
+#[test]
+fn a_scene_that_the_front_door_cannot_play_leaves_the_later_ones_there() {
+    let folder = std::env::temp_dir().join(format!("netsplit-door-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("a folder");
+    for (file, protocol) in [("10-a", "quorum"), ("15-b", "gossip"), ("20-c", "quorum"), ("90-d", "quorum")] {
+        let run =
+            format!("run = {{ protocol = {{ name = {protocol:?} }}, nodes = [{{ name = \"oslo\" }}] }}");
+        let text = format!("title = \"t\"\n{run}\n[[beats]]\nsay = \"Hello.\"\n");
+        std::fs::write(folder.join(format!("{file}.toml")), text).expect("a file");
+    }
+    let packed = pack_first(&folder);
+    std::fs::remove_dir_all(&folder).expect("it was made");
+    let scenes = unpack(&packed.expect("no mistakes")).expect("what was packed");
+    let played: Vec<bool> = scenes.iter().map(|scene| !scene.beats.is_empty()).collect();
+    assert_eq!(played, [true, false, true, false]);
+}
+
+#[test]
+fn two_buyers_at_once_get_the_same_seat_although_each_shop_asks_the_other() {
+    let doors = scenes().into_iter().find(|scene| scene.slug == "doors" && !scene.is_play).expect("doors");
+    let claim = Condition::parse("seat.7.twice and not cut").expect("a condition");
+    let mut link = None;
+    play(&doors, 0, |player| {
+        if player.has_ended() && player.beat().claims.contains(&claim) {
+            link = player.link();
+        }
+    });
+    let shared = link::decode(&link.expect("a beat claims it")).expect("a link");
+    let mut session = Session::new(shared.scenario).expect("a scenario that was played");
+    session.seek(shared.until, u64::MAX);
+    let round_trip = Span::from_ms(95);
+    for buyer in [ClientId(0), ClientId(1)] {
+        let own = session.machine().history().operations.iter().filter(|op| op.client == buyer);
+        let [look, sale] = own.collect::<Vec<_>>()[..] else { panic!("expected a look and a sale") };
+        assert!(look.returned.is_some_and(|at| at.since(look.invoked) > round_trip), "{look:?}");
+        assert_eq!((look.outcome, sale.outcome), (Outcome::Read(None), Outcome::Written));
+        assert_eq!((look.call.key(), sale.call.key()), (Key(6), Key(6)));
     }
 }
 
@@ -435,6 +477,19 @@ fn the_scene_that_writers_are_shown_is_complete() {
         &scene.names,
         &player.film().shots
     )));
+}
+
+/// People copy these into `static/scenes`, where the tests ask this of every scene.
+#[test]
+fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
+    let examples = include_str!("../../docs/write-a-scene.md").split("```toml file=static/scenes/").skip(1);
+    let examples: Vec<_> = examples.filter_map(|rest| rest.split("```").next()?.split_once('\n')).collect();
+    assert!(!examples.is_empty());
+    for (file, text) in examples {
+        let scene = scene(file, &toml_text::read(text).expect(file)).expect(file);
+        assert!(scene.has_known_section(), "{file}");
+        assert!(scene.linked().any(|text| text.contains('[')), "{file}");
+    }
 }
 
 #[test]

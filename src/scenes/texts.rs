@@ -108,6 +108,8 @@ texts! {
     A_SHOP = "the name of a shop";
     TWO_NAMES = "two names";
     KNOB = "the word on it";
+    NO_SECTION = "no section";
+    listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known} and found {found}{near}";
     no_such_beat(measure) = "{measure}: no beat has that name";
 }
 

@@ -1,16 +1,17 @@
 // The front door, as somebody meets it who has never heard of it: by mouse, by finger, by keyboard, on every screen.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { assertClean, assertGood, closePage, hurry, openPage, useSite } from './harness.mjs';
 
 const site = useSite({ page: '' });
 
-const scenes = readdirSync(new URL('../../static/scenes/', import.meta.url))
-  // Those with three digits play in the lab.
-  .map((file) => /^\d\d-(.*)\.toml$/.exec(file)?.[1])
-  .filter(Boolean);
+const folder = new URL('../../static/scenes/', import.meta.url);
+const playsInTheLab = (file) => /^stage\s*=\s*["']cluster["']/m.test(readFileSync(new URL(file, folder), 'utf8'));
+const scenes = readdirSync(folder)
+  .filter((file) => file.endsWith('.toml') && !playsInTheLab(file))
+  .map((file) => file.replace(/^\d+-|\.toml$/g, ''));
 
 const SCREENS = { desk: [1280, 720], phone: [390, 844], small: [360, 640], side: [667, 375], wall: [1920, 1080] };
 

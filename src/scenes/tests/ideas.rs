@@ -30,7 +30,7 @@ const IDEAS: &[Idea] = &[
     ),
     (4, "more machines bring overhead", &[Claim("table", "crowd.served < 60")]),
     // Scalability.
-    (5, "scalable: nothing gets worse", &[Claim("seats", "ada.served.at_ms < 10")]),
+    (5, "scalable: more load is met by more machines", &[Claim("seats", "ada.served.at_ms < 10")]),
     (6, "growing in size", &[Claim("seats", "crowd.took_ms > 1000"), Claim("seats", "crowd.took_ms < 130")]),
     (7, "growing across the world", &[Claim("copy", "chie.look_ms < 1"), Claim("copy", "chie.buy_ms > 95")]),
     (
