@@ -4,7 +4,8 @@
 //! - **Jepsen's events**, one for each call and each return ([`jepsen`]): in EDN, as in the `history.edn` of a Jepsen test; as JSON;
 //!   or as its console log and `history.txt`, which have no times. Porcupine has such logs of etcd in its tests.
 //! - **Porcupine's key-value logs**: texts by key with get, put and append. No times, no unknown outcomes.
-//! - **Tables** with a header ([`table`]): one operation a row.
+//! - **Tables** with a header ([`table`]): one operation a row, with or without times.
+//! - **Textbook notation** ([`textbook`]): `P1: W(x)a R(y)NIL`, without times.
 //!
 //! The readers are total: every text gives a history or the first [`Problem`], with its line, its field and what was
 //! expected there. The writers say all or nothing: what a form has no words for is a sentence and not a changed
@@ -12,12 +13,14 @@
 //! there are no numbers for them. [`fit()`] makes a history sayable without changing whether it is linearizable, and tells
 //! what it had to leave out.
 
+mod absent;
 mod builder;
 mod clojure;
 mod console;
 mod edn;
 mod fit;
 mod instants;
+mod invisible;
 pub(crate) mod items;
 mod jepsen;
 pub(crate) mod json;
@@ -25,8 +28,10 @@ mod kv;
 mod log;
 mod spelling;
 mod table;
+mod textbook;
 mod tidy;
 pub(crate) mod unjudged;
+mod untimed;
 
 use std::fmt;
 
@@ -35,6 +40,8 @@ use crate::observation::Observations;
 use crate::texts::files as texts;
 pub(crate) use builder::{Builder, Name};
 pub use fit::{Fitted, fit};
+pub use invisible::hidden_character;
+pub use json::json_mistake;
 pub(crate) use spelling::Spelling;
 pub use table::{Columns, Sought};
 pub use tidy::tidy;
@@ -49,16 +56,18 @@ pub enum Format {
     PorcupineKv,
     JepsenJson,
     Table,
+    Textbook,
 }
 
 impl Format {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::JsonLines,
         Self::JepsenEdn,
         Self::PorcupineEtcd,
         Self::PorcupineKv,
         Self::JepsenJson,
         Self::Table,
+        Self::Textbook,
     ];
     /// Those that are written too.
     pub const WRITTEN: [Self; 4] = [Self::JsonLines, Self::JepsenEdn, Self::PorcupineEtcd, Self::PorcupineKv];
@@ -92,6 +101,7 @@ impl Format {
             Self::JepsenJson => ["jepsen-json", texts::JEPSEN_JSON, "json", r#"{"type":"invoke","f":"write","value":3,"process":0,"time":10,"index":0}"#],
             Self::Table => ["csv", texts::TABLE, "csv",
                 "client,start,end,op,key,value,result\nweb-1,2026-12-14T09:30:00.100Z,2026-12-14T09:30:00.112Z,write,x,3,ok"],
+            Self::Textbook => ["textbook", texts::TEXTBOOK, "txt", "P1: W(x)a R(y)NIL\nP2: W(y)b R(x)NIL"],
         }
     }
 
@@ -134,14 +144,36 @@ pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), 
         let expected = texts::a_history(known);
         return Err(Problem { line: 1, field: "", expected });
     };
-    let mut seen = match format {
-        Format::Table => table::read(&tidy(text), reading.columns)?,
-        _ => read(format, text)?,
+    let seen = match format {
+        Format::Table => table::read(&tidy(text), reading.columns),
+        _ => read(format, text),
     };
-    if !reading.initial.is_empty() {
-        seen.begin_with(reading.initial);
+    let mut seen = seen.map_err(|problem| match format {
+        Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
+        _ => problem,
+    })?;
+    let is_written = |name: &str| {
+        let mut written = seen.operations.iter().filter_map(|operation| operation.call.writes()?);
+        written.any(|value| seen.value_name(value) == name)
+    };
+    match reading.initial {
+        "" if format == Format::Textbook && textbook::starts_at_zero(&seen) => {
+            seen.begin_with("0");
+            seen.notes.push(texts::STARTS_AT_ZERO.to_owned());
+        }
+        "" => {}
+        nothing if absent::is_spelling(nothing) && !is_written(nothing) => {}
+        initial => seen.begin_with(initial),
     }
     Ok((format, seen))
+}
+
+/// A line may look right and still be wrong.
+fn with_hidden_character(problem: Problem, text: &str) -> Problem {
+    match tidy(text).lines().nth(problem.line - 1).and_then(hidden_character) {
+        Some(character) => Problem { expected: texts::and_hidden(&problem.expected, character), ..problem },
+        None => problem,
+    }
 }
 
 /// The columns of a text that is a table, with those that `told` says which they are: see [`Reading::columns`].
@@ -155,6 +187,7 @@ pub fn is_history(text: &str) -> bool {
     match detect(text) {
         Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
         Some(Format::JsonLines | Format::JepsenJson) => json::tells_a_call(&tidy(text)),
+        Some(Format::Textbook) => true,
         _ => false,
     }
 }
@@ -177,8 +210,10 @@ pub fn detect(text: &str) -> Option<Format> {
             Some(if json::is_event(item) { Format::JepsenJson } else { Format::JsonLines })
         }
         Some('{') if kv::is_line(first) => Some(Format::PorcupineKv),
+        Some('#') if textbook::is_textbook(text) => Some(Format::Textbook),
         Some('{' | '#') => Some(Format::JepsenEdn),
         Some(_) if is_listed => Some(Format::JepsenEdn),
+        Some(_) if !table::has_header(text) && textbook::is_textbook(text) => Some(Format::Textbook),
         Some(_) => table::is_table(text).then_some(Format::Table),
     }
 }
@@ -191,15 +226,17 @@ pub fn read(format: Format, text: &str) -> Result<Observations, Problem> {
         Format::PorcupineEtcd => console::read(text),
         Format::JepsenJson => json::read(text),
         Format::Table => table::read(text, ""),
+        Format::Textbook => textbook::read(text),
     }
 }
 
 pub fn write(format: Format, observations: &Observations) -> Result<String, Unsayable> {
     match format {
+        _ if observations.untimed => unsayable(texts::WITHOUT_TIMES),
         Format::JsonLines => crate::jsonl::write(observations),
         Format::JepsenEdn => edn::write(observations),
         Format::PorcupineEtcd => console::write(observations),
         Format::PorcupineKv => kv::write(observations),
-        Format::JepsenJson | Format::Table => unsayable(texts::only_read(format.title())),
+        Format::JepsenJson | Format::Table | Format::Textbook => unsayable(texts::only_read(format.title())),
     }
 }

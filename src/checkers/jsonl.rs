@@ -5,7 +5,7 @@
 //! {"process":0, "f":"write", "key":"x", "value":3, "out":null, "call":0, "return":4, "ok":true}
 //! ```
 //!
-//! - `process` is the session, a whole number. `key` is a text. `f` is `read`, `write` or `cas`; or `append` for a text that
+//! - `process` is the session, a whole number. `key` is a text. `f` is `read`, `write`, `delete` or `cas`; or `append` for a text that
 //!   grows, `add` for a number that is added to, `insert` and `remove` for a set. A key is only one of these three.
 //! - `value` is the argument: a whole number or a text, `[from, to]` for a compare-and-set, `null` for a read. What is written
 //!   may also be `null`, which is the same as the empty text: the value that every key begins with. A key that holds nothing is
@@ -20,6 +20,8 @@
 //!
 //! - `query`, a whole number, is the same for operations that were asked for together.
 //!
+//! - `final` is `true` for a read made at the end of a test, after the system had time to settle.
+//!
 //! Other fields are ignored, and so are empty lines. The reader is total: every text gives either a
 //! history or the first [`Problem`], with its line, its field and what was expected there.
 
@@ -29,7 +31,7 @@ use netsplit_sim::ids::Value;
 use netsplit_sim::time::Time;
 use serde_json::{Map, Value as Json, json};
 
-use crate::formats::{Builder, Name, Spelling, Unsayable, items, json, unjudged, unsayable};
+use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unjudged, unsayable};
 use crate::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
@@ -113,6 +115,9 @@ pub fn write(observations: &Observations) -> Result<String, Unsayable> {
         if let Some(query) = operation.query {
             let _ = write!(text, ", \"query\": {query}");
         }
+        if operation.is_final {
+            text.push_str(", \"final\": true");
+        }
         if observations.clock {
             let returned = operation.returned.map(|_| operation.returned_at.0);
             let (called, returned) = (operation.invoked_at.0, json!(returned));
@@ -148,12 +153,14 @@ impl Reader {
             Some(value) => Ok(value),
             None => self.expected(name, texts::MISSING_FIELD),
         };
+        self.refuse_other_kinds(object)?;
         let Some(process) = field("process")?.as_i64() else {
             return self.expected("process", texts::WHOLE_NUMBER);
         };
         let Some(key) = field("key")?.as_str() else { return self.expected("key", texts::TEXT) };
-        let (f, value) = (field("f")?, field("value")?);
-        let is_read = f.as_str().is_some_and(|f| f.trim().eq_ignore_ascii_case("read"));
+        let f = field("f")?.as_str().unwrap_or_default().trim().to_lowercase();
+        let value = if matches!(&*f, "delete" | "del") { &Json::Null } else { field("value")? };
+        let is_read = f == "read";
         let out = if is_read { field("out")? } else { &Json::Null };
         let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
         let Some(invoked) = call.as_u64() else { return self.expected("call", texts::WHOLE_FROM_0) };
@@ -165,7 +172,7 @@ impl Reader {
         if returned.is_some_and(|returned| returned < invoked) {
             return self.expected("return", texts::after_the_call(invoked));
         }
-        let call = self.call(f, value)?;
+        let call = self.call(&f, value)?;
         let key = self.builder.key(Name::Text(key.to_owned()));
         let mut operation = *self.builder.call(Name::Number(process), key, call, invoked)?;
         operation.outcome = self.outcome(call, returned, ok, out)?;
@@ -176,6 +183,11 @@ impl Reader {
                 None => return self.expected("query", texts::WHOLE_FROM_0),
                 query => query,
             },
+        };
+        operation.is_final = match object.get("final") {
+            None | Some(Json::Null) => false,
+            Some(Json::Bool(is_final)) => *is_final && is_read,
+            Some(_) => return self.expected("final", texts::OK_VALUES),
         };
         let time = |name: &'static str| match object.get(name) {
             None | Some(Json::Null) => Ok(None),
@@ -190,26 +202,43 @@ impl Reader {
         Ok(())
     }
 
-    fn call(&mut self, f: &Json, value: &Json) -> Field<Call> {
-        match f.as_str().map(|f| f.trim().to_lowercase()).as_deref() {
-            Some("read") if value.is_null() => Ok(Call::Read),
-            Some("read") => self.expected("value", texts::NULL_FOR_READ),
-            Some("write") => Ok(Call::Write(self.value("value", value)?)),
-            Some("cas") => match value.as_array().map(Vec::as_slice) {
+    /// A missing field would be a misleading complaint about an object that is something else altogether.
+    fn refuse_other_kinds(&self, object: &Map<String, Json>) -> Field<()> {
+        let (f, example) = (object.get("f"), || Format::JsonLines.example());
+        let first_step = object.get("value").and_then(|steps| steps.get(0)?.get(0)?.as_str());
+        if f.and_then(Json::as_str).is_some_and(unjudged::is_transaction)
+            || first_step.is_some_and(unjudged::is_step)
+        {
+            self.expected("", texts::NO_TRANSACTIONS)
+        } else if f.is_some() || object.contains_key("process") {
+            Ok(())
+        } else if json::is_from_etcd(object) {
+            self.expected("", texts::not_etcd_report(example()))
+        } else {
+            self.expected("", texts::json_operation(example()))
+        }
+    }
+
+    fn call(&mut self, f: &str, value: &Json) -> Field<Call> {
+        match f {
+            "read" if value.is_null() => Ok(Call::Read),
+            "read" => self.expected("value", texts::NULL_FOR_READ),
+            "write" | "delete" | "del" => Ok(Call::Write(self.value("value", value)?)),
+            "cas" => match value.as_array().map(Vec::as_slice) {
                 Some([from, to]) => {
                     Ok(Call::Cas { from: self.value("value", from)?, to: self.value("value", to)? })
                 }
                 _ => self.expected("value", texts::PAIR_FOR_CAS),
             },
-            Some("append") if value.is_string() => Ok(Call::Append(self.value("value", value)?)),
-            Some("append") => self.expected("value", texts::TEXT_FOR_APPEND),
-            Some("add") => match value.as_i64() {
+            "append" if value.is_string() => Ok(Call::Append(self.value("value", value)?)),
+            "append" => self.expected("value", texts::TEXT_FOR_APPEND),
+            "add" => match value.as_i64() {
                 Some(amount) => Ok(Call::Add(amount)),
                 None => self.expected("value", texts::WHOLE_63_BITS_FOR_ADD),
             },
-            Some("insert") => Ok(Call::Insert(self.element(value)?)),
-            Some("remove") => Ok(Call::Remove(self.element(value)?)),
-            other => self.expected("f", unjudged::instead_of(other.unwrap_or_default(), texts::JSON_CALLS)),
+            "insert" => Ok(Call::Insert(self.element(value)?)),
+            "remove" => Ok(Call::Remove(self.element(value)?)),
+            other => self.expected("f", unjudged::instead_of(other, texts::JSON_CALLS)),
         }
     }
 

@@ -21,6 +21,7 @@ mod causality;
 mod content;
 pub mod converges;
 mod events;
+mod final_reads;
 mod floors;
 pub mod formats;
 pub mod jsonl;

@@ -66,6 +66,8 @@ pub struct Observation {
     /// What it was asked for together with: operations of one query have one number.
     pub query: Option<u32>,
     pub outcome: Outcome,
+    /// Whether it is a read made at the end of a test, after the system had time to settle.
+    pub is_final: bool,
     /// The event of the call.
     pub invoked: u64,
     /// The event of the return; `None` while it is pending.
@@ -94,6 +96,8 @@ pub struct Observations {
     pub values: Vec<String>,
     /// Whether the times mean something. If not, sentences speak of event numbers.
     pub clock: bool,
+    /// Whether only the order within each session is known. The event numbers are then just one possible interleaving.
+    pub untimed: bool,
     /// The value that registers begin with, if it is not nothing: `None` stands for it there. See [`Self::begin_with`].
     pub first: Option<String>,
     /// The texts that look like another value: “0” beside the number 0.
@@ -141,6 +145,7 @@ impl Observation {
             call,
             query: None,
             outcome: Outcome::Pending,
+            is_final: false,
             invoked,
             returned: None,
             invoked_at: Time::ZERO,
@@ -174,6 +179,7 @@ impl Observation {
             call,
             query: operation.query.map(|query| query.0),
             outcome,
+            is_final: false,
             invoked: u64::from(operation.invoked_event.0),
             returned: operation.returned.map(|_| u64::from(operation.returned_event.0)),
             invoked_at: operation.invoked,
@@ -295,6 +301,11 @@ impl Observations {
             };
         }
         self.first = Some(first.to_owned());
+    }
+
+    /// Whether a call writes nothing. After [`Self::begin_with`], `None` is the first value instead.
+    pub fn is_delete(&self, call: Call) -> bool {
+        call == Call::Write(None) && self.first.is_none()
     }
 
     pub fn session_name(&self, session: Session) -> Cow<'_, str> {

@@ -1,7 +1,8 @@
 //! Judging a recording: a history from a file, of which only what the clients saw is known.
 //!
-//! - Convergence is not judged, because the file doesn't say what the replicas hold; and `read_atomic` only where it says
-//!   what was written together.
+//! - Convergence is checked only if there are final reads (`final_reads`), because a file doesn't say what the replicas hold; and
+//!   `read_atomic` only where it says what was written together.
+//! - In a history without times, the models that depend on real time are unknown.
 //! - A model that follows from one that holds, holds, even if its own checker can't tell; and what implies a model that is
 //!   broken, is broken ([`crate::models`]). That no acknowledged write is lost follows from linearizability too.
 //! - A history without an answer proves nothing, so it doesn't hold.
@@ -14,14 +15,41 @@ use netsplit_sim::ids::OpId;
 
 use crate::observation::{Call, Observations, Outcome};
 use crate::{
-    ALL, Checker, DEFAULT_BUDGET, Input, Verdict, converges, linearizable, models, no_lost_writes,
-    read_atomic, texts,
+    ALL, Checker, DEFAULT_BUDGET, Input, Verdict, bounded_staleness, by_clock, converges, final_reads,
+    linearizable, models, no_lost_writes, read_atomic, texts,
 };
 
 /// The checkers that every recording can be judged by.
 pub fn checkers() -> impl Iterator<Item = &'static Checker> {
     let others = [converges::CHECKER, read_atomic::CHECKER].map(|checker| checker.name);
     ALL.iter().filter(move |checker| !others.contains(&checker.name))
+}
+
+/// What to check if the user names no model, the strongest first: linearizability, along with what final reads can decide; or, in
+/// a history without times, every model that needs none.
+pub fn usual_checkers(observations: &Observations) -> Vec<&'static Checker> {
+    if observations.untimed {
+        checkers().filter(|checker| !needs_times(checker)).collect()
+    } else if final_reads::are_in(observations) {
+        vec![&linearizable::CHECKER, &no_lost_writes::CHECKER, &converges::CHECKER]
+    } else {
+        vec![&linearizable::CHECKER]
+    }
+}
+
+fn needs_times(checker: &Checker) -> bool {
+    let by_real_time = [
+        linearizable::CHECKER,
+        by_clock::READ_YOUR_WRITES,
+        by_clock::MONOTONIC_READS,
+        bounded_staleness::CHECKER,
+        no_lost_writes::CHECKER,
+    ];
+    by_real_time.iter().any(|other| other.name == checker.name)
+}
+
+fn lacks_times(checker: &Checker, observations: &Observations) -> Option<Verdict> {
+    (observations.untimed && needs_times(checker)).then(|| Verdict::unknown(texts::files::NEEDS_TIMES))
 }
 
 /// The steps that each checker may take, unless somebody says otherwise: more for a longer history.
@@ -33,7 +61,9 @@ pub fn budget(observations: &Observations) -> u64 {
 const STEPS_FOR_EACH: u64 = 50;
 
 pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
-    if let Some(nothing) = nothing_to_judge(input.observations) {
+    if let Some(nothing) =
+        nothing_to_judge(input.observations).or_else(|| lacks_times(checker, input.observations))
+    {
         return nothing;
     }
     let verdict = ask(checker, input, budget);
@@ -48,7 +78,7 @@ pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
 
 pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, String) {
     // What holds on the stricter reading holds anyway, and nothing is to be added.
-    let is_strongest = checker.name == linearizable::CHECKER.name;
+    let is_strongest = checker.name == linearizable::CHECKER.name && !input.observations.untimed;
     let stricter = is_strongest.then(|| stricter(input.observations, budget)).flatten();
     let verdict = match stricter {
         Some(Verdict::Holds) if nothing_to_judge(input.observations).is_none() => Verdict::Holds,
@@ -100,6 +130,17 @@ pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdi
         Some((checker, verdicts.swap_remove(place).1))
     };
     let mut verdicts: Vec<_> = checkers().filter_map(verdict).collect();
+    // The lattice would call them broken along with a weaker model, and disagree with a check of one model alone.
+    for (checker, verdict) in &mut verdicts {
+        if let Some(unknown) = lacks_times(checker, input.observations) {
+            *verdict = unknown;
+        }
+    }
+    if final_reads::are_in(input.observations) {
+        let lost = verdicts.iter().position(|(checker, _)| checker.name == no_lost_writes::CHECKER.name);
+        let converges = (&converges::CHECKER, ask(&converges::CHECKER, input, budget));
+        verdicts.insert(lost.map_or(0, |place| place + 1), converges);
+    }
     let mut operations = input.observations.operations.iter();
     if operations.any(|operation| operation.query.is_some() && operation.call.is_update()) {
         verdicts.push((&read_atomic::CHECKER, ask(&read_atomic::CHECKER, input, budget)));
@@ -128,6 +169,10 @@ fn nothing_to_judge(observations: &Observations) -> Option<Verdict> {
 
 /// Asks a checker, and if a failed compare-and-set is to blame, once more without taking its word for the reason.
 fn ask(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
+    if let Some(verdict) = lacks_times(checker, input.observations).or_else(|| by_final_reads(checker, input))
+    {
+        return verdict;
+    }
     let verdict = (checker.check)(input, budget);
     let Verdict::Broken(witness) = &verdict else { return verdict };
     let failed = |id: &OpId| input.observations.operations[id.index()].outcome == Outcome::NotSwapped;
@@ -145,6 +190,18 @@ fn ask(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
         }
         Verdict::Broken(witness) => Verdict::Broken(witness),
         Verdict::Unknown(_) => verdict,
+    }
+}
+
+fn by_final_reads(checker: &Checker, input: &Input<'_>) -> Option<Verdict> {
+    if !final_reads::are_in(input.observations) {
+        None
+    } else if checker.name == converges::CHECKER.name {
+        Some(final_reads::converges(input.observations))
+    } else if checker.name == no_lost_writes::CHECKER.name {
+        final_reads::no_lost_writes(input.observations)
+    } else {
+        None
     }
 }
 

@@ -209,7 +209,7 @@ texts! {
     down_and_behind(node) = "{node} is down and out of date";
 
     // Why a verdict is unknown.
-    ABOUT_REPLICAS = "This is about what the replicas hold, and a history doesn't say that";
+    ABOUT_REPLICAS = "This is about what the replicas hold, and a history doesn't say that unless it has final reads";
     NOTHING_TOGETHER = "This is about writes to several keys at once, and the history doesn’t say which were made together";
     not_settled(difference) = "Not settled yet: {difference}";
     too_many_overlap(key, steps) = "Too many operations on {key} overlap: no answer after {steps} steps of the search";

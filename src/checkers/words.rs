@@ -101,7 +101,8 @@ impl<'a> Words<'a> {
         if self.observations.values.is_empty() {
             return None;
         }
-        let until = self.until.min(reader.returned.unwrap_or(u64::MAX));
+        let returned = reader.returned.filter(|_| !self.observations.untimed);
+        let until = self.until.min(returned.unwrap_or(u64::MAX));
         let operations = self.observations.operations.iter();
         let updates = operations.filter(|one| one.key == reader.key && one.call.is_update());
         let updates: Vec<&Observation> = updates.filter(|one| one.invoked <= until).collect();
@@ -185,6 +186,7 @@ impl<'a> Words<'a> {
         let of = |what: String| texts::of(Self::kind(operation), what);
         match operation.call {
             Call::Read => texts::READ.into(),
+            call if self.observations.is_delete(call) => texts::files::DELETE.into(),
             Call::Cas { from, to } => texts::cas_of(value(from), value(to)),
             Call::Write(to) | Call::Append(to) => of(value(to)),
             Call::Add(amount) => of(amount.to_string()),
@@ -197,6 +199,7 @@ impl<'a> Words<'a> {
         let (call, key) = (self.call(operation), self.key(operation.key));
         match operation.call {
             Call::Read => texts::of(call, key),
+            delete if self.observations.is_delete(delete) => texts::of(call, key),
             Call::Cas { .. } => texts::on(call, key),
             Call::Write(_) | Call::Append(_) | Call::Add(_) => texts::to(call, key),
             Call::Insert(_) => texts::into(call, key),

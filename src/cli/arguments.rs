@@ -204,7 +204,7 @@ pub(crate) struct CheckOptions {
     /// The value that registers begin with.
     #[arg(long, value_name = "VALUE")]
     pub(crate) initial: Option<String>,
-    /// The model, or all [default: linearizable].
+    /// The model, or all [default: see below].
     #[arg(long, value_parser = PossibleValuesParser::new(models()), hide_possible_values = true)]
     model: Option<String>,
     /// How many versions behind a read may be.
@@ -226,6 +226,11 @@ impl CheckOptions {
     pub(crate) fn model(&self) -> &str {
         let is_bounded = self.versions.is_some() || self.within.is_some();
         self.model.as_deref().unwrap_or(if is_bounded { "bounded-staleness" } else { "linearizable" })
+    }
+
+    /// Whether the history decides which models are checked.
+    pub(crate) fn names_no_model(&self) -> bool {
+        self.model.is_none() && self.versions.is_none() && self.within.is_none()
     }
 
     pub(crate) fn bounds(&self) -> Bounds {
@@ -456,7 +461,11 @@ Examples:
   netsplit check histories/
   netsplit check --verdicts verdicts.json histories/
 
-Exit code 0: it holds, 1: it is broken, 2: unknown.
+The default model is linearizable. Final reads add no-lost-writes and converges.
+A history without times is checked against every model that needs none.
+
+Exit code 0: it holds, 1: it is broken, 2: unknown. Without --model, the first
+result decides.
 
 {}
 {}",

@@ -16,24 +16,23 @@ use crate::{json, verdict};
 type Judged = (&'static Checker, Verdict, String);
 
 pub(crate) fn check(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply, String> {
-    let checkers = checkers(options.model());
     if let Some(verdicts) = &options.verdicts {
         return folder::check(options, verdicts, read);
     }
     let file = &options.file;
     if std::path::Path::new(file).is_dir() {
-        return folder::judge_all(options, &checkers, read);
+        return folder::judge_all(options, read);
     }
     let text = read(file)?.ok_or_else(|| missing(file, ""))?;
     let observations = history(file, &text, options)?;
-    let verdicts = judge_by(&checkers, &observations, options);
+    let verdicts = judge_by_models(&observations, options);
     let (out, error) = if options.json {
         (json::print(json_of(&verdicts, &observations)), String::new())
     } else {
         let verdicts = verdicts.iter().map(|(checker, found, why)| verdict::text(checker.name, found, why));
         (verdicts.collect(), notes(file, &observations))
     };
-    Ok(Reply { code: code(&verdicts), out, error })
+    Ok(Reply { code: code(deciding(&verdicts, options)), out, error })
 }
 
 fn json_of(verdicts: &[Judged], observations: &Observations) -> Value {
@@ -66,17 +65,26 @@ fn notes(file: &str, observations: &Observations) -> String {
     observations.notes.iter().map(|note| format!("{file}: {note}\n")).collect()
 }
 
-fn judge_by(
-    checkers: &[&'static Checker],
-    observations: &Observations,
-    options: &CheckOptions,
-) -> Vec<Judged> {
+fn judge_by_models(observations: &Observations, options: &CheckOptions) -> Vec<Judged> {
     let (input, budget) = (input(observations, options), budget(observations, options));
-    if let [checker] = checkers {
-        let (verdict, sentence) = recording::explain(checker, &input, budget);
-        return vec![(*checker, verdict, sentence)];
+    if options.model() == "all" {
+        return recording::explain_all(&input, budget);
     }
-    recording::explain_all(&input, budget)
+    let chosen = if options.names_no_model() {
+        recording::usual_checkers(observations)
+    } else {
+        checkers(options.model())
+    };
+    let explain = |checker| {
+        let (verdict, sentence) = recording::explain(checker, &input, budget);
+        (checker, verdict, sentence)
+    };
+    chosen.into_iter().map(explain).collect()
+}
+
+/// The results that decide the exit code. Models that the user didn't ask for are only for information, except the strongest.
+fn deciding<'a>(verdicts: &'a [Judged], options: &CheckOptions) -> &'a [Judged] {
+    if options.names_no_model() { &verdicts[..1] } else { verdicts }
 }
 
 fn judge(checker: &Checker, observations: &Observations, options: &CheckOptions) -> Verdict {

@@ -5,6 +5,7 @@ use netsplit_scenario::files::FileProblem;
 use netsplit_scenario::link::{Shared, decode, encode};
 use netsplit_scenario::{Session, text};
 use netsplit_sim::time::{Span, Time};
+use serde_json::error::Category;
 use serde_json::json;
 
 use crate::json;
@@ -18,7 +19,9 @@ pub(crate) type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<String>, String
 
 pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<Shared, String> {
     let text = read(source)?;
-    let is_history = |text: &String| formats::open(text, Reading::default()).is_ok();
+    let is_history = |text: &String| {
+        formats::open(text, Reading::default()).is_ok_and(|(_, history)| !history.operations.is_empty())
+    };
     scenario(source, text.clone()).map_err(|error| match text {
         Some(text) if is_history(&text) => {
             format!("{source}: this is a history, not a scenario; netsplit check reads it\n")
@@ -33,7 +36,13 @@ fn scenario(source: &str, text: Option<String>) -> Result<Shared, String> {
             decode(&text).map_err(|problems| sentences(source, &problems))
         }
         Some(text) if text.trim_start().starts_with('{') => {
-            from_json(&text).map_err(|error| format!("{source}: {error}\n"))
+            from_json(&text).map_err(|error| match error.classify() {
+                Category::Syntax | Category::Eof => {
+                    let (line, column) = (error.line(), error.column());
+                    format!("{source}: line {line}, column {column}: {}\n", formats::json_mistake(&error))
+                }
+                Category::Data | Category::Io => format!("{source}: {error}\n"),
+            })
         }
         Some(text) => match text::parse(&text) {
             Ok(scenario) => Ok(Shared { scenario, until: UNTIL, hash: None }),

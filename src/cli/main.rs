@@ -138,7 +138,14 @@ fn read_file(name: &str) -> Result<Option<String>, String> {
     } else {
         std::fs::read_to_string(name)
     };
-    text.map(Some).map_err(|error| format!("{name} can't be read: {error}\n"))
+    text.map(Some).map_err(|error| match error.kind() {
+        ErrorKind::InvalidData => {
+            format!(
+                "{name} can't be read: it isn't UTF-8 text. Save it as UTF-8 (in Excel, as “CSV UTF-8”)\n"
+            )
+        }
+        _ => format!("{name} can't be read: {error}\n"),
+    })
 }
 
 #[cfg(test)]

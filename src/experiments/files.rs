@@ -24,6 +24,8 @@ pub struct Opened {
     pub drawn: Vec<Drawn>,
     /// Whether calls and returns have times, in nanoseconds; if not, they are numbered.
     pub clock: bool,
+    /// Whether only the order within each session is known.
+    pub untimed: bool,
     pub verdicts: Vec<Judgement>,
     /// What is odd in the file, one sentence each, without full stops.
     pub notes: Vec<String>,
@@ -89,8 +91,11 @@ impl Unclear {
         if self.sought.iter().any(|sought| sought.is_needed && sought.place.is_none()) {
             return None;
         }
-        let told = |sought: &Sought| Some(format!("{}=#{}", sought.name, sought.place? + 1));
-        Some(self.sought.iter().filter_map(told).collect::<Vec<_>>().join(","))
+        let told = |sought: &Sought| match sought.place {
+            Some(place) => format!("{}=#{}", sought.name, place + 1),
+            None => format!("{}=none", sought.name),
+        };
+        Some(self.sought.iter().map(told).collect::<Vec<_>>().join(","))
     }
 }
 
@@ -151,9 +156,10 @@ pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
 }
 
 fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<Judgement>) -> Opened {
-    let points = linearizable::points(seen, recording::budget(seen)).unwrap_or_default();
+    // Without times there are no instants at which operations could take effect.
+    let points = if seen.untimed { None } else { linearizable::points(seen, recording::budget(seen)) };
     let (sessions, mut drawn) = drawn(seen);
-    for point in points {
+    for point in points.unwrap_or_default() {
         if let Some(drawn) = drawn.get_mut(point.operation.index()) {
             drawn.point = Some(point.event);
         }
@@ -169,6 +175,7 @@ fn opened(name: &str, format: &str, seen: &Observations, verdicts: Vec<Judgement
         sessions,
         drawn,
         clock: seen.clock,
+        untimed: seen.untimed,
         verdicts,
         notes: seen.notes.clone(),
     }
@@ -204,7 +211,9 @@ fn draw(seen: &Observations, operation: &Observation) -> Drawn {
         value.map_or_else(|| texts::NOTHING.to_owned(), |value| seen.shown(value).into_owned())
     };
     let asked = match operation.call {
+        Call::Read if operation.is_final => texts::final_read(&key),
         Call::Read => texts::read(&key),
+        call if seen.is_delete(call) => texts::delete(&key),
         Call::Write(to) => texts::write(&key, value(to)),
         Call::Cas { from, to } => texts::cas(&key, value(from), value(to)),
         Call::Append(text) => texts::append(&key, value(text)),

@@ -132,6 +132,8 @@ texts! {
     log_ends(at) = "The log ends at {at}: it has no room for more events.";
     NOTHING = "nothing";
     read(key) = "read {key}";
+    final_read(key) = "final read {key}";
+    delete(key) = "delete {key}";
     write(key, value) = "write {key} = {value}";
     cas(key, from, to) = "{key}: if {from} then {to}";
     append(key, value) = "append to {key}: {value}";
@@ -165,6 +167,9 @@ texts! {
     machines_in(count, site) = "{count} in {site}";
     MACHINE = "machine";
     NO_TOKENS = "No answers were found in this text. An answer begins with “netsplit:”.";
+    line_without_token(line, text) = "line {line} has no token, so it was not graded: “{text}”";
+    damaged_token(line, text) = "line {line} has a damaged token, so it was not graded: “{text}”";
+    lines_without_token(count, line, text) = "{count} lines have text but no token, so check them for missed submissions. The first is line {line}: “{text}”";
     EDITED = "This token was edited or cut short: its check letters don’t match its name and run.";
 }
 

@@ -104,7 +104,8 @@ fn history(opened: &Opened, histories: &Histories, live: &Live) -> Html {
             <h3 data-control="history-name">{ opened.name.clone() }</h3>
             <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
             { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
-            { lamps(texts::NOT_KEPT, opened, histories, live, |state| state != "holds") }
+            { lamps(texts::NOT_KEPT, opened, histories, live, |state| state == "broken") }
+            { lamps(texts::UNDECIDED, opened, histories, live, |state| state == "unknown") }
             <div class="timeline-head">
                 <h3>{ texts::OPERATIONS }</h3>
                 if keys.len() > 1 {
@@ -113,7 +114,7 @@ fn history(opened: &Opened, histories: &Histories, live: &Live) -> Html {
                     </select></label>
                 }
             </div>
-            <p class="small">{ texts::BARS }</p>
+            <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
             { operations_of(opened, histories) }
             { lamps(texts::KEPT, opened, histories, live, |state| state == "holds") }
         </>

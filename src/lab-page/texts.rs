@@ -333,8 +333,10 @@ texts! {
     JUDGE_IT = "Judge it";
     history_has(format, operations, sessions, keys) = "{format}: {operations} by {sessions} on {keys}.";
     NOT_KEPT = "Not kept";
+    UNDECIDED = "Can’t be decided";
     OPERATIONS = "Operations";
     KEY = "Key ";
+    UNTIMED_BARS = "Each row shows one client’s operations in order. The history has no times, so it doesn’t matter how the rows line up.";
     BARS = "Each bar runs from call to answer. Only the order matters, not the length. A dashed bar has an unknown outcome. Dots show when the operations may have taken effect, if some order explains the answers.";
     KEPT = "Kept";
     some_drawn(some, all) = "{some} of {all} operations are drawn. All were judged.";
@@ -485,6 +487,7 @@ texts! {
     MARK_THE_ANSWERS = "Mark the answers";
     PASTE_ANSWERS = "Paste them here, all at once";
     OPEN_AN_EXPORT = "Or open a file with them";
+    NOT_GRADED = "Not graded";
     marked_so_far(done, all) = "Marking: {done} of {all}";
     solved_it(solved, all) = "{solved} of {all} solved it";
     FOR_THE_GRADEBOOK = "CSV for the gradebook";

@@ -100,7 +100,7 @@
 
 use crate::limits;
 use crate::texts::problems as texts;
-use crate::tree::Tree;
+use crate::tree::{Tree, Value};
 use crate::{Built, Problem, Scenario};
 
 /// Reads a scenario from text and checks it.
@@ -109,7 +109,12 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
         let expected = texts::at_most_bytes(limits::TEXT_BYTES);
         return Err(vec![Problem::whole(texts::expected(expected, text.len()))]);
     }
-    read(&crate::toml_text::read(text)?).map(|(scenario, _)| scenario)
+    let tree = crate::toml_text::read(text)?;
+    if matches!(&tree.value, Value::Table(fields) if fields.is_empty()) {
+        let message = if text.contains('#') { texts::ONLY_COMMENTS } else { texts::EMPTY_FILE };
+        return Err(vec![Problem::whole(message)]);
+    }
+    read(&tree).map(|(scenario, _)| scenario)
 }
 
 /// Reads a scenario from a tree and builds it, which checks it.

@@ -3,6 +3,7 @@
 
 use std::ops::Range;
 
+use netsplit_checkers::formats::{hidden_character, tidy};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -11,11 +12,15 @@ use crate::texts::problems as texts;
 use crate::tree::{Table, Tree, Value};
 
 pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
-    let text = &*netsplit_checkers::formats::tidy(text);
+    let text = &*tidy(text);
     let lines = Lines::new(text);
     let (table, errors) = DeTable::parse_recoverable(text);
     if errors.is_empty() {
         return Ok(Value::Table(toml_table(table.get_ref(), &lines)).into());
+    }
+    let causes = causes(text, &lines, &errors);
+    if !causes.is_empty() {
+        return Err(causes);
     }
     let problem = |error: &toml::de::Error| {
         let span = error.span();
@@ -33,6 +38,32 @@ pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
     let head = problems.iter().position(|problem| problem.message.contains("[["));
     problems.truncate(head.map_or(PROBLEMS, |head| head + 1));
     Err(problems)
+}
+
+/// Mistakes that the parser doesn't name, or buries under their consequences.
+fn causes(text: &str, lines: &Lines, errors: &[toml::de::Error]) -> Vec<Problem> {
+    let line_of = |error: &toml::de::Error| error.span().map(|span| lines.of(span.start));
+    let problem = |line, message| Problem { line, field: String::new(), message };
+    let mut wrong: Vec<u32> = errors.iter().filter_map(line_of).collect();
+    wrong.sort_unstable();
+    let wrong = (1..).zip(text.lines()).filter(|(number, _)| wrong.binary_search(number).is_ok());
+    let hidden = wrong.filter_map(|(number, line)| Some(problem(Some(number), hidden_character(line)?)));
+    let hidden: Vec<Problem> = hidden.take(PROBLEMS).collect();
+    if !hidden.is_empty() {
+        return hidden;
+    }
+    let brackets = [
+        ("cannot recurse", "recurse", texts::TOO_DEEP),
+        ("unclosed array,", "array", texts::LIST_NOT_CLOSED),
+        ("unclosed inline table", "inline table", texts::TABLE_NOT_CLOSED),
+    ];
+    let bracket = brackets.iter().find_map(|(begins, topic, message)| {
+        errors.iter().find(|error| error.message().starts_with(begins))?;
+        // The parser may only give up at the end of the file, but it stumbles right after the missing bracket.
+        let first = errors.iter().find(|error| error.message().contains(topic))?;
+        Some(problem(line_of(first), (*message).to_owned()))
+    });
+    bracket.into_iter().collect()
 }
 
 /// `None` for other mistakes.

@@ -7,7 +7,7 @@ use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
-use super::instants;
+use super::{absent, instants, untimed};
 use crate::jsonl::{BYTES_LIMIT, OPERATIONS_LIMIT, Problem};
 use crate::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::texts::files as texts;
@@ -142,6 +142,17 @@ impl Builder {
         session
     }
 
+    /// The history of a file without times. See [`untimed::interleave`] for what the events of the calls mean.
+    pub(super) fn finish_untimed(mut self) -> Observations {
+        let all = &mut self.observations;
+        if !all.operations.is_empty() {
+            untimed::interleave(&mut all.operations);
+            all.untimed = true;
+            all.notes.push(texts::NO_TIMES.to_owned());
+        }
+        self.finish(false)
+    }
+
     /// The history, in the order of the calls. Whether every operation told its times says who read them.
     pub(crate) fn finish(self, clock: bool) -> Observations {
         let mut all = self.observations;
@@ -152,6 +163,7 @@ impl Builder {
             }
         }
         instants::put_in_order(&mut all);
+        absent::resolve(&mut all, absent::is_message);
         // Texts that look like another value.
         let others = self.values.keys().filter(|name| !matches!(name, Name::Text(_)));
         let others: BTreeSet<String> = others.map(|name| name.clone().into_text()).collect();

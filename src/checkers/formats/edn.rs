@@ -7,6 +7,7 @@
 mod writing;
 
 use clojure_reader::edn::{self, Edn};
+use clojure_reader::error::{Code, Error};
 
 use super::jepsen::{self, Event};
 use super::{clojure, items};
@@ -19,18 +20,36 @@ pub(super) fn read(text: &str) -> Result<Observations, Problem> {
     clojure::read(text, |text| {
         let mut events = Vec::new();
         items::each(text, |line, rest| {
-            let problem = |line, expected| Problem { line, field: "", expected };
-            let (form, after) = edn::read(rest).map_err(|error| {
-                let (line, column) = (line + error.line.unwrap_or(1) - 1, error.column.unwrap_or(1));
-                problem(line, texts::edn_at(column, format!("{:?}", error.code)))
-            })?;
+            let (form, after) =
+                edn::read(rest).map_err(|error| mistake(text, text.len() - rest.len(), &error))?;
             let mut form = jepsen::untagged(form);
             let Edn::Map(fields) = &mut form else {
-                return Err(problem(line, texts::EDN_MAP.to_owned()));
+                return Err(Problem { line, field: "", expected: texts::EDN_MAP.to_owned() });
             };
             jepsen::push(&mut events, Event::of(line, std::mem::take(fields))?)?;
             Ok(after)
         })?;
         jepsen::history(text, events, jepsen::ONLY_KEY)
     })
+}
+
+/// Puts into words what is wrong with the entry that begins at byte `start`.
+fn mistake(text: &str, start: usize, error: &Error) -> Problem {
+    let at = error.ptr.map_or(text.len(), |offset| start + offset);
+    let (at, what) = match error.code {
+        // An unclosed entry swallows the rest of the file, so its start is the place to look.
+        Code::UnexpectedEOF if at >= text.len() => (start, texts::NEVER_CLOSED.to_owned()),
+        Code::UnexpectedEOF => (at, texts::KEY_WITHOUT_VALUE.to_owned()),
+        Code::UnmatchedDelimiter(bracket) => (at, texts::unmatched(bracket)),
+        Code::HashMapDuplicateKey => (at, texts::KEY_TWICE.to_owned()),
+        Code::SetDuplicateKey => (at, texts::ELEMENT_TWICE.to_owned()),
+        Code::InvalidNumber | Code::InvalidRadix(_) => (at, texts::BAD_NUMBER.to_owned()),
+        Code::InvalidChar | Code::InvalidEscape => (at, texts::BAD_ESCAPE.to_owned()),
+        Code::InvalidKeyword => (at, texts::BAD_KEYWORD.to_owned()),
+        Code::InvalidTag => (at, texts::BAD_TAG.to_owned()),
+        _ => (at, texts::BAD_SYNTAX.to_owned()),
+    };
+    let before = text.get(..at).unwrap_or(&text[..start]);
+    let column = before.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
+    Problem { line: before.matches('\n').count() + 1, field: "", expected: texts::edn_at(column, what) }
 }

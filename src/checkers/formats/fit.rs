@@ -33,7 +33,7 @@ pub fn fit(format: Format, observations: &Observations, key: Option<Key>) -> Fit
     let is_read = |operation: &Observation| operation.call == Call::Read;
     let refused = texts::WITHOUT_EFFECT;
     match format {
-        Format::JepsenEdn | Format::JepsenJson | Format::Table => {}
+        Format::JepsenEdn | Format::JepsenJson | Format::Table | Format::Textbook => {}
         Format::JsonLines => fitted.keep(refused, |one| !(is_refused(one) && is_cas(one))),
         Format::PorcupineEtcd => fitted.keep(refused, |one| !is_refused(one) || is_read(one)),
         Format::PorcupineKv => {

@@ -6,9 +6,10 @@
 //! - `:f` and `:value`: `:read` or `:get`, of which the return has the value, or a set or vector if there are several; `:write` or
 //!   `:put`; `:cas` with `[from to]`; `:append` of a text, or of an element to a list, which is a text such as `[1][2]` to us;
 //!   `:add` to a number or, if any read of the key found a collection, to a set; `:insert`, `:broadcast` and `:remove`, which are only
-//!   of sets. What a read was called with is ignored: some tools put its answer there too.
+//!   of sets; `:delete`, which writes `nil` (or removes an element of a set). What a read was called with is ignored: some tools put its answer there too.
 //! - The key may be told in three ways ([`keys`]); without any, all is about one key.
 //! - `:index` is the number of the event and `:time` its nanoseconds, where every event has them; -1 means none.
+//! - `:final? true` marks a final read, as in Maelstrom's tests.
 //! - `:session`, which is ours, says that a process goes on with the session of another one: in Jepsen's form a
 //!   process is over after an `:info`, and never does two things at once.
 //!
@@ -21,7 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use clojure_reader::edn::Edn;
 use netsplit_sim::ids::{Key, Value};
 use netsplit_sim::sorting::InOrder;
-use netsplit_sim::time::Time;
+use netsplit_sim::time::{Span, Time};
 
 use super::log::Log;
 use super::{Name, unjudged};
@@ -50,6 +51,7 @@ pub(super) struct Event<'a> {
     index: Option<u64>,
     time: Option<Time>,
     found_another: bool,
+    is_final: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,6 +66,7 @@ enum Kind {
 enum Function {
     Read,
     Write,
+    Delete,
     Cas,
     Append,
     Add,
@@ -77,7 +80,12 @@ impl<'a> Event<'a> {
         let problem = |field, expected: &str| Problem { line, field, expected: expected.to_owned() };
         let expected = |field, expected| Err(problem(field, expected));
         let mut take = |name: &'static str| fields.remove(&Edn::key(name)).unwrap_or(Edn::Nil);
-        let process = match &take("process") {
+        let (process, name, value) = (take("process"), take("f"), take("value"));
+        // First, because Elle's histories may lack the other fields.
+        if !matches!(word(&process), "nemesis") && is_transaction(word(&name), &value) {
+            return expected("", texts::NO_TRANSACTIONS);
+        }
+        let process = match &process {
             Edn::Int(process) => *process,
             Edn::Key(_) | Edn::Symbol(_) => return Ok(None),
             Edn::Str(name) if name == "nemesis" => return Ok(None),
@@ -91,9 +99,10 @@ impl<'a> Event<'a> {
             "info" => Kind::Info,
             _ => return expected(":type", texts::EVENT_TYPES),
         };
-        let f = match word(&take("f")) {
+        let f = match word(&name) {
             "read" | "get" => Function::Read,
             "write" | "put" => Function::Write,
+            "delete" | "del" => Function::Delete,
             "cas" => Function::Cas,
             "append" => Function::Append,
             "add" => Function::Add,
@@ -113,7 +122,6 @@ impl<'a> Event<'a> {
             Edn::Int(session) => session,
             _ => return expected(":session", texts::WHOLE_NUMBER),
         };
-        let value = take("value");
         Ok(Some(Self {
             line,
             process,
@@ -127,8 +135,16 @@ impl<'a> Event<'a> {
             index: number(":index", take("index"))?,
             time: number(":time", take("time"))?.map(Time),
             found_another: word(&take("error")) == ANOTHER_VALUE,
+            is_final: take("final?") == Edn::Bool(true),
         }))
     }
+}
+
+/// By its name, or by a value such as `[[:r 1 nil] [:w 2 3]]`, which some workloads call a read or a write.
+fn is_transaction(name: &str, value: &Edn<'_>) -> bool {
+    let is_step = |step: &Edn<'_>| matches!(inner(step), Edn::Vector(step) if step.len() == 3 && unjudged::is_step(word(&step[0])));
+    unjudged::is_transaction(name)
+        || matches!(inner(value), Edn::Vector(steps) | Edn::List(steps) if steps.first().is_some_and(is_step))
 }
 
 /// A keyword, or a text in its place: JSON has no keywords.
@@ -162,12 +178,41 @@ pub(super) fn history(
     }
     keys::tell(&mut log.builder, &mut events, only_key)?;
     let (sets, lists) = collections(&events);
+    if mark_final_reads(&mut events, &sets) {
+        log.builder.observations.notes.push(texts::UNMARKED_FINAL_READS.to_owned());
+    }
     let mut reader = Reader { log, sets, lists, clock: true };
     for event in events {
         reader.log.builder.line = event.line;
         reader.event(&event)?;
     }
     Ok(reader.log.builder.finish(reader.clock))
+}
+
+/// How long Maelstrom lets a system recover before the final reads.
+const RECOVERY: Span = Span(10_000_000_000);
+
+/// Maelstrom's g-set workload doesn't mark its final reads, so they are recognised by their pattern: in the history of one
+/// unnamed set, a long pause is followed only by one read per process. Returns whether there were such reads.
+fn mark_final_reads(events: &mut [Event<'_>], sets: &BTreeSet<Key>) -> bool {
+    let fits = |event: &Event<'_>| !event.is_final && event.told_key == Edn::Nil && event.key == Key(0);
+    if sets.is_empty() || !events.iter().all(fits) {
+        return false;
+    }
+    let is_pause = |pair: &[Event<'_>]| {
+        pair[1].kind == Kind::Invoke
+            && pair[0]
+                .time
+                .zip(pair[1].time)
+                .is_some_and(|(from, to)| to.0.saturating_sub(from.0) >= RECOVERY.0)
+    };
+    let Some(pause) = events.windows(2).rposition(is_pause) else { return false };
+    let (last, mut readers) = (&mut events[pause + 1..], BTreeSet::new());
+    let are_final = last.iter().all(|event| {
+        event.f == Function::Read && (event.kind != Kind::Invoke || readers.insert(event.process))
+    });
+    last.iter_mut().for_each(|event| event.is_final = are_final);
+    are_final
 }
 
 /// A value without its tags.
@@ -244,7 +289,8 @@ impl Reader {
         let at = event.time.unwrap_or_default();
         if event.kind == Kind::Invoke {
             let call = self.call(event)?;
-            self.log.call(event.process, event.session, event.key, call, number)?.invoked_at = at;
+            let operation = self.log.call(event.process, event.session, event.key, call, number)?;
+            (operation.invoked_at, operation.is_final) = (at, event.is_final && call == Call::Read);
             return Ok(());
         }
         let call = self.log.open(event.process)?.call;
@@ -255,7 +301,9 @@ impl Reader {
             Kind::Fail => Outcome::Refused,
             Kind::Info | Kind::Invoke => Outcome::Unknown,
         };
-        self.log.returns(event.process, outcome, number)?.returned_at = at;
+        let operation = self.log.returns(event.process, outcome, number)?;
+        operation.returned_at = at;
+        operation.is_final |= event.is_final && call == Call::Read;
         Ok(())
     }
 
@@ -264,6 +312,9 @@ impl Reader {
         match event.f {
             Function::Read => Ok(Call::Read),
             Function::Write => Ok(Call::Write(self.value(value)?)),
+            Function::Delete if *value == Edn::Nil => Ok(Call::Write(None)),
+            Function::Delete if self.sets.contains(&event.key) => Ok(Call::Remove(self.element(value)?)),
+            Function::Delete => self.expected(":value", texts::NIL_FOR_DELETE),
             Function::Cas => match keys::pair(value) {
                 Some((from, to)) => Ok(Call::Cas { from: self.value(from)?, to: self.value(to)? }),
                 None => self.expected(":value", texts::EDN_PAIR_FOR_CAS),

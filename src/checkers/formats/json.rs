@@ -20,11 +20,29 @@ pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str
             object.values_mut().for_each(whole);
             Ok((object, &text[values.byte_offset()..]))
         }
-        Some(Err(error)) => {
-            expected(line + error.line().max(1) - 1, texts::json_object_at(error.column(), error))
-        }
+        Some(Err(error)) if error.is_eof() => expected(line, texts::json_object_at(1, texts::NEVER_CLOSED)),
+        Some(Err(error)) => expected(
+            line + error.line().max(1) - 1,
+            texts::json_object_at(error.column(), json_mistake(&error)),
+        ),
         _ => expected(line, texts::JSON_OBJECT.to_owned()),
     }
+}
+
+/// What is wrong with a text of JSON, without the position.
+pub fn json_mistake(error: &serde_json::Error) -> String {
+    let message = error.to_string();
+    let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
+    match message.strip_prefix("EOF while parsing ") {
+        Some(what) => texts::never_closed(what),
+        None if message == "recursion limit exceeded" => texts::TOO_DEEP.to_owned(),
+        None => message.to_owned(),
+    }
+}
+
+/// Whether an object is an operation in a report of etcd's robustness tests.
+pub(crate) fn is_from_etcd(object: &Map<String, Json>) -> bool {
+    ["Input", "Call", "Output", "Return"].iter().all(|name| object.contains_key(*name))
 }
 
 /// Makes 4 of 4.0: that is how tables of Python write whole numbers where one is missing.
@@ -73,7 +91,7 @@ pub(super) fn is_event(text: &str) -> bool {
 /// Whether the first object says what was called.
 pub(super) fn tells_a_call(text: &str) -> bool {
     let item = items::skip(text).trim_start_matches('[');
-    object(1, items::skip(item)).is_ok_and(|(object, _)| object.contains_key("f"))
+    object(1, items::skip(item)).is_ok_and(|(object, _)| object.contains_key("f") || is_from_etcd(&object))
 }
 
 pub(super) fn read(text: &str) -> Result<Observations, Problem> {

@@ -90,6 +90,11 @@ pub(crate) fn exact_number(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
 
+/// A word without what people put between its parts: `timed out`, `Timed-Out` and `timedOut` are one.
+pub(super) fn letters(text: &str) -> String {
+    text.chars().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase()
+}
+
 fn processes(observations: &Observations) -> BTreeMap<Session, i64> {
     let sessions: BTreeSet<Session> = observations.operations.iter().map(|one| one.session).collect();
     let number = |session: Session| exact_number(observations.session_name(session).strip_prefix('p')?);

@@ -1,7 +1,8 @@
 //! Tables with a header, as a spreadsheet or a database writes them: one operation a row.
 //!
 //! - The columns are found by their usual names ([`columns()`]), in any order, or by those that somebody tells.
-//! - Times are dates or numbers of any unit ([`times`]), and rows may stand in any order.
+//! - Times are dates or numbers of any unit ([`times`]), and rows may stand in any order. Without times, each client's rows are
+//!   in the order of its operations.
 //! - What a read found stands where a write has its value, or in a column of its own. An empty cell is nothing.
 //! - An operation that ended was answered, if its result says nothing else. One that timed out may have taken effect or not.
 
@@ -17,8 +18,8 @@ use self::columns::Column;
 pub use self::columns::{Columns, Sought};
 use self::rows::{Row, rows};
 use self::times::Clock;
-use super::spelling::exact_number;
-use super::{Builder, Name, unjudged};
+use super::spelling::{exact_number, letters};
+use super::{Builder, Name, absent, unjudged};
 use crate::jsonl::Problem;
 use crate::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
@@ -26,14 +27,22 @@ use crate::texts::files as texts;
 /// How many rows may stand above the header, such as a title.
 const ABOVE: usize = 8;
 
-/// Whether a text looks like a table: two of its first rows have as many cells, and more than a few. A header may also stand
-/// alone.
+/// Whether a text looks like a table: it has columns for clients and operations, or two of its first rows have as many cells, and
+/// more than a few.
 pub(super) fn is_table(text: &str) -> bool {
-    if columns(text, "").is_ok_and(|columns| columns.is_some_and(|columns| columns.missing().is_none())) {
+    let names_two = |row| {
+        Columns::of(&row, "").is_ok_and(|columns| columns.has(Column::Client) && columns.has(Column::Op))
+    };
+    if rows(text).take(ABOVE).any(names_two) {
         return true;
     }
     let cells: Vec<usize> = rows(text).take(ABOVE).map(|row| row.cells.len()).collect();
     cells.windows(2).any(|pair| pair[0] == pair[1] && pair[0] > 3)
+}
+
+/// Whether one of the first rows names the columns that every history has.
+pub(super) fn has_header(text: &str) -> bool {
+    rows(text).take(ABOVE).any(|row| Columns::of(&row, "").is_ok_and(|columns| columns.missing().is_none()))
 }
 
 /// The columns of a table; nothing if it has no rows. `told` says which are which, where their names don't: `client=who,start=from`.
@@ -47,21 +56,48 @@ pub(super) fn columns(text: &str, told: &str) -> Result<Option<Columns>, Problem
         let is_better = !is_whole(&best.1) && (is_whole(&next.1) || next.0 > best.0);
         if is_better { next } else { best }
     });
-    header.map(|(_, columns)| columns).transpose()
+    let mut columns = header.map(|(_, columns)| columns).transpose()?;
+    if let Some(columns) = &mut columns {
+        let first = rows(text).find(|row| row.line > columns.line);
+        columns.look_for_times(first.as_ref());
+    }
+    Ok(columns)
 }
 
 pub(super) fn read(text: &str, told: &str) -> Result<Observations, Problem> {
     let mut builder = Builder::new(text)?;
     let Some(columns) = columns(text, told)? else { return Ok(builder.finish(false)) };
+    let header = columns.line;
+    let body = || rows(text).skip_while(|row| row.line <= header);
+    // First, because such tables usually lack a column too.
+    if let Some((line, expected)) =
+        body().take(ABOVE).find_map(|row| Some((row.line, other_kind(&columns, &row)?)))
+    {
+        return Err(Problem { line, field: "", expected: expected.to_owned() });
+    }
     let columns = columns.whole()?;
+    builder.observations.notes.extend(columns.of_transactions().map(texts::transactions_ignored));
     let mut table = Table { clock: None, columns, instants: Vec::new() };
-    let header = table.columns.line;
-    for row in rows(text).skip_while(|row| row.line <= header) {
+    for row in body() {
         builder.line = row.line;
         table.operation(&mut builder, &row)?;
     }
+    absent::resolve(&mut builder.observations, absent::is_spelling);
+    if !table.columns.has(Column::Start) {
+        return Ok(builder.finish_untimed());
+    }
     let has_clock = table.number(&mut builder.observations);
     Ok(builder.finish(has_clock))
+}
+
+/// The refusal for a row that is a transaction, or just one of an operation's two events.
+fn other_kind(columns: &Columns, row: &Row<'_>) -> Option<&'static str> {
+    if unjudged::is_transaction(columns.cell(row, Column::Op)) {
+        return Some(texts::NO_TRANSACTIONS);
+    }
+    let is_event = !columns.has(Column::End)
+        && columns.unused().any(|place| row.cells.get(place).is_some_and(|cell| letters(cell) == "invoke"));
+    is_event.then_some(texts::ROW_PER_OPERATION)
 }
 
 struct Table {
@@ -73,14 +109,13 @@ struct Table {
 }
 
 impl Table {
-    fn operation(&mut self, builder: &mut Builder, row: &Row<'_>) -> Result<(), Problem> {
+    /// When the operation of a row was called, and when it returned.
+    fn times(&mut self, builder: &Builder, row: &Row<'_>) -> Result<(i128, Option<i128>), Problem> {
         let cell = |column| self.columns.cell(row, column);
-        if let Some(cell) = row.cells.iter().find(|cell| is_error(cell)) {
-            return builder.expected("", texts::spreadsheet_error(cell));
-        }
         let clock = *self.clock.get_or_insert_with(|| Clock::of(cell(Column::Start), self.columns.unit));
         let instant = |field, text: &str| match clock.instant(text) {
             Some(instant) => Ok(instant),
+            None if text.contains("E+") => builder.expected(field, texts::rounded(text)),
             None => builder.expected(field, texts::and_found(clock.expected(), text)),
         };
         let called = instant("start", cell(Column::Start))?;
@@ -89,6 +124,16 @@ impl Table {
         if ended.is_some_and(|ended| ended < called) {
             return builder.expected("end", texts::NOT_BEFORE_START);
         }
+        Ok((called, ended))
+    }
+
+    fn operation(&mut self, builder: &mut Builder, row: &Row<'_>) -> Result<(), Problem> {
+        if let Some(cell) = row.cells.iter().find(|cell| is_error(cell)) {
+            return builder.expected("", texts::spreadsheet_error(cell));
+        }
+        let has_times = self.columns.has(Column::Start);
+        let (called, ended) = if has_times { self.times(builder, row)? } else { (0, Some(0)) };
+        let cell = |column| self.columns.cell(row, column);
         let value = cell(Column::Value);
         if cell(Column::Client).is_empty() {
             return builder.expected("client", texts::NAME_IN_EVERY_ROW);
@@ -96,6 +141,8 @@ impl Table {
         let call = match letters(cell(Column::Op)).as_str() {
             "read" | "get" | "r" => Call::Read,
             "write" | "put" | "set" | "w" => Call::Write(held(builder, value)?),
+            "delete" | "del" | "d" | "unlink" => Call::Write(None),
+            "remove" if value.is_empty() => Call::Write(None),
             "cas" | "compareandset" | "compareandswap" => match two(value) {
                 Some((from, to)) => Call::Cas { from: held(builder, from)?, to: held(builder, to)? },
                 None => return builder.expected("value", texts::TWO_FOR_CAS),
@@ -108,9 +155,14 @@ impl Table {
         };
         let found = if self.columns.has(Column::Found) { cell(Column::Found) } else { value };
         let result = letters(cell(Column::Result));
+        let is_not_found = result == "404" || absent::is_not_found(&result);
         // Whether it was done, where somebody knows.
         let done = match result.as_str() {
-            "" | "ok" | "success" | "succeeded" | "done" | "true" | "yes" | "200" => Some(true),
+            // For a read or a delete, this is a proper response: the key has no value.
+            _ if is_not_found => Some(matches!(call, Call::Read | Call::Write(None))),
+            "" | "ok" | "success" | "succeeded" | "done" | "true" | "yes" | "200" | "201" | "204" => {
+                Some(true)
+            }
             "fail" | "failed" | "failure" | "false" | "no" | "refused" | "rejected" => Some(false),
             "unknown" | "info" | "timeout" | "timedout" | "error" | "pending" => None,
             _ => return builder.expected("result", texts::RESULTS),
@@ -121,6 +173,7 @@ impl Table {
             (_, None) if result.is_empty() => Outcome::Pending,
             (_, None) => return builder.expected("end", texts::TIME_IF_ANSWERED),
             (Some(false), _) => Outcome::Refused,
+            (Some(true), _) if call == Call::Read && is_not_found => Outcome::Read(None),
             (Some(true), _) if call == Call::Read => Outcome::Read(held(builder, found)?),
             (Some(true), _) => Outcome::Done,
         };
@@ -130,7 +183,7 @@ impl Table {
             key => key,
         };
         let key: Key = builder.key(Name::Text(key.to_owned()));
-        builder.call(client, key, call, 0)?.outcome = outcome;
+        builder.call(client, key, call, row.line as u64)?.outcome = outcome;
         self.instants.push((called, ended));
         Ok(())
     }
@@ -153,11 +206,6 @@ impl Table {
     }
 }
 
-/// A word without what people put between its parts: `timed out`, `Timed-Out` and `timedOut` are one.
-fn letters(text: &str) -> String {
-    text.chars().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase()
-}
-
 /// Whether a cell is `#REF!`, `#DIV/0!`, `#N/A` or the like.
 fn is_error(cell: &str) -> bool {
     let word = cell.strip_prefix('#').unwrap_or_default();
@@ -177,7 +225,10 @@ fn name(cell: &str) -> Name {
 
 /// A value. What Python and databases write for nothing is nothing.
 fn held(builder: &mut Builder, cell: &str) -> Result<Option<Value>, Problem> {
-    if ["null", "nil", "none", "nan"].iter().any(|nothing| cell.eq_ignore_ascii_case(nothing)) {
+    if ["null", "nil", "(nil)", "<nil>", "none", "nan"]
+        .iter()
+        .any(|nothing| cell.eq_ignore_ascii_case(nothing))
+    {
         return Ok(None);
     }
     let name = name(cell);

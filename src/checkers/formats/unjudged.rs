@@ -2,11 +2,22 @@
 
 use crate::texts::files as texts;
 
+/// Whether the name of a call stands for a transaction, or for its beginning or end.
+pub(crate) fn is_transaction(call: &str) -> bool {
+    let names = ["txn", "tx", "transaction", "transfer", "begin", "commit", "abort", "rollback"];
+    names.iter().any(|name| call.trim().trim_start_matches(':').eq_ignore_ascii_case(name))
+}
+
+/// Whether a word begins one step of a transaction as Elle writes it, such as `[:append 1 2]`.
+pub(crate) fn is_step(word: &str) -> bool {
+    matches!(word.trim_start_matches(':'), "r" | "w" | "append" | "read" | "write")
+}
+
 /// That calls such as `known` were expected in the place of `found`.
 pub(crate) fn instead_of(found: &str, known: &str) -> String {
     match found {
         "" => known.to_owned(),
-        "txn" | "transaction" | "transfer" => texts::transaction(known, found),
+        _ if is_transaction(found) => texts::NO_TRANSACTIONS.to_owned(),
         "acquire" | "release" | "lock" | "unlock" | "try-lock" => texts::lock(known, found),
         "enqueue" | "dequeue" | "drain" | "send" | "poll" => texts::queue(known, found),
         _ => texts::unknown_call(known, found),

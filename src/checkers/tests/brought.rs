@@ -22,7 +22,7 @@ web-2,2026-12-14T09:30:00.180Z,2026-12-14T09:30:00.184Z,read,cart,4,ok
 web-1,2026-12-14T09:30:00.190Z,,write,cart,5,timeout
 ";
 
-fn opened(text: &str) -> Observations {
+pub(super) fn opened(text: &str) -> Observations {
     open(text, Reading::default()).unwrap_or_else(|problem| panic!("{problem}\n{text}")).1
 }
 
@@ -32,7 +32,7 @@ fn says(text: &str) -> String {
     format!("{} {}", verdict.name(), verdict.sentence()).trim_end().to_owned()
 }
 
-fn refused(text: &str) -> String {
+pub(super) fn refused(text: &str) -> String {
     open(text, Reading::default()).expect_err(text).to_string()
 }
 
@@ -226,6 +226,15 @@ fn cells_are_read_as_spreadsheets_and_python_write_them() {
 }
 
 #[test]
+fn times_may_have_an_exponent_and_cells_may_have_invisible_ends() {
+    let table = "client,start,end,op,key,value\na,5e-05,1.5e-4,write,k,1\nb,0.0002,1e+1,read,k\u{200b},\n";
+    assert!(says(table).starts_with("broken"));
+    assert_eq!(says(&table.replace("1.5e-4", "2.5E+00")), "holds");
+    assert!(refused(&table.replace("1e+1", "1.8E+12")).contains("a spreadsheet has rounded it"));
+    assert!(refused("client,op,key\na,read,k\n").contains("a column for the value"));
+}
+
+#[test]
 fn whole_numbers_may_have_a_point() {
     let plain = r#"{"process":1,"f":"write","key":"x","value":3,"out":null,"call":1,"return":2,"ok":true}"#;
     let pointed = plain.replace(":1,", ":1.0,").replace(":3,", ":3.0,").replace(":2,", ":2.0,");
@@ -238,7 +247,8 @@ fn whole_numbers_may_have_a_point() {
 fn every_example_is_of_its_form() {
     for format in Format::ALL {
         assert_eq!(detect(format.example()), Some(format), "{}", format.example());
-        assert_eq!(opened(format.example()).operations.len(), 1);
+        let operations = if format == Format::Textbook { 4 } else { 1 };
+        assert_eq!(opened(format.example()).operations.len(), operations);
     }
 }
 
@@ -311,4 +321,92 @@ fn a_long_past_is_blamed_by_one_read_of_it() {
         assert!(witness.operations.len() <= 4, "{call}: {} {}", witness.operations.len(), witness.sentence);
         assert!(witness.operations.iter().all(|operation| operation.index() > 290), "{}", witness.sentence);
     }
+}
+
+#[test]
+fn a_delete_leaves_no_value_in_any_format() {
+    let line = |f: &str, more: &str, at: u32| {
+        format!(r#"{{"process":0,"f":"{f}","key":"k",{more}"call":{at},"return":{},"ok":true}}"#, at + 1)
+            + "\n"
+    };
+    for text in [
+        "client,start,end,op,key,value\na,1,2,SET,k,9\na,3,4,DEL,k,\na,5,6,GET,k,FOUND\n".to_owned(),
+        edn("0 invoke write [1 9]; 0 ok write [1 9]; 0 invoke delete [1 nil]; 0 ok delete [1 nil]", "")
+            + &edn("0 invoke read [1 nil]; 0 ok read [1 FOUND]", ""),
+        line("write", r#""value":9,"#, 1)
+            + &line("delete", "", 3)
+            + &line("read", r#""value":null,"out":FOUND,"#, 5),
+    ] {
+        for nothing in ["(nil)", "<nil>", "Not Found", "NOT_FOUND", "ErrNoKey", "key not found"] {
+            assert_eq!(says(&text.replace("FOUND", &format!("\"{nothing}\""))), "holds", "{nothing}\n{text}");
+        }
+        let stale = says(&text.replace("FOUND", "9"));
+        assert!(stale.starts_with("broken") && stale.contains("'s delete was acknowledged"), "{stale}");
+    }
+    assert!(refused(&edn("0 invoke delete \"k\"", "")).ends_with("nil or [key nil] for a delete"));
+}
+
+#[test]
+fn not_found_may_be_a_result_or_a_real_value() {
+    let table = |rows: &str| says(&format!("client,start,end,op,value,status\n{rows}"));
+    assert_eq!(table("a,1,2,get,,404\na,3,4,delete,,not found\n"), "holds");
+    assert_eq!(table("a,1,2,get,undefined,ok\na,3,4,get,-,ok\n"), "holds");
+    assert!(table("a,1,2,put,9,201\na,3,4,get,,404\n").starts_with("broken"));
+    assert_eq!(table("a,1,2,put,missing,ok\na,3,4,get,missing,ok\n"), "holds");
+    assert!(table("a,1,2,get,missing,ok\na,3,4,put,missing,ok\n").starts_with("broken"));
+}
+
+#[test]
+fn transactions_are_refused_as_such_in_any_format() {
+    for text in [
+        "{:type :invoke, :f :txn, :value [[:r 1 nil]], :process 0}",
+        "{:type :ok, :f :txn, :value [[:append 1 2]], :process 0}",
+        "{:type :ok, :value [[:w :x 1] [:r :y 2]]}",
+        "{:type :invoke, :f :read, :value [[:r 1 nil] [:r 2 nil]], :process 0}",
+        "3\t:invoke\t:txn\t[[:r 9 nil]]",
+        r#"[{"type":"ok","f":"txn","value":[["r",1,null]],"process":0}]"#,
+        r#"{"process":0,"f":"txn","value":[["append",1,2]],"call":0,"return":1,"ok":true}"#,
+        r#"{"process":"a","value":[["w","x",2]]}"#,
+        "client,start,end,op,value\na,1,2,txn,\"[[r 1 nil]]\"\n",
+        "process,type,f,value\n0,invoke,txn,[]\n",
+        "client,op,key,value\na,BEGIN,,\n",
+        "T1: W(x)1 R(y)2 commit",
+        "r1[x] w2[x] c1 c2",
+    ] {
+        assert!(refused(text).contains("Transactions are not supported"), "{text}: {}", refused(text));
+    }
+    assert!(
+        opened("txn_id,client,start,end,op,value\n7,a,1,2,write,1\n").notes[0]
+            .contains("`txn_id` is ignored")
+    );
+}
+
+#[test]
+fn a_report_of_etcd_is_refused_with_a_line_that_works() {
+    let report = r#"{"ClientId":2,"Input":{"Type":"range"},"Call":51,"Output":{"Revision":1},"Return":90}"#;
+    for text in [report.to_owned(), report.replace(',', ",\n  ").replace('{', "{\n  ")] {
+        let refusal = refused(&text);
+        assert!(refusal.contains("etcd's robustness tests") && is_history(&text), "{refusal}");
+        assert_eq!(says(&refusal[refusal.find('{').expect("an example")..]), "holds");
+    }
+}
+
+#[test]
+fn mistakes_of_syntax_are_sentences_with_their_place() {
+    let good = "{:process 0, :type :invoke, :f :read}\n";
+    for (wrong, expected) in [
+        ("  {:process 1, :value [1 2]\n", "at column 3: the entry that starts here never ends"),
+        ("{:value [1 2}\n", "at column 13: this } doesn't match the last opening bracket"),
+        ("{:process 1, :value}\n", "a key without a value"),
+        ("{:f 1, :f 2}\n", "the same key twice"),
+        ("{:value \"\\q\"}\n", "unknown escape sequence"),
+    ] {
+        let refusal = refused(&format!("{good}{wrong}{good}"));
+        assert!(refusal.starts_with("line 2: expected EDN; ") && refusal.contains(expected), "{refusal}");
+    }
+    assert!(refused("{:process 1, :value}").contains("a key without a value"));
+    assert!(refused(&"[".repeat(9_000)).contains("never ends"));
+    assert!(refused(&format!("{{\"value\":{}", "[".repeat(9_000))).ends_with("nested too deeply"));
+    assert!(refused("{\"value\":[1,\n2").contains("never ends"));
+    assert!(refused("{\"f\":\u{a0}\"read\"}").contains("column 6 has a no-break space (U+00A0)"));
 }

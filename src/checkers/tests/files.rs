@@ -88,7 +88,7 @@ fn a_problem_names_its_line_its_field_and_what_was_expected() {
     );
     assert_eq!(
         problem(r#""f": "write", "key": "r", "value": 3"#, r#""f": "increment", "key": "r", "value": 3"#),
-        "line 2, field `f`: expected read, write, cas, append, add, insert or remove; “increment” is none of these"
+        "line 2, field `f`: expected read, write, delete, cas, append, add, insert or remove; “increment” is none of these"
     );
     assert_eq!(problem("[3, 4]", "[3]"), "line 4, field `value`: expected [from, to] for a cas");
     assert_eq!(

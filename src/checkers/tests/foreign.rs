@@ -141,8 +141,7 @@ fn jepsens_histories_are_read_in_all_their_shapes() {
     );
     assert_eq!(
         problem(":f :cas, :value [3 4], :process 1, :time 30", ":f :txn, :value [], :process 1, :time 30"),
-        "line 5, field `:f`: expected :read, :write, :cas, :append, :add, :insert or :remove; “txn” is a transaction, and \
-         all models here are about single operations. Elle judges transactions"
+        "line 5: expected single operations, but found a transaction. Transactions are not supported; Elle is a checker for them"
     );
     assert_eq!(
         problem(":type :fail", ":type :failed"),
@@ -230,6 +229,8 @@ proptest! {
         for (format, example) in [
             (Format::JepsenEdn, EDN), (Format::PorcupineEtcd, ETCD), (Format::PorcupineKv, KV),
             (Format::JepsenJson, super::brought::EVENTS), (Format::Table, super::brought::TABLE),
+            (Format::Table, "client,op,key,value\na,w,x,1\nb,r,x,1\nb,del,x,\na,cas,x,1 2\n"),
+            (Format::Textbook, "P1: R(x)1 W(y,1) -> ok; D(x)\nP2: R[y]=1 W2(x)1 R(x):NIL\nP3 R(x)'0'\n"),
         ] {
             let _ = detect(&text);
             let _ = read(format, &text);

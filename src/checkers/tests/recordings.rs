@@ -359,7 +359,6 @@ fn values_may_be_words_and_long_numbers() {
 #[test]
 fn what_no_model_is_about_is_refused_by_its_name() {
     for (f, value, name) in [
-        ("txn", "[[:r 1 nil] [:append 1 2]]", "transaction"),
         ("acquire", "nil", "lock"),
         ("enqueue", "1", "queue"),
         ("explode", "1", "“explode” is none of these"),
@@ -369,7 +368,10 @@ fn what_no_model_is_about_is_refused_by_its_name() {
         for text in [edn, log] {
             let format = detect(&text).expect("a known form");
             let problem = read(format, &text).expect_err(f).to_string();
-            assert!(problem.starts_with("line 1, field `:f`: expected :read, :write, :cas"), "{problem}");
+            assert!(
+                problem.starts_with("line 1, field `:f`: expected :read, :write, :delete, :cas"),
+                "{problem}"
+            );
             assert!(problem.contains(name) && problem.contains(f), "{problem}");
         }
     }

@@ -12,6 +12,23 @@ texts! {
     only_if_failures_compared(sentence) = "A compare-and-set can fail for any reason. If all of these failed because they found another value, this promise would be broken: {sentence}";
     if_it_compared(sentence) = "{sentence}; this counts only if the compare-and-set failed because it found another value";
 
+    NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
+    DELETE = "delete";
+
+    // Final reads.
+    final_read(session, key) = "{session}'s final read of {key}";
+    final_reads_differ(difference) = "The final reads disagree: {difference}";
+    final_reads_may_differ(difference) = "The final reads disagree ({difference}), but an update with an unknown outcome may have taken effect between them";
+    two_results(read, result, session, other) = "{read} {result}, and {session}'s {other}";
+    only_one_found(session, element, key, other) = "{session} found {element} in {key}, and {other} did not";
+    no_final_read(key) = "No final read of {key} got a response after its last update";
+    unusable_final_read(session, key) = "{session}'s final read of {key} got no response, or began before the last update ended. The other final reads agree";
+    wrong_final_sum(read, result, sum) = "{read} {result}, but the acknowledged additions add up to {sum}";
+    not_explained_by_unknown(sentence) = "{sentence}, and the additions with an unknown outcome can't explain the difference";
+    final_read_misses(read, insertion) = "{read} is missing {insertion}, which was acknowledged";
+    missing_in_all(sentence, count) = "{sentence}. In all, it is missing {count} acknowledged elements";
+    final_read_is_old(read, found, write) = "{read} returned {found}, even though {write} was acknowledged";
+
     // The forms of histories.
     JSON_LINES = "JSON lines";
     JEPSEN_EDN = "Jepsen's EDN";
@@ -19,6 +36,7 @@ texts! {
     PORCUPINE_KV = "Porcupine's key-value log";
     JEPSEN_JSON = "Jepsen's events as JSON";
     TABLE = "CSV with a header";
+    TEXTBOOK = "Textbook notation";
 
     // Where a file is wrong: each of these follows "expected".
     in_line(line, expected) = "line {line}: expected {expected}";
@@ -29,6 +47,14 @@ texts! {
     JSON_OBJECT = "a JSON object";
     json_object_at(column, error) = "a JSON object; at column {column}: {error}";
     edn_at(column, error) = "EDN; at column {column}: {error}";
+    and_hidden(expected, character) = "{expected}. Note that {character}";
+    json_operation(example) = "an operation such as {example}";
+    not_etcd_report(example) = "one operation per line, but found a report from etcd's robustness tests (ClientId, Input, Call, \
+        Output, Return), which Netsplit can't read. Convert each single-key get, put and delete, from all clients, to a line like this: {example}";
+    NIL_FOR_DELETE = "nil or [key nil] for a delete";
+    TEXTBOOK_OPERATION = "an operation such as W(x)a or R(x)a";
+    PROCESS_LABEL = "the name of a process before its operations, as in P1: W(x)a";
+    value_after(operation) = "a value after {operation}, as in {operation}a or {operation}NIL";
     EDN_MAP = "a map such as {:type :invoke, :f :read, :value nil, :process 0}";
     the_end(bracket) = "{bracket} at the end";
     NOTHING_MORE = "nothing after the end of the history";
@@ -60,12 +86,38 @@ texts! {
     another_process(process, line) = "another process, because the outcome of process {process}’s call in line {line} is unknown";
     call_before_return(process) = "a call by process {process} before its return";
 
+    // Mistakes in the syntax of EDN and JSON.
+    NEVER_CLOSED = "the entry that starts here never ends, because a closing bracket or quote is missing";
+    unmatched(bracket) = "this {bracket} doesn't match the last opening bracket; a list or map before it may be unclosed";
+    KEY_WITHOUT_VALUE = "this map has a key without a value";
+    KEY_TWICE = "this map has the same key twice";
+    ELEMENT_TWICE = "this set has the same element twice";
+    BAD_NUMBER = "this is not a valid number";
+    BAD_ESCAPE = "this backslash starts an unknown escape sequence";
+    BAD_KEYWORD = "a colon must be followed by a name";
+    BAD_TAG = "a # must be followed by a tag or a set";
+    BAD_SYNTAX = "this is not valid EDN";
+    TOO_DEEP = "lists or objects are nested too deeply";
+    never_closed(what) = "the file ends in the middle of {what}, so a closing bracket or quote is missing";
+
+    // Characters that can't be seen.
+    hidden_character(column, name, code, remedy) = "column {column} has {name} ({code}); {remedy}";
+    NO_BREAK_SPACE = "a no-break space";
+    ZERO_WIDTH_SPACE = "a zero-width space";
+    SOFT_HYPHEN = "a soft hyphen";
+    BYTE_ORDER_MARK = "a byte order mark";
+    CURLY_QUOTE = "a curly quote";
+    UNUSUAL_SPACE = "a special kind of space";
+    INVISIBLE_CHARACTER = "an invisible character";
+    USE_A_SPACE = "replace it with an ordinary space";
+    USE_A_QUOTE = "replace it with a straight quote (\")";
+    DELETE_IT = "delete it";
+
     // Calls that can't be judged.
-    JSON_CALLS = "read, write, cas, append, add, insert or remove";
-    EDN_CALLS = ":read, :write, :cas, :append, :add, :insert or :remove";
-    TABLE_CALLS = "read, write, cas or add";
-    transaction(known, found) = "{known}; “{found}” is a transaction, and all models here are about single operations. Elle \
-        judges transactions";
+    JSON_CALLS = "read, write, delete, cas, append, add, insert or remove";
+    EDN_CALLS = ":read, :write, :delete, :cas, :append, :add, :insert or :remove";
+    TABLE_CALLS = "read, write, delete, cas or add";
+    NO_TRANSACTIONS = "single operations, but found a transaction. Transactions are not supported; Elle is a checker for them";
     lock(known, found) = "{known}; “{found}” is about a lock, and all models here are about data. To get a verdict, record it as a :cas of the holder’s name";
     queue(known, found) = "{known}; “{found}” is for a queue, and the models here are only for registers, numbers, sets and texts";
     unknown_call(known, found) = "{known}; “{found}” is none of these";
@@ -86,6 +138,9 @@ texts! {
     known_columns(known, pair) = "columns such as client=NAME, where client is one of {known}; `{pair}` is not";
     column_called(name, all) = "a column called `{name}`; there are {all}";
     column_for(name, all) = "a column for the {name}; there are {all}. `--columns {name}=NAME` says which it is";
+    columns_for_times(name, all) = "a column for the {name}; there are {all}. `--columns start=NAME,end=NAME` says which ones hold \
+        the times, and `--columns start=none,end=none` checks the table without times";
+    ROW_PER_OPERATION = "one row per operation, but found separate rows for calls and returns. Save Jepsen's events as EDN or JSON instead";
     and_found(expected, found) = "{expected}, and found `{found}`";
     spreadsheet_error(cell) = "a value, and found `{cell}`, which is a spreadsheet error";
     rounded(cell) = "a value, and found `{cell}`: a spreadsheet has rounded it, so store this column as text";
@@ -95,9 +150,10 @@ texts! {
     TIME_IF_ANSWERED = "a time, because it was answered";
     NAME_IN_EVERY_ROW = "a name or a number in every row";
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
-    RESULTS = "ok, failed or unknown (a time-out is unknown)";
+    RESULTS = "ok, not found, failed or unknown (a time-out is unknown)";
 
     // What a form has no words for.
+    WITHOUT_TIMES = "this format needs times, and the history has none";
     only_read(form) = "{form} can be read, but not written";
     overlaps(session, next, before) = "{session} calls operation {next} before the outcome of operation {before} is known, and this format doesn't let a process do that";
     ONE_KEY = "this format has only one key, but the history has several";
@@ -129,6 +185,13 @@ texts! {
     UNANSWERED_READ = "a read without an answer";
     as_never_returned(operations) = "{operations} saved as “never returned”, because the outcome is unknown";
     more_processes(count) = "{count} more processes than sessions: in this format, a process does one thing at a time, and ends when an outcome is unknown";
+    NO_TIMES = "This history has no times, so only each client's own order counts. Linearizability and the other models that need \
+        times can't be checked";
+    STARTS_AT_ZERO = "Every key is assumed to start at 0, because a read returns a 0 that no process writes";
+    line_skipped(line, text) = "Line {line} was skipped, because it doesn't start with an operation: “{text}”";
+    read_as_no_value(text) = "“{text}” is taken to mean that the key has no value, because no operation writes it";
+    transactions_ignored(column) = "The column `{column}` is ignored, and each row is checked as a single operation. Transactions are not supported";
+    UNMARKED_FINAL_READS = "The reads after the last pause of 10 s are treated as final reads, as in Maelstrom's g-set workload";
     shown_twice(line, value) = "Line {line} shows {value} twice; it was counted once";
     shown_twice_and_more(line, value, reads) = "Line {line} shows {value} twice, and {reads} more reads show a value twice: each \
         was judged as if it were there once";

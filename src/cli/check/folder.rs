@@ -99,11 +99,7 @@ impl Difference<'_> {
     }
 }
 
-pub(super) fn judge_all(
-    options: &CheckOptions,
-    checkers: &[&'static Checker],
-    read: ReadFile<'_>,
-) -> Result<Reply, String> {
+pub(super) fn judge_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let folder = options.file.trim_end_matches('/');
     let (mut verdicts, mut problems) = (Vec::new(), Vec::new());
     let (mut out, mut list, mut notes) = (String::new(), Vec::new(), String::new());
@@ -118,7 +114,7 @@ pub(super) fn judge_all(
             }
         };
         notes.push_str(&super::notes(&path, &observations));
-        let found = super::judge_by(checkers, &observations, options);
+        let found = super::judge_by_models(&observations, options);
         if options.json {
             let mut one = super::json_of(&found, &observations);
             one["history"] = file.into();
@@ -128,8 +124,10 @@ pub(super) fn judge_all(
         } else {
             out.push_str(&heading(&file));
             out.extend(found.iter().map(|(checker, one, why)| verdict::text(checker.name, one, why)));
+            // Or the next file's single line would look like one more model of this file.
+            out.push_str(if options.names_no_model() { "\n" } else { "" });
         }
-        verdicts.extend(found);
+        verdicts.extend_from_slice(super::deciding(&found, options));
     }
     if verdicts.is_empty() && problems.is_empty() {
         return Err(format!(

@@ -87,3 +87,39 @@ fn a_file_that_is_too_large_is_sent_to_the_command_line() {
     let html = picture(lab, "history").1;
     assert!(html.contains("Use the command line: netsplit check long.edn"), "{html}");
 }
+
+fn dropped(name: &str, text: &str) -> String {
+    let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
+    workers.take(lab.does(To::Page, &|lab| lab.take_history(name, Ok(text.to_owned()))));
+    workers.all(&mut lab);
+    picture(lab, "history").1
+}
+
+#[test]
+fn an_exercise_without_times_is_checked_by_the_models_that_need_none() {
+    for (name, text) in [("a.txt", "A: W(x)1\nB: R(x)1"), ("a.csv", "client,op,value\nA,write,1\nB,read,1\n")]
+    {
+        let html = dropped(name, text);
+        let verdicts: Vec<_> =
+            values(&html, "data-verdict").into_iter().zip(values(&html, "data-state")).collect();
+        assert!(
+            verdicts.contains(&("linearizable", "unknown")) && verdicts.contains(&("sequential", "holds"))
+        );
+        assert!(html.contains("Can’t be decided") && !html.contains("Not kept"), "{html}");
+        assert!(html.contains("has no times") && !html.contains("class=\"point\""), "{html}");
+    }
+}
+
+#[test]
+fn final_reads_that_disagree_violate_convergence() {
+    let html = dropped(
+        "history.edn",
+        "{:process 0 :type :invoke :f :add :value 3} {:process 0 :type :ok :f :add :value 3}
+         {:process 0 :type :invoke :f :read :final? true} {:process 0 :type :ok :f :read :value 0}
+         {:process 1 :type :invoke :f :read :final? true} {:process 1 :type :ok :f :read :value 3}",
+    );
+    let verdicts: Vec<_> =
+        values(&html, "data-verdict").into_iter().zip(values(&html, "data-state")).collect();
+    assert!(verdicts.contains(&("converges", "broken")) && verdicts.contains(&("no-lost-writes", "broken")));
+    assert!(html.contains("final read x: 0"), "{html}");
+}

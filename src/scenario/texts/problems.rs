@@ -13,6 +13,11 @@ texts! {
     or_expected(names) = "; expected {names}";
     said_already(name) = ": {name} says it already";
     needs_unit(name, value) = "needs its unit, as in {name} = \"{value}ms\"";
+    EMPTY_FILE = "This file is empty";
+    ONLY_COMMENTS = "This file is empty, apart from comments";
+    TOO_DEEP = "lists or tables are nested too deeply";
+    LIST_NOT_CLOSED = "a list is still open here, so a closing ] is missing on this line or above";
+    TABLE_NOT_CLOSED = "a table is still open here, so a closing } is missing on this line or above";
     given_twice(name) = "{name} is given twice";
     named_twice(name) = "{name} is named twice";
     given_under_both(id) = "given twice, as {id} and as {id}_ms";

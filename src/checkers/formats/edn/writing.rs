@@ -47,10 +47,11 @@ pub(in crate::formats) fn write(observations: &Observations) -> Result<String, U
         let (process, session) = processes.of_operation(operation);
         let session = session.map(|session| format!(", :session {session}")).unwrap_or_default();
         let time = if observations.clock { format!(", :time {at}") } else { String::new() };
+        let last = if operation.is_final { ", :final? true" } else { "" };
         // Writing to a string can't fail.
         let _ = writeln!(
             text,
-            "{{:type {kind}, :f {f}, :value {value}{key}, :process {process}{session}{time}, :index {number}{error}}}"
+            "{{:type {kind}, :f {f}, :value {value}{key}, :process {process}{session}{time}, :index {number}{error}{last}}}"
         );
     }
     Ok(text)

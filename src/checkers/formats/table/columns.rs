@@ -2,6 +2,7 @@
 
 use super::letters;
 use super::rows::Row;
+use super::times::Clock;
 use crate::jsonl::Problem;
 use crate::texts::files as texts;
 
@@ -42,7 +43,11 @@ const USUAL: [(Column, &str, &[&str]); 8] = [
     (Column::Found, texts::FOUND, &["found", "out", "output", "read"]),
 ];
 /// Without these there is no history.
-const NEEDED: [Column; 5] = [Column::Client, Column::Start, Column::End, Column::Op, Column::Value];
+const NEEDED: [Column; 3] = [Column::Client, Column::Op, Column::Value];
+/// A table has both or neither.
+const TIMES: [Column; 2] = [Column::Start, Column::End];
+/// In `--columns`, says that the table has no such column.
+const NONE: &str = "none";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Columns {
@@ -52,6 +57,10 @@ pub struct Columns {
     places: [Option<usize>; 8],
     /// The unit that the start tells, in nanoseconds: `start_ms`, `Start (ms)`.
     pub(super) unit: Option<i128>,
+    /// Whether the user said that there are no times.
+    is_untimed: bool,
+    /// Whether there seem to be times in columns with unknown names. Ignoring them would silently check less.
+    has_unnamed_times: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,7 +83,8 @@ impl Columns {
             usual.iter().find_map(|usual| names.iter().position(|(name, _)| name == usual))
         });
         let offered = row.cells.iter().map(|cell| cell.clone().into_owned()).collect();
-        let mut columns = Self { offered, line: row.line, places, unit: None };
+        let mut columns =
+            Self { offered, line: row.line, places, unit: None, is_untimed: false, has_unnamed_times: false };
         for pair in told.split(',').filter(|pair| !pair.trim().is_empty()) {
             let (column, name) = pair.split_once('=').unwrap_or((pair, ""));
             let Some(column) = USUAL.iter().position(|(_, _, usual)| usual[0] == column.trim()) else {
@@ -86,13 +96,38 @@ impl Columns {
             let numbered =
                 number.and_then(|number| number.checked_sub(1)).filter(|&place| place < names.len());
             let named = row.cells.iter().position(|cell| cell.eq_ignore_ascii_case(name));
-            let Some(place) = named.or(numbered) else {
+            let place = named.or(numbered);
+            if place.is_none() && name != NONE {
                 return columns.expected(texts::column_called(name, columns.all()));
-            };
-            columns.places[column] = Some(place);
+            }
+            columns.places[column] = place;
+            columns.is_untimed |= place.is_none() && column == Column::Start as usize;
         }
         columns.unit = columns.places[Column::Start as usize].and_then(|start| names[start].1);
         Ok(columns)
+    }
+
+    /// Looks for times in the columns that have no meaning yet, by their names and by the first row.
+    pub(super) fn look_for_times(&mut self, first: Option<&Row<'_>>) {
+        let cells = || self.unused().filter_map(|place| first?.cells.get(place));
+        let is_named =
+            |place: usize| ["time", "ts", "t", "date", "when"].contains(&&*plain(&self.offered[place]).0);
+        // A single number is more likely a row number.
+        let has_times = self.unused().any(is_named)
+            || cells().any(|cell| Clock::of(cell, None) == Clock::Dates)
+            || cells().filter(|cell| cell.starts_with(|c: char| c.is_ascii_digit())).count() > 1;
+        self.has_unnamed_times = has_times && !self.is_untimed;
+    }
+
+    /// The places of the columns that have no meaning.
+    pub(super) fn unused(&self) -> impl Iterator<Item = usize> {
+        (0..self.offered.len()).filter(|&place| !self.places.contains(&Some(place)))
+    }
+
+    /// The name of a column that groups the rows into transactions.
+    pub(super) fn of_transactions(&self) -> Option<&str> {
+        let mut names = self.unused().map(|place| self.offered[place].as_str());
+        names.find(|name| ["txn", "tx", "transaction"].contains(&&*plain(name).0))
     }
 
     fn expected<T>(&self, expected: String) -> Result<T, Problem> {
@@ -108,20 +143,26 @@ impl Columns {
         USUAL.iter().map(|&(column, words, usual)| Sought {
             name: usual[0],
             words,
-            is_needed: NEEDED.contains(&column),
+            is_needed: NEEDED.contains(&column)
+                || TIMES.contains(&column) && TIMES.iter().any(|&time| self.has(time)),
             place: self.places[column as usize],
         })
     }
 
     /// The first thing that is needed and was not found.
     pub fn missing(&self) -> Option<&'static str> {
-        self.sought().find(|sought| sought.is_needed && sought.place.is_none()).map(|sought| sought.name)
+        let missing = self.sought().find(|sought| sought.is_needed && sought.place.is_none());
+        let start = (self.has_unnamed_times && !self.has(Column::Start)).then_some("start");
+        missing.map(|sought| sought.name).or(start)
     }
 
     /// The columns, if nothing is missing.
     pub(super) fn whole(self) -> Result<Self, Problem> {
         let Some(name) = self.missing() else { return Ok(self) };
-        self.expected(texts::column_for(name, self.all()))
+        self.expected(match name {
+            "start" | "end" => texts::columns_for_times(name, self.all()),
+            _ => texts::column_for(name, self.all()),
+        })
     }
 
     pub(super) fn has(&self, column: Column) -> bool {

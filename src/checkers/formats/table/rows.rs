@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use crate::formats::invisible::has_no_width;
+
 /// A row that is not empty and no comment.
 pub(super) struct Row<'t> {
     /// The line on which it begins, from 1.
@@ -70,6 +72,10 @@ impl<'t> Rows<'t> {
         let (rest, after) = after.split_at(after.find(is_end).unwrap_or(after.len()));
         self.line += cell.matches('\n').count();
         self.rest = after;
-        if quoted.is_some() { cell } else { Cow::Borrowed(rest.trim()) }
+        if quoted.is_some() {
+            cell
+        } else {
+            Cow::Borrowed(rest.trim_matches(|c: char| c.is_whitespace() || has_no_width(c)))
+        }
     }
 }

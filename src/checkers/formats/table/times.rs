@@ -40,6 +40,16 @@ impl Clock {
 
 /// A number with a point or a comma, in parts.
 fn number(text: &str) -> Option<i128> {
+    if let Some((digits, power)) = text.split_once(['e', 'E']) {
+        let (digits, power): (_, i32) = (number(digits)?, power.parse().ok()?);
+        // Programs write `5e-05` with all its digits. Spreadsheets write `1.73E+12` and keep as few as three.
+        if text.contains('E') && power > 2 {
+            return None;
+        }
+        let factor = 10_i128.checked_pow(power.unsigned_abs())?;
+        let number = if power < 0 { digits / factor } else { digits.checked_mul(factor)? };
+        return (number.abs() < 10_i128.pow(19) * PARTS).then_some(number);
+    }
     let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, ""));
     let is_negative = whole.starts_with('-');
     let parts = digits(whole.trim_start_matches('-'))?.checked_mul(PARTS)? + parts(fraction)?;

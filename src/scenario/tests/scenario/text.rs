@@ -190,9 +190,9 @@ fn a_time_may_have_its_unit_with_it() {
 fn problems_name_line_field_and_what_was_expected() {
     let head = "[protocol]\nname = \"primary-backup\"\n[[nodes]]\nname = \"n1\"\n[[nodes]]\nname = \"n2\"\n";
     let cases = [
-        ("", "protocol: missing; expected a table with the name of a protocol"),
+        ("seed = 1 # and no protocol", "protocol: missing; expected a table with the name of a protocol"),
         ("protocol = 3", "line 1: protocol: expected a table and found 3"),
-        ("x = [1, 2", "line 1: unclosed array, expected `]`"),
+        ("x = [1, 2", "line 1: a list is still open here, so a closing ] is missing on this line or above"),
         (
             "version = 2\nseeed = 4\n[protocol]\nname = \"quorum\"\n[[nodes]]\nname = \"n1\"",
             "line 1: version: expected 1, the only version that this build knows, and found 2\n\
@@ -259,7 +259,7 @@ fn problems_name_line_field_and_what_was_expected() {
         ),
     ];
     for (body, expected) in cases {
-        let whole = body.is_empty() || body.contains("protocol") || body.starts_with('x');
+        let whole = body.contains("protocol") || body.starts_with('x');
         let text = if whole { body.to_owned() } else { format!("{head}{body}") };
         assert_eq!(problems(&text), expected, "\n{text}");
     }
@@ -580,4 +580,37 @@ fn locks_are_words_that_change_nothing_about_the_run() {
     ] {
         assert_eq!(problems(&text(wrong)), sentence);
     }
+}
+
+#[test]
+fn an_empty_file_is_called_empty() {
+    assert_eq!(problems("\u{feff} \r\n\n"), "This file is empty");
+    assert_eq!(problems("# to do\n"), "This file is empty, apart from comments");
+}
+
+#[test]
+fn a_character_that_cannot_be_seen_is_named() {
+    assert_eq!(
+        problems("title = \"a\u{a0}b\" # c\u{a0}d\nseed\u{a0}= 4\n[protocol]\u{200b}\nname = “raft”\n"),
+        "line 2: column 5 has a no-break space (U+00A0); replace it with an ordinary space\n\
+         line 3: column 11 has a zero-width space (U+200B); delete it\n\
+         line 4: column 8 has a curly quote (U+201C); replace it with a straight quote (\")"
+    );
+    assert!(
+        !problems("title = \"a\u{a0}b\" oops # c\u{a0}d\n").contains("no-break"),
+        "these two are allowed"
+    );
+}
+
+#[test]
+fn a_list_that_is_unclosed_or_too_deep_is_one_sentence() {
+    assert_eq!(
+        problems("locked = [\"move\"\nseed = 4\ntitle = \"a\"\n"),
+        "line 2: a list is still open here, so a closing ] is missing on this line or above"
+    );
+    assert!(problems("seed = 4\npace = { kind = \"silent\"\n").contains("a closing } is missing"));
+    assert_eq!(
+        problems(&format!("locked = {}", "[".repeat(900))),
+        "line 1: lists or tables are nested too deeply"
+    );
 }
