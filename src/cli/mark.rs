@@ -1,20 +1,32 @@
 //! `netsplit mark`: the answers of a class, judged, as a table for the gradebook.
+//!
+//! Rows without a token and files that can't be used are listed on the standard error, and the rest is still graded.
 
 use netsplit_experiments::assignment::Assignment;
 use netsplit_experiments::assignment::marks::{Marker, csv};
-use netsplit_experiments::assignment::token::Token;
+use netsplit_experiments::assignment::submissions::Submissions;
 
-use crate::convert::ReadFile;
-use crate::reply::Reply;
+use crate::convert::{ReadFile, missing};
+use crate::reply::{BAD_INPUT, Reply};
 
 pub(crate) fn mark(task: &str, files: &[String], read: ReadFile<'_>) -> Result<Reply, String> {
     let link = if task.contains("#/task/") { None } else { read(task)? };
     let marker = Assignment::read(link.as_deref().unwrap_or(task)).and_then(Marker::new);
     let (mut marker, mut marks) = (marker.map_err(|why| format!("the task: {why}\n"))?, Vec::new());
+    let (mut code, mut error) = (0, String::new());
     for file in files {
-        let text = read(file)?.ok_or_else(|| format!("{file}: there is no such file\n"))?;
-        let answers = Token::all_in(&text).map_err(|why| format!("{file}: {why}\n"))?;
-        marks.extend(answers.iter().map(|token| marker.mark(token)));
+        let text = read(file).and_then(|text| text.ok_or_else(|| missing(file, "")));
+        match text.and_then(|text| Submissions::read(&text).map_err(|why| format!("{file}: {why}\n"))) {
+            Ok(Submissions { tokens, ungraded }) => {
+                marks.extend(tokens.iter().map(|token| marker.mark(token)));
+                error.extend(ungraded.iter().map(|why| format!("{file}: {why}\n")));
+            }
+            Err(why) => {
+                code = BAD_INPUT;
+                error.push_str(&why);
+            }
+        }
     }
-    Ok(Reply::good(csv(&marks)))
+    let out = if marks.is_empty() { String::new() } else { csv(&marks) };
+    Ok(Reply { code, out, error })
 }

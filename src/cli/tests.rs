@@ -705,3 +705,63 @@ fn names_that_were_mistyped_are_guessed() {
         assert!(reply.code == 64 && reply.error.contains(guess), "{}", reply.error);
     }
 }
+
+fn with_files(words: &[&str], files: &[(&str, &str)]) -> Reply {
+    let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
+    perform(&words, &|name| {
+        Ok(files.iter().find(|(file, _)| *file == name).map(|(_, text)| (*text).to_owned()))
+    })
+}
+
+#[test]
+fn an_empty_file_is_not_taken_for_a_history() {
+    let reply = with_files(&["run", "new.toml"], &[("new.toml", "\n")]);
+    assert_eq!((reply.code, reply.error.as_str()), (64, "new.toml: This file is empty\n"));
+    let reply = with_files(&["run", "cut.json"], &[("cut.json", "{\"nodes\": [")]);
+    assert!(reply.error.contains("the file ends in the middle of a list"), "{}", reply.error);
+}
+
+#[test]
+fn a_file_in_another_encoding_is_refused_with_the_remedy() {
+    let file = std::env::temp_dir().join(format!("netsplit-latin-{}.csv", std::process::id()));
+    std::fs::write(&file, b"client,op,value\nJos\xe9,write,1\n").expect("a file");
+    let refusal = crate::read_file(file.to_str().expect("a name")).expect_err("it is Latin-1");
+    std::fs::remove_file(&file).expect("it was there");
+    assert!(refusal.contains("Save it as UTF-8"), "{refusal}");
+}
+
+#[test]
+fn the_history_decides_which_models_are_checked_by_default() {
+    let checked = |text: &str| {
+        let reply = with_files(&["check", "h", "--json"], &[("h", text)]);
+        let verdicts = json(&reply)["verdicts"].as_array().expect("a list").clone();
+        let line = |verdict: &Value| format!("{} {}", verdict["name"], verdict["state"]).replace('"', "");
+        (reply.code, verdicts.iter().map(line).collect::<Vec<_>>())
+    };
+    let (code, results) = checked("A: W(x)1\nB: R(x)1");
+    assert_eq!((code, results[0].as_str(), results.len()), (0, "sequential holds", 9));
+    assert_eq!(checked("A: W(x)1 R(x)NIL").0, 1);
+    let timed_out = r#"{"process":2,"f":"read","key":"x","value":null,"out":null,"call":4,"return":5,"ok":null,"final":true}"#;
+    let (code, results) = checked(&format!("{HOLDS}{timed_out}"));
+    assert_eq!(results, ["linearizable holds", "no-lost-writes holds", "converges unknown"]);
+    assert_eq!(code, 0, "the first result decides");
+}
+
+#[test]
+fn marking_reports_what_it_cannot_grade_and_continues() {
+    use netsplit_experiments::assignment::Assignment;
+    use netsplit_experiments::assignment::token::Token;
+
+    let link = netsplit(&["link", "a.toml"]).out.trim().to_owned();
+    let task = format!("#/task/{}", Assignment::new(link.clone()).code());
+    let export = format!("name,answer\nMina,{}\nJun,I ran out of time\n", Token::new("Mina", &link[..20]));
+    let files = [("class.csv", export.as_str()), ("essay.txt", "Dear lecturer")];
+    let alone = with_files(&["mark", &task, "class.csv"], &files);
+    let jun = "class.csv: line 3 has no token, so it was not graded: “Jun,I ran out of time”\n";
+    assert_eq!((alone.code, alone.error.as_str()), (0, jun));
+    assert!(alone.out.contains("\n\"Mina\","), "{}", alone.out);
+    let all = with_files(&["mark", &task, "essay.txt", "gone.txt", "class.csv"], &files);
+    assert_eq!((all.code, &all.out), (64, &alone.out));
+    let begins: Vec<&str> = all.error.lines().filter_map(|line| line.split(':').next()).collect();
+    assert_eq!(begins, ["essay.txt", "gone.txt", "class.csv"]);
+}

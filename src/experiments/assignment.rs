@@ -7,6 +7,7 @@ pub mod contrast;
 pub mod guessing;
 pub mod judge;
 pub mod marks;
+pub mod submissions;
 pub mod token;
 
 use netsplit_scenario::link::{self, percent_decoded};

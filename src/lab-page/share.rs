@@ -248,8 +248,10 @@ pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
                 return;
             }
             event.prevent_default();
-            let file = files.and_then(|data| data.files()).and_then(|files| files.get(0));
-            if let Some(file) = file.filter(|_| name == "drop") {
+            let Some(files) = files.and_then(|data| data.files()).filter(|_| name == "drop") else { return };
+            // Only one scenario can be open, but submissions may come as one file per student.
+            let count = if live.read().task().is_some() { files.length() } else { 1 };
+            for file in (0..count).filter_map(|place| files.get(place)) {
                 read(&live, &file, limits::TEXT_BYTES, Lab::open_file);
             }
         })

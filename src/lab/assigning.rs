@@ -3,6 +3,7 @@
 use netsplit_experiments::assignment::guessing::GUESSES;
 use netsplit_experiments::assignment::judge::settled;
 use netsplit_experiments::assignment::marks::{csv, most_different};
+use netsplit_experiments::assignment::submissions::Submissions;
 use netsplit_experiments::assignment::token::Token;
 use netsplit_experiments::assignment::{Assignment, Terms};
 use netsplit_experiments::work::{Report, Task};
@@ -11,7 +12,7 @@ use netsplit_sim::time::Time;
 
 use crate::desk::{Desk, Pile};
 use crate::effect::Effect;
-use crate::homework::{ANSWERS, Marks};
+use crate::homework::{ANSWERS, Marks, UNGRADED};
 use crate::panel::Panel;
 use crate::present::list;
 use crate::route::Route;
@@ -51,6 +52,7 @@ impl Lab {
         if task != self.work.homework.assignment {
             self.work.homework.assignment = task.clone();
             self.work.homework.answers.clear();
+            self.work.homework.ungraded.clear();
             self.change_terms(&|_| {});
         }
         self.work.homework.is_open = true;
@@ -63,8 +65,14 @@ impl Lab {
         let homework = &self.work.homework;
         let Some((task, answers)) = homework.stored.split_once('\n') else { return };
         if homework.is_open && homework.answers.is_empty() && task == homework.assignment.code() {
-            let answers = answers.to_owned();
-            self.take_answers(&answers);
+            let (mut tokens, mut ungraded) = (String::new(), Vec::new());
+            for line in answers.split_inclusive('\n') {
+                match line.strip_prefix(UNGRADED) {
+                    Some(why) => ungraded.push(why.trim_end().to_owned()),
+                    None => tokens.push_str(line),
+                }
+            }
+            self.add_answers(Token::all_in(&tokens).unwrap_or_default(), ungraded);
         }
     }
 
@@ -134,23 +142,50 @@ impl Lab {
         self.have_marked(Pile::Guesses, GUESSES.into(), Vec::new());
     }
 
-    /// Adds the tokens in a text to those that are there.
-    pub fn take_answers(&mut self, text: &str) {
-        match Token::all_in(text) {
-            Ok(new) => {
-                for answer in new {
-                    let answers = &mut self.work.homework.answers;
-                    answers.extend((!answers.contains(&answer)).then_some(answer));
+    /// Adds the tokens in a text to those that are there. `file` is empty for a paste.
+    pub fn take_answers(&mut self, file: &str, text: &str) {
+        let source = if file.is_empty() { texts::PASTED_TEXT } else { file };
+        match Submissions::read(text) {
+            Ok(Submissions { tokens, ungraded }) => {
+                let mut ungraded: Vec<String> =
+                    ungraded.iter().map(|why| format!("{source}: {why}")).collect();
+                let mut new: Vec<Token> = Vec::new();
+                let mut known = 0;
+                for token in tokens {
+                    if new.contains(&token) {
+                        ungraded.push(texts::token_twice(source, &token.name));
+                    } else {
+                        known += usize::from(self.work.homework.answers.contains(&token));
+                        new.push(token);
+                    }
                 }
-                self.shown.panel = Panel::TASK;
-                self.mark_answers();
+                if known > 0 {
+                    self.notice(Tone::Plain, texts::tokens_known(source, known, new.len()));
+                }
+                self.add_answers(new, ungraded);
             }
-            Err(why) => self.notice(Tone::Bad, why),
+            // A stray key press in the field is no submission.
+            Err(why) if file.is_empty() => self.notice(Tone::Bad, why),
+            Err(why) => self.add_answers(Vec::new(), vec![format!("{source}: {why}")]),
         }
+    }
+
+    /// Skips what is there already, so that a newer export can be opened on top of an older one.
+    pub(crate) fn add_answers(&mut self, tokens: Vec<Token>, ungraded: Vec<String>) {
+        let homework = &mut self.work.homework;
+        for token in tokens {
+            homework.answers.extend((!homework.answers.contains(&token)).then_some(token));
+        }
+        for why in ungraded {
+            homework.ungraded.extend((!homework.ungraded.contains(&why)).then_some(why));
+        }
+        self.shown.panel = Panel::TASK;
+        self.mark_answers();
     }
 
     pub fn clear_answers(&mut self) {
         self.work.homework.answers.clear();
+        self.work.homework.ungraded.clear();
         self.store_answers(String::new());
         self.mark_answers();
     }
@@ -162,8 +197,9 @@ impl Lab {
 
     fn mark_answers(&mut self) {
         let answers = self.work.homework.answers.clone();
-        if !answers.is_empty() {
-            let lines: String = answers.iter().map(|token| format!("\n{token}")).collect();
+        let ungraded = self.work.homework.ungraded.iter().map(|why| format!("\n{UNGRADED}{why}"));
+        let lines: String = answers.iter().map(|token| format!("\n{token}")).chain(ungraded).collect();
+        if !lines.is_empty() {
             self.store_answers(self.work.homework.assignment.code() + &lines);
         }
         self.have_marked(Pile::Answers, answers.len(), answers);

@@ -6,8 +6,10 @@ use netsplit_experiments::assignment::token::Token;
 
 use crate::desk::Pile;
 
-/// The key under which this tab alone keeps the answers for a reload: the task's code, and a token on each line.
+/// The key under which this tab alone keeps the answers for a reload: the task's code, and on each line a token, or
+/// [`UNGRADED`] and a sentence.
 pub const ANSWERS: &str = "netsplit.answers";
+pub(crate) const UNGRADED: &str = "! ";
 
 #[derive(Default)]
 pub struct Homework {
@@ -17,6 +19,8 @@ pub struct Homework {
     pub student: String,
     /// The tokens that the lecturer has brought.
     pub(crate) answers: Vec<Token>,
+    /// A sentence for each file or line that may be a submission and got no mark.
+    pub ungraded: Vec<String>,
     /// What is stored under [`ANSWERS`].
     pub(crate) stored: String,
     /// The run that was sent to the judge last: its number, branch, and count of changes.

@@ -120,8 +120,10 @@ impl Lab {
 
     /// Hands a scenario file to a worker, since the page has no parser for TOML.
     pub fn open_file(&mut self, name: &str, text: Result<String, String>) {
+        let is_submission = self.task().is_some() && !name.ends_with(".toml");
         match text {
-            Ok(text) if self.task().is_some() && !name.ends_with(".toml") => self.take_answers(&text),
+            Ok(text) if is_submission => self.take_answers(name, &text),
+            Err(why) if is_submission => self.add_answers(Vec::new(), vec![why]),
             Ok(text) => {
                 self.say(texts::reading(name));
                 let task = Task::ReadScenario { name: name.to_owned(), text };

@@ -140,6 +140,9 @@ texts! {
     presented(title, number, of) = "{title}, run {number} of {of}";
     OUTCOME_IS_SHOWN = "The outcome is shown, and the run goes on";
     YOUR_SOLUTIONS = "Your solutions";
+    PASTED_TEXT = "Pasted text";
+    token_twice(source, name) = "{source}: {name}’s token appears more than once, and was graded only once. Another student may have submitted it.";
+    tokens_known(source, known, all) = "{source}: {known} of {all} tokens were already in the list, and count only once.";
     WHICH_SOLUTION = "All three solve the task. Who waits longest for a write? And which site can each of them do without?";
     LAST_RUN = "That was the last run";
 

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::WORDS;
 use crate::texts;
 
-const BEGINS: &str = "netsplit:";
+pub(super) const BEGINS: &str = "netsplit:";
 const LETTERS: usize = 8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use netsplit_experiments::assignment::guessing::TRIES;
 use netsplit_experiments::assignment::marks::{Mark, by_way};
 use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
 use netsplit_lab::desk::Pile;
-use netsplit_lab::homework::Marks;
+use netsplit_lab::homework::{Homework, Marks};
 use netsplit_lab::share::only_here;
 use netsplit_scenario::limits;
 
@@ -50,9 +50,10 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             if let Some(warning) = only_here(&lab.page().base) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
-                oninput={live.enter(|lab, text| lab.take_answers(&text))} />
+                oninput={live.enter(|lab, text| lab.take_answers("", &text))} />
             <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
             { marks(lab.work().homework.pile(Pile::Answers), live) }
+            { ungraded(&lab.work().homework, live) }
             <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(Lab::leave_task)) }</p>
         </div>
     }
@@ -105,6 +106,17 @@ fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, live: &Live) -> Html {
     }
 }
 
+fn ungraded(homework: &Homework, live: &Live) -> Html {
+    html! {
+        if !homework.ungraded.is_empty() {
+            <h3>{ texts::NOT_GRADED }</h3>
+            <ul data-control="ungraded">{ for homework.ungraded.iter().map(|why| html! { <li>{ why.clone() }</li> }) }</ul>
+            // Otherwise this button is beside the marks.
+            if homework.pile(Pile::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, live.press(Lab::clear_answers)) }</p> }
+        }
+    }
+}
+
 fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
     let solved = marks.iter().filter(|mark| mark.is_solved()).count();
     let way = |way: Vec<&Mark>| {
@@ -125,3 +137,6 @@ fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;
