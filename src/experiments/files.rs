@@ -88,7 +88,11 @@ impl Unclear {
 
     /// What was chosen, as [`open`] wants it; nothing as long as something is missing.
     pub fn chosen(&self) -> Option<String> {
-        if self.sought.iter().any(|sought| sought.is_needed && sought.place.is_none()) {
+        let has = |name| self.sought.iter().any(|sought| sought.name == name && sought.place.is_some());
+        // A table has both times or neither.
+        if self.sought.iter().any(|sought| sought.is_needed && sought.place.is_none())
+            || has("start") != has("end")
+        {
             return None;
         }
         let told = |sought: &Sought| match sought.place {

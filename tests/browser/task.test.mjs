@@ -99,3 +99,20 @@ test('a task is set in three presses, and eighty answers are marked in one paste
   assertClean(page);
   await closePage(page);
 });
+
+test('several files are dropped at once, and what gets no mark is listed', async () => {
+  const page = await open(site.url);
+  for (const name of ['more', 'present', 'set-task']) await control(page, name).click();
+  await control(page, 'answers').waitFor();
+  await page.evaluate(() => {
+    const data = new DataTransfer();
+    data.items.add(new File(['Dear lecturer'], 'essay.txt'));
+    data.items.add(new File(['name,answer\nMina,netsplit:1:Mina:3.cut:\nJun,I ran out of time\n'], 'class.csv'));
+    document.querySelector('main').dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
+  });
+  await page.locator('[data-way]').getByText('Mina').waitFor();
+  await control(page, 'ungraded').getByText('essay.txt').waitFor();
+  await control(page, 'ungraded').getByText('class.csv: line 3 has no token').waitFor();
+  assertClean(page);
+  await closePage(page);
+});

@@ -225,8 +225,9 @@ test('histories of other systems are opened and judged', async () => {
   const shop = 'who,from,until,op,key,value\nada,1,2,write,x,3\nbo,3,4,read,x,4\n';
   await page.locator('[data-control="history-file"]').setInputFiles({ name: 'shop.csv', mimeType: 'text/csv', buffer: Buffer.from(shop) });
   await control(page, 'column-client').selectOption({ label: 'who' });
-  assert.ok(await control(page, 'history-judge').isDisabled(), 'two are still missing');
   await control(page, 'column-start').selectOption({ label: 'from' });
+  // A start needs an end.
+  await page.waitForSelector('[data-control="history-judge"]:disabled');
   await control(page, 'column-end').selectOption({ label: 'until' });
   await control(page, 'history-judge').click();
   await page.locator('[data-control="history-name"]', { hasText: 'shop.csv' }).waitFor();
