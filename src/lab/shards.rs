@@ -79,6 +79,13 @@ pub struct ShardCopy {
     pub lit: bool,
 }
 
+/// A letter, or a number if the map has more shards than there are letters.
+fn label(map: &ShardMap, shard: &Shard) -> String {
+    let number = usize::from(shard.label.0);
+    let has_letters = number < LETTERS && map.shards.iter().all(|one| usize::from(one.label.0) < LETTERS);
+    if has_letters { char::from(b'A' + number as u8).to_string() } else { (number + 1).to_string() }
+}
+
 impl<'a> Split<'a> {
     pub fn of(frame: &'a Frame, pointed: Pointed) -> Option<Self> {
         let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
@@ -90,10 +97,8 @@ impl<'a> Split<'a> {
             (shard.first, shard.keys) = (Key(key as u32), shard.keys + 1);
         }
         shards.retain(|shard| shard.keys > 0);
-        let has_letters = shards.len() <= LETTERS;
-        for (number, shard) in shards.iter_mut().enumerate() {
-            let letter = || char::from(b'A' + number as u8).to_string();
-            shard.label = if has_letters { letter() } else { (number + 1).to_string() };
+        for shard in &mut shards {
+            shard.label = label(map, shard.shard);
         }
         Some(Self { frame, map, shards, pointed })
     }
@@ -162,7 +167,7 @@ impl<'a> Split<'a> {
         let coming = self.map.moves.iter().filter_map(|coming| {
             let keys = &coming.to.keys;
             let lit = self.pointed.shard.is_some_and(|key| keys.contains(&key));
-            copy(&coming.to, None, self.replaced(coming).unwrap_or("+"), *keys.first()?, lit)
+            copy(&coming.to, None, &label(self.map, &coming.to), *keys.first()?, lit)
         });
         in_use.chain(coming).collect()
     }

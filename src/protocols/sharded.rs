@@ -28,6 +28,7 @@ mod contract;
 mod disk;
 mod flaws;
 mod keeping;
+mod labels;
 mod member;
 mod message;
 mod receiving;

@@ -4,6 +4,7 @@
 //! A *shard* is some of the keys, with the nodes that hold copies of them. (The chapter calls it a partition; we keep
 //! that word for a cut in the network.)
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::ids::{Key, NodeId};
@@ -12,9 +13,19 @@ use crate::ids::{Key, NodeId};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ShardId(pub u32);
 
+/// What people call a shard: 0 is shard A. Unlike its id, a label passes to the shard that replaces it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ShardLabel(pub u16);
+
+impl Hash for ShardLabel {
+    /// A label is only for display, so it stays out of the run hash.
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shard {
     pub id: ShardId,
+    pub label: ShardLabel,
     /// In ascending order; at least one.
     pub keys: Rc<[Key]>,
     /// All different. The first is asked first. Inside the shard, members are known by their place here.

@@ -16,6 +16,7 @@ use crate::testing::{history, judge_with};
 fn map() -> Rc<ShardMap> {
     let shard = |id, key, members: [u16; 2]| Shard {
         id: ShardId(id),
+        label: Default::default(),
         keys: Rc::from([Key(key)]),
         members: members.map(NodeId).to_vec(),
     };

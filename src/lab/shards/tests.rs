@@ -19,6 +19,7 @@ fn n(number: u16) -> NodeId {
 fn shard(id: u32, keys: &[u32], members: &[u16]) -> Shard {
     Shard {
         id: ShardId(id),
+        label: netsplit_sim::sharding::ShardLabel(id as u16 - 1),
         keys: keys.iter().copied().map(Key).collect(),
         members: members.iter().map(|m| n(*m)).collect(),
     }
@@ -158,7 +159,7 @@ fn only_the_last_second_counts_as_load() {
 
 #[test]
 fn more_shards_than_letters_have_numbers() {
-    let shards: Vec<Shard> = (0..27).map(|id| shard(id, &[id], &[1])).collect();
+    let shards: Vec<Shard> = (0..27).map(|id| shard(id + 1, &[id], &[1])).collect();
     let labels = labels(&map(shards, 27));
     assert_eq!((labels[0].as_str(), labels[26].as_str()), ("1", "27"));
 }
@@ -167,7 +168,7 @@ fn more_shards_than_letters_have_numbers() {
 fn a_shard_that_lost_its_keys_is_none() {
     let mut map = chapter();
     map.owners = Rc::from([0, 0, 0, 0, 0, 0, 0, 0, 2, 2, 2, 2]);
-    assert_eq!(labels(&map), ["A", "B"]);
+    assert_eq!(labels(&map), ["A", "C"]);
 }
 
 #[test]
@@ -261,6 +262,6 @@ fn what_moves_has_an_arrow_and_a_copy_that_comes_in() {
     let coming = &split.copies(n(3))[0];
     assert_eq!(
         (coming.label.as_str(), coming.state, coming.share, coming.place),
-        ("A", "arriving", Some(0.5), None)
+        ("D", "arriving", Some(0.5), None)
     );
 }

@@ -344,3 +344,29 @@ fn every_kind_of_message_of_a_split_cluster_looks_different() {
         }
     }
 }
+
+#[test]
+fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
+    for example in [RING, "A fifth node joins: modulo"] {
+        let mut lab = open(example);
+        let labels = |lab: &Lab| {
+            let mut labels: Vec<String> = shown(lab).split(", ").map(str::to_owned).collect();
+            labels.sort();
+            labels
+        };
+        play(&mut lab, 2_000);
+        let mut expected = labels(&lab);
+        lab.put_node(NodeId(4), true);
+        play(&mut lab, 6_000);
+        expected.push("E n5".to_owned());
+        assert_eq!(labels(&lab), expected, "{example}");
+        if example != RING {
+            // Under modulo, a node that leaves moves most keys, so no shard keeps its data.
+            continue;
+        }
+        lab.put_node(NodeId(1), false);
+        play(&mut lab, 6_000);
+        expected.retain(|label| !label.ends_with("n2"));
+        assert_eq!(labels(&lab), expected, "{example}");
+    }
+}

@@ -7,7 +7,7 @@ use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::Context;
-use netsplit_sim::sharding::{Move, Picture, Shard, ShardId, ShardMap};
+use netsplit_sim::sharding::{Move, Picture, Shard, ShardId, ShardLabel, ShardMap};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
@@ -40,7 +40,11 @@ fn first(layout: &Layout) -> (ShardMap, u32) {
     for (number, Wanted { keys, owners: members }) in wanted.into_iter().enumerate() {
         let id = ShardId(number as u32 + 1);
         keys.iter().for_each(|key| owners[key.0 as usize] = id);
-        shards.push(Shard { id, keys, members });
+        shards.push(Shard { id, label: ShardLabel::default(), keys, members });
+    }
+    shards.put_in_order_by_key(|shard| (shard.keys.first().copied(), shard.id));
+    for (number, shard) in (0..).zip(&mut shards) {
+        shard.label = ShardLabel(number);
     }
     let next = shards.len() as u32 + 1;
     (drawn(1, layout, shards, Vec::new(), |key| owners[key.0 as usize], layout.picture()), next)
@@ -67,9 +71,10 @@ fn next(keeper: &mut Keeper, map: &ShardMap) -> ShardMap {
         moves.push(under_way.cloned().unwrap_or_else(|| {
             let id = ShardId(keeper.next);
             keeper.next += 1;
-            Move { to: Shard { id, keys, members }, from, sealing: false }
+            Move { to: Shard { id, label: ShardLabel::default(), keys, members }, from, sealing: false }
         }));
     }
+    super::labels::hand_down(map, &mut moves);
     let owner = |key| held(&key).id;
     drawn(map.version + 1, &keeper.layout, map.shards.clone(), moves, owner, keeper.layout.picture())
 }
