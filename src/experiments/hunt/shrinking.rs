@@ -25,6 +25,7 @@ impl Hunt {
             let before = catch.steps.len();
             for place in 0..before {
                 self.simplify(&mut catch, place);
+                self.close_gap(&mut catch, place);
                 self.round(&mut catch, place);
             }
             self.leave_out(&mut catch);
@@ -89,13 +90,11 @@ impl Hunt {
     fn simplify(&self, catch: &mut Catch, place: usize) {
         let StepAction::Do(action) = &catch.steps[place].0.action else { return };
         let plainer = match action {
-            Action::Partition(sides) => sides
-                .concat()
-                .into_iter()
-                .filter(|one| one.node().is_some())
-                .take(8)
-                .map(Action::Isolate)
-                .collect(),
+            // A partition also heals the links within each side, and that may be all that it is needed for.
+            Action::Partition(sides) => {
+                let nodes = sides.concat().into_iter().filter(|one| one.node().is_some()).take(8);
+                [Action::HealAll].into_iter().chain(nodes.map(Action::Isolate)).collect()
+            }
             Action::CutOneWay(from, to) => vec![Action::Cut(*from, *to)],
             Action::CrashUnsynced(node) | Action::Wipe(node) => vec![Action::Crash(*node)],
             _ => Vec::new(),
@@ -107,6 +106,18 @@ impl Hunt {
             plainer
                 .into_iter()
                 .any(|plain| self.change(catch, |catch| catch.steps[place].0.action = StepAction::Do(plain)));
+        }
+    }
+
+    /// Shortens a long wait before a step by whole seconds, so that there is less to sit through in the replay.
+    fn close_gap(&self, catch: &mut Catch, place: usize) {
+        let previous = place.checked_sub(1).map_or(Time::ZERO, |before| catch.steps[before].0.at);
+        let second = Span::from_s(1).0;
+        let spare = (catch.steps[place].0.at.since(previous).0 / second).saturating_sub(1) * second;
+        if spare > 0 {
+            self.change(catch, |catch| {
+                catch.steps[place..].iter_mut().for_each(|(step, _)| step.at.0 -= spare);
+            });
         }
     }
 
