@@ -11,6 +11,8 @@ pub mod hunting;
 
 pub mod judging;
 
+pub mod leadership;
+
 pub mod mutants;
 
 pub mod outside;

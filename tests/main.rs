@@ -30,6 +30,8 @@ mod quorum;
 
 mod raft;
 
+mod revisions;
+
 mod scenario_file;
 
 mod sharding;

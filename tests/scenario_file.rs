@@ -21,6 +21,7 @@ const EVERYTHING: &str = include_str!("scenario_file/everything.toml");
 /// What the settings' own declarations don't say: field, what it is, and what holds where it is left out.
 const WORDS: &[(&str, &str, &str)] = &[
     ("version", "The version of this format.", "1"),
+    ("revision", "Which [bug fixes](#revisions) apply to the run.", "the newest"),
     ("title", "A few words for lists and links.", ""),
     ("note", "What there is to see, for the one who opens it.", ""),
     ("seed", "Another seed gives another run of the same scenario.", "1"),

@@ -14,15 +14,18 @@ use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Fault, Needs, Promise, Protocol, Survives};
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 use netsplit_tests::mutants::{self, Bug};
-use netsplit_tests::splitting;
 use netsplit_tests::trials::{Subject, Trial, broken};
+use netsplit_tests::{leadership, splitting};
 
 /// Seeds for each protocol here; `make swarm` runs ten thousand.
 const SEEDS: u64 = 300;
+/// Seeds for each protocol that elects leaders.
+const LEADER_SEEDS: u64 = 90;
 /// Seeds for each planted bug here.
 const BUG_SEEDS: u64 = 150;
 /// Seeds for each scheme with each protocol here.
@@ -55,6 +58,29 @@ fn every_protocol_keeps_its_promises_under_its_contract() {
             assert!(!expected || seen.contains_key(sight), "{}: {sight} was not seen: {seen:?}", about.id);
         }
     }
+}
+
+#[test]
+fn a_leader_that_reaches_a_majority_stays_in_office() {
+    let mut led = Vec::new();
+    for entry in ALL {
+        let id = (entry.about)().id;
+        let trial = |seed| {
+            leadership::trial(entry, seed, Revision::CURRENT).unwrap_or_else(|why| panic!("{id}, {why}"))
+        };
+        if leadership::elects(entry) {
+            let stayed: u32 = (0..LEADER_SEEDS).map(trial).sum();
+            assert!(u64::from(stayed) >= 3 * LEADER_SEEDS, "{id}: {stayed}");
+            led.push(id);
+        }
+    }
+    assert!(led.contains(&"primary-backup") && led.contains(&"raft"), "{led:?}");
+}
+
+#[test]
+fn the_failover_of_revision_1_deposes_healthy_leaders() {
+    let entry = netsplit_protocols::find("primary-backup").expect("registered");
+    assert!((0..LEADER_SEEDS).any(|seed| leadership::trial(entry, seed, Revision::FIRST).is_err()));
 }
 
 /// Clients that read from a cache see old values, but never older ones than before, nor older than their own writes.

@@ -2,7 +2,7 @@
 //! protocol, then hunts every planted bug, and prints what it came to. Exits with 1 if a promise was broken
 //! or a bug got away.
 //!
-//! Every partitioning scheme with every protocol gets a tenth of the seeds.
+//! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`.
 //!
 //! `swarm [SEEDS] [PROTOCOL] [FIRST]` runs that many seeds (ten thousand if not given) of one protocol or of
 //! all, from the first seed on.
@@ -12,9 +12,10 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
+use netsplit_sim::revision::Revision;
 use netsplit_tests::mutants::{self, Bug};
-use netsplit_tests::splitting;
 use netsplit_tests::trials::{Subject, Trial};
+use netsplit_tests::{leadership, splitting};
 
 /// How many broken trials are printed for a protocol.
 const SHOWN: usize = 5;
@@ -74,6 +75,20 @@ fn main() -> ExitCode {
             println!("    BROKEN: {line}");
         }
         failed |= broken > 0 || !missing.is_empty();
+        if leadership::elects(entry) {
+            let trials = first..first + seeds.div_ceil(10);
+            let deposed: Vec<String> = trials
+                .clone()
+                .filter_map(|seed| leadership::trial(entry, seed, Revision::CURRENT).err())
+                .collect();
+            println!(
+                "    a leader with a majority lost its office in {} of {} trials",
+                deposed.len(),
+                trials.count()
+            );
+            deposed.iter().take(SHOWN).for_each(|line| println!("    BROKEN: {line}"));
+            failed |= !deposed.is_empty();
+        }
     }
 
     println!("\n{:<32}{:>8}{:>12}{:>10}", "scheme and protocol", "seeds", "events", "broken");

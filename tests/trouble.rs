@@ -144,7 +144,9 @@ fn what_is_said_of_a_missing_leader_comes_true() {
             }
         }
     }
-    assert!(seen.len() == KINDS && seen.values().all(|&times| times >= 20), "{seen:?}");
+    // A node yields only if no primary is left and the cuts make no clear sides, which is rare.
+    let least = |kind| if kind == "yields" { 2 } else { 20 };
+    assert!(seen.len() == KINDS && seen.iter().all(|(&kind, &times)| times >= least(kind)), "{seen:?}");
     // Rivals may depose each other for seconds, which no look at one moment can tell.
     assert!(late.len() <= 2, "nobody took over: {late:#?}");
 }

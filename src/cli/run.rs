@@ -1,12 +1,13 @@
 //! `netsplit run`: plays a scenario and says what happened.
 //!
-//! As JSON: `protocol`; `seed`; `time_ns`, the instant reached; `hash`, the hash of the run there, 16 hexadecimal digits;
+//! As JSON: `protocol`; `revision`; `seed`; `time_ns`, the instant reached; `hash`, the hash of the run there, 16 hexadecimal digits;
 //! `replay`, `"verified"` or `"differs"` if a link told the hash and nothing of its run was changed, else
 //! `null`; `full`, whether the record filled up before the instant; `metrics`, an object of numbers by name, `null` where
-//! there was nothing to measure; and `verdicts` ([`crate::verdict`]).
+//! there was nothing to measure; and `verdicts` ([`crate::verdict`]), each with `promised`: whether the protocol guarantees it,
+//! given the settings and the faults of this run.
 
 use netsplit_checkers::{Observations, Verdict};
-use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::{Revision, StepAction};
 use netsplit_scenario::words::{self, Names};
 use netsplit_scenario::{Metric, Session, units};
 use netsplit_sim::action::Action;
@@ -98,8 +99,9 @@ fn fails(session: &mut Session, on: &str) -> bool {
 fn play(session: &mut Session, until: Time) -> (Vec<(Time, String)>, bool) {
     let names = Names::of(session.scenario());
     let (mut leaders, mut frame, mut seen) = (Vec::<(Time, String)>::new(), Frame::default(), 0);
+    // The first look is at time zero, when a first primary already leads.
+    let mut progress = Progress::OutOfBudget;
     loop {
-        let progress = session.advance(until, 1);
         let news = session.machine().trace().since(seen);
         seen = session.machine().trace().len();
         if news.iter().any(|event| may_change_leader(&event.kind)) {
@@ -113,7 +115,7 @@ fn play(session: &mut Session, until: Time) -> (Vec<(Time, String)>, bool) {
             }
         }
         match progress {
-            Progress::OutOfBudget => {}
+            Progress::OutOfBudget => progress = session.advance(until, 1),
             Progress::Reached => return (leaders, false),
             Progress::TraceFull => return (leaders, true),
         }
@@ -151,12 +153,16 @@ impl Played {
         let metrics = session.metrics().list().iter();
         let metrics: Map<String, Value> =
             metrics.map(|metric| (metric.name.clone(), metric.value.into())).collect();
-        let verdicts = session.verdicts().iter();
-        let verdicts: Vec<Value> = verdicts
-            .map(|(name, verdict)| verdict::json(name, verdict, verdict.sentence(), &observations))
-            .collect();
+        let terms = session.terms();
+        let with_terms = |(name, verdict): &(&str, Verdict)| {
+            let mut json = verdict::json(name, verdict, verdict.sentence(), &observations);
+            json["promised"] = terms(name).0.into();
+            json
+        };
+        let verdicts: Vec<Value> = session.verdicts().iter().map(with_terms).collect();
         json::print(json!({
             "protocol": session.about().id,
+            "revision": session.scenario().revision.0,
             "seed": session.scenario().seed,
             "time_ns": session.now().0,
             "hash": format!("{:016x}", session.hash()),
@@ -184,13 +190,10 @@ impl Played {
         let terms = self.session.terms();
         let overwritten = self.session.fates().overwritten.len() as u64;
         for (name, verdict) in self.session.verdicts() {
-            out.push_str(&verdict::text(name, verdict, verdict.sentence()));
             if *name == Promise::NoLostWrites.checker() && overwritten > 0 {
-                let writes = units::count(overwritten, "acknowledged write");
-                out.push_str(&wrapped(
-                    &format!("{writes} overwritten unseen: the newer write had not seen the older one."),
-                    6,
-                ));
+                out.push_str(&verdict::with_reservation(name, verdict, &words::overwritten(overwritten)));
+            } else {
+                out.push_str(&verdict::text(name, verdict, verdict.sentence()));
             }
             let (promised, why) = terms(name);
             if matches!(verdict, Verdict::Broken(_)) && !promised {
@@ -238,8 +241,15 @@ impl Played {
             None => "",
         };
         let full = if self.full { "The record is full: the run stops here.\n" } else { "" };
+        let old = match scenario.revision {
+            Revision::CURRENT => String::new(),
+            Revision(old) => format!(
+                "This run uses revision {old}. For the latest bug fixes, set `revision = {}` in\nits scenario (`netsplit text` prints that of a link).\n",
+                Revision::CURRENT.0
+            ),
+        };
         format!(
-            "{title}\n{}: {}, {}; seed {}, {}; run {:016x}{replay}\n{full}",
+            "{title}\n{}: {}, {}; seed {}, {}; run {:016x}{replay}\n{old}{full}",
             session.about().title,
             units::count(scenario.nodes.len() as u64, "node"),
             units::count(scenario.clients.len() as u64, "client"),

@@ -14,6 +14,16 @@ pub(crate) fn text(name: &str, verdict: &Verdict, sentence: &str) -> String {
         Verdict::Broken(_) => AnsiColor::Red,
         Verdict::Unknown(_) => AnsiColor::Yellow,
     };
+    line(name, verdict, colour, sentence)
+}
+
+/// Like [`text`], for a result that would mislead on its own. It is never green.
+pub(crate) fn with_reservation(name: &str, verdict: &Verdict, reservation: &str) -> String {
+    let colour = if matches!(verdict, Verdict::Broken(_)) { AnsiColor::Red } else { AnsiColor::Yellow };
+    line(name, verdict, colour, verdict.sentence()) + &wrapped(reservation, 6)
+}
+
+fn line(name: &str, verdict: &Verdict, colour: AnsiColor, sentence: &str) -> String {
     let style = Style::new().fg_color(Some(colour.into()));
     let why = if sentence.is_empty() { String::new() } else { wrapped(sentence, 6) };
     format!("  {name:<26} {style}{}{style:#}\n{why}", verdict.name())

@@ -184,8 +184,12 @@ fn without_faults(mut scenario: Scenario) -> Scenario {
 }
 
 fn promises(session: &Session, quarry: &Quarry) -> Result<Vec<&'static str>, String> {
-    let (names, terms) = (LIVE.iter().map(|checker| checker.name), session.terms());
-    let promised: Vec<&str> = names.clone().filter(|name| terms(name).0).collect();
+    let names = LIVE.iter().map(|checker| checker.name);
+    // A cluster whose clocks are wrong from the start is outside its contract, but still has guarantees to test.
+    let (in_this_run, of_settings) = (session.terms(), session.terms_of_settings());
+    let is_promised =
+        |name: &&str| if quarry.within_contract { in_this_run(name).0 } else { of_settings(name).0 };
+    let promised: Vec<&str> = names.clone().filter(is_promised).collect();
     let known = |asked: &String| match names.clone().find(|name| name == asked) {
         None => Err(texts::no_such_promise(asked, names.clone().collect::<Vec<_>>().join(", "))),
         Some(name) if quarry.within_contract && !promised.contains(&name) => Err(texts::not_promised(name)),

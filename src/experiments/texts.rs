@@ -151,7 +151,7 @@ texts! {
 // Assignments.
 texts! {
     A_TASK = "Change who decides and where the machines are until you meet every goal. Hand in your answer on the course page.";
-    NOTHING_IS_LOST = "No confirmed write is lost";
+    NOTHING_IS_LOST = "No acknowledged write is lost or overwritten";
     WRITES_GO_ON = "Somebody can still write";
     WRITES_ARE_QUICK = "99 of 100 writes are quick";
     NO_TASK = "expected the link of a task, with #/task/ in it";

@@ -113,7 +113,10 @@ pub(crate) fn examples(lab: &Lab, live: &Live) -> Html {
             <select id="example" class="example" data-control="example" onchange={choose}>
                 { options(own.into_iter().filter(|_| chosen.is_none()).chain(all), chosen.as_deref().unwrap_or_default()) }
             </select>
-            if !lab.is_calm() { <p class="note">{ scenario.note.clone() }</p> }
+            if !lab.is_calm() {
+                <p class="note">{ lab.note() }</p>
+                { crate::revision::offer(lab, live) }
+            }
         </div>
     }
 }

@@ -24,13 +24,14 @@ pub(crate) fn Lamps(LampsProps { live, brief }: &LampsProps) -> Html {
     let lab = &mut *live.write();
     let (lamps, gone) = (lab.lamps(), lab.gone());
     let session = &lab.run().session;
+    let has_overwritten = !gone[1].is_empty();
     let shown = |lamp: &&Lamp| !brief || lamp.name == FIRST_LAMP || lamp.state == "broken";
     let others = lamps.iter().filter(|lamp| !shown(lamp) && lamp.state == "holds").count();
     html! {
         <>
             <ul class="lamps" aria-label={texts::VERDICTS}>{ for lamps.iter().filter(shown).map(|lamp| {
                 let gone = (lamp.name == FIRST_LAMP).then_some(()).and_then(|()| self::gone(&gone, lamp.open, session, live));
-                self::lamp(lamp, gone, live)
+                self::lamp(lamp, gone, lamp.name == FIRST_LAMP && has_overwritten, live)
             }) }</ul>
             if *brief {
                 <p class="small">{ texts::others_hold(others) }
@@ -70,24 +71,27 @@ fn gone(
         <>
             if !thrown_away.is_empty() { <ul class="gone">{ for thrown_away.iter().map(row) }</ul> }
             if count > 0 {
-                <p>{ units::count(count, texts::ACKNOWLEDGED_WRITE) }{ texts::OVERWRITTEN }</p>
+                <p>{ words::overwritten(count) }</p>
                 if open { <ul class="gone">{ for overwritten.iter().map(row) }</ul> }
             }
         </>
     })
 }
 
-fn lamp(lamp: &Lamp, gone: Option<Html>, live: &Live) -> Html {
+fn lamp(lamp: &Lamp, gone: Option<Html>, has_overwritten: bool, live: &Live) -> Html {
+    // A green light would hide that acknowledged writes were overwritten.
+    let is_qualified = has_overwritten && lamp.state == "holds";
+    let look = if is_qualified { "qualified" } else { lamp.state };
     let name = lamp.name;
     let toggle = live.press(move |lab| lab.unfold_verdict(name));
     let id = format!("witness-{name}");
     let go = lamp.at.map(|at| live.press(move |lab| lab.scrub(at)));
     html! {
-        <li class={classes!("lamp", lamp.state)} data-verdict={name} data-state={lamp.state}>
+        <li class={classes!("lamp", look)} data-verdict={name} data-state={lamp.state}>
             <button type="button" onclick={toggle} aria-expanded={lamp.open.to_string()} aria-controls={id.clone()}>
-                { bulb(lamp.state) }
+                { bulb(look) }
                 <span class="title">{ lamp.title }</span>
-                <span class="state">{ lamp.state }</span>
+                <span class="state">{ if is_qualified { texts::BUT_OVERWRITTEN } else { lamp.state } }</span>
             </button>
             if lamp.open || lamp.state == "broken" || gone.is_some() {
                 <div class="witness" {id}>

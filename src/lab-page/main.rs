@@ -32,6 +32,7 @@ mod pinch;
 mod platform;
 mod prelude;
 mod present;
+mod revision;
 mod share;
 mod shell;
 mod stage;

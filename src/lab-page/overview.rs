@@ -62,6 +62,7 @@ fn headline(lab: &Lab, live: &Live) -> Html {
             if let Some(word) = lab.shown().word { <ul>{ for lab.choices(word).into_iter().enumerate().map(choice(word)) }</ul> }
             <p class="small">{ lab.system() }</p>
             if !note.is_empty() { <p class="note">{ note }</p> }
+            { crate::revision::offer(lab, live) }
         </div>
     }
 }

@@ -32,6 +32,15 @@ impl Example {
     pub fn describes(&self, scenario: &Scenario) -> bool {
         scenario.note == self.note
     }
+
+    /// Whether the note is still true of a scenario: it has the example's protocol, its nodes and all of its steps. Further
+    /// steps are fine, because the note asks for them.
+    pub(crate) fn is_true_of(&self, scenario: &Scenario) -> bool {
+        let own = (self.run)();
+        (&own.protocol, &own.partitioning, own.nodes.len())
+            == (&scenario.protocol, &scenario.partitioning, scenario.nodes.len())
+            && own.script.iter().all(|step| scenario.script.contains(step))
+    }
 }
 
 /// The page opens with the first one.

@@ -65,7 +65,7 @@ pub fn event_words(id: EventId, session: &Session, names: &Names) -> String {
     if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)
     {
-        return words::explained(texts::you(session.describe_step(step)), id, machine);
+        return words::explained(texts::action(session.describe_step(step)), id, machine);
     }
     words::event(id, machine, session.about(), names)
 }

@@ -143,12 +143,14 @@ impl Lab {
         parts
     }
 
-    /// An example's hint has done its work once something has happened.
+    /// An example's description goes once the run differs from it, and a hint once something has happened.
     pub fn note(&self) -> &str {
         let scenario = self.run.session.scenario();
         let mut hints = examples::BEGINNINGS.into_iter().chain([examples::WELCOME]);
         let is_hint = hints.any(|title| examples::ALL[examples::place_of(title)].describes(scenario));
-        if is_hint && happened(&self.run) != texts::NOTHING { "" } else { &scenario.note }
+        let is_outdated =
+            examples::ALL.iter().any(|one| one.describes(scenario) && !one.is_true_of(scenario));
+        if is_outdated || is_hint && happened(&self.run) != texts::NOTHING { "" } else { &scenario.note }
     }
 
     pub(crate) fn sentence(&self) -> String {

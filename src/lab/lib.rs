@@ -61,6 +61,7 @@ pub mod plot;
 pub mod present;
 mod presenting;
 mod returning;
+mod revision;
 pub mod route;
 mod rules;
 pub mod run;

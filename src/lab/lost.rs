@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 
 use crate::run::Run;
 use crate::state::Lab;
-use crate::texts::aftermath as texts;
+use crate::texts::{aftermath as texts, runs};
 use crate::{units, words};
 
 /// The most reasons that are listed, the latest, and the most writes for each client and reason.
@@ -59,10 +59,15 @@ impl Run {
         (!writes.is_empty()).then_some((leader, writes))
     }
 
-    /// With automatic failover, the old primary may win the next election by itself, and keep its writes.
+    /// With automatic failover, the old primary may win a later election, and keep its writes.
     pub(crate) fn is_doom_certain(&self) -> bool {
         let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
         !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
+    }
+
+    /// What to say about data that the leader lacks: that it will be discarded, or that it may be.
+    pub fn doom(&self) -> &'static str {
+        if self.is_doom_certain() { runs::DOOMED } else { runs::MAYBE_DOOMED }
     }
 }
 

@@ -87,18 +87,12 @@ impl Lab {
         self.fit();
         let (hash, now) = (self.run.session.hash(), self.run.session.now());
         let (there, here) = (units::playhead(until), units::playhead(now));
-        let is_same = now == until && expected == Some(hash);
-        // In front of a class, only problems are worth a line on the wall.
-        if self.present.on && (is_same || expected.is_none()) {
-            return;
-        }
         let (tone, text) = match expected {
-            // A visitor from the theatre has just seen it.
-            Some(_) if is_same && (is_back || self.run.is_theatre()) => return,
-            Some(_) if is_same => (Tone::Good, texts::SAME_RUN.to_owned()),
+            Some(expected) if now == until && expected == hash => return,
             Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),
             Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
-            None if is_back => return,
+            // In front of a class, only problems are worth a line on the wall.
+            None if is_back || self.present.on => return,
             None => (Tone::Plain, texts::no_hash(&here)),
         };
         self.notice(tone, text);

@@ -143,7 +143,7 @@ pub fn text(value: Option<f64>, unit: &str) -> String {
 pub struct Since {
     /// Such as `moved n3`; empty at the start of a run.
     pub change: String,
-    /// The start of the sentence: `61.3 ms ago you `.
+    /// The start of the sentence: `61.3 ms ago: `.
     pub ago: String,
     pub rows: Vec<(&'static str, String, String, Trend)>,
 }
@@ -197,8 +197,8 @@ pub fn changed(run: &Run) -> (Since, Vec<Figure>) {
     let earlier = if changed > Time::ZERO { metrics.window(before, changed) } else { Vec::new() };
     let change = past.last().map_or_else(String::new, |mark| mark.text.clone());
     let ago = match now.since(changed) {
-        Span::ZERO => texts::JUST_NOW_YOU.to_owned(),
-        ago => texts::ago_you(units::span(ago)),
+        Span::ZERO => texts::JUST_NOW.to_owned(),
+        ago => texts::ago(units::span(ago)),
     };
     (since(change, ago, &earlier, &recent), figures(metrics.list(), &recent))
 }

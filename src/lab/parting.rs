@@ -94,10 +94,13 @@ impl Lab {
         let says = match logs.disputed() {
             (0, 0) => texts::has_dropped(&rows[0].0, &rows[1].0),
             (_, 0) => return None,
-            (_, 1) => texts::will_drop(&rows[0].0, texts::ONE_ENTRY, &rows[1].0),
-            (_, doomed) => {
-                texts::will_drop(&rows[0].0, texts::entries(units::grouped(doomed as f64)), &rows[1].0)
-            }
+            (_, 1) => texts::will_drop(&rows[0].0, texts::ONE_ENTRY, &rows[1].0, run.doom()),
+            (_, doomed) => texts::will_drop(
+                &rows[0].0,
+                texts::entries(units::grouped(doomed as f64)),
+                &rows[1].0,
+                run.doom(),
+            ),
         };
         run.parted = parted;
         // A snapshot may have taken their place.

@@ -439,7 +439,7 @@ fn node_mark(run: &Run, watched: Key, node: &NodeFrame) -> NodeMark {
             let says = texts::is_value(run.shown_key(watched), &holder);
             (holder, says)
         }
-        [] => (units::NO_SAMPLE.to_owned(), texts::never_written(&key)),
+        [] => (units::NO_SAMPLE.to_owned(), texts::no_value(&key)),
         [one] => {
             let value = words::held(run.session.machine().history(), watched, *one);
             (value.clone(), texts::is_value(&key, &value))

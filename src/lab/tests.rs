@@ -33,6 +33,8 @@ mod moments;
 
 mod returning;
 
+mod revision;
+
 mod split;
 
 mod share;
@@ -390,9 +392,7 @@ fn a_link_opens_the_same_run_and_is_verified() {
     assert!(!receiver.clock.playing, "it opens at the instant, standing");
     assert_eq!(receiver.run.session.now(), sender.run.session.now());
     assert_eq!(receiver.run.session.hash(), sender.run.session.hash());
-    let notice = &receiver.page.notices[0];
-    assert_eq!(notice.tone, Tone::Good);
-    assert!(notice.text.contains("exactly the run"), "{}", notice.text);
+    assert_eq!(receiver.page.notices, [], "a matching hash needs no notice");
 }
 
 #[test]

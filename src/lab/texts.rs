@@ -100,7 +100,6 @@ texts! {
 
     // Links that are opened
     link_unreadable(problem) = "This link can’t be opened: {problem}. You still see the run that was here before.";
-    SAME_RUN = "This is exactly the run that was shared.";
     other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; \
         here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs \
         diverge before {there}. You are seeing the same nodes, faults and workload, played by your version. To see the original, open \
@@ -158,7 +157,6 @@ texts! {
     shared_at(side, there, here) = "{side} was shared at {there}, but is shown at {here}";
     has_other_hash(side, here, there) = "{side} has the hash {here} here, but had {there} when it was shared";
     has_no_hash(side) = "{side} came without a hash";
-    SAME_RUNS = "These are exactly the two runs that were shared.";
     verified(sides) = " Verified: {sides}.";
     cant_verify(problems, verified) = "This replay can’t be verified: {problems}.{verified}";
     preset_hint(value, summary) = "A has {value}. {summary}";

@@ -25,7 +25,12 @@
 //! clients that their writes are safe. Once they hear of each other the lower-numbered one stays, and its log
 //! replaces the other's. (Without epochs and with manual failover a backup follows any node that sends it entries.)
 //!
-//! *With epochs* a node that wants to lead takes a number above all that it has heard of and asks for votes
+//! *With epochs* one node's suspicion is not enough. A backup that has lost its primary says so in place of its
+//! heartbeat (`NoPrimary`), and the node that is fit to lead waits until a majority says so. This is the rule of Raft's
+//! pre-vote (Ongaro, *Consensus: Bridging Theory and Practice*, 2014, section 9.6): a node that was cut off, or that
+//! can't reach a primary which the others still hear, never deposes it.
+//!
+//! The node then takes a number above all that it has heard of and asks for votes
 //! (`Prepare`, VR's start-view-change). A node that votes promises, on its disk, to take nothing of an older epoch
 //! any more, and tells how its log ends (`Promise`, do-view-change). With a majority of votes the new primary takes
 //! the best log among them, which is the one whose last entry is of the newest epoch, and the longest of those; it
@@ -55,8 +60,7 @@
 //! committed, and takes them back if they are replaced, as an asynchronous standby would have to; and there is no
 //! recovery protocol for a node that lost its disk (VR Revisited, section 4.3), so such a node may vote although it
 //! forgot what it had acknowledged. A node trusts the primary again only when it hears a heartbeat, while in VR
-//! (section 4.2) everything that the primary sends shows that it is alive. So a primary that was cut off and replaced
-//! often takes over again once it is back. That costs a short pause, and no write that was safe.
+//! (section 4.2) everything that the primary sends shows that it is alive.
 
 mod about;
 mod contract;
@@ -79,6 +83,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value};
 use netsplit_sim::ledger::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
+use netsplit_sim::revision::Revision;
 use netsplit_sim::time::Time;
 
 use crate::parts::detector::Detector;
@@ -113,6 +118,9 @@ pub struct PrimaryBackup<F = Correct> {
     detector: Detector,
     /// By node: whether its last heartbeat said that it would lead.
     stands: Vec<bool>,
+    /// By node: the epoch whose primary it has lost, if its last heartbeat said so.
+    lost_primary: Vec<Option<Epoch>>,
+    revision: Revision,
     heartbeat_timer: Option<TimerId>,
     flaws: PhantomData<F>,
 }
@@ -188,8 +196,10 @@ impl<F: Flaws> Protocol for PrimaryBackup<F> {
             leading: Leading::default(),
             following: Following::default(),
             takeover: Takeover::default(),
-            detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO),
+            detector: Detector::new(nodes, settings.rule, settings.heartbeat, Time::ZERO, Revision::CURRENT),
             stands: vec![true; usize::from(nodes)],
+            lost_primary: vec![None; usize::from(nodes)],
+            revision: Revision::CURRENT,
             heartbeat_timer: None,
             settings,
             disk,
@@ -207,6 +217,7 @@ impl<F: Flaws> Protocol for PrimaryBackup<F> {
     }
 
     fn on_start(&mut self, context: &mut Context<'_, Self>) {
+        self.revision = context.revision();
         self.begin_heartbeats(context);
         if self.role == Role::Primary {
             self.resume_leading(context);
@@ -240,6 +251,7 @@ impl<F: Flaws> Protocol for PrimaryBackup<F> {
                 self.on_heartbeat(from, stands, context);
                 self.on_position(from, epoch, leads, (end, chain, committed), context);
             }
+            Message::NoPrimary { epoch, stands } => self.on_no_primary(from, epoch, stands, context),
             Message::Prepare { epoch } => self.on_prepare(from, epoch, context),
             Message::Promise { epoch, last, end } => self.on_promise(from, epoch, (last, end), context),
             Message::Fetch { epoch, next } => self.on_fetch(from, epoch, next, context),

@@ -100,6 +100,7 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     let has_transactions = place.is_some_and(|place| (protocols[place].about)().transactions);
     clients(&mut check, scenario, has_transactions);
     let setup = Setup {
+        revision: scenario.revision,
         seed: scenario.seed,
         sites: scenario.sites.clone(),
         nodes: scenario.nodes.clone(),

@@ -8,18 +8,19 @@
 //!
 //! Both are known because the simulator sees every disk. What clients alone can tell is for the checkers.
 
-use netsplit_checkers::Witness;
+mod explanation;
+
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{History, Operation, Outcome};
 use netsplit_sim::ids::{EventId, NodeId, OpId};
 use netsplit_sim::ledger::{How, Loss, Overwrite};
+use netsplit_sim::nodes::Nodes;
 use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
-use netsplit_sim::trace::EventKind;
 
 use crate::names::Names;
-use crate::{texts, units};
+use crate::texts;
 
 #[derive(Clone, Debug, Default)]
 pub struct Fates {
@@ -29,6 +30,8 @@ pub struct Fates {
     pub thrown_away: Vec<Lost>,
     /// Replaced by a write that had not heard of them.
     pub overwritten: Vec<Overwrite>,
+    /// The nodes that had applied each lost write.
+    holders: OrderedMap<OpId, Nodes>,
     /// What each write had heard of when it was acknowledged.
     heard: OrderedMap<OpId, Vec<OpId>>,
     /// Overwrites that can't be judged yet.
@@ -75,6 +78,7 @@ impl Fates {
             self.known.insert(op);
             self.thrown_away.push(Lost { op, node, event, why: Why::Gone(how), certain });
         }
+        self.find_holders(machine);
         for overwrite in &machine.overwrites()[self.taken.1..] {
             if overwrite.heard {
                 self.heard.or_default(overwrite.by).push(overwrite.op);
@@ -140,56 +144,18 @@ impl Fates {
         };
         together(machine, self.overwritten.iter().map(of))
     }
-
-    /// `None` if nothing was thrown away.
-    pub(crate) fn witness(&self, machine: &Cluster, names: &Names) -> Option<Witness> {
-        let first = self.thrown_away.first()?;
-        let mut operations: Vec<OpId> = self.thrown_away.iter().map(|lost| lost.op).collect();
-        operations.put_in_order();
-        let more = self.thrown_away.iter().any(|lost| (lost.event, lost.node) != (first.event, first.node));
-        let began = machine.trace().get(first.event.index()).map_or(Time::ZERO, |event| event.at);
-        let all = units::count(self.acknowledged as u64, texts::ACKNOWLEDGED_WRITE);
-        let sentence = texts::thrown_away(
-            operations.len(),
-            if operations.len() == 1 { texts::was(all) } else { texts::were(all) },
-            if more { texts::BEGAN_AT } else { texts::AT },
-            units::playhead(began),
-            first.because(machine, names),
-        );
-        let (event, at) = (Some(u64::from(first.event.0)), Some(first.certain));
-        Some(Witness { operations, nodes: vec![first.node], event, at, sentence })
-    }
 }
 
 fn together(machine: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<Together> {
     let mut all: Vec<Together> = Vec::new();
     for (event, op, why) in writes {
-        let at = machine.trace().get(event.index()).map_or(Time::ZERO, |event| event.at);
+        let at = explanation::time_of(event, machine);
         match all.last_mut() {
             Some(last) if last.at == at && last.why == why => last.writes.push(op),
             _ => all.push(Together { at, why, writes: vec![op] }),
         }
     }
     all
-}
-
-impl Lost {
-    fn because(&self, machine: &Cluster, names: &Names) -> String {
-        let node = names.node(self.node);
-        match self.why {
-            Why::Gone(How::Replaced) => match machine.trace().get(self.event.index()).map(|event| event.kind)
-            {
-                Some(EventKind::Delivered { from, .. }) => {
-                    texts::deleted_and_copied(node, names.endpoint(from))
-                }
-                _ => texts::deleted(node),
-            },
-            Why::Gone(How::Unsynced) => texts::crashed_before_disk(node),
-            Why::Gone(How::Wiped) => texts::disk_wiped(node),
-            Why::Gone(How::NeverKept) => texts::never_stored(node),
-            Why::Outdated => texts::older_with_newer_timestamp(node),
-        }
-    }
 }
 
 fn is_acknowledged(operation: &Operation) -> bool {

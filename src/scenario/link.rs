@@ -52,7 +52,7 @@ pub(crate) fn open(link: &str) -> Result<(Shared, Built), Vec<Problem>> {
         let message = texts::only_expected(texts::at_most_a_day(limits::TIME.as_ms()));
         return Err(vec![Problem { line: None, field: "until_ms".to_owned(), message }]);
     }
-    let (scenario, built) = crate::text::read(&tree)?;
+    let (scenario, built) = crate::text::read_stored(tree)?;
     // Their checksum does not tell version 1 from version 2.
     if payload.starts_with(if scenario.sites.is_empty() { "2." } else { "1." }) {
         return Err(whole(texts::DAMAGED));

@@ -18,6 +18,7 @@ use netsplit_sim::setup::{LinkQuality, Position};
 use netsplit_sim::time::{Span, Time};
 
 pub use lock::{Lock, Locks};
+pub use netsplit_sim::revision::Revision;
 pub use netsplit_sim::setup::{ClientSetup as Client, Home, NodeSetup as Node};
 pub use netsplit_sim::sites::{Coordinates, Site};
 pub use partitioning::{Block, Partitioning};
@@ -29,6 +30,8 @@ pub const VERSION: u64 = 1;
 /// Everything that a run is a function of.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
+    /// Which bug fixes apply to the run.
+    pub revision: Revision,
     /// For the window's title; may be empty.
     pub title: String,
     /// What it shows, in a few sentences; may be empty.
@@ -195,6 +198,7 @@ impl Scenario {
     /// No nodes and no clients, and everything else by default.
     pub fn empty(protocol: impl Into<String>) -> Self {
         Self {
+            revision: Revision::CURRENT,
             title: String::new(),
             note: String::new(),
             seed: 1,

@@ -10,7 +10,7 @@ use crate::fields::{Asked, Fields, Reader, ms, number, span, whole};
 use crate::limits;
 use crate::model::{
     Block, Bookmark, Client, Coordinates, Home, Link, Lock, Locks, Node, Overrides, ParameterValue,
-    Parameters, Partitioning, ProtocolChoice, Scenario, Site, VERSION,
+    Parameters, Partitioning, ProtocolChoice, Revision, Scenario, Site, VERSION,
 };
 use crate::names::Names;
 use crate::problem::{Problem, did_you_mean, one_of};
@@ -44,7 +44,12 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
     let only = texts::only_version(VERSION);
     fields.value("version", &only, |value| whole(value).filter(|version: &u64| *version == VERSION));
     let (names, empty) = (names_in(tree), Scenario::empty(""));
+    let known = |revision: &Revision| (Revision::FIRST..=Revision::CURRENT).contains(revision);
+    let revision = fields.value("revision", &texts::a_revision(Revision::CURRENT.0), |value| {
+        whole(value).map(Revision).filter(known)
+    });
     let scenario = Scenario {
+        revision: revision.unwrap_or(empty.revision),
         title: fields.text("title"),
         note: fields.text("note"),
         seed: fields.whole("seed", 0..=limits::WHOLE as i64).unwrap_or(empty.seed),

@@ -1,4 +1,5 @@
-//! The scenario for any format that serde knows, JSON first. Fields, rules and problems are those of the text form.
+//! The scenario for any format that serde knows, JSON first. Fields, rules and problems are those of the text form,
+//! except that an absent `revision` means the first, as in a link.
 
 use std::fmt;
 
@@ -19,7 +20,7 @@ impl Serialize for Scenario {
 impl<'de> Deserialize<'de> for Scenario {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let tree = Tree::deserialize(deserializer)?;
-        crate::text::read(&tree).map(|(scenario, _)| scenario).map_err(|problems| {
+        crate::text::read_stored(tree).map(|(scenario, _)| scenario).map_err(|problems| {
             let lines: Vec<String> = problems.iter().map(Problem::to_string).collect();
             D::Error::custom(lines.join("\n"))
         })

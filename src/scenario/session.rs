@@ -9,6 +9,7 @@ mod promises;
 mod sharding;
 mod steps;
 mod stored;
+mod suffered;
 pub mod watching;
 
 use netsplit_checkers::linearizable::Point;

@@ -2,6 +2,7 @@
 //!
 //! ```toml
 //! version = 1
+//! revision = 2          # which bug fixes apply; all of them by default
 //! title = "One backup far away"
 //! seed = 7
 //!
@@ -99,6 +100,7 @@
 //! The page never calls [`parse`], so its module holds no parser of TOML: it only reads what [`crate::plain`] wrote.
 
 use crate::limits;
+use crate::model::Revision;
 use crate::texts::problems as texts;
 use crate::tree::{Tree, Value};
 use crate::{Built, Problem, Scenario};
@@ -117,8 +119,19 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
     read(&tree).map(|(scenario, _)| scenario)
 }
 
+/// Reads a scenario that a program stored, as a link or a saved run. It has to replay as it did then, so without a
+/// `revision` it is from before there were any.
+pub(crate) fn read_stored(mut tree: Tree) -> Result<(Scenario, Built), Vec<Problem>> {
+    if let Value::Table(fields) = &mut tree.value
+        && fields.iter().all(|(name, _)| name != "revision")
+    {
+        fields.push(("revision".to_owned(), Value::Integer(Revision::FIRST.0.into()).into()));
+    }
+    read(&tree)
+}
+
 /// Reads a scenario from a tree and builds it, which checks it.
-pub(crate) fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
+fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
     let scenario = crate::read::scenario(tree)?;
     match crate::build(&scenario) {
         Ok(built) => Ok((scenario, built)),

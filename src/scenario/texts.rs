@@ -121,7 +121,7 @@ texts! {
     waits(client, call) = "{client} is waiting for an answer: {call}";
     has_read(client, key, value, took) = "{client} read {key} = {value}{took}";
     has_read_several(client, key, values, took) = "{client} read {key}: {values}{took}";
-    never_written(client, key, took) = "{client} read {key}{took}: it was never written";
+    never_written(client, key, took) = "{client} read {key}{took}: it found no value";
     acknowledged(client, call, took) = "{client} got its acknowledgement{took}: {call}";
     swapped(client, key, value, took) = "{client} changed {key} to {value}{took}";
     not_swapped(client, key, took) = "{client} wrote nothing{took}: {key} held another value";
@@ -191,8 +191,8 @@ texts! {
     takes_over(node) = "No leader yet: {node} is taking over.";
     yields(node, to) = "Nobody takes over: {node} could, but waits for {to}.";
     BY_HAND = "Nobody leads: a person has to promote a backup.";
-    in_doubt(node, coordinator) = "{node} said yes to a transaction and can’t reach {coordinator}, which alone knows the verdict. Until it can, nobody gets at the keys that {node} holds for it.";
-    both_in_doubt(one, other, coordinator) = "{one} and {other} said yes to a transaction and can’t reach {coordinator}, which alone knows the verdict. Until they can, nobody gets at the keys that they hold for it.";
+    in_doubt(node, coordinator) = "{node} voted yes and can’t reach the coordinator, {coordinator}. It can’t tell whether there is a decision yet, so its keys stay locked.";
+    both_in_doubt(one, other, coordinator) = "{one} and {other} voted yes and can’t reach the coordinator, {coordinator}. They can’t tell whether there is a decision yet, so their keys stay locked.";
     NONE = "none";
     only(count) = "only {count}";
     A_BACKUP = "a backup";
@@ -204,28 +204,43 @@ texts! {
 texts! {
     NO_PROMISE = "no promise";
     SOME_PROMISES = "some promises";
-    LAST_WRITER_WINS = "Not promised. If two writes happen at the same time, one is silently dropped.";
+    LAST_WRITER_WINS = "Not guaranteed: under last-write-wins, the write with the newer timestamp replaces the other, even if that was acknowledged.";
     CACHED = "Not promised, because a client serves reads from its cache.";
     PROMISED = "Promised by this protocol.";
     PROMISED_AT_A_SITE = "Promised only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
     WANDERS = "Promised only to clients that stick to one site. Here, some clients might use more than one.";
     NOT_PROMISED = "Not promised with these settings.";
+    AFTER_A_WIPE = "Not guaranteed in this run, because a disk was wiped. This protocol guarantees nothing after a wipe.";
+    TOO_MANY_WIPES = "Not guaranteed in this run, because more disks were wiped than these settings tolerate.";
+    AFTER_A_LIE = "Not guaranteed in this run, because a node lied. These settings don’t tolerate Byzantine nodes.";
+    TOO_MANY_LIARS = "Not guaranteed in this run, because more nodes lied than these settings tolerate.";
+    AFTER_SKEW = "Not guaranteed in this run, because a node’s clock was wrong. These settings rely on synchronized clocks.";
+    AFTER_DRIFT = "Not guaranteed in this run, because a node’s clock drifted. These settings rely on clocks that run at the same rate.";
+    AFTER_A_RETRY = "Not guaranteed in this run, because a client retried a write. With these settings, a retried write can be applied twice.";
 }
 
 // Why an acknowledged write is gone.
 texts! {
-    thrown_away(count, of, began, at, why) = "{count} of {of} thrown away. {began} {at}, {why}.";
+    writes_lost(count, of, holders, began, at, why) = "{count} of {of} lost. {holders}{began} {at}, {why}.";
     was(writes) = "{writes} was";
     were(writes) = "{writes} were";
     ACKNOWLEDGED_WRITE = "acknowledged write";
     AT = "At";
     BEGAN_AT = "First, at";
+    IT = "it";
+    THEM = "them";
+    HOLDER = "node";
+    applied_only_on(node, them) = "Only {node} had applied {them}. ";
+    applied_on(nodes, them) = "{nodes} had applied {them}. ";
+    each_applied_on_some(nodes) = "Each had been applied on at least one of {nodes}. ";
+    overwritten(writes_were) = "{writes_were} overwritten by a concurrent write. Last-write-wins does that by design, so it is counted separately from lost writes.";
     overwritten_unseen(node) = "{node} kept a newer write that had not seen it";
-    deleted(node) = "{node} deleted data that only it had";
-    deleted_and_copied(node, from) = "{node} deleted what only it had, and copied {from}";
-    crashed_before_disk(node) = "{node} crashed before its disk was done";
-    disk_wiped(node) = "the disk of {node} was wiped";
-    never_stored(node) = "{node} said “done”, but no disk had it";
+    discarded(node) = "{node} discarded the last copy";
+    resynced(node, from) = "{node} resynced from {from} and discarded the last copy";
+    resynced_from_wiped(node, from, at) = "{node} discarded the last copy to resync from {from}, whose disk had been wiped at {at}";
+    crashed_before_disk(node) = "{node} crashed before flushing the last copy to disk";
+    disk_wiped(node) = "{node}’s disk was wiped, and it held the last copy";
+    never_stored(node) = "{node}’s acknowledgement arrived, but no disk held the write";
     older_with_newer_timestamp(node) = "{node} kept an older value because its timestamp is newer";
 }
 

@@ -376,6 +376,12 @@ pub fn leaderless(why: Leaderless, names: &Names) -> String {
     }
 }
 
+/// Says how many writes were overwritten by concurrent ones, and how that differs from a lost write.
+pub fn overwritten(writes: u64) -> String {
+    let counted = units::count(writes, texts::ACKNOWLEDGED_WRITE);
+    texts::overwritten(if writes == 1 { texts::was(counted) } else { texts::were(counted) })
+}
+
 fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, names: &Names) -> String {
     let kind = |label| message_kind(label, about);
     let operation = |op: netsplit_sim::ids::OpId| history.operations.get(op.index());

@@ -48,6 +48,8 @@ pub(crate) fn scenario(scenario: &Scenario) -> Table {
         Value::List,
     );
     fields.put_list("bookmarks", scenario.bookmarks.iter().map(bookmark).collect(), Value::List);
+    // Always written, because files and links have different defaults. In last place it costs a link the fewest bits.
+    fields.put("revision", whole(u64::from(scenario.revision.0)));
     fields.0
 }
 

@@ -31,6 +31,7 @@ use crate::ordered::OrderedMap;
 use crate::protocol::{About, Effects, Environment, Protocol, TimerId, TimerSlots, Token};
 use crate::queue::{Due, Queue};
 use crate::replicas::{Replicas, ReplicasOf, Task};
+use crate::revision::Revision;
 use crate::setup::Setup;
 use crate::stamp::Stamps;
 use crate::time::{Span, Time};
@@ -55,6 +56,7 @@ pub struct Cluster {
     about: fn() -> About,
     /// Whether some node can't hold everything.
     has_limits: bool,
+    revision: Revision,
 }
 
 /// Everything that the rest of the run depends on.
@@ -72,6 +74,7 @@ struct State {
     timer_slots: TimerSlots,
     messages: u32,
     actions: u32,
+    retried_writes: u32,
     keys: u32,
     /// Writes that met a limit of what nodes hold, and whether there was room for them.
     let_in: OrderedMap<OpId, bool>,
@@ -152,6 +155,7 @@ impl Cluster {
                 timer_slots: TimerSlots::default(),
                 messages: 0,
                 actions: 0,
+                retried_writes: 0,
                 keys: setup.keys,
                 let_in: OrderedMap::new(),
                 totals: Totals::default(),
@@ -169,6 +173,7 @@ impl Cluster {
             effects: Effects::default(),
             about,
             has_limits: setup.nodes.iter().any(|node| node.holds > 0),
+            revision: setup.revision,
         };
         for n in 0..cluster.state.nodes.len() {
             let node = NodeId(n as u16);
@@ -272,6 +277,16 @@ impl Cluster {
     /// The acknowledged writes that are lost so far, in the order in which that became certain.
     pub fn losses(&self) -> &[Loss] {
         &self.ledger.losses
+    }
+
+    /// Which disks were wiped, and by which event.
+    pub fn wipes(&self) -> &[(NodeId, EventId)] {
+        &self.ledger.wipes
+    }
+
+    /// How often a client sent a write again after a timeout.
+    pub fn retried_writes(&self) -> u32 {
+        self.state.retried_writes
     }
 
     /// Where one write took the place of another by its timestamp alone, so far.
@@ -479,6 +494,7 @@ impl Cluster {
         let node = &mut self.state.nodes[id.index()];
         let environment = Environment {
             clock: node.clock.shows(self.state.now),
+            revision: self.revision,
             token,
             random: &mut node.random,
             effects: &mut self.effects,

@@ -64,7 +64,7 @@ pub enum Leaderless {
     ByHand,
     /// The leader reaches too few backups to finish a write.
     Waits { leader: NodeId, reached: u32, needed: u32 },
-    /// These nodes hold keys for a transaction, and only the coordinator, which they can't reach, knows its verdict.
+    /// These nodes hold keys for a transaction, and reach neither its coordinator nor a node that knows its outcome.
     InDoubt { node: NodeId, other: Option<NodeId>, coordinator: NodeId },
 }
 

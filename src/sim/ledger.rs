@@ -67,6 +67,7 @@ pub struct Overwrite {
 pub(crate) struct Ledger {
     pub(crate) losses: Vec<Loss>,
     pub(crate) overwrites: Vec<Overwrite>,
+    pub(crate) wipes: Vec<(NodeId, EventId)>,
     /// By operation: the event that first acknowledged it.
     pub(crate) confirmed: Vec<EventId>,
     /// What replicas call their writes.
@@ -111,6 +112,7 @@ impl Ledger {
     pub(crate) fn truncate(&mut self, [losses, overwrites]: [usize; 2], operations: usize, end: EventId) {
         self.losses.truncate(losses);
         self.overwrites.truncate(overwrites);
+        self.wipes.retain(|(_, event)| *event < end);
         self.confirmed.truncate(operations);
         for event in self.confirmed.iter_mut().filter(|event| **event >= end) {
             *event = EventId::NONE;

@@ -5,7 +5,7 @@
 //! reads a clock, asks the system for randomness, or iterates an unordered collection; the same input
 //! gives the same trace, bit for bit, natively and in WebAssembly.
 //!
-//! Reading order: [`time`], [`ids`], [`nodes`], [`random`], [`setup`], [`sites`], [`action`], [`ordered`], [`durable`], [`sharding`] (how data is split), [`protocol`] (the trait that a
+//! Reading order: [`time`], [`ids`], [`nodes`], [`random`], [`setup`], [`revision`], [`sites`], [`action`], [`ordered`], [`durable`], [`sharding`] (how data is split), [`protocol`] (the trait that a
 //! replication protocol implements), [`contract`] (what it promises), [`cluster`] (which runs it), [`trace`], [`history`], [`activity`] and [`ledger`] (what is left of a run), [`frame`] (what a viewer sees), [`watch`] (which lines ran).
 
 pub mod action;
@@ -29,6 +29,7 @@ mod queue;
 pub mod random;
 mod replicas;
 mod restraint;
+pub mod revision;
 pub mod setup;
 pub mod sharding;
 pub mod sites;

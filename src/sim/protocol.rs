@@ -13,6 +13,7 @@ use crate::ids::{ClientId, Key, NodeId, OpId, Value, Version};
 use crate::ledger::{Name, Written};
 use crate::random::Random;
 use crate::replicas::MessageSlot;
+use crate::revision::Revision;
 use crate::time::{Span, Time};
 
 pub use crate::contract::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -359,6 +360,7 @@ pub struct Context<'a, P: Protocol> {
 /// The part of a [`Context`] that is the same for all protocols.
 pub struct Environment<'a> {
     pub(crate) clock: Time,
+    pub(crate) revision: Revision,
     pub(crate) token: Option<Token>,
     pub(crate) random: &'a mut Random,
     pub(crate) effects: &'a mut Effects,
@@ -462,6 +464,7 @@ impl Environment<'_> {
         let (mut effects, mut outbox) = (Effects::default(), Outbox::default());
         let environment = Environment {
             clock: self.clock,
+            revision: self.revision,
             token,
             random: self.random,
             effects: &mut effects,
@@ -480,8 +483,15 @@ impl<'a, P: Protocol> Context<'a, P> {
     where
         Q: Protocol<Message = P::Message, Timer = P::Timer>,
     {
-        let Environment { clock, token, random, effects, timer_slots } = &mut self.environment;
-        let environment = Environment { clock: *clock, token: token.clone(), random, effects, timer_slots };
+        let Environment { clock, revision, token, random, effects, timer_slots } = &mut self.environment;
+        let environment = Environment {
+            clock: *clock,
+            revision: *revision,
+            token: token.clone(),
+            random,
+            effects,
+            timer_slots,
+        };
         handler(&mut Context { environment, outbox: self.outbox })
     }
 
@@ -497,6 +507,11 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     pub fn clock(&self) -> Time {
         self.environment.clock
+    }
+
+    /// Which bug fixes apply to this run.
+    pub fn revision(&self) -> Revision {
+        self.environment.revision
     }
 
     /// This node's own random stream.

@@ -4,6 +4,7 @@
 
 use crate::ids::{ClientId, Endpoint, NodeId};
 use crate::random::Jitter;
+use crate::revision::Revision;
 use crate::sites::Site;
 use crate::time::{Span, Time};
 
@@ -14,6 +15,8 @@ pub const FIBRE_KM_PER_MS: f64 = 200.0;
 /// Everything that a run starts from, apart from the protocol.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
+    /// Which bug fixes apply.
+    pub revision: Revision,
     /// For all random streams.
     pub seed: u64,
     /// Where nodes and clients are. Without any, their positions say everything.

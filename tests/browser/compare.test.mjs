@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from './harness.mjs';
-import { centre, control, drag, playUntil, run } from './lab.mjs';
+import { centre, control, drag, playUntil, run, settled } from './lab.mjs';
 
 const site = useSite();
 
@@ -155,12 +155,11 @@ test('controls change the chosen side, and a comparison is a link that is verifi
 
   const code = address.replace(/^.*#\//, '');
   const other = await openRoute(code, DESK);
-  await other.waitForSelector('[data-notice="good"]');
-  assert.match(await other.locator('[data-notice="good"]').textContent(), /exactly the two runs/);
   assert.deepEqual(await both(other), expected);
+  assert.equal(await other.locator('[data-notice]').count(), 0, 'matching hashes need no notice');
   // One half of it opens that run alone.
   const alone = await openRoute(`lab/${code.split('/')[2]}`, DESK);
-  await alone.waitForSelector('[data-notice="good"]');
+  await settled(alone);
   assert.equal((await run(alone)).hash, expected[1].hash);
   const broken = await openRoute(`compare/${code.split('/')[1]}/${code.split('/')[2].slice(0, 30)}`, DESK);
   assert.match(await broken.locator('[data-notice="bad"]').textContent(), /the link for B/);

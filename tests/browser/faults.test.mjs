@@ -144,7 +144,7 @@ test('a wiped node knows nothing, and a link carries all of it to the command li
   await menuOf(page, 'n3');
   await page.locator('[data-group="lose"] summary').click();
   await page.locator('[data-action="wipe"]').click();
-  await page.waitForFunction(() => /never written/.test(document.querySelector('[data-node="n3"]').ariaLabel));
+  await page.waitForFunction(() => /has no value/.test(document.querySelector('[data-node="n3"]').ariaLabel));
   await menuOf(page, 'n2');
   await page.locator('[data-group="clock"] summary').click();
   const skew = page.locator('[data-setting="skew_ms"] input[type="number"]');

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from './harness.mjs';
 import {
-  centre, control, drag, linkOf, metric, netsplit, openLab, play, playUntil, run, touchDrag, verdict,
+  centre, control, drag, linkOf, metric, netsplit, openLab, play, playUntil, run, settled, touchDrag, verdict,
 } from './lab.mjs';
 import { randomScenario } from './scenarios.mjs';
 
@@ -187,7 +187,8 @@ test('a run with gestures travels in its link: the same hash in a fresh profile 
     String(here.ns),
   );
   assert.deepEqual(await run(there), here);
-  await there.getByText(/exactly the run/i).first().waitFor();
+  await settled(there);
+  assert.equal(await there.locator('[data-notice]').count(), 0, 'a matching hash needs no notice');
   const native = JSON.parse(netsplit('run', link, '--json'));
   assert.equal(native.hash, here.hash);
   assert.equal(BigInt(native.time_ns), here.ns);
@@ -288,6 +289,29 @@ test('crash and restart from the menu of a node', async () => {
   await page.mouse.click(at.x, at.y, { button: 'right' });
   await page.locator('[data-action="restart"]').first().click();
   await page.waitForFunction(() => !/crashed|down/i.test(document.querySelector('[data-node="n2"]').ariaLabel));
+  assertClean(page);
+  await closePage(page);
+});
+
+test('an old link replays its bug, and is rerun with the fixes', async () => {
+  const failover = (revision) => `
+revision = ${revision}
+keys = 20
+protocol = { name = "primary-backup", acks = 0, failover = "automatic", suspect_after = "1s" }
+nodes = [{ name = "east" }, { name = "west", x_km = 12000 }, { name = "witness", x_km = 200 }]
+clients = [{ name = "app", x_km = 12000, home = "west", starts = "3s", mix = { write = 1 }, pace = { kind = "closed", think_ms = 20 } }]
+script = [{ at = "500ms", action = "isolate", site = "east" }, { at = "4s", action = "heal-all" }]`;
+  const [old, fixed] = [1, 2].map((revision) => linkOf(failover(revision), 5000));
+  const page = await openPage(site.browser, `${site.url}#/lab/${old}`);
+  await waitForApp(page);
+  await page.waitForSelector('[data-node="east"][data-leads="true"]');
+  await page.waitForSelector('[data-lost]');
+  await control(page, 'rerun-with-fixes').click();
+  const { hash } = JSON.parse(netsplit('run', fixed, '--json'));
+  await page.waitForSelector(`[data-run-hash="${hash}"]`);
+  await page.waitForSelector('[data-node="west"][data-leads="true"]');
+  await page.waitForSelector('[data-lost]', { state: 'detached' });
+  assert.equal(await control(page, 'rerun-with-fixes').count(), 0);
   assertClean(page);
   await closePage(page);
 });

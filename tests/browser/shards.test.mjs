@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from './harness.mjs';
 import {
-  centre, control, drag, menuOf, netsplit, play, playUntil, run, touchDrag,
+  centre, control, drag, menuOf, netsplit, play, playUntil, run, settled, touchDrag,
 } from './lab.mjs';
 
 const site = useSite();
@@ -281,7 +281,7 @@ test('a run with a join and queries travels in its link: the same hash in a fres
     (time) => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === time,
     String(here.ns),
   );
-  await there.getByText(/exactly the run/i).first().waitFor();
+  await settled(there);
   if (!(await there.locator('[data-map-version]').count())) await control(there, 'panel-split').click();
   assert.deepEqual({ ...(await run(there)), ...(await split(there)) }, here);
   const native = JSON.parse(netsplit('run', link, '--json'));

@@ -125,7 +125,7 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   await other.waitForSelector('[data-notice="good"]');
   const address = await linkOf(page);
   const third = await open(address);
-  await third.waitForSelector('[data-notice="good"]:has-text("exactly the run")');
+  await settled(third);
   assert.equal((await run(third)).hash, before.hash);
   for (const one of [page, other, third]) {
     assertClean(one);
@@ -170,7 +170,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   assert.notEqual(locked, free);
 
   const student = await open(locked);
-  await student.waitForSelector('[data-notice="good"]:has-text("exactly the run")');
+  await settled(student);
   assert.equal((await run(student)).hash, hash, 'locks change nothing about the run');
   assert.ok((await student.locator('[data-locked]').textContent()).includes('time travel'));
   for (const name of ['time', 'start', 'acks', 'add-faults']) {

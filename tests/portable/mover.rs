@@ -152,7 +152,9 @@ impl<P: Portable> Mover<P> {
     /// How many it seals.
     fn needed(&self) -> usize {
         let needed = P::sealed_by(&self.parameters, self.nodes);
-        usize::from(if self.careless == Careless::SealsOneFewer { (needed - 1).max(1) } else { needed })
+        // Even a careless mover needs one replica to take the data from.
+        let is_short = self.careless == Careless::SealsOneFewer && self.sealed.values().any(Option::is_some);
+        usize::from(if is_short { (needed - 1).max(1) } else { needed })
     }
 
     fn seal_more(&mut self, cluster: &mut Cluster) {

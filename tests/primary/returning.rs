@@ -3,8 +3,10 @@
 use netsplit_protocols::primary_backup::note;
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::Promise;
+use netsplit_sim::revision::Revision;
+use netsplit_sim::setup::Setup;
 
-use super::{N1, N3, Play};
+use super::{N1, N3, Play, room};
 
 fn writes(play: &mut Play, count: u64, from_ms: u64) -> u64 {
     for i in 0..count {
@@ -86,19 +88,19 @@ fn logs_that_parted_long_ago_become_one_again() {
     }
 }
 
-/// While it was cut off it took the others for dead. Only their heartbeats change its mind, and the new primary's entries
-/// arrive before them.
+/// While it was cut off it suspected the others. Only their heartbeats change its mind, and the new primary's entries
+/// arrive before those.
 #[test]
-fn a_replaced_primary_that_is_back_may_take_over_again_and_says_why() {
-    let mut play = Play::new(3, &[("acks", 1), ("failover", 1)]);
-    play.until(105).cut_off(N1, 3).until(1_005);
-    play.act(Action::HealAll).write(1, 100);
-    play.until(1_040);
-    assert_eq!(play.nodes(), [(false, Some(100)), (true, Some(100)), (false, Some(100))]);
-    play.until(2_000).write(1, 200);
-    play.until(3_000);
-    assert_eq!(play.nodes(), [(true, Some(200)), (false, Some(200)), (false, Some(200))]);
-    assert_eq!(play.noted(N1, note::STANDS).len(), 1);
-    assert_eq!(play.reasons().pop(), Some("it has had no heartbeat yet from the node that it follows"));
-    assert!(play.broken(&[Promise::Linearizable, Promise::NoLostWrites, Promise::Converges]).is_empty());
+fn a_replaced_primary_that_is_back_stays_a_backup() {
+    for (revision, primary) in [(Revision::CURRENT, 1), (Revision::FIRST, 0)] {
+        let mut play = Play::of(&Setup { revision, ..room(3) }, &[("acks", 1), ("failover", 1)]);
+        play.until(105).cut_off(N1, 3).until(1_005);
+        play.act(Action::HealAll).write(1, 100);
+        play.until(1_040);
+        assert_eq!(play.nodes(), [(false, Some(100)), (true, Some(100)), (false, Some(100))]);
+        play.until(2_000).write(1, 200);
+        play.until(3_000);
+        assert_eq!(play.nodes(), [0, 1, 2].map(|node| (node == primary, Some(200))), "{revision:?}");
+        assert!(play.broken(&[Promise::Linearizable, Promise::NoLostWrites, Promise::Converges]).is_empty());
+    }
 }

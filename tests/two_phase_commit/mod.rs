@@ -10,6 +10,7 @@ use netsplit_sim::history::{Call, Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_tests::clusters;
@@ -35,6 +36,7 @@ fn cluster(asked: u64) -> Cluster {
     let client =
         |home| ClientSetup { home: Home::Node(home), timeout: Span::from_s(10), ..ClientSetup::default() };
     let setup = Setup {
+        revision: Revision::CURRENT,
         seed: 1,
         sites: Vec::new(),
         nodes: (1..=3).map(|n| NodeSetup::new(format!("n{n}"), Position::default())).collect(),

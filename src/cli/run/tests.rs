@@ -5,7 +5,8 @@ use netsplit_scenario::text;
 use super::*;
 use crate::tests::{SCENARIO, perform};
 
-/// A backup that is behind breaks no promise where nobody promised more; a disk that somebody wiped breaks one.
+/// A backup that is behind breaks no promise where nobody promised more, and neither does a wiped disk, which the
+/// contract excludes.
 #[test]
 fn a_test_can_fail_on_a_promise_or_on_one_verdict() {
     let read = |name: &str| {
@@ -35,7 +36,7 @@ fn a_test_can_fail_on_a_promise_or_on_one_verdict() {
     };
     assert_eq!(codes("late.toml"), [1, 1, 0, 0]);
     assert_eq!(codes("forced.toml"), [1, 1, 0, 1]);
-    assert_eq!(codes("wiped.toml"), [1, 1, 1, 1]);
+    assert_eq!(codes("wiped.toml"), [1, 1, 0, 1]);
 }
 
 #[test]

@@ -104,6 +104,7 @@ fn is_same(part: Part, both: [&Scenario; 2]) -> bool {
 /// The cluster that is judged for a student's run, or why that run doesn't count.
 pub fn admitted(terms: &Terms, start: &Scenario, run: Scenario) -> Result<Scenario, String> {
     let own = Scenario {
+        revision: start.revision,
         seed: start.seed,
         title: start.title.clone(),
         ..settled(run, terms.free.contains(&Part::Faults))

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
 use netsplit_scenario::link::{Shared, encode};
-use netsplit_scenario::model::{ParameterValue, Step, StepAction};
+use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::setup::Pace;
@@ -190,4 +190,26 @@ fn a_search_solves_what_no_guess_does() {
         "{first:?} {}",
         solved.len()
     );
+}
+
+#[test]
+fn a_token_is_graded_at_the_revision_of_its_task() {
+    // Raft's clients are redirected less often since revision 2.
+    let at = |revision| {
+        let mut scenario = Scenario { revision, ..cluster("raft", &[]) };
+        scenario
+            .protocol
+            .parameters
+            .insert("routing".to_owned(), ParameterValue::Choice("redirect".to_owned()));
+        scenario
+    };
+    let measured = |of_task, of_token| {
+        let mut task = Assignment::new(code(at(of_task)));
+        task.terms.goals[2].condition = "messages_per_operation < 100".to_owned();
+        mark(task, at(of_token)).judged.expect("allowed").remove(2).measured
+    };
+    let (old, new) = (Revision::FIRST, Revision::CURRENT);
+    assert_ne!(measured(old, old), measured(new, new));
+    assert_eq!(measured(old, new), measured(old, old));
+    assert_eq!(measured(new, old), measured(new, new));
 }

@@ -193,6 +193,7 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, li
     let is_here = state != State::NotHere;
     let (held, is_fresh) = (if is_here { held } else { &[] }, is_fresh && is_here);
     let (name, sign) = state.words();
+    let sign = sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.run().doom() } else { says }));
     let chip = |view: &KeyView| {
         let class = format!("chip version-{}", lab.run().versions.hue(view.op));
         let value = words::held(lab.run().session.machine().history(), view.key, view.value);
@@ -216,7 +217,7 @@ fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, live: &Liv
     let says = match (logs.part(), doomed) {
         (None, _) => texts::NO_CONFLICTS.to_owned(),
         (Some(index), 0) => texts::logs_part(index, entries(conflicts)),
-        (Some(index), _) => texts::logs_thrown_away(index, entries(doomed)),
+        (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.run().doom()),
     };
     let controls = html! {
         <>
@@ -262,7 +263,7 @@ fn log_cell(
     let sign = match against {
         log::State::Agrees => None,
         log::State::Conflicts => Some((" ≠ ", texts::CONFLICTS)),
-        log::State::Doomed => Some((" ✕ ", texts::WILL_BE_THROWN_AWAY)),
+        log::State::Doomed => Some((" ✕ ", lab.run().doom())),
     };
     let class = classes!(
         "data-entry",

@@ -405,7 +405,7 @@ texts! {
     NOT_ITS_KEY = "not its key";
     NO_CONFLICTS = "No entries conflict.";
     logs_part(index, entries) = "The logs diverge at {index}: {entries} in conflict.";
-    logs_thrown_away(index, entries) = "The logs diverge at {index}: {entries} will be thrown away.";
+    logs_doomed(index, entries, doom) = "The logs diverge at {index}: {entries} {doom}.";
     FOLLOW_THE_RUN = "Follow the run";
     log_state(committed, applied) = "committed {committed}, applied {applied}";
     IN_A_SNAPSHOT = "in a snapshot";
@@ -413,7 +413,6 @@ texts! {
     INDEX = "index";
     LOGS_SAY = "Bar: committed. ✓ applied. ≠ other logs have a different entry here. ✕ discarded once the node hears from the new leader.";
     CONFLICTS = "conflicts";
-    WILL_BE_THROWN_AWAY = "will be thrown away";
     AND_APPLIED = ", applied";
 
     // The code that ran.

@@ -18,8 +18,6 @@ use crate::units;
 pub(crate) struct PairOpening {
     until: [Time; 2],
     hash: [Option<u64>; 2],
-    /// Whether the comparison was open in this tab before.
-    is_back: bool,
 }
 
 impl Lab {
@@ -43,8 +41,7 @@ impl Lab {
         self.clock.rebuilding = true;
         self.run.session.seek(a_until, SEEK);
         self.put_beside(other);
-        self.compare.opening =
-            Some(PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash], is_back: has_a });
+        self.compare.opening = Some(PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash] });
         self.check_pair();
         self.fit();
         self.on_side(Side::B, Self::fit);
@@ -56,8 +53,7 @@ impl Lab {
         let b = self.on_side(Side::B, |lab| lab.catch_up(b, stored[1]));
         self.level();
         self.note_changes();
-        self.compare.opening =
-            a.zip(b).map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1], is_back: true });
+        self.compare.opening = a.zip(b).map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1] });
     }
 
     fn refuse_pair(&mut self, side: Side, problems: &[Problem]) {
@@ -87,11 +83,7 @@ impl Lab {
                 None => differs.push(texts::has_no_hash(letter)),
             }
         }
-        if differs.is_empty() {
-            if !opening.is_back && !self.present.on {
-                self.notice(Tone::Good, texts::SAME_RUNS);
-            }
-        } else {
+        if !differs.is_empty() {
             let same = if verified.is_empty() { String::new() } else { texts::verified(verified.join(", ")) };
             self.notice(Tone::Bad, texts::cant_verify(differs.join("; "), &same));
         }

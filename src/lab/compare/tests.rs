@@ -152,7 +152,7 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
         let mut alone = page(&format!("#/lab/{code}"));
         settle(&mut alone);
         assert_eq!(alone.run.session.hash(), hash, "{side:?}");
-        assert_eq!(alone.page.notices.last().map(|notice| notice.tone), Some(Tone::Good));
+        assert_eq!(alone.page.notices, []);
     }
 }
 
@@ -295,8 +295,7 @@ fn a_comparison_is_a_link() {
     let mut opened = page(&hash);
     settle(&mut opened);
     assert_eq!(hashes(&mut opened), hashes(&mut lab));
-    let notice = opened.page.notices.last().expect("it is said").clone();
-    assert_eq!(notice.tone, Tone::Good, "{}", notice.text);
+    assert_eq!(opened.page.notices, []);
     assert_eq!(table(&mut opened).differs, table(&mut lab).differs);
 
     // The error says whose link it is, and nothing is changed.

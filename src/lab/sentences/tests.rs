@@ -161,8 +161,9 @@ fn check(lab: &Lab, text: &str, before: &mut BTreeMap<(String, Time), String>) -
     if let Some((whose, _)) =
         rest.strip_prefix("no new ").and_then(|rest| rest.split_once(" has been answered"))
     {
-        let client = whose.split_once(" from ").and_then(|(_, name)| lab.run.names.find(name)?.client());
-        let is_own = |one: &&Operation| client.is_none_or(|client: ClientId| one.client == client);
+        let named = whose.split_once(" from ").into_iter().flat_map(|(_, names)| names.split(" or "));
+        let clients: Vec<ClientId> = named.filter_map(|name| lab.run.names.find(name)?.client()).collect();
+        let is_own = |one: &&Operation| clients.is_empty() || clients.contains(&one.client);
         assert_eq!(good(at).filter(is_own).count(), 0);
         assert!(asked(Time::ZERO).filter(is_own).any(|one| !one.outcome.is_success()), "somebody waits");
         assert!(!mended, "something was mended since, so this is over");
@@ -235,7 +236,7 @@ fn the_way_to_a_moment_leads_to_where_its_sentence_becomes_true() {
                 |at| lamps(at).into_iter().find(|there| there.name == lamp.name).map(|there| there.sentence);
             if lamp.name == "no-lost-writes" {
                 // More may be lost later.
-                assert!(said(at).is_some_and(|said| said.contains("thrown away")), "{example}, {seed}");
+                assert!(said(at).is_some_and(|said| said.contains(" lost. ")), "{example}, {seed}");
                 assert_eq!(said(Time(at.0 - 1)).as_deref(), Some(""), "{example}, {seed}");
             } else {
                 assert_eq!(said(at).as_ref(), Some(&lamp.sentence), "{} of {example}, {seed}", lamp.name);

@@ -155,3 +155,18 @@ fn a_saved_picture_says_what_it_shows() {
             && text.contains("Before &lt;the&gt; cut")
     );
 }
+
+#[test]
+fn an_examples_description_goes_once_the_run_differs_from_it() {
+    let mut lab = lab();
+    lab.choose_example(place_of(crate::texts::examples::MAJORITY));
+    play_on(&mut lab, 3_000);
+    lab.act(Action::HealAll);
+    assert!(lab.note().starts_with("n1 crashes"), "it asks for this step");
+    let mut scenario = lab.run.session.scenario().clone();
+    scenario.script.remove(0);
+    assert!(lab.edit(scenario));
+    assert_eq!(lab.note(), "");
+    lab.undo();
+    assert!(lab.note().starts_with("n1 crashes"));
+}

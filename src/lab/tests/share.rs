@@ -80,7 +80,7 @@ fn a_replay_that_differs_is_accounted_for() {
         let lab = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
         lab.page.notices.last().map(|notice| notice.text.clone()).unwrap_or_default()
     };
-    assert!(open(shared.hash).contains("exactly the run"));
+    assert_eq!(open(shared.hash), "");
     let differs = open(Some(1));
     for part in ["hash 0000000000000001", &crate::share::hex(lab.run.session.hash()), "another version"] {
         assert!(differs.contains(part), "{differs}");

@@ -26,7 +26,7 @@ texts! {
     // Two logs
     ONE_ENTRY = "1 entry";
     entries(count) = "{count} entries";
-    will_drop(node, entries, leader) = "{node}’s log has {entries} that the new leader, {leader}, will replace.";
+    will_drop(node, entries, leader, doom) = "{node}’s log has {entries} that {doom}, because the new leader, {leader}, has a different log.";
     has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
 
     // The seat

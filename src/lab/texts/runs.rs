@@ -66,8 +66,8 @@ texts! {
     SINCE_AVAILABLE = "available";
     SINCE_ANSWERED = "answered";
     SINCE_STALE = "stale reads";
-    JUST_NOW_YOU = "Just now you ";
-    ago_you(time) = "{time} ago you ";
+    JUST_NOW = "Just now: ";
+    ago(time) = "{time} ago: ";
 
     // An operation
     waits(called, asked) = "Called at {called}. It asked {asked} first and is still waiting for an answer.";
@@ -115,7 +115,7 @@ texts! {
     VISIBLE = "Visible";
     NOTES = "Notes";
     ACTIONS = "Actions";
-    you(did) = "you {did}";
+    action(did) = "action: {did}";
     EVENT = "event";
     matching(matches, events) = "{matches} of {events} found";
     so_far(events, share) = "{events} so far ({share})";
@@ -171,7 +171,8 @@ texts! {
     OLDER = "older";
     MISSING = "missing";
     DIFFERS = "differs";
-    DOOMED = "will be thrown away";
+    DOOMED = "will be discarded";
+    MAYBE_DOOMED = "may be discarded";
 
     // The stage, in words and for screen readers
     holds_shards(shards) = ", holds shards {shards}";
@@ -194,7 +195,7 @@ texts! {
     spoken_cut_one_way(from, to) = "cut from {from} to {to} only; press to heal";
     OUT_OF_SIGHT = "out of sight";
     spoken_out_of_sight(node) = "Node {node}, out of sight";
-    never_written(key) = "{key} was never written here";
+    no_value(key) = "{key} has no value here";
     is_value(key, value) = "{key} is {value}";
     several_values(count) = "{count} values";
     has_values(key, count, values) = "{key} has {count} values: {values}";

@@ -17,13 +17,15 @@
 //! As in Akka, whose detector is the best known in use, the window begins with an estimate (the heartbeat's own
 //! interval, a quarter of it as deviation), σ has a least value (here a tenth of the interval: a perfectly regular
 //! network would make the smallest delay infinitely surprising), and a silence that had made the node suspected is
-//! not taken as a sample, or one outage would blind the detector to the next.
+//! not taken as a sample, or one outage would blind the detector to the next. Unlike in Akka, neither is an interval
+//! below that least value: it comes from heartbeats that queued up while this node was paused.
 
 use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 
 use netsplit_sim::frame::TableView;
 use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::time::{Span, Time};
 
 /// Intervals kept for each node. The paper kept 1,000, but with fast heartbeats 100 adapt sooner.
@@ -42,6 +44,8 @@ pub struct Detector {
     heartbeat: Span,
     watched: Vec<Watched>,
     looked: Time,
+    /// Shorter intervals are not taken as samples.
+    shortest: Span,
 }
 
 /// What is known of one node's heartbeats.
@@ -63,17 +67,19 @@ struct Window {
 #[watched]
 impl Detector {
     /// All nodes count as just heard.
-    pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time) -> Self {
+    pub fn new(nodes: u16, rule: Rule, heartbeat: Span, now: Time, revision: Revision) -> Self {
         let watched = Watched { last: now, window: Window::estimate(heartbeat), suspected: false };
-        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], looked: now }
+        let shortest = Span(if revision.has(Fix::DetectorIgnoresBacklog) { heartbeat.0 / 10 } else { 0 });
+        Self { rule, heartbeat, watched: vec![watched; usize::from(nodes)], looked: now, shortest }
     }
 
     /// Records a heartbeat; `true` if the node was suspected until now.
     pub fn heard(&mut self, node: NodeId, now: Time) -> bool {
         let watched = &mut self.watched[node.index()];
         let suspected = std::mem::take(&mut watched.suspected);
-        if !suspected {
-            watched.window.push(now.since(watched.last));
+        let interval = now.since(watched.last);
+        if !suspected && interval >= self.shortest {
+            watched.window.push(interval);
         }
         watched.last = now;
         suspected

@@ -198,6 +198,10 @@ pub(super) fn about() -> About {
             ("Confirmed", "The sender knows of no newer primary."),
             ("Hello", "A backup with an empty disk asks for the log."),
             ("StandDown", "Somebody made the sender primary by hand, so the receiver steps down."),
+            (
+                "NoPrimary",
+                "A heartbeat from a backup that has lost its primary. An election starts once a majority says so.",
+            ),
         ]),
         timers: kinds(&[
             ("Resend", "Send entries again to backups that lag behind."),
@@ -216,8 +220,8 @@ pub(super) fn about() -> About {
             ("stepped down", "It heard of another primary, or was told to step down."),
             ("refused an old epoch", "A message came from a primary that has been replaced."),
             (
-                "threw away unshipped entries",
-                "Its log had entries that the new primary never got. If any of them were acknowledged, those writes are lost.",
+                "discarded entries",
+                "Its log had entries that the primary doesn’t have. An acknowledged write is lost if no other node has it.",
             ),
             ("caught up", "It had fallen behind or was down, and now has the whole log again."),
             ("took a snapshot", "The entries that it lacked are gone, so it was sent the whole state."),

@@ -24,17 +24,25 @@ pub(super) fn why<F: Flaws>(
     let fit = |one: &PrimaryBackup<F>, node: &PrimaryBackup<F>| {
         if node.me == one.me { !one.disk.resigned.get() } else { hears(one, node) && node.would_lead() }
     };
-    // The node that it leaves the lead to: the primary of the newest epoch it hears of, or else the lowest-numbered
-    // node.
-    let turn = |one: &PrimaryBackup<F>| {
+    // The primary of the newest epoch that it hears of, if it hears that primary too.
+    let followed = |one: &PrimaryBackup<F>| {
         let known = working().filter(|node| node.me == one.me || hears(one, node));
         let newest = known.map(|node| node.disk.epoch.get()).max().unwrap_or_default().node;
         let led = one.settings.epochs && newest != one.me;
-        let primary = working().find(|node| led && node.me == newest && fit(one, node));
-        primary.or_else(|| working().find(|node| fit(one, node))).map(|node| node.me)
+        working().find(|node| led && node.me == newest && fit(one, node))
+    };
+    // The node that it leaves the lead to.
+    let turn = |one: &PrimaryBackup<F>| {
+        followed(one).or_else(|| working().find(|node| fit(one, node))).map(|node| node.me)
+    };
+    let others_agree = |one: &PrimaryBackup<F>| {
+        let heard = working().filter(|other| other.me != one.me && hears(one, other));
+        let agreeing = heard.filter(|other| other.role == Role::Backup && followed(other).is_none());
+        !one.failover_needs_majority() || agreeing.count() as u32 + 1 >= one.majority()
     };
     let stands = |node: &PrimaryBackup<F>| {
-        node.role == Role::Candidate || node.settings.automatic && turn(node) == Some(node.me)
+        node.role == Role::Candidate
+            || node.settings.automatic && turn(node) == Some(node.me) && others_agree(node)
     };
     let mut backups = working().filter(|node| node.role != Role::Primary);
     if let Some(next) = backups.find(|node| stands(node) && wins(node)) {
@@ -49,6 +57,10 @@ pub(super) fn why<F: Flaws>(
         let (reached, needed) = (reached(best) as u32 + 1, best.majority());
         return Some(Leaderless::NoMajority { reached, needed, members: best.nodes.into() });
     }
+    // A node whose turn it is may still be waiting for another, which follows a primary that only it can hear.
+    let follows_another = || working().find(|node| hears(best, node) && followed(node).is_some());
     let other = turn(best).filter(|_| best.settings.automatic);
+    let other =
+        other.map(|other| follows_another().filter(|_| other == best.me).map_or(other, |node| node.me));
     Some(other.map_or(Leaderless::ByHand, |other| Leaderless::Yields(best.me, other)))
 }

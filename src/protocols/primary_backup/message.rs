@@ -7,6 +7,7 @@ use netsplit_sim::protocol::{Label, Request};
 
 use super::disk::{Entry, Epoch, Snapshot};
 
+/// The order of the variants is part of the run hash: new ones go last.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Append(Append),
@@ -73,6 +74,12 @@ pub enum Message {
     Hello,
     /// Without epochs: a person made the sender primary, so the receiver is none.
     StandDown,
+    /// The heartbeat of a backup that has lost the primary of this epoch.
+    NoPrimary {
+        epoch: Epoch,
+        /// Whether it would lead if it had to.
+        stands: bool,
+    },
 }
 
 /// Entries of a log.
@@ -138,6 +145,7 @@ pub(super) fn label(message: &Message) -> Label {
         Message::Confirmed { .. } => plain(10),
         Message::Hello => plain(11),
         Message::StandDown => plain(12),
+        Message::NoPrimary { .. } => plain(13),
     }
 }
 

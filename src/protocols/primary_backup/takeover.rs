@@ -5,6 +5,7 @@ use netsplit_watch_macro::watched;
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::ordered::OrderedMap;
 use netsplit_sim::protocol::{Context, Request, TimerId};
+use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Span;
 
 use super::about::note;
@@ -63,7 +64,7 @@ impl<F: Flaws> PrimaryBackup<F> {
     /// Starts or stops sending heartbeats and listening for them.
     pub(super) fn begin_heartbeats(&mut self, context: &mut Context<'_, Self>) {
         let (rule, heartbeat) = (self.settings.rule, self.settings.heartbeat);
-        self.detector = Detector::new(self.nodes, rule, heartbeat, context.clock());
+        self.detector = Detector::new(self.nodes, rule, heartbeat, context.clock(), self.revision);
         if let Some(timer) = self.heartbeat_timer.take() {
             context.cancel_timer(timer);
         }
@@ -75,13 +76,13 @@ impl<F: Flaws> PrimaryBackup<F> {
     /// Sends a heartbeat to everybody, and checks whose is late.
     pub(super) fn beat(&mut self, context: &mut Context<'_, Self>) {
         self.heartbeat_timer = Some(context.set_timer(self.settings.heartbeat, Timer::Heartbeat));
-        self.to_all(&self.heartbeat(), context);
         let now = context.clock();
         for node in self.others() {
             if self.detector.look(node, now) {
                 context.note(note::SUSPECTS);
             }
         }
+        self.to_all(&self.heartbeat(), context);
         self.consider(context);
     }
 
@@ -94,6 +95,9 @@ impl<F: Flaws> PrimaryBackup<F> {
     }
 
     fn heartbeat(&self) -> Message {
+        if self.failover_needs_majority() && self.has_lost_primary() {
+            return Message::NoPrimary { epoch: self.disk.epoch.get(), stands: self.would_lead() };
+        }
         Message::Heartbeat {
             epoch: self.disk.epoch.get(),
             leads: self.role == Role::Primary,
@@ -106,12 +110,43 @@ impl<F: Flaws> PrimaryBackup<F> {
 
     pub(super) fn on_heartbeat(&mut self, from: NodeId, stands: bool, context: &mut Context<'_, Self>) {
         self.stands[from.index()] = stands;
+        self.lost_primary[from.index()] = None;
         if self.detector.heard(from, context.clock()) {
             context.note(note::TRUSTS);
         }
         if self.settings.automatic && !self.settings.epochs {
             self.consider(context);
         }
+    }
+
+    pub(super) fn on_no_primary(
+        &mut self,
+        from: NodeId,
+        epoch: Epoch,
+        stands: bool,
+        context: &mut Context<'_, Self>,
+    ) {
+        self.on_heartbeat(from, stands, context);
+        self.lost_primary[from.index()] = Some(epoch);
+        self.on_newer(epoch, context);
+        self.consider(context);
+    }
+
+    pub(super) fn failover_needs_majority(&self) -> bool {
+        self.settings.epochs && self.revision.has(Fix::FailoverNeedsMajority)
+    }
+
+    /// Whether it is a backup whose primary is suspected, or has given up leading.
+    fn has_lost_primary(&self) -> bool {
+        self.role == Role::Backup && (self.leader() == self.me || !self.is_fit(self.leader()))
+    }
+
+    /// Whether enough other nodes have lost the primary too. A report counts only while its sender is still heard.
+    fn others_agree(&self) -> bool {
+        let epoch = Some(self.disk.epoch.get());
+        let agrees =
+            |node: &NodeId| self.lost_primary[node.index()] == epoch && !self.detector.suspects(*node);
+        !self.failover_needs_majority() || self.others().filter(agrees).count() as u32 + 1 >= self.majority()
     }
 
     fn is_fit(&self, node: NodeId) -> bool {
@@ -130,8 +165,7 @@ impl<F: Flaws> PrimaryBackup<F> {
     fn consider(&mut self, context: &mut Context<'_, Self>) {
         let Some(fittest) = self.fittest().filter(|_| self.settings.automatic) else { return };
         if self.settings.epochs {
-            let abandoned = self.leader() == self.me || !self.is_fit(self.leader());
-            if self.role == Role::Backup && abandoned && fittest == self.me {
+            if self.has_lost_primary() && fittest == self.me && self.others_agree() {
                 let heard = self.detector.heard_since(self.leader(), self.following.since);
                 self.stand(if heard { texts::NEEDS_VOTES } else { texts::NO_HEARTBEAT_YET }, context);
             }

@@ -65,6 +65,8 @@ impl Window<'_> {
 
     fn noted(&self, node: &str, what: &str) -> Option<f64> {
         let node = self.session.find(node)?.node()?;
+        // Scenes and assignments may still use this note's former name.
+        let what = if what == "threw-away-unshipped-entries" { "discarded-entries" } else { what };
         let notes = &self.session.about().notes;
         let note = notes.iter().position(|note| note.name.replace(' ', "-") == what)?;
         let is_it = |kind| matches!(kind, EventKind::Noted { node: of, note: noted } if of == node && usize::from(noted) == note);

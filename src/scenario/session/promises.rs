@@ -53,8 +53,17 @@ impl Session {
             .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
     }
 
-    /// By checker: whether it is promised now, and on what terms.
+    /// By checker: whether it is promised in this run, given its settings and its faults so far, and on what terms.
     pub fn terms(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
+        let (of_settings, ended) = (self.terms_of_settings(), self.ended_by_faults(&self.contract()));
+        move |checker| match (of_settings(checker), ended.iter().find(|(one, _)| one.checker() == checker)) {
+            ((true, _), Some((_, why))) => (false, *why),
+            (terms, _) => terms,
+        }
+    }
+
+    /// Like [`Session::terms`], whatever the faults.
+    pub fn terms_of_settings(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
         let (contract, ended) = self.contract_and_terms();
         move |checker| {
             if contract.overwrites && checker == Promise::NoLostWrites.checker() {

@@ -121,7 +121,7 @@ texts! {
     DIVERGED_MEANS = "Keys on which the copies of running nodes differ now";
     SIBLINGS = "Keys with siblings";
     SIBLINGS_MEANS = "Keys with several values in some running node's copy, because no write has replaced them all yet";
-    THROWN_AWAY = "Acknowledged, then thrown away";
+    THROWN_AWAY = "Acknowledged, then lost";
     THROWN_AWAY_MEANS = "Acknowledged writes that are gone for good: no copy is left to bring them back";
     OVERWRITTEN = "Overwritten unseen";
     OVERWRITTEN_MEANS = "Acknowledged writes replaced by a write that had not seen them";

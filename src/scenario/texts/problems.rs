@@ -44,6 +44,7 @@ texts! {
     MILLISECONDS_OR_NONE = "milliseconds (0 or more)";
     A_PARAMETER = "a whole number, text in quotes, or milliseconds if the name has _ms";
     HASH = "16 hexadecimal digits";
+    a_revision(newest) = "1 to {newest} (a higher revision needs a newer version of Netsplit)";
     only_version(version) = "{version}, the only version that this build knows,";
     at_most(most) = "at most {most}";
     at_least(least) = "at least {least}";

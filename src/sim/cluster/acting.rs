@@ -47,6 +47,7 @@ impl Cluster {
             Action::Wipe(node) => {
                 self.crash(*node, true, cause);
                 self.state.replicas.wipe(*node);
+                self.ledger.wipes.push((*node, cause));
                 self.touch(*node);
                 self.look_for_losses(*node, cause, How::Wiped);
             }

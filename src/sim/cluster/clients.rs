@@ -12,6 +12,7 @@ use crate::history::{Call, History, Many, Operation, Outcome, Query, QueryId, Va
 use crate::ids::{ClientId, Endpoint, EventId, NodeId, OpId, Value, Version};
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
+use crate::revision::Fix;
 use crate::setup::Pace;
 use crate::sorting::InOrder;
 use crate::time::Span;
@@ -227,11 +228,12 @@ impl Cluster {
         let Operation { client: id, call, .. } = self.history.operations[op.index()];
         let nodes = self.state.nodes.len() as u16;
         let client = &mut self.state.clients[id.index()];
-        client.doubt_leader(call);
-        let Some(waiting) = client.waiting.iter_mut().find(|waiting| waiting.op == op) else { return };
-        if waiting.attempt != attempt {
-            return;
+        let unanswered = client.waiting.iter().position(|one| one.op == op && one.attempt == attempt);
+        if unanswered.is_some() || !self.revision.has(Fix::ClientKeepsLeader) {
+            client.doubt_leader(call);
         }
+        let Some(unanswered) = unanswered else { return };
+        let waiting = &mut client.waiting[unanswered];
         client.routes.remove(&call.key());
         client.restraint.timed_out(&client.setup, self.state.now);
         if attempt < client.setup.retries && client.restraint.affords_another(&client.setup) {
@@ -252,6 +254,8 @@ impl Cluster {
         // A late answer may have come during the backoff.
         let Some(waiting) = client.waiting.iter().find(|waiting| waiting.op == op) else { return };
         let (node, attempt, timeout) = (waiting.node, waiting.attempt, client.setup.timeout);
+        let is_read = matches!(self.history.operations[op.index()].call, Call::Read { .. });
+        self.state.retried_writes += u32::from(!is_read);
         self.ask_again(op, node);
         self.state.queue.push(self.state.now + timeout, Due::Timeout { op, attempt });
     }

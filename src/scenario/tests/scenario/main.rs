@@ -1,6 +1,7 @@
 //! The scenario crate from outside: texts, links, sessions and measures.
 
 mod acting;
+mod explanations;
 mod faults;
 mod generate;
 mod holding;

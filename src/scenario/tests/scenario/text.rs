@@ -52,6 +52,7 @@ fn the_short_form_is_short() {
         text::write(&Scenario::default()),
         "\
 version = 1
+revision = 2
 
 [protocol]
 name = \"primary-backup\"

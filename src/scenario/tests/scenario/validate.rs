@@ -19,7 +19,7 @@ fn too_many_nodes_get_one_sentence() {
         assert_eq!(sentences(&scenario), std::slice::from_ref(&sentence));
         let problems = text::parse(&text::write(&scenario)).expect_err("too many");
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        assert_eq!(problems, [format!("line 6: {sentence}")]);
+        assert_eq!(problems, [format!("line 7: {sentence}")]);
     }
 }
 

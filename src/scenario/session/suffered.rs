@@ -1,0 +1,68 @@
+//! Which faults of this run go beyond what the protocol's contract tolerates.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::nodes::Nodes;
+use netsplit_sim::protocol::{Contract, Fault, Promise, Survives, Tolerance};
+
+use super::Session;
+use crate::texts;
+
+impl Session {
+    /// Each guarantee that a fault so far has ended, with the reason.
+    pub(super) fn ended_by_faults(&self, contract: &Contract) -> Vec<(Promise, &'static str)> {
+        let mut ended = Vec::new();
+        for &Tolerance { fault, survives, .. } in &contract.tolerances {
+            let (tolerated, why) = match (survives, fault) {
+                (Survives::Any, _) => continue,
+                (Survives::Nodes(most), Fault::Wipe) => (most, texts::TOO_MANY_WIPES),
+                (Survives::Nodes(most), Fault::Lie) => (most, texts::TOO_MANY_LIARS),
+                (Survives::None, Fault::Wipe) => (0, texts::AFTER_A_WIPE),
+                (Survives::None, Fault::Lie) => (0, texts::AFTER_A_LIE),
+                (Survives::None, Fault::ClockSkew) => (0, texts::AFTER_SKEW),
+                (Survives::None, Fault::ClockDrift) => (0, texts::AFTER_DRIFT),
+                (Survives::None, Fault::Retry) => (0, texts::AFTER_A_RETRY),
+                _ => unreachable!("no contract limits {}, so it isn't counted", fault.id()),
+            };
+            if self.affected_by(fault) > u32::from(tolerated) {
+                let affected = contract.promises.iter().filter(|promise| endangers(fault, **promise));
+                ended.extend(affected.map(|promise| (*promise, why)));
+            }
+        }
+        ended
+    }
+
+    /// How many nodes have suffered a fault so far. For retries, how many writes were retried.
+    fn affected_by(&self, fault: Fault) -> u32 {
+        if fault == Fault::Retry {
+            return self.play.cluster.retried_writes();
+        }
+        let built = &self.play.built;
+        let first_clocks = (0..)
+            .zip(&built.setup.nodes)
+            .map(|(id, node)| Action::SetClock(NodeId(id), node.clock_skew_ns, node.clock_drift_ppm));
+        let mut nodes = Nodes::default();
+        let mut count = |action: &Action| {
+            let node = match (fault, action) {
+                (Fault::Wipe, Action::Wipe(node)) | (Fault::Lie, Action::Lie(node, Some(_))) => node,
+                (Fault::ClockSkew, Action::SetClock(node, ahead_ns, _)) if *ahead_ns != 0 => node,
+                (Fault::ClockDrift, Action::SetClock(node, _, drift_ppm)) if *drift_ppm != 0 => node,
+                _ => return,
+            };
+            nodes.insert(*node);
+        };
+        first_clocks.for_each(|action| count(&action));
+        built.script[..self.play.applied].iter().for_each(|timed| count(&timed.action));
+        nodes.count()
+    }
+}
+
+/// Wrong clocks and retries can put writes in the wrong order, but every replica still picks the same order. Wrong clocks
+/// lose writes only under last-write-wins, which never guarantees to keep them.
+fn endangers(fault: Fault, promise: Promise) -> bool {
+    !matches!(
+        (fault, promise),
+        (Fault::ClockSkew | Fault::ClockDrift, Promise::Converges | Promise::NoLostWrites)
+            | (Fault::Retry, Promise::Converges)
+    )
+}

@@ -1,0 +1,34 @@
+//! Bug fixes that change how runs unfold. A link must replay exactly as it did when it was shared, so each scenario
+//! says which fixes apply to it.
+//!
+//! [`Fix`] lists every place where the simulator branches on the revision. To add one, add a variant, give it the next
+//! revision in [`Revision::has`], and raise [`Revision::CURRENT`].
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Revision(pub u8);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fix {
+    /// Primary/backup with automatic failover and epochs: a backup starts an election only once a majority has lost the
+    /// primary. Without this fix, one node's suspicion is enough to depose a healthy primary.
+    FailoverNeedsMajority,
+    /// A client forgets the leader only when a request times out. Without this fix, it forgets the leader one timeout
+    /// after every request, even an answered one.
+    ClientKeepsLeader,
+    /// The phi accrual detector learns nothing from heartbeats that queued up while its node was paused. Without this fix,
+    /// it expects them all to come that fast, and suspects healthy nodes from then on.
+    DetectorIgnoresBacklog,
+}
+
+impl Revision {
+    /// The revision of links and saved runs that don't name one.
+    pub const FIRST: Self = Self(1);
+    pub const CURRENT: Self = Self(2);
+
+    pub fn has(self, fix: Fix) -> bool {
+        let since = match fix {
+            Fix::FailoverNeedsMajority | Fix::ClientKeepsLeader | Fix::DetectorIgnoresBacklog => Self(2),
+        };
+        self >= since
+    }
+}
