@@ -24,14 +24,13 @@ pub(crate) fn Lamps(LampsProps { live, brief }: &LampsProps) -> Html {
     let lab = &mut *live.write();
     let (lamps, gone) = (lab.lamps(), lab.gone());
     let session = &lab.run().session;
-    let has_overwritten = !gone[1].is_empty();
     let shown = |lamp: &&Lamp| !brief || lamp.name == FIRST_LAMP || lamp.state == "broken";
     let others = lamps.iter().filter(|lamp| !shown(lamp) && lamp.state == "holds").count();
     html! {
         <>
             <ul class="lamps" aria-label={texts::VERDICTS}>{ for lamps.iter().filter(shown).map(|lamp| {
                 let gone = (lamp.name == FIRST_LAMP).then_some(()).and_then(|()| self::gone(&gone, lamp.open, session, live));
-                self::lamp(lamp, gone, lamp.name == FIRST_LAMP && has_overwritten, live)
+                self::lamp(lamp, gone, live)
             }) }</ul>
             if *brief {
                 <p class="small">{ texts::others_hold(others) }
@@ -78,10 +77,8 @@ fn gone(
     })
 }
 
-fn lamp(lamp: &Lamp, gone: Option<Html>, has_overwritten: bool, live: &Live) -> Html {
-    // A green light would hide that acknowledged writes were overwritten.
-    let is_qualified = has_overwritten && lamp.state == "holds";
-    let look = if is_qualified { "qualified" } else { lamp.state };
+fn lamp(lamp: &Lamp, gone: Option<Html>, live: &Live) -> Html {
+    let (look, state) = lamp.look();
     let name = lamp.name;
     let toggle = live.press(move |lab| lab.unfold_verdict(name));
     let id = format!("witness-{name}");
@@ -91,7 +88,7 @@ fn lamp(lamp: &Lamp, gone: Option<Html>, has_overwritten: bool, live: &Live) -> 
             <button type="button" onclick={toggle} aria-expanded={lamp.open.to_string()} aria-controls={id.clone()}>
                 { bulb(look) }
                 <span class="title">{ lamp.title }</span>
-                <span class="state">{ if is_qualified { texts::BUT_OVERWRITTEN } else { lamp.state } }</span>
+                <span class="state">{ state }</span>
             </button>
             if lamp.open || lamp.state == "broken" || gone.is_some() {
                 <div class="witness" {id}>

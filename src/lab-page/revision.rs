@@ -1,14 +1,14 @@
 //! The offer to rerun an old link with the bug fixes made since.
 
-use crate::fields::link;
+use crate::fields::press;
 use crate::prelude::*;
 
 pub(crate) fn offer(lab: &Lab, live: &Live) -> Html {
     html! {
         if lab.offers_fixes() {
-            <p class="small">
+            <p class="small old-revision">
                 { texts::OLD_REVISION }{ " " }
-                { link("rerun-with-fixes", texts::RERUN_WITH_FIXES, live.to(To::Each).press(Lab::rerun_with_fixes)) }
+                { press("rerun-with-fixes", texts::RERUN_WITH_FIXES, live.to(To::Each).press(Lab::rerun_with_fixes)) }
             </p>
         }
     }

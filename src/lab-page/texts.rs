@@ -151,7 +151,6 @@ texts! {
     others_hold(count) = "{count} other verdicts hold. ";
     SEE_ALL = "See all";
     ACKNOWLEDGED_WRITE = "acknowledged write";
-    BUT_OVERWRITTEN = "but some overwritten";
     OLD_REVISION = "This run predates some bug fixes in the simulator, and replays exactly as it did then.";
     RERUN_WITH_FIXES = "Rerun with the fixes";
     GO_TO_THAT_MOMENT = "go to that moment";

@@ -21,7 +21,9 @@ pub struct Lamp {
     pub explanation: &'static str,
     /// `holds`, `broken` or `unknown`.
     pub state: &'static str,
-    /// Whether the protocol promises it with its current parameters.
+    /// Whether it holds although acknowledged writes were overwritten, which a green light would hide.
+    pub is_qualified: bool,
+    /// Whether the protocol promises it in this run.
     pub promised: bool,
     /// The same in words, and what ends the promise.
     pub terms: &'static str,
@@ -32,9 +34,17 @@ pub struct Lamp {
     pub open: bool,
 }
 
+impl Lamp {
+    /// Its class in style sheets, and its state in words.
+    pub fn look(&self) -> (&'static str, &'static str) {
+        if self.is_qualified { ("qualified", texts::BUT_OVERWRITTEN) } else { (self.state, self.state) }
+    }
+}
+
 /// All verdicts. `open` is the one whose witness is shown.
 pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<Lamp> {
     let terms = session.terms();
+    let has_overwritten = !session.fates().overwritten.is_empty();
     let lamp = |(name, verdict): &(&'static str, Verdict)| {
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == *name)?;
         let (promised, terms) = terms(name);
@@ -44,6 +54,7 @@ pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<La
             title: checker.title,
             explanation: checker.explanation,
             state: verdict.name(),
+            is_qualified: has_overwritten && *name == "no-lost-writes" && matches!(verdict, Verdict::Holds),
             promised,
             terms,
             sentence: verdict.sentence().to_owned(),
@@ -226,6 +237,22 @@ mod tests {
         let since = since("moved n3".to_owned(), "1.2 s".to_owned(), &before, &after);
         assert_eq!(since.rows[0], ("writes", "9.00 ms".to_owned(), "24.0 ms".to_owned(), Trend::Worse));
         assert_eq!(since.rows[1].3, Trend::Same);
+    }
+
+    #[test]
+    fn overwritten_writes_take_the_green_from_no_lost_writes() {
+        let scenario = r#"protocol = { name = "quorum", r = 1, w = 1 }
+            nodes = [{ name = "n1" }, { name = "n2", x_km = 9000 }]
+            clients = [{ name = "c1" }, { name = "c2", x_km = 9000 }]"#;
+        let mut session =
+            Session::new(netsplit_scenario::text::parse(scenario).expect("a scenario")).expect("valid");
+        let mut look = |at: Time| {
+            session.advance(at, u64::MAX);
+            let lamp = lamps(&mut session, None).into_iter().find(|lamp| lamp.name == "no-lost-writes");
+            lamp.map(|lamp| (lamp.state, lamp.look().0))
+        };
+        assert_eq!(look(Time::ZERO), Some(("holds", "holds")));
+        assert_eq!(look(Time(5_000_000_000)), Some(("holds", "qualified")));
     }
 
     #[test]

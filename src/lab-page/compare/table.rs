@@ -29,6 +29,7 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <div class="compare-panel">
             { gist(&table, &titles) }
+            if lab.is_calm() { { crate::revision::offer(&lab, live) } }
             <Sentences live={live.clone()} />
             { offered(&table.presets, table.differs.is_empty(), changes, live) }
             if !is_long { { differs(&table.differs) } }
@@ -110,16 +111,16 @@ fn way(trend: Trend) -> &'static str {
 }
 
 fn verdicts(rows: &[VerdictRow]) -> Html {
-    let state = |state: &'static str| {
-        html! { <td class={classes!("compare-state", state)}>{ bulb(state) }<span>{ state }</span></td> }
+    let state = |(look, state): (&'static str, &'static str)| {
+        html! { <td class={classes!("compare-state", look)}>{ bulb(look) }<span>{ state }</span></td> }
     };
     let row = |row: &VerdictRow| {
         let (class, [a, b]) = (way(row.trend), &row.lamps);
         html! {
             <tr data-compare-verdict={a.name} data-a={a.state} data-b={b.state}>
                 <th scope="row" title={a.explanation}>{ a.title }</th>
-                { state(a.state) }
-                { state(b.state) }
+                { state(a.look()) }
+                { state(b.look()) }
                 <td {class}>{ row.word }</td>
             </tr>
         }

@@ -66,6 +66,7 @@ texts! {
     SINCE_AVAILABLE = "available";
     SINCE_ANSWERED = "answered";
     SINCE_STALE = "stale reads";
+    BUT_OVERWRITTEN = "but some overwritten";
     JUST_NOW = "Just now: ";
     ago(time) = "{time} ago: ";
 
