@@ -38,8 +38,8 @@
 //!
 //! When fewer than W (or R) answer in time, the coordinator has to choose. It may *refuse*: a write's outcome is then
 //! **unknown**, as some replicas may have it, and it says so; a read has no effect and is refused outright. Or it may
-//! *accept* what it could reach: available, and no longer consistent. This is the choice of the CAP theorem, and each
-//! node can be given its own.
+//! *accept* what it could reach: that keeps it available, but read and write quorums no longer overlap. Neither choice
+//! makes it linearizable. Each node can be given its own.
 //!
 //! **Repeated requests.** A coordinator remembers the writes that it began, so one that reaches it twice stays one
 //! write. A client that asks another node makes a second write of the same value. With timestamps that may come back
