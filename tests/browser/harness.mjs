@@ -120,7 +120,7 @@ export async function closePage(page) {
   const { again } = records.get(page);
   if (!again) return page.context().close();
   await page.mouse.move(0, 0);
-  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
   await page.goto('about:blank');
   again.push(page);
 }
