@@ -438,7 +438,7 @@ Examples:
   netsplit run 'https://…/#/lab/3.abc…'      a run that was shared
 
 Exit code 1: a verdict is as in --fail-on, or a shared run came out differently.
-  --fail-on promised   a guarantee is broken, within the faults it allows
+  --fail-on promised   the protocol violates one of its own guarantees
   --fail-on broken     anything is broken, promised or not
   --fail-on unknown    anything is broken or unknown
 {}",

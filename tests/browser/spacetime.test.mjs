@@ -57,8 +57,6 @@ const told = async (page, name) => Number(await page.locator('#spacetime').getAt
 
 async function open(view, options, ms = 10_000) {
   const page = await openLab(site.browser, site.url, CLUSTER, options);
-  // The notice that the replay is verified would lie over the tabs on a phone.
-  await page.locator('.notice button').first().click();
   await playUntil(page, ms);
   await control(page, `dock-${view}`).click();
   await page.locator(view === 'spacetime' ? '#spacetime canvas' : '#operations svg').waitFor();

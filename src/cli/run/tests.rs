@@ -37,6 +37,11 @@ fn a_test_can_fail_on_a_promise_or_on_one_verdict() {
     assert_eq!(codes("late.toml"), [1, 1, 0, 0]);
     assert_eq!(codes("forced.toml"), [1, 1, 0, 1]);
     assert_eq!(codes("wiped.toml"), [1, 1, 0, 1]);
+    let is_promised = |until: &str| {
+        let reply = perform(&["run", "wiped.toml", "--json", "--until", until].map(str::to_owned), &read);
+        serde_json::from_str::<Value>(&reply.out).expect("JSON")["verdicts"][0]["promised"].as_bool()
+    };
+    assert_eq!([is_promised("900ms"), is_promised("3s")], [Some(true), Some(false)]);
 }
 
 #[test]

@@ -17,8 +17,10 @@
 //! As in Akka, whose detector is the best known in use, the window begins with an estimate (the heartbeat's own
 //! interval, a quarter of it as deviation), σ has a least value (here a tenth of the interval: a perfectly regular
 //! network would make the smallest delay infinitely surprising), and a silence that had made the node suspected is
-//! not taken as a sample, or one outage would blind the detector to the next. Unlike in Akka, neither is an interval
-//! below that least value: it comes from heartbeats that queued up while this node was paused.
+//! not taken as a sample, or one outage would blind the detector to the next.
+//!
+//! This detector also skips intervals below that least value, because they come from heartbeats that queued up while its
+//! node was paused.
 
 use netsplit_watch_macro::watched;
 use std::collections::VecDeque;

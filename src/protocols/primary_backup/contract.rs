@@ -140,8 +140,8 @@ fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
         Fault::Cut => (
             Survives::Any,
             "A side with a majority keeps its primary or elects a new one. The other side can't write, and its primary \
-             steps down once it hears of the new one. A primary that a majority still hears is never replaced. If \
-             links are cut so that there are no clear sides, every client may have to wait.",
+             steps down once it hears of the new one. If links are cut so that there are no clear sides, \
+             every client may have to wait.",
         ),
         Fault::OneWayCut => (
             Survives::Any,
