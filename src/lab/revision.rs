@@ -3,7 +3,8 @@
 use netsplit_scenario::model::{Revision, Scenario};
 
 use crate::run::Run;
-use crate::state::Lab;
+use crate::state::{Lab, Tone};
+use crate::texts;
 
 impl Lab {
     /// Not in an assignment, because submissions are graded at the assignment's revision.
@@ -15,6 +16,9 @@ impl Lab {
     /// Replays the same scenario under the current revision. Undo brings the old run back.
     pub fn rerun_with_fixes(&mut self) {
         self.group += 1;
-        self.edit_from_start(Scenario { revision: Revision::CURRENT, ..self.run.session.scenario().clone() });
+        let scenario = Scenario { revision: Revision::CURRENT, ..self.run.session.scenario().clone() };
+        if self.edit_from_start(scenario) {
+            self.notice(Tone::Plain, texts::WHAT_WAS_FIXED);
+        }
     }
 }

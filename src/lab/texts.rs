@@ -100,6 +100,8 @@ texts! {
 
     // Links that are opened
     link_unreadable(problem) = "This link can’t be opened: {problem}. You still see the run that was here before.";
+    WHAT_WAS_FIXED = "Rerun with three simulator bugs fixed: one node could depose a healthy primary, clients forgot the leader too \
+        early, and phi accrual raised false alarms after a pause. Undo brings back the old run.";
     other_run(there, expected, hash) = "This run differs from the one that was shared. That one had the hash {expected} at {there}; \
         here the same scenario gives {hash}. The link was made by another version of Netsplit or by a program, and the two runs \
         diverge before {there}. You are seeing the same nodes, faults and workload, played by your version. To see the original, open \

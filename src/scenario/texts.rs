@@ -235,11 +235,11 @@ texts! {
     each_applied_on_some(nodes) = "Each had been applied on at least one of {nodes}. ";
     overwritten(writes_were) = "{writes_were} overwritten by a concurrent write. Last-write-wins does that by design, so it is counted separately from lost writes.";
     overwritten_unseen(node) = "{node} kept a newer write that had not seen it";
-    discarded(node) = "{node} discarded the last copy";
-    resynced(node, from) = "{node} resynced from {from} and discarded the last copy";
-    resynced_from_wiped(node, from, at) = "{node} discarded the last copy to resync from {from}, whose disk had been wiped at {at}";
-    crashed_before_disk(node) = "{node} crashed before flushing the last copy to disk";
-    disk_wiped(node) = "{node}’s disk was wiped, and it held the last copy";
+    discarded(node) = "{node} discarded the only remaining copy";
+    resynced(node, from) = "{node} resynced from {from} and discarded the only remaining copy";
+    resynced_from_wiped(node, from, at) = "{node} discarded the only remaining copy to resync from {from}, whose disk had been wiped at {at}";
+    crashed_before_disk(node) = "{node} crashed before flushing the only remaining copy to disk";
+    disk_wiped(node) = "{node}’s disk was wiped, and it held the only remaining copy";
     never_stored(node) = "{node}’s acknowledgement arrived, but no disk held the write";
     older_with_newer_timestamp(node) = "{node} kept an older value because its timestamp is newer";
 }

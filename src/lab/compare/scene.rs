@@ -157,10 +157,10 @@ impl Lab {
 fn verdict_rows(a: &[Lamp], b: &[Lamp]) -> Vec<VerdictRow> {
     let row = |a: &Lamp| {
         let b = b.iter().find(|lamp| lamp.name == a.name)?;
-        let (trend, word) = match (a.state, b.state) {
+        let (trend, word) = match (a.look().0, b.look().0) {
             (a, b) if a == b => (Trend::Same, texts::SAME),
-            (_, "broken") => (Trend::Worse, texts::WORSE),
-            ("broken", "holds") => (Trend::Better, texts::BETTER),
+            (_, "broken") | ("holds", "qualified") => (Trend::Worse, texts::WORSE),
+            ("broken" | "qualified", "holds") => (Trend::Better, texts::BETTER),
             _ => (Trend::Same, texts::CANT_TELL),
         };
         Some(VerdictRow { lamps: [a.clone(), b.clone()], trend, word })

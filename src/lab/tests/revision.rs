@@ -34,6 +34,7 @@ fn an_old_link_is_rerun_with_the_fixes_and_undo_brings_it_back() {
     lab.rerun_with_fixes();
     settle(&mut lab);
     assert_eq!((lab.offers_fixes(), lab.run.session.hash()), (false, new_hash));
+    assert!(lab.page.notices.iter().any(|notice| notice.text.contains("bugs fixed")));
     lab.undo();
     settle(&mut lab);
     assert_eq!((lab.offers_fixes(), lab.run.session.hash()), (true, old_hash));

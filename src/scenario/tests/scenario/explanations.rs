@@ -36,7 +36,7 @@ fn a_write_that_every_node_had_is_lost_to_a_wiped_primary() {
         sentence.starts_with("1 of 1 acknowledged write was lost. a, b and c had applied it."),
         "{sentence}"
     );
-    let why = "c discarded the last copy to resync from a, whose disk had been wiped at 2.000 s.";
+    let why = "c discarded the only remaining copy to resync from a, whose disk had been wiped at 2.000 s.";
     assert!(sentence.ends_with(why), "{sentence}");
 }
 
@@ -51,7 +51,7 @@ fn a_write_that_was_never_replicated_is_lost_in_a_failover() {
         ],
     ));
     assert!(sentence.contains("Only a had applied it."), "{sentence}");
-    assert!(sentence.ends_with("a resynced from b and discarded the last copy."), "{sentence}");
+    assert!(sentence.ends_with("a resynced from b and discarded the only remaining copy."), "{sentence}");
 }
 
 #[test]
