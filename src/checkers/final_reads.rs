@@ -1,7 +1,7 @@
 //! Final reads: a test such as Maelstrom's heals the network, waits, and then reads once from every node.
 //!
-//! An ordinary read that misses a write may just be early. A final read has no such excuse, so final reads stand in for the
-//! replicas that a file says nothing about: they must agree (`converges`), and each must reflect every acknowledged update
+//! An ordinary read that misses a write may just be early. A final read can't be. A history doesn't record the replicas' state,
+//! so final reads are checked instead: they must agree (`converges`), and each must reflect every acknowledged update
 //! (`no-lost-writes`).
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -25,7 +25,7 @@ pub fn checkers() -> impl Iterator<Item = &'static Checker> {
     ALL.iter().filter(move |checker| !others.contains(&checker.name))
 }
 
-/// What to check if the user names no model, the strongest first: linearizability, along with what final reads can decide; or, in
+/// The default checkers, strongest first: linearizability, plus the models that final reads can decide; or, in
 /// a history without times, every model that needs none.
 pub fn usual_checkers(observations: &Observations) -> Vec<&'static Checker> {
     if observations.untimed {

@@ -107,3 +107,27 @@ fn code(verdicts: &[Judged]) -> u8 {
         (false, false) => 0,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use crate::tests::{HOLDS, json, with_files};
+
+    #[test]
+    fn the_history_decides_which_models_are_checked_by_default() {
+        let checked = |text: &str| {
+            let reply = with_files(&["check", "h", "--json"], &[("h", text)]);
+            let verdicts = json(&reply)["verdicts"].as_array().expect("a list").clone();
+            let line = |verdict: &Value| format!("{} {}", verdict["name"], verdict["state"]).replace('"', "");
+            (reply.code, verdicts.iter().map(line).collect::<Vec<_>>())
+        };
+        let (code, results) = checked("A: W(x)1\nB: R(x)1");
+        assert_eq!((code, results[0].as_str(), results.len()), (0, "sequential holds", 9));
+        assert_eq!(checked("A: W(x)1 R(x)NIL").0, 1);
+        let timed_out = r#"{"process":2,"f":"read","key":"x","value":null,"out":null,"call":4,"return":5,"ok":null,"final":true}"#;
+        let (code, results) = checked(&format!("{HOLDS}{timed_out}"));
+        assert_eq!(results, ["linearizable holds", "no-lost-writes holds", "converges unknown"]);
+        assert_eq!(code, 0, "the first result decides");
+    }
+}

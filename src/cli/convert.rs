@@ -127,3 +127,16 @@ pub(crate) fn to_text(link: &str, json: bool, read: ReadFile<'_>) -> Result<Repl
     let text = text::write(&shared.scenario);
     Ok(Reply::good(format!("# Shared at {until} ms{hash}.\n{text}")))
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::with_files;
+
+    #[test]
+    fn an_empty_file_is_not_taken_for_a_history() {
+        let reply = with_files(&["run", "new.toml"], &[("new.toml", "\n")]);
+        assert_eq!((reply.code, reply.error.as_str()), (64, "new.toml: This file is empty\n"));
+        let reply = with_files(&["run", "cut.json"], &[("cut.json", "{\"nodes\": [")]);
+        assert!(reply.error.contains("the file ends in the middle of a list"), "{}", reply.error);
+    }
+}

@@ -30,3 +30,28 @@ pub(crate) fn mark(task: &str, files: &[String], read: ReadFile<'_>) -> Result<R
     let out = if marks.is_empty() { String::new() } else { csv(&marks) };
     Ok(Reply { code, out, error })
 }
+
+#[cfg(test)]
+mod tests {
+    use netsplit_experiments::assignment::Assignment;
+    use netsplit_experiments::assignment::token::Token;
+
+    use crate::tests::{netsplit, with_files};
+
+    #[test]
+    fn marking_reports_what_it_cannot_grade_and_continues() {
+        let link = netsplit(&["link", "a.toml"]).out.trim().to_owned();
+        let task = format!("#/task/{}", Assignment::new(link.clone()).code());
+        let export =
+            format!("name,answer\nMina,{}\nJun,I ran out of time\n", Token::new("Mina", &link[..20]));
+        let files = [("class.csv", export.as_str()), ("essay.txt", "Dear lecturer")];
+        let alone = with_files(&["mark", &task, "class.csv"], &files);
+        let jun = "class.csv: line 3 has no token, so it was not graded: “Jun,I ran out of time”\n";
+        assert_eq!((alone.code, alone.error.as_str()), (0, jun));
+        assert!(alone.out.contains("\n\"Mina\","), "{}", alone.out);
+        let all = with_files(&["mark", &task, "essay.txt", "gone.txt", "class.csv"], &files);
+        assert_eq!((all.code, &all.out), (64, &alone.out));
+        let begins: Vec<&str> = all.error.lines().filter_map(|line| line.split(':').next()).collect();
+        assert_eq!(begins, ["essay.txt", "gone.txt", "class.csv"]);
+    }
+}

@@ -84,15 +84,17 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
 /// Whether one of the verdicts is such as `--fail-on` says.
 fn fails(session: &mut Session, on: &str) -> bool {
     let terms = session.terms();
-    session.verdicts().iter().any(|(name, verdict)| {
-        let is_broken = matches!(verdict, Verdict::Broken(_));
-        match on {
-            "broken" => is_broken,
-            "unknown" => !matches!(verdict, Verdict::Holds),
-            "promised" => is_broken && terms(name).0,
-            only => is_broken && *name == only,
-        }
-    })
+    session.verdicts().iter().any(|(name, verdict)| is_failure(on, name, verdict, terms(name).0))
+}
+
+fn is_failure(on: &str, name: &str, verdict: &Verdict, is_promised: bool) -> bool {
+    let is_broken = matches!(verdict, Verdict::Broken(_));
+    match on {
+        "broken" => is_broken,
+        "unknown" => !matches!(verdict, Verdict::Holds),
+        "promised" => is_broken && is_promised,
+        only => is_broken && name == only,
+    }
 }
 
 /// Plays to an instant, and says since when who led. Tells whether the record was full before.

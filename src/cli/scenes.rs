@@ -14,3 +14,34 @@ pub(crate) fn pack(folder: &Path, stage: Stage) -> Result<Reply, String> {
     let warnings = read::warnings(folder).unwrap_or_else(|problems| problems);
     Ok(Reply { error: warnings.iter().map(|warning| format!("warning: {warning}\n")).collect(), ..reply })
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::reply::Reply;
+    use crate::tests::netsplit;
+
+    #[test]
+    fn a_scene_without_a_known_section_is_packed_with_a_warning() {
+        let folder = std::env::temp_dir().join(format!("netsplit-sections-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).expect("a folder");
+        let run = "run = { protocol = { name = \"quorum\" }, nodes = [{ name = \"oslo\" }] }";
+        for (file, fields) in [
+            ("1-start.toml", ""),
+            ("2-right.toml", "card = \"c\"\nsection = \"Scalability\""),
+            ("3-misspelt.toml", "card = \"c\"\nsection = \"Scalabilty\""),
+            ("4-missing.toml", "card = \"c\""),
+        ] {
+            std::fs::write(folder.join(file), format!("title = \"t\"\n{fields}\n{run}\n")).expect("a file");
+        }
+        let replies = ["scenes", "lessons"].map(|command| netsplit(&[command, &folder.to_string_lossy()]));
+        std::fs::remove_dir_all(&folder).expect("it was made");
+        for Reply { code, out, error } in replies {
+            assert!(code == 0 && out.contains("3-misspelt.toml"), "{error}");
+            let [misspelt, missing] = error.lines().collect::<Vec<_>>()[..] else { panic!("{error}") };
+            assert!(misspelt.starts_with("warning: 3-misspelt.toml: line 3: section: "), "{misspelt}");
+            assert!(misspelt.ends_with("did you mean \"Scalability\"?"), "{misspelt}");
+            assert!(missing.starts_with("warning: 4-missing.toml: section: "), "{missing}");
+            assert!(missing.contains("“Other”") && missing.ends_with("found no section"), "{missing}");
+        }
+    }
+}

@@ -33,7 +33,7 @@ action = \"isolate\"
 site = \"n3\"
 ";
 
-const HOLDS: &str = "\
+pub(crate) const HOLDS: &str = "\
 {\"process\":0,\"f\":\"write\",\"key\":\"x\",\"value\":1,\"out\":null,\"call\":0,\"return\":1,\"ok\":true}
 {\"process\":1,\"f\":\"read\",\"key\":\"x\",\"value\":null,\"out\":1,\"call\":2,\"return\":3,\"ok\":true}
 ";
@@ -47,7 +47,7 @@ pub(crate) fn perform(words: &[String], read: ReadFile<'_>) -> Reply {
     Reply { code: reply.code, out: plain(&(printed.take() + &reply.out)), error: plain(&reply.error) }
 }
 
-fn netsplit(words: &[&str]) -> Reply {
+pub(crate) fn netsplit(words: &[&str]) -> Reply {
     let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
     perform(&words, &|name| {
         Ok(match name {
@@ -68,7 +68,7 @@ fn netsplit(words: &[&str]) -> Reply {
     })
 }
 
-fn json(reply: &Reply) -> Value {
+pub(crate) fn json(reply: &Reply) -> Value {
     assert_eq!(reply.error, "");
     serde_json::from_str(&reply.out).expect("JSON")
 }
@@ -523,31 +523,6 @@ fn scenes_are_one_text_for_each_page() {
 }
 
 #[test]
-fn a_scene_without_a_known_section_is_packed_with_a_warning() {
-    let folder = std::env::temp_dir().join(format!("netsplit-sections-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).expect("a folder");
-    let run = "run = { protocol = { name = \"quorum\" }, nodes = [{ name = \"oslo\" }] }";
-    for (file, fields) in [
-        ("1-start.toml", ""),
-        ("2-right.toml", "card = \"c\"\nsection = \"Scalability\""),
-        ("3-misspelt.toml", "card = \"c\"\nsection = \"Scalabilty\""),
-        ("4-missing.toml", "card = \"c\""),
-    ] {
-        std::fs::write(folder.join(file), format!("title = \"t\"\n{fields}\n{run}\n")).expect("a file");
-    }
-    let replies = ["scenes", "lessons"].map(|command| netsplit(&[command, &folder.to_string_lossy()]));
-    std::fs::remove_dir_all(&folder).expect("it was made");
-    for Reply { code, out, error } in replies {
-        assert!(code == 0 && out.contains("3-misspelt.toml"), "{error}");
-        let [misspelt, missing] = error.lines().collect::<Vec<_>>()[..] else { panic!("{error}") };
-        assert!(misspelt.starts_with("warning: 3-misspelt.toml: line 3: section: "), "{misspelt}");
-        assert!(misspelt.ends_with("did you mean \"Scalability\"?"), "{misspelt}");
-        assert!(missing.starts_with("warning: 4-missing.toml: section: "), "{missing}");
-        assert!(missing.contains("“Other”") && missing.ends_with("found no section"), "{missing}");
-    }
-}
-
-#[test]
 fn partitioners_describe_themselves() {
     let report = json(&netsplit(&["partitioners", "--json"]));
     let schemes = report["schemes"].as_array().expect("a list");
@@ -706,19 +681,11 @@ fn names_that_were_mistyped_are_guessed() {
     }
 }
 
-fn with_files(words: &[&str], files: &[(&str, &str)]) -> Reply {
+pub(crate) fn with_files(words: &[&str], files: &[(&str, &str)]) -> Reply {
     let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
     perform(&words, &|name| {
         Ok(files.iter().find(|(file, _)| *file == name).map(|(_, text)| (*text).to_owned()))
     })
-}
-
-#[test]
-fn an_empty_file_is_not_taken_for_a_history() {
-    let reply = with_files(&["run", "new.toml"], &[("new.toml", "\n")]);
-    assert_eq!((reply.code, reply.error.as_str()), (64, "new.toml: This file is empty\n"));
-    let reply = with_files(&["run", "cut.json"], &[("cut.json", "{\"nodes\": [")]);
-    assert!(reply.error.contains("the file ends in the middle of a list"), "{}", reply.error);
 }
 
 #[test]
@@ -728,40 +695,4 @@ fn a_file_in_another_encoding_is_refused_with_the_remedy() {
     let refusal = crate::read_file(file.to_str().expect("a name")).expect_err("it is Latin-1");
     std::fs::remove_file(&file).expect("it was there");
     assert!(refusal.contains("Save it as UTF-8"), "{refusal}");
-}
-
-#[test]
-fn the_history_decides_which_models_are_checked_by_default() {
-    let checked = |text: &str| {
-        let reply = with_files(&["check", "h", "--json"], &[("h", text)]);
-        let verdicts = json(&reply)["verdicts"].as_array().expect("a list").clone();
-        let line = |verdict: &Value| format!("{} {}", verdict["name"], verdict["state"]).replace('"', "");
-        (reply.code, verdicts.iter().map(line).collect::<Vec<_>>())
-    };
-    let (code, results) = checked("A: W(x)1\nB: R(x)1");
-    assert_eq!((code, results[0].as_str(), results.len()), (0, "sequential holds", 9));
-    assert_eq!(checked("A: W(x)1 R(x)NIL").0, 1);
-    let timed_out = r#"{"process":2,"f":"read","key":"x","value":null,"out":null,"call":4,"return":5,"ok":null,"final":true}"#;
-    let (code, results) = checked(&format!("{HOLDS}{timed_out}"));
-    assert_eq!(results, ["linearizable holds", "no-lost-writes holds", "converges unknown"]);
-    assert_eq!(code, 0, "the first result decides");
-}
-
-#[test]
-fn marking_reports_what_it_cannot_grade_and_continues() {
-    use netsplit_experiments::assignment::Assignment;
-    use netsplit_experiments::assignment::token::Token;
-
-    let link = netsplit(&["link", "a.toml"]).out.trim().to_owned();
-    let task = format!("#/task/{}", Assignment::new(link.clone()).code());
-    let export = format!("name,answer\nMina,{}\nJun,I ran out of time\n", Token::new("Mina", &link[..20]));
-    let files = [("class.csv", export.as_str()), ("essay.txt", "Dear lecturer")];
-    let alone = with_files(&["mark", &task, "class.csv"], &files);
-    let jun = "class.csv: line 3 has no token, so it was not graded: “Jun,I ran out of time”\n";
-    assert_eq!((alone.code, alone.error.as_str()), (0, jun));
-    assert!(alone.out.contains("\n\"Mina\","), "{}", alone.out);
-    let all = with_files(&["mark", &task, "essay.txt", "gone.txt", "class.csv"], &files);
-    assert_eq!((all.code, &all.out), (64, &alone.out));
-    let begins: Vec<&str> = all.error.lines().filter_map(|line| line.split(':').next()).collect();
-    assert_eq!(begins, ["essay.txt", "gone.txt", "class.csv"]);
 }

@@ -65,7 +65,7 @@ impl Run {
         !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
     }
 
-    /// What to say about data that the leader lacks: that it will be discarded, or that it may be.
+    /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
     pub fn doom(&self) -> &'static str {
         if self.is_doom_certain() { runs::DOOMED } else { runs::MAYBE_DOOMED }
     }

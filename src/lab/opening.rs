@@ -91,7 +91,7 @@ impl Lab {
             Some(expected) if now == until && expected == hash => return,
             Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),
             Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
-            // In front of a class, only problems are worth a line on the wall.
+            // During a presentation, only problems get a notice.
             None if is_back || self.present.on => return,
             None => (Tone::Plain, texts::no_hash(&here)),
         };

@@ -30,6 +30,8 @@ pub struct Fates {
     pub thrown_away: Vec<Lost>,
     /// Replaced by a write that had not heard of them.
     pub overwritten: Vec<Overwrite>,
+    /// The length of the trace when `acknowledged` was counted.
+    counted_at: usize,
     /// The nodes that had applied each lost write.
     holders: OrderedMap<OpId, Nodes>,
     /// What each write had heard of when it was acknowledged.
@@ -72,7 +74,11 @@ impl Fates {
     /// Takes in what is new. After a rewind start from an empty value.
     pub fn follow(&mut self, machine: &Cluster) {
         let history = machine.history();
-        self.acknowledged = history.operations.iter().filter(|operation| is_acknowledged(operation)).count();
+        // The lab calls this several times a frame, and only a new event can acknowledge a write.
+        if std::mem::replace(&mut self.counted_at, machine.trace().len()) != self.counted_at {
+            self.acknowledged =
+                history.operations.iter().filter(|operation| is_acknowledged(operation)).count();
+        }
         for &Loss { op, node, event, how, certain } in &machine.losses()[self.taken.0..] {
             self.overwritten.retain(|overwrite| overwrite.op != op);
             self.known.insert(op);

@@ -138,7 +138,7 @@ fn names_have_their_colours_and_buttons_their_words() {
     assert!(strip.contains("<button class=\"main\">Go on</button>"), "{strip}");
 }
 
-/// The open entry of the index at an address, what stands below it, and how many terms there are.
+/// The glossary entry that an address opens, the list below it, and the number of terms.
 fn index_at(slug: &str) -> (String, String, usize) {
     let packed = netsplit_scenes::terms::pack(&file("static/terms")).expect("terms without mistakes");
     let index = Index::new(netsplit_scenes::terms::unpack(&packed).expect("what was packed"));

@@ -13,7 +13,7 @@ use crate::ids::{Key, NodeId};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ShardId(pub u32);
 
-/// What people call a shard: 0 is shard A. Unlike its id, a label passes to the shard that replaces it.
+/// A shard's display name: 0 is shard A. Unlike its id, a label passes to the shard that replaces it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ShardLabel(pub u16);
 

@@ -23,7 +23,7 @@ pub(super) fn is_message(text: &str) -> bool {
     matches!(text, "(nil)" | "<nil>") || is_not_found(text)
 }
 
-/// Whether a text usually stands for the lack of a value, in a format that has only text.
+/// Whether a text usually means “no value”, in a format that has no null.
 pub(super) fn is_spelling(text: &str) -> bool {
     matches!(text, "-" | "–" | "—" | "⊥" | "∅") || is_not_found(text) || is_one_of(&NO_VALUE, text)
 }

@@ -29,7 +29,7 @@ pub(crate) fn object(line: usize, text: &str) -> Result<(Map<String, Json>, &str
     }
 }
 
-/// What is wrong with a text of JSON, without the position.
+/// Describes a JSON syntax error, without its position.
 pub fn json_mistake(error: &serde_json::Error) -> String {
     let message = error.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);

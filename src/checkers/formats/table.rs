@@ -1,7 +1,7 @@
 //! Tables with a header, as a spreadsheet or a database writes them: one operation a row.
 //!
 //! - The columns are found by their usual names ([`columns()`]), in any order, or by those that somebody tells.
-//! - Times are dates or numbers of any unit ([`times`]), and rows may stand in any order. Without times, each client's rows are
+//! - Times are dates or numbers of any unit ([`times`]), and rows may be in any order. Without times, each client's rows are
 //!   in the order of its operations.
 //! - What a read found stands where a write has its value, or in a column of its own. An empty cell is nothing.
 //! - An operation that ended was answered, if its result says nothing else. One that timed out may have taken effect or not.

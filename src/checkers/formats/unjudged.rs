@@ -2,7 +2,7 @@
 
 use crate::texts::files as texts;
 
-/// Whether the name of a call stands for a transaction, or for its beginning or end.
+/// Whether an operation's name means a transaction, or the start or end of one.
 pub(crate) fn is_transaction(call: &str) -> bool {
     let names = ["txn", "tx", "transaction", "transfer", "begin", "commit", "abort", "rollback"];
     names.iter().any(|name| call.trim().trim_start_matches(':').eq_ignore_ascii_case(name))

@@ -107,3 +107,17 @@ fn every_change_of_the_leader_is_told() {
     }
     assert!(changes > 20, "{changes}");
 }
+
+/// No correct protocol violates its own guarantees, so this case needs a made-up result.
+#[test]
+fn a_violated_guarantee_fails_on_promised() {
+    let witness = netsplit_checkers::Witness {
+        operations: Vec::new(),
+        nodes: Vec::new(),
+        event: None,
+        at: None,
+        sentence: String::new(),
+    };
+    assert!(is_failure("promised", "linearizable", &Verdict::Broken(witness), true));
+    assert!(!is_failure("promised", "linearizable", &Verdict::Holds, true));
+}

@@ -6,8 +6,8 @@ pub(crate) const NUMBERS: [&str; 8] = ["Two", "Three", "Four", "Five", "Six", "S
 
 texts! {
     NO_STEP = "It breaks even with no faults.";
-    one_step(done) = "One step is enough: the hunt {done}.";
-    steps(count, done) = "{count} steps are enough: the hunt {done}.";
+    one_step(done) = "One step is enough: the search {done}.";
+    steps(count, done) = "{count} steps are enough: the search {done}.";
     THEN = ", then ";
     the_hunt(done) = "The hunt {done}.";
     cut_off(some, others) = "cut {some} off from {others}";

@@ -52,8 +52,9 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
                 oninput={live.enter(|lab, text| lab.take_answers("", &text))} />
             <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
-            { marks(lab.work().homework.pile(Pile::Answers), live) }
+            // Above the marks, because a long list of them would push it out of sight.
             { ungraded(&lab.work().homework, live) }
+            { marks(lab.work().homework.pile(Pile::Answers), live) }
             <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(Lab::leave_task)) }</p>
         </div>
     }

@@ -18,7 +18,7 @@ texts! {
     overwritten(writes) = "{writes} overwritten";
     lost_and_more(writes, more, will) = "{writes} lost, {more} more {will} be";
     leader_lacks(leader) = "{leader} leads now, and doesn’t have these. When the others copy its log, they are gone.";
-    confirmed_from(name, time) = "{name}, acknowledged from {time}";
+    confirmed_from(name, time) = "{name}’s writes, first acknowledged at {time}";
     at(time, why) = "At {time} {why}.";
     EARLIER_ONES = "Earlier ones are under “Look closer”, with what the clients saw.";
     doomed(leader, writes) = "The new leader, {leader}, lacks {writes} that had been confirmed.";

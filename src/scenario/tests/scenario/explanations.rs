@@ -1,4 +1,4 @@
-//! What a result says beside `broken`: who had a lost write and why it went, and whether the run left the contract.
+//! Explanations of results: which nodes had a lost write, why it was lost, and whether the run left the contract.
 
 use netsplit_scenario::{Session, text};
 use netsplit_sim::protocol::{Fault, Promise, Survives};
