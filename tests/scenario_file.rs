@@ -1,4 +1,4 @@
-//! Writes the tables of `docs/scenario-file.md` from what the parser asks for, and holds the page to them. After a change of the
+//! Writes the tables of `docs/use/scenario-file.md` from what the parser asks for, and holds the page to them. After a change of the
 //! format: `UPDATE=1 cargo test -p netsplit-tests scenario_file`.
 
 use std::collections::BTreeMap;
@@ -329,7 +329,7 @@ fn the_manual_tells_what_the_parser_asks_for() {
     parts.insert("splitting", parameters(&partitioning::layout::parameters()));
     assert!(manual.missing.is_empty(), "no words for {:#?}", manual.missing);
 
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/scenario-file.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/use/scenario-file.md");
     let page = std::fs::read_to_string(&path).expect("the page is there");
     let mut written = page.clone();
     for (name, part) in &parts {
@@ -344,7 +344,7 @@ fn the_manual_tells_what_the_parser_asks_for() {
     } else {
         assert!(
             page == written,
-            "docs/scenario-file.md is not what the parser asks for: run this with UPDATE=1"
+            "docs/use/scenario-file.md is not what the parser asks for: run this with UPDATE=1"
         );
     }
 }

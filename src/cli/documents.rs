@@ -81,7 +81,8 @@ fn root() -> PathBuf {
 }
 
 fn pages() -> Vec<Page> {
-    let docs = fs::read_dir(root().join("docs")).expect("there are documents");
+    let groups = ["use", "author", "develop"].map(|group| root().join("docs").join(group));
+    let docs = groups.iter().flat_map(|group| fs::read_dir(group).expect("there are documents"));
     let mut paths: Vec<PathBuf> = docs.map(|entry| entry.expect("it can be listed").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "md"));
     paths.extend(["README.md", "CONTRIBUTING.md"].map(|name| root().join(name)));

@@ -1,4 +1,4 @@
-//! What the page says of a run in its stable attributes (docs/page-hooks.md), while the run goes on.
+//! What the page says of a run in its stable attributes (docs/develop/page-hooks.md), while the run goes on.
 
 use netsplit_lab::controls::Entry;
 use netsplit_lab::panel::Panel;

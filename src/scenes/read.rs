@@ -1,7 +1,7 @@
 //! From a scene's file to the scene. People write it in TOML; a page gets its scenes as one text ([`pack`], [`unpack`]) and needs
 //! no parser for that. What can be wrong is found when they are packed.
 //!
-//! `docs/write-a-scene.md` shows a small complete scene. A mistake is told with its line and its field.
+//! `docs/author/write-a-scene.md` shows a small complete scene. A mistake is told with its line and its field.
 
 use std::cell::RefCell;
 use std::path::Path;

@@ -465,7 +465,7 @@ fn a_mistake_is_told_with_its_line() {
 
 #[test]
 fn the_scene_that_writers_are_shown_is_complete() {
-    let text = include_str!("../../docs/write-a-scene.md");
+    let text = include_str!("../../docs/author/write-a-scene.md");
     let (_, example) = text.split_once("25-twice.toml\n").expect("the file is shown");
     let example = example.split("```").next().expect("it ends");
     let read = toml_text::read(example).and_then(|tree| scene("25-twice.toml", &tree));
@@ -482,7 +482,8 @@ fn the_scene_that_writers_are_shown_is_complete() {
 /// People copy these into `static/scenes`, where the tests ask this of every scene.
 #[test]
 fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
-    let examples = include_str!("../../docs/write-a-scene.md").split("```toml file=static/scenes/").skip(1);
+    let examples =
+        include_str!("../../docs/author/write-a-scene.md").split("```toml file=static/scenes/").skip(1);
     let examples: Vec<_> = examples.filter_map(|rest| rest.split("```").next()?.split_once('\n')).collect();
     assert!(!examples.is_empty());
     for (file, text) in examples {

@@ -152,5 +152,5 @@ test('a damaged download of Node is not used, and the set-up says what it needs'
 
 test('the documents and the package name the Node that the set-up asks for', () => {
   assert.equal(JSON.parse(read('tests/browser/package.json')).engines.node, `>=${OLDEST}`);
-  for (const path of ['README.md', 'docs/build.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
+  for (const path of ['README.md', 'docs/develop/build.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
 });

@@ -1,4 +1,4 @@
-//! Runs that people look for by the name of a system, or of an outage. `docs/which-of-my-systems.md` says what differs.
+//! Runs that people look for by the name of a system, or of an outage. `docs/use/which-of-my-systems.md` says what differs.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue::{self, Choice, Count};

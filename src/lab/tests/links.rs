@@ -1,4 +1,4 @@
-//! How long links are. `--nocapture` prints the figures of `docs/links.md`.
+//! How long links are. `--nocapture` prints the figures of `docs/develop/links.md`.
 
 use netsplit_scenario::cities::CITIES;
 use netsplit_scenario::link;
