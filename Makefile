@@ -26,7 +26,9 @@ PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 CODE := Cargo.toml Cargo.lock $(shell find src -not -name '*.md')
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
-STYLES := $(patsubst %,static/%.css,style guide inside shards work time spacetime operations happened data code chart compare present share task map-marks map calm headline keys why meters older print)
+STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
+  views/events views/replicas views/code charts compare present share assignments map-marks map shell setup map-keys results meters \
+  fallbacks print)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
@@ -192,11 +194,10 @@ INTO ?= $(TRUNK_STAGING_DIR)
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
 assets: $(CLI)
 	@mkdir -p $(OUT)/static $(OUT)/source
-	@cp -R static/fonts static/*.js static/*.svg $(OUT)/static
+	@cp -R static/fonts static/scripts/*.js static/images/*.svg $(OUT)/static
 	@cp -R src/protocols/. $(OUT)/source
 	@cat $(STYLES) > $(OUT)/style.css
-	@cp theatre.html lab.html 404.html static/front.css static/course.css static/ticket.html $(OUT)/
-	@cp offline.html static/offline.css static/netsplit.webmanifest static/icon.png $(OUT)/
+	@cp static/pages/* static/styles/*.css static/images/*.png $(OUT)/
 	@$(CLI) course static/course > $(OUT)/course.html
 	@$(CLI) lessons static/scenes > $(OUT)/lessons.new
 	@$(CLI) scenes static/scenes > $(OUT)/theatre.new

@@ -12,7 +12,7 @@ use crate::fields::press;
 use crate::prelude::*;
 use crate::stage::shapes::px;
 
-/// For saved pictures, which can't load `keys.css`.
+/// For saved pictures, which can't load `map-keys.css`.
 pub(crate) const PICTURE_STYLE: &str = ".key-dot{fill:var(--ink-3);opacity:.7}.key-dot.moved{fill:var(--ink);opacity:1}\
 .key-route,.key-origin,.ring-line,.ring-arc{fill:none;stroke:var(--ink-3)}.key-origin{stroke-dasharray:2 2}.ring-ground{fill:var(--paper)}\
 .ring-arc{stroke-width:5}.ring-arc.marked{stroke:var(--ink);stroke-width:9}.keys text{fill:var(--ink)}.ring text{font-size:13px;text-anchor:middle}.keys-title{font-weight:600}";

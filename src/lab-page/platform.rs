@@ -188,7 +188,7 @@ pub(crate) fn arrived(hash: &str) {
 }
 
 pub(crate) fn copy(text: &str, done: Callback<bool>) {
-    // If the browser gives pages no clipboard, `static/boot.js` has provided one.
+    // If the browser gives pages no clipboard, `static/scripts/boot.js` has provided one.
     let taken = window().navigator().clipboard().write_text(text);
     spawn_local(async move { done.emit(taken.await.is_ok()) });
 }

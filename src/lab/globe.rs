@@ -1,7 +1,7 @@
 //! The world as a flat map: from degrees to the kilometres of the stage, and back.
 //!
 //! Distances from the middle of the map are true, and others nearly so: an azimuthal equidistant projection (Snyder, *Map
-//! Projections: A Working Manual*, 1987, page 191). `static/land.svg` is drawn by the same formula.
+//! Projections: A Working Manual*, 1987, page 191). `static/images/land.svg` is drawn by the same formula.
 
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;

@@ -632,7 +632,7 @@ fn contrast(a: [f64; 3], b: [f64; 3]) -> f64 {
 
 #[test]
 fn every_text_and_every_outline_can_be_told_from_the_paper() {
-    let sheet = include_str!("../../static/style.css");
+    let sheet = include_str!("../../static/styles/lab/base.css");
     for paper in ["paper", "paper-2"] {
         let paper = colours(sheet, paper);
         for theme in [0, 1] {

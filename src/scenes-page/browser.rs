@@ -37,7 +37,7 @@ pub(crate) fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Whether somebody cut the cable in the first picture, before the program was there (`static/boot.js`).
+/// Whether somebody cut the cable in the first picture, before the program was there (`static/scripts/boot.js`).
 pub(crate) fn was_cut() -> bool {
     page_has("data-cut")
 }
@@ -60,7 +60,7 @@ pub(crate) fn address() -> String {
     format!("{}{start}", location.origin().unwrap_or_default())
 }
 
-/// Copies a text, and says whether the browser allowed it. `static/boot.js` adds a clipboard where pages have none.
+/// Copies a text, and says whether the browser allowed it. `static/scripts/boot.js` adds a clipboard where pages have none.
 pub(crate) fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     let taken = window().navigator().clipboard().write_text(text);
     yew::platform::spawn_local(async move { done(JsFuture::from(taken).await.is_ok()) });

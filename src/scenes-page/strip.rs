@@ -19,7 +19,7 @@ pub(crate) struct Props {
     pub(crate) is_first: bool,
     #[prop_or_default]
     pub(crate) card: String,
-    /// Tells `static/wall.js` that a presentation can go on.
+    /// Tells `static/scripts/wall.js` that a presentation can go on.
     #[prop_or_default]
     pub(crate) is_through: bool,
     #[prop_or_default]

@@ -80,10 +80,10 @@ fn the_pages_hold_what_is_seen_before_their_programs_run() {
     let front = lines(render::<FirstPicture>(First { scene: Rc::clone(&scenes()[0]) }));
     let within = ["<main id=\"front\">\n", "\n  </main>"];
     holds("index.html", within, &front);
-    holds("theatre.html", within, &lines(render::<Curtain>(())));
+    holds("static/pages/theatre.html", within, &lines(render::<Curtain>(())));
 }
 
-/// `static/boot.js` leads on to the theatre for all others, so a new scene works without being named there.
+/// `static/scripts/boot.js` leads on to the theatre for all others, so a new scene works without being named there.
 #[test]
 fn the_front_door_can_play_every_scene_that_its_page_names() {
     let page = std::fs::read_to_string(file("index.html")).expect("the start page");

@@ -3,7 +3,7 @@
 use crate::markup::escaped;
 use crate::texts;
 
-/// Behind a page's name, it leaves only the scene or the guided run (`static/boot.js`).
+/// Behind a page's name, it leaves only the scene or the guided run (`static/scripts/boot.js`).
 pub const ALONE: &str = "?embed";
 
 /// The system that makes the other page.

@@ -49,7 +49,7 @@ function machine(programs) {
 function machineWithTools() {
   const tools = mkdtempSync(join(scratch, 'tools-'));
   writePrograms(tools, {
-    netsplit: 'cat static/ticket.html', // any page will do for what it prints
+    netsplit: 'cat static/pages/ticket.html', // any page will do for what it prints
     'netsplit-bindgen-tool': 'for to; do :; done; touch "$to"/netsplit-{lab-page.js,lab-page_bg.wasm,loader.js}',
     'bin/wasm-opt': '',
     'bin/esbuild': '',
@@ -89,9 +89,9 @@ test('make build ships no file that was deleted since the last build, and Trunk 
     assert.equal(make(['build']).status, 0);
     return readdirSync(join(checkout, 'dist'), { recursive: true, encoding: 'utf8' }).some((path) => path.endsWith(name));
   };
-  writeFileSync(join(checkout, 'static/draft.svg'), '');
+  writeFileSync(join(checkout, 'static/images/draft.svg'), '');
   assert.equal(ships('draft.svg'), true);
-  rmSync(join(checkout, 'static/draft.svg'));
+  rmSync(join(checkout, 'static/images/draft.svg'));
   assert.equal(ships('draft.svg'), false);
   assert.match(read('Trunk.toml'), /^dist = "target\/trunk"$/m);
 });

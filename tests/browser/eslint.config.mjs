@@ -21,7 +21,7 @@ export default [
   },
   {
     // Old browsers have to understand them, so that they can say that they are too old.
-    files: ['static/*.js'],
+    files: ['static/scripts/*.js'],
     languageOptions: { sourceType: 'script', ecmaVersion: 2020 },
     rules: { 'no-restricted-syntax': ['error', 'ChainExpression', 'LogicalExpression[operator="??"]', 'BigIntLiteral'] },
   },

@@ -83,7 +83,7 @@ function watchFolders() {
   }
 }
 watchFolders();
-watch('.', (_, file) => ['index.html', 'theatre.html', 'lab.html', 'Cargo.toml'].includes(file) && notice(file));
+watch('.', (_, file) => ['index.html', 'Cargo.toml'].includes(file) && notice(file));
 
 const { url } = await serve(folder, { port: Number(port), answers });
 console.log(`\nNetsplit is served at ${url}`);

@@ -1,5 +1,5 @@
 //! A scene on the wall. The theatre is a page of its own, and plays in a frame so that the wall stays in full screen.
-//! `static/wall.js` is the other end.
+//! `static/scripts/wall.js` is the other end.
 
 use gloo::events::EventListener;
 use gloo::utils::window;

@@ -14,7 +14,7 @@ use crate::stage::{endpoints, ways};
 use crate::texts;
 
 /// The page's own rules for the map.
-const MARKS: &str = include_str!("../../../static/map-marks.css");
+const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
 /// The rules that the page gets from other style sheets.
 const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,serif}.reach,.halo{display:none}\
 .move-arrow{stroke:var(--ink);stroke-width:5;opacity:.5}.move-head{fill:var(--ink)}\
@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn the_picture_has_the_colours_of_the_page() {
         let sheets =
-            [include_str!("../../../static/style.css"), include_str!("../../../static/map.css")].concat();
+            [include_str!("../../../static/styles/lab/base.css"), include_str!("../../../static/styles/lab/map.css")].concat();
         for (name, light) in MAP_COLOURS {
             let is_it =
                 |line: &str| line.trim_start().starts_with(&format!("{name}:")) && line.contains(light);

@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn the_pictures_colours_are_those_of_the_page() {
-        let page = include_str!("../../../static/style.css");
+        let page = include_str!("../../../static/styles/lab/base.css");
         for colour in STYLE.split('#').skip(1) {
             let colour = format!("#{}", &colour[..6]);
             assert!(page.contains(&format!("var(--if-light, {colour})")), "{colour}");

@@ -114,7 +114,7 @@ fn the_file_is_markup_that_is_well_formed() {
 
 #[test]
 fn the_colours_of_the_file_are_those_of_the_page_on_light_paper() {
-    let sheet = include_str!("../../../static/style.css");
+    let sheet = include_str!("../../../static/styles/lab/base.css");
     for (name, colour) in COLOURS {
         assert!(sheet.contains(&format!("{name}: var(--if-light, {colour}) ")), "{name}");
     }
