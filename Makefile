@@ -23,7 +23,7 @@ PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 
 # With the folders themselves, so that a deleted file counts as a change too.
-CODE := Cargo.toml Cargo.lock $(shell find src -not -name '*.md')
+CODE := Cargo.toml Cargo.lock $(shell find src -path src/tools -prune -o -not -name '*.md' -print)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
@@ -65,7 +65,7 @@ help: ## Say what can be made (the default)
 	@echo 'The first build sets up its tools in .tools/ (some minutes); later ones start at once.'
 
 serve: site | have-node ## Build the site, serve it on this machine (PORT=8080), and show every change at once
-	@MAKE='$(MAKE)' node tests/browser/live.mjs $(SITE) $(or $(PORT),8080)
+	@MAKE='$(MAKE)' node src/tools/site/live.mjs $(SITE) $(or $(PORT),8080)
 
 build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
 	@rm -rf $(UNPACKED)
@@ -73,22 +73,22 @@ build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, sm
 	@$(MAKE) --no-print-directory assets INTO=$(UNPACKED)
 	@sed -e '/data-trunk/d' -e '/For Trunk/d' index.html > $(UNPACKED)/index.html
 	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
-	@node tests/browser/pack.mjs $(UNPACKED) $(DIST)
+	@node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
 
 single: build ## Build the whole site as one file that opens by a double click
 	@echo 'The one file is $(DIST)/netsplit.html.'
 
 size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, file by file and crate by crate
-	@node tests/browser/size.mjs
+	@node src/tools/site/size.mjs
 
-# The browser tests of the deployed site.
-RELEASE := release offline redeploy
+# These test the deployed site, and need `make build`.
+RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
 # ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
-IS_NATIVE := $(if $(wildcard tests/browser/$(ONLY).test.mjs),,$(ONLY))
+ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
 test: have-rust ## Run every check and test but that of the deployed site (ONLY=lab: one file)
 ifdef ONLY
-	@$(MAKE) --no-print-directory test-$(if $(IS_NATIVE),native,$(if $(filter $(RELEASE),$(ONLY)),release,browser))
+	@$(MAKE) --no-print-directory test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
 else
 	@$(MAKE) --no-print-directory format
 	@$(MAKE) --no-print-directory lint
@@ -105,7 +105,7 @@ lint: $(NODE_MODULES) $(DENY) ## Check the code without running it, and what it 
 	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
 	$(STEP) 'JavaScript'
 	@tests/browser/node_modules/.bin/tsc --project tests/browser
-	@tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static tests/browser
+	@tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser
 	$(STEP) 'clippy'
 	@cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 	$(STEP) 'links in comments'
@@ -115,25 +115,24 @@ test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
 	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe --tests $(ONLY)
 
-RELEASE_TEST := $(RELEASE:%=tests/browser/%.test.mjs)
 test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) ## Run the tests of the built site in Chromium
 	$(STEP) 'browser tests'
-	@$(NODE_TEST) $(if $(ONLY),tests/browser/$(ONLY).test.mjs,$(filter-out $(RELEASE_TEST),$(wildcard tests/browser/*.test.mjs)))
+	@$(NODE_TEST) $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs)))
 
 test-release: build $(NODE_MODULES) $(CHROMIUM) ## Build the site as it is deployed, and test that and its weight (minutes; CI does it)
 	$(STEP) 'the deployed site'
-	@$(NODE_TEST) $(RELEASE_TEST)
+	@$(NODE_TEST) $(RELEASE_TESTS)
 
 engines: site $(NODE_MODULES) ## Try the built site in Firefox and WebKit too, as far as they are installed
-	@node --experimental-websocket tests/browser/engines.mjs
+	@node --experimental-websocket tests/browser/support/engines.mjs
 
 bench: build $(NODE_MODULES) $(CHROMIUM) ## Measure the simulator, natively and in WebAssembly, and the page
 	@cargo build $(LOCKED) --release -p netsplit-tests --bin bench
 	@$(MAKE) --no-print-directory PROFILE=release $(PROBE:.wasm=-release.wasm)
 	@RUSTFLAGS='--cfg madsim' cargo build --release --manifest-path tests/madsim/Cargo.toml --target-dir target/madsim
-	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim node tests/browser/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
-	@NETSPLIT_SITE=$(DIST) node tests/browser/page.bench.mjs
-	@NETSPLIT_SITE=$(DIST) node tests/browser/frames.bench.mjs
+	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
+	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/page.bench.mjs
+	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/frames.bench.mjs
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)
 	@cargo run $(LOCKED) --release -p netsplit-tests --bin swarm -- $(or $(SEEDS),10000)

@@ -1,4 +1,4 @@
-//! Trials of the model of quorums come out the same for ever, and in WebAssembly: `browser/probe.test.mjs` knows the same
+//! Trials of the model of quorums come out the same for ever, and in WebAssembly: `tests/browser/site/probe.test.mjs` knows the same
 //! numbers.
 
 use netsplit_tests::wars::{WARS, run_wars};

@@ -1,0 +1,127 @@
+// What the deployed site weighs: each file of a first visit to the front door and to the lab, and their modules by crate.
+//   node size.mjs       what `make size` runs, after `make build`
+
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
+
+import { DOORS, deployed } from '../../../tests/browser/support/deployed.mjs';
+import { launch } from '../../../tests/browser/support/harness.mjs';
+import { serve } from './serve.mjs';
+
+/** What a first visit to a door asks for: of each file its name, its bytes, and its bytes with brotli and with gzip, at their default levels. */
+export async function firstVisit(browser, door) {
+  const server = await serve(deployed);
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  const asked = new Set();
+  page.on('request', (request) => asked.add(new URL(request.url()).pathname));
+  await page.goto(server.url + door.page);
+  await page.waitForSelector(door.ready);
+  await page.waitForLoadState('networkidle');
+  await context.close();
+  await server.close();
+  const files = [...asked].map(async (path) => {
+    const name = path === '/' ? 'index.html' : path.slice(1);
+    const content = await readFile(join(deployed, name));
+    const [brotli, gzip] = [brotliCompressSync, gzipSync].map((compress) => (name.endsWith('.woff2') ? content : compress(content)).length);
+    return { name: name.replace(/^files\/\w+\//, ''), bytes: content.length, brotli, gzip };
+  });
+  return (await Promise.all(files)).toSorted((a, b) => b.brotli - a.brotli);
+}
+
+/** The sections of a WebAssembly module: their ids, and readers that begin behind their lengths. */
+function* sections(bytes) {
+  for (let at = 8; at < bytes.length; ) {
+    const head = new Reader(bytes, at + 1);
+    const length = head.number();
+    yield { id: bytes[at], reader: new Reader(bytes, head.at), end: head.at + length };
+    at = head.at + length;
+  }
+}
+
+class Reader {
+  constructor(bytes, at) {
+    this.bytes = bytes;
+    this.at = at;
+  }
+
+  number() {
+    let value = 0;
+    for (let shift = 0; ; shift += 7) {
+      const byte = this.bytes[this.at++];
+      value += (byte & 127) * 2 ** shift;
+      if (byte < 128) return value;
+    }
+  }
+
+  text() {
+    const length = this.number();
+    this.at += length;
+    return this.bytes.toString('utf8', this.at - length, this.at);
+  }
+}
+
+/** How many bytes of code each crate has in a module, by the names of its functions, and how many bytes are data. */
+function byCrate(bytes) {
+  const names = new Map();
+  const bodies = [];
+  let imported = 0;
+  let data = 0;
+  for (const { id, reader, end } of sections(bytes)) {
+    if (id === 2) {
+      for (let left = reader.number(); left > 0; left--) {
+        reader.text();
+        reader.text();
+        const kind = bytes[reader.at++];
+        // A function's type; a table, a memory and a global are described by more.
+        if (kind === 0) imported += 1;
+        else if (kind !== 0) reader.at += 1;
+        if (kind === 1 || kind === 2) {
+          const bounded = kind === 1 ? bytes[reader.at++] : bytes[reader.at - 1];
+          if (bounded & 1) reader.number();
+        }
+        if (kind !== 3) reader.number();
+        else reader.at += 1;
+      }
+    } else if (id === 10) {
+      for (let left = reader.number(); left > 0; left--) {
+        const length = reader.number();
+        bodies.push(length);
+        reader.at += length;
+      }
+    } else if (id === 11) {
+      data = end - reader.at;
+    } else if (id === 0 && reader.text() === 'name') {
+      while (reader.at < end) {
+        const kind = bytes[reader.at++];
+        const past = reader.number() + reader.at;
+        if (kind === 1) for (let left = reader.number(); left > 0; left--) names.set(reader.number(), reader.text());
+        reader.at = past;
+      }
+    }
+  }
+  const crates = new Map([['(data)', data]]);
+  for (const [place, length] of bodies.entries()) {
+    const crate = /[a-z_]\w+(?=::)/.exec(names.get(place + imported) ?? '')?.[0] ?? '(other)';
+    crates.set(crate, (crates.get(crate) ?? 0) + length);
+  }
+  return [...crates].toSorted(([, a], [, b]) => b - a);
+}
+
+if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {
+  const kB = (bytes) => (bytes / 1000).toFixed(1).padStart(9);
+  const browser = await launch();
+  for (const [name, door] of Object.entries(DOORS)) {
+    const files = await firstVisit(browser, door);
+    console.log(`\n${'kB'.padStart(9)}${'brotli'.padStart(10)}${'gzip'.padStart(10)}  a first visit to the ${name}`);
+    for (const { name, bytes, brotli, gzip } of files) console.log(`${kB(bytes)} ${kB(brotli)} ${kB(gzip)}  ${name}`);
+    const sum = (what) => files.reduce((all, file) => all + file[what], 0);
+    console.log(`${kB(sum('bytes'))} ${kB(sum('brotli'))} ${kB(sum('gzip'))}  in all`);
+    console.log(`\n${'kB'.padStart(9)}  its module by crate`);
+    const named = new URL(`../../../target/${door.module}.small.wasm`, import.meta.url);
+    for (const [crate, bytes] of byCrate(await readFile(named))) if (bytes > 5000) console.log(`${kB(bytes)}  ${crate}`);
+  }
+  await browser.close();
+}

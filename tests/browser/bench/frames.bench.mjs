@@ -1,0 +1,109 @@
+// How long a frame of the lab takes, in a real browser. NETSPLIT_BASELINE names the folder of another build to compare with.
+
+import { closePage, dist, launch } from '../support/harness.mjs';
+import { control, goTo, openLab, play } from '../support/lab.mjs';
+import { serve } from '../../../src/tools/site/serve.mjs';
+
+const ROUNDS = 3;
+const SECONDS = 4;
+
+function crowded(perSecond) {
+  const lines = ['title = "A crowd"', 'keys = 4', '[protocol]\nname = "quorum"\nr = 5\nw = 5'];
+  for (let n = 0; n < 9; n++) {
+    const angle = (n / 9) * 2 * Math.PI;
+    const place = (radius) =>
+      `x_km = ${Math.round(radius * Math.cos(angle))}\ny_km = ${Math.round(radius * Math.sin(angle))}`;
+    lines.push(`[[nodes]]\nname = "n${n + 1}"\n${place(2000)}`);
+    if (n < 4) {
+      lines.push(
+        `[[clients]]\nname = "c${n + 1}"\n${place(2300)}\nhome = "nearest"\n` +
+          `pace = { kind = "open", per_second = ${perSecond} }\nmix = { read = 1, write = 1, cas = 0 }`,
+      );
+    }
+  }
+  return `${lines.join('\n\n')}\n`;
+}
+
+/** Raft with 32 machines at 9 sites, and a client at each. */
+function worldwide(perSecond) {
+  const places = [[46, -120], [39, -77], [-24, -47], [52, 0], [50, 9], [-34, 18], [19, 73], [1, 104], [36, 140]];
+  const sites = places.map(([north, east], n) =>
+    `[[sites]]\nname = "site${n}"\nlatitude = ${north}\nlongitude = ${east}\n` +
+    `[[clients]]\nname = "c${n}"\nsite = "site${n}"\npace = { kind = "open", per_second = ${perSecond} }`);
+  const nodes = Array.from({ length: 32 }, (_, n) => `[[nodes]]\nname = "n${n}"\nsite = "site${n % 9}"`);
+  return ['[protocol]\nname = "raft"\ntimeout_ms = 900\nspread_ms = 900', ...sites, ...nodes].join('\n');
+}
+
+/** Frame intervals and main-thread time over some seconds of playing. */
+async function frames(page) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const task = async () => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'TaskDuration').value;
+  };
+  const before = await task();
+  const intervals = await page.evaluate(
+    (ms) =>
+      new Promise((done) => {
+        const times = [];
+        const tick = (now) => {
+          times.push(now);
+          if (now - times[0] < ms) requestAnimationFrame(tick);
+          else done(times.slice(1).map((time, i) => time - times[i]));
+        };
+        requestAnimationFrame(tick);
+      }),
+    SECONDS * 1000,
+  );
+  const busy = ((await task()) - before) * 1000;
+  const sorted = intervals.toSorted((a, b) => a - b);
+  return {
+    fps: (1000 * intervals.length) / intervals.reduce((a, b) => a + b, 0),
+    median: sorted[sorted.length >> 1],
+    p95: sorted[Math.floor(sorted.length * 0.95)],
+    busy: busy / intervals.length,
+  };
+}
+
+async function measure(browser, url, { scenario, view = '', newcomer = false }) {
+  const page = await openLab(browser, `${url}lab.html`, scenario, { viewport: { width: 1280, height: 720 }, newcomer });
+  await page.waitForSelector('[data-replaying="false"]');
+  // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
+  if (!scenario.includes('raft')) await goTo(page, 0);
+  if (view) await control(page, `dock-${view}`).click();
+  await play(page, true);
+  await page.waitForTimeout(3000);
+  const inFlight = await page.locator('[data-in-flight]').first().getAttribute('data-in-flight');
+  const result = { ...(await frames(page)), inFlight };
+  await closePage(page);
+  return result;
+}
+
+const RUNS = [
+  { name: '9 nodes, the first screen', scenario: crowded(240), newcomer: true },
+  { name: '9 nodes, all tools', scenario: crowded(240) },
+  { name: '9 busier nodes, the space-time diagram', scenario: crowded(620), view: 'spacetime' },
+  { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
+];
+
+const servers = await Promise.all([dist, process.env.NETSPLIT_BASELINE].filter(Boolean).map((folder) => serve(folder)));
+const browser = await launch();
+try {
+  for (const run of RUNS) {
+    // The builds take turns, so that both meet the same load on the machine.
+    const results = servers.map(() => []);
+    for (let round = 0; round < ROUNDS; round++) {
+      for (const [index, server] of servers.entries()) results[index].push(await measure(browser, server.url, run));
+    }
+    const [own, baseline] = results.map((rounds) => rounds.toSorted((a, b) => a.busy - b.busy)[ROUNDS >> 1]);
+    const beside = baseline ? `; the baseline ${baseline.busy.toFixed(1)} ms, ratio ${(own.busy / baseline.busy).toFixed(2)}` : '';
+    console.log(
+      `${run.name}, ${own.inFlight} messages in flight, 1280x720: ${own.fps.toFixed(1)} frames per second, ` +
+        `interval median ${own.median.toFixed(1)} ms, p95 ${own.p95.toFixed(1)} ms, main thread busy ${own.busy.toFixed(1)} ms a frame${beside}`,
+    );
+  }
+} finally {
+  await browser.close();
+  await Promise.all(servers.map((server) => server.close()));
+}

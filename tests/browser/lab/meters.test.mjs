@@ -1,0 +1,232 @@
+// The three meters and the clients on the map, under four protocols and four gestures.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { centre, control, drag, linkOf, netsplit, playUntil, run, settled } from '../support/lab.mjs';
+
+const site = useSite();
+
+const PROTOCOLS = {
+  synchronous: 'name = "primary-backup"\nacks = 2',
+  asynchronous: 'name = "primary-backup"\nacks = 0',
+  raft: 'name = "raft"\ntimeout_ms = 550\nspread_ms = 550\nheartbeat_ms = 165\nrouting = "forward"',
+  leaderless: 'name = "quorum"\nr = 1\nw = 1\ntimeout_ms = 440',
+};
+const CITIES = [['Ashburn', 39, -77.5, 'Ada'], ['London', 51.5, -0.1, 'Bo'], ['Tokyo', 35.7, 139.7, 'Chie']];
+const ISOLATE_TOKYO = '[[script]]\nat = "8s"\naction = "isolate"\nsite = "Tokyo"';
+
+function threeCities(protocol, script = '') {
+  const cities = CITIES.map(([city, latitude, longitude, client], index) => `
+[[sites]]\nname = "${city}"\nlatitude = ${latitude}\nlongitude = ${longitude}
+[[nodes]]\nname = "n${index + 1}"\nsite = "${city}"
+[[clients]]\nname = "${client}"\nsite = "${city}"\npace = { kind = "open", per_second = 8 }\nmix = { read = 1, write = 1 }\ntimeout_ms = 1650`);
+  return `seed = 7\nkeys = 6\n[protocol]\n${PROTOCOLS[protocol]}\n${cities.join('')}\n${script}\n`;
+}
+
+async function open(address, options = {}) {
+  const page = await openPage(site.browser, site.url + address, { newcomer: true, viewport: { width: 1280, height: 720 }, ...options });
+  await waitForApp(page);
+  await page.waitForSelector('[data-replaying="false"]');
+  await page.waitForSelector('[data-meter]');
+  await settled(page);
+  return page;
+}
+
+/** Plays until the requests from before a gesture have timed out and left the meters' window. */
+async function playOn(page) {
+  const until = Number((await run(page)).ns / 1_000_000n) + 7000;
+  await playUntil(page, until);
+  await page.waitForSelector(`[data-metric="meters.availability"][data-window="meter"][data-to-ns="${until * 1e6}"]`);
+}
+
+/** Each meter as its direction and warning, such as `up` or `down, 1 client unserved`; and the state of each client. */
+function shown(page) {
+  return page.evaluate(() => {
+    const meter = (name) => {
+      const [now, before] = ['meter', 'before'].map((role) => document.querySelector(`[data-meter="${name}"] b[data-window="${role}"]`));
+      if (now.textContent === 'stalled') return 'stalled';
+      if (!before) return 'same';
+      if (before.textContent === 'stalled') return 'resumed';
+      return Number(now.dataset.value) > Number(before.dataset.value) ? 'up' : 'down';
+    };
+    const trouble = (client) => client.dataset.state.replace(/waiting|timed-out|refused/, 'unserved');
+    return {
+      latency: meter('latency'),
+      consistency: meter('consistency'),
+      availability: meter('availability'),
+      warning: document.querySelector('[data-meter="latency"] .meter-warning').textContent,
+      clients: Object.fromEntries([...document.querySelectorAll('[data-client]')].map((client) => [client.dataset.client, trouble(client)])),
+    };
+  });
+}
+
+/** Every number on the meters is what the command line reports for the same link and window. */
+async function assertEqualToCommandLine(page) {
+  const numbers = await page.locator('.meters [data-from-ns]').evaluateAll((all) => all.map((number) => ({ ...number.dataset })));
+  const link = await page.locator('.on-paper a').getAttribute('href');
+  const reports = new Map();
+  assert.ok(numbers.length >= 6);
+  for (const { metric, value, fromNs, toNs } of numbers) {
+    const window = `${fromNs}ns..${toNs}ns`;
+    if (!reports.has(window)) reports.set(window, JSON.parse(netsplit('run', link, '--window', window, '--json')).window.metrics);
+    assert.equal(value === undefined ? null : Number(value), reports.get(window)[metric], `${metric} in ${window}`);
+  }
+}
+
+const GESTURES = {
+  async 'drag Tokyo away'(page) {
+    const tokyo = await centre(page.locator('[data-site="Tokyo"] text').first());
+    await drag(page, tokyo, { x: tokyo.x + 120, y: tokyo.y + 290 });
+  },
+  async 'cut Ashburn–London'(page) {
+    await page.locator('[data-link="n1-n2"]').focus();
+    await page.keyboard.press('Enter');
+  },
+  async 'isolate Tokyo'(page) {
+    await page.locator('[data-site="Tokyo"] text').first().click();
+    await page.locator('[data-action="cut-site-off"]').click();
+  },
+  heal: (page) => control(page, 'mend').click(),
+};
+
+const FINE = { latency: 'same', consistency: 'same', availability: 'same', warning: '', clients: { Ada: 'ok', Bo: 'ok', Chie: 'ok' } };
+const clients = (Ada, Bo, Chie) => ({ clients: { Ada, Bo, Chie } });
+const OUTAGE = { latency: 'stalled', availability: 'down', warning: '3 clients unserved', ...clients('unserved', 'unserved', 'unserved') };
+
+/** The differences from `FINE`. */
+const EXPECTED = {
+  synchronous: {
+    'drag Tokyo away': { latency: 'up' },
+    'cut Ashburn–London': OUTAGE,
+    'isolate Tokyo': OUTAGE,
+    heal: { latency: 'resumed', availability: 'up' },
+  },
+  asynchronous: {
+    'drag Tokyo away': { latency: 'up' },
+    'cut Ashburn–London': { availability: 'down', warning: '1 client unserved', ...clients('ok', 'unserved', 'ok') },
+    // The mean improves only because the farthest client has left it.
+    'isolate Tokyo': { latency: 'down', availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    heal: { latency: 'up', availability: 'up' },
+  },
+  raft: {
+    // London leads, and Ashburn completes its majority.
+    'drag Tokyo away': {},
+    'cut Ashburn–London': { latency: 'up', availability: 'down', warning: '1 client unserved', ...clients('unserved', 'ok', 'ok') },
+    'isolate Tokyo': { latency: 'down', availability: 'down', warning: '1 client unserved', ...clients('ok', 'ok', 'unserved') },
+    heal: { latency: 'up', availability: 'up' },
+  },
+  leaderless: {
+    'drag Tokyo away': {},
+    'cut Ashburn–London': { consistency: 'down', hasStaleClient: true },
+    'isolate Tokyo': { consistency: 'down', hasStaleClient: true },
+    heal: { consistency: 'up' },
+  },
+};
+
+for (const [protocol, expected] of Object.entries(EXPECTED)) {
+  test(`${protocol}: the meters and clients show each gesture, with the command line's numbers`, async () => {
+    const page = await open(`#/lab/${linkOf(threeCities(protocol), 8000)}`);
+    await control(page, 'look-closer').locator('summary').click();
+    await control(page, 'open-steps').click();
+    const check = async (gesture) => {
+      await GESTURES[gesture](page);
+      await playOn(page);
+      const { hasStaleClient, ...differences } = expected[gesture];
+      const actual = await shown(page);
+      assert.ok(!hasStaleClient || Object.values(actual.clients).includes('stale'), gesture);
+      // With R = W = 1, any read may be stale and any write overwritten, even without a fault.
+      for (const name of protocol === 'leaderless' ? Object.keys(actual.clients) : []) {
+        actual.clients[name] = actual.clients[name].replace(/stale|overwritten/, 'ok');
+      }
+      assert.deepEqual(actual, { ...FINE, ...differences }, gesture);
+      await assertEqualToCommandLine(page);
+    };
+    for (const gesture of ['drag Tokyo away', 'cut Ashburn–London']) {
+      await check(gesture);
+      await control(page, 'undo').click();
+      await settled(page);
+    }
+    await check('isolate Tokyo');
+    await page.waitForSelector('[data-flag="Isolate Tokyo"]');
+    await check('heal');
+    assertClean(page);
+    await closePage(page);
+  });
+}
+
+test('during a drag the latency is labelled as an estimate, and is no metric', async () => {
+  const page = await open(`#/lab/${linkOf(threeCities('synchronous'), 8000)}`);
+  const tokyo = await centre(page.locator('[data-site="Tokyo"] text').first());
+  await page.mouse.move(tokyo.x, tokyo.y);
+  await page.mouse.down();
+  await page.mouse.move(tokyo.x, tokyo.y + 260, { steps: 6 });
+  const meter = page.locator('[data-meter="latency"]');
+  await meter.getByText('estimate').waitFor();
+  assert.equal(await meter.locator('b[data-window="meter"]').getAttribute('data-metric'), null);
+  await page.mouse.up();
+  await meter.getByText('estimate').waitFor({ state: 'detached' });
+  await closePage(page);
+});
+
+test('the latency meter switches to reads, and screen readers get the three numbers', async () => {
+  const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`);
+  assert.match(await page.locator('[data-meters-spoken]').textContent(), /^Latency: stalled.*Consistency: 100%.*Availability: \d\d%/);
+  await control(page, 'meter-reads').click();
+  await page.waitForSelector('b[data-metric="meters.read_ms"][data-window="meter"][data-value]');
+  await assertEqualToCommandLine(page);
+  await closePage(page);
+});
+
+test('a stale read in the strip, and the count of overwritten writes, open Why?', async () => {
+  const page = await open(`#/lab/${linkOf(threeCities('leaderless', ISOLATE_TOKYO), 13_000)}`);
+  const strip = await page.locator('[data-meter="consistency"] .marks').boundingBox();
+  await page.mouse.click(strip.x + strip.width * 0.9, strip.y + strip.height * 0.9);
+  await page.locator('.why-panel h2').getByText(/stale/).waitFor();
+  await page.locator('.meters [data-metric="overwritten_writes"]').click();
+  await page.locator('.why-panel h2').getByText(/overwritten/).waitFor();
+  assertClean(page);
+  await closePage(page);
+});
+
+for (const [width, height] of [[390, 844], [1280, 720], [1920, 1080]]) {
+  test(`at ${width} by ${height}, the map and the meters fit without scrolling`, async () => {
+    const options = { viewport: { width, height }, touch: width < 500, colorScheme: width === 1280 ? 'dark' : 'light' };
+    const page = await open(`#/lab/${linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000)}`, options);
+    for (const part of await page.locator('#stage, [data-meter]').all()) {
+      const box = await part.boundingBox();
+      assert.ok(box.height > 50 && box.y + box.height <= height && box.x + box.width <= width, JSON.stringify(box));
+    }
+    assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+    const size = await page.locator('b[data-metric="meters.availability"][data-window="meter"]').evaluate((number) => number.offsetHeight);
+    assert.ok(size > height / 30, `the number is ${size} px high`);
+    await assertGood(page);
+    await closePage(page);
+  });
+}
+
+test('a comparison has both runs in each meter', async () => {
+  const [a, b] = ['synchronous', 'leaderless'].map((protocol) => linkOf(threeCities(protocol, ISOLATE_TOKYO), 12_000));
+  const page = await open(`#/compare/${a}/${b}`);
+  await page.waitForSelector('[data-metric="meters.availability"][data-window="meter"][data-value="1"]');
+  assert.ok(Number(await page.locator('[data-metric="meters.availability"][data-window="before"]').getAttribute('data-value')) < 0.5);
+  assert.equal(await page.locator('[data-meter="latency"] :is(path.line, path.other)').count(), 2);
+  await assertGood(page);
+  await closePage(page);
+});
+
+test('an embed and a saved picture have the meters', async () => {
+  const link = linkOf(threeCities('synchronous', ISOLATE_TOKYO), 12_000);
+  const embed = await open(`#/embed/${link}`, { viewport: { width: 640, height: 480 } });
+  assert.ok(await embed.getByText('stalled', { exact: true }).isVisible());
+  await closePage(embed);
+  const page = await open(`#/lab/${link}`);
+  await control(page, 'share').click();
+  await page.locator('details:has([data-control="save-stage-svg"]) summary').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'save-stage-svg').click()]);
+  const picture = await readFile(await download.path(), 'utf8');
+  for (const text of ['Latency', 'stalled', 'Isolate Tokyo', 'class="unserved"']) assert.ok(picture.includes(text), text);
+  await closePage(page);
+});

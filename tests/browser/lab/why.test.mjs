@@ -1,0 +1,125 @@
+// The status line under the map, the “Why?” panel, and replays under another protocol.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, linkOf, run, settled } from '../support/lab.mjs';
+
+const site = useSite();
+const PHONE = { width: 390, height: 844 };
+
+const cities = (protocol, script) => `
+protocol = { ${protocol} }
+sites = [{ name = "Ashburn", latitude = 39, longitude = -77.5 }, { name = "London", latitude = 51.5, longitude = -0.1 },
+  { name = "Tokyo", latitude = 35.7, longitude = 139.7 }]
+nodes = [{ name = "n1", site = "Ashburn" }, { name = "n2", site = "London" }, { name = "n3", site = "Tokyo" }]
+clients = [${[['Ada', 'Ashburn'], ['Bo', 'London'], ['Chie', 'Tokyo']].map(([name, city]) =>
+    `{ name = "${name}", site = "${city}", timeout = "1650ms", mix = { read = 1, write = 2 }, pace = { kind = "open", per_second = 4 } }`).join(', ')}]
+script = [${script}]`;
+
+const OUTAGE = cities('name = "primary-backup", acks = 2', '{ at = "3s", action = "cut", between = ["n1", "n2"] }');
+const STALE = cities('name = "quorum", r = 1, w = 1', '{ at = "3s", action = "isolate", site = "Tokyo" }');
+const LOST = cities('name = "primary-backup", acks = 0', `{ at = "3s", action = "isolate", site = "Ashburn" },
+  { at = "4s", action = "command", node = "n2", command = "force" }, { at = "6s", action = "heal-all" }`);
+
+async function open(text, options = {}, route = 'lab') {
+  const page = await openPage(site.browser, `${site.url}#/${route}/${linkOf(text, 7000)}`, { newcomer: true, ...options });
+  await waitForApp(page);
+  await page.waitForSelector('[data-run-time-ns="7000000000"][data-replaying="false"]');
+  return page;
+}
+
+const says = (page, words) => page.locator('[data-status]').filter({ hasText: words }).first().waitFor();
+
+async function askWhy(page, within = '#status') {
+  await page.locator(`${within} [data-control="why"]`).first().click();
+  await page.waitForSelector('#why [data-bar]');
+  return page.locator('#why [data-bar]').evaluateAll((bars) => bars.map((bar) => bar.getAttribute('data-bar')));
+}
+
+test('an outage is explained, healed and reset, and Back returns to it', async () => {
+  const page = await open(OUTAGE);
+  await says(page, /No write can commit.*can’t reach London/);
+  assert.deepEqual(await askWhy(page), ['fault', 'failed', 'plain']);
+  await assertGood(page, '#why');
+  await page.keyboard.press('Escape');
+  await page.waitForSelector('#status:focus');
+  await control(page, 'mend').click();
+  await control(page, 'mend').waitFor({ state: 'detached' });
+  await control(page, 'reset').click();
+  await control(page, 'reset').waitFor({ state: 'detached' });
+  await page.goBack();
+  await control(page, 'reset').waitFor();
+  await page.waitForSelector('[data-run-time-ns="7000000000"]');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a stale read shows three numbered bars, and the same numbers on the map, also in an embed', async () => {
+  for (const route of ['lab', 'embed']) {
+    const page = await open(STALE, { colorScheme: 'dark' }, route);
+    await says(page, /reads are stale/);
+    assert.deepEqual(await askWhy(page), ['fault', 'plain', 'stale']);
+    assert.match(await page.innerText('#why h2'), /^Linearizability is violated/);
+    assert.deepEqual(await page.locator('#stage .why-badges text').allTextContents(), ['1', '2', '3']);
+    await assertGood(page, '#why');
+    await control(page, 'why-close').click();
+    await page.locator('.why-badges').waitFor({ state: 'detached' });
+    assertClean(page);
+    await closePage(page);
+  }
+});
+
+test('lost writes are replayed with Raft, which loses none', async () => {
+  const page = await open(LOST, { reducedMotion: 'no-preference' });
+  await says(page, /writes are lost/);
+  const lost = await page.getAttribute('[data-lost]', 'data-lost');
+  await askWhy(page);
+  assert.equal(await page.getAttribute('#why [data-lost]', 'data-lost'), lost);
+  await page.getByRole('button', { name: /Replay with Raft/ }).click();
+  await says(page, /Replaying the same faults/);
+  await says(page, `${lost} lost writes → 0`);
+  assert.equal(await page.locator('[data-lost]').count(), 0);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the count of lost writes on the meter opens the loss, and playing closes the panel', async () => {
+  const page = await open(LOST);
+  await page.locator('.meter-count').first().click();
+  await page.waitForSelector('#why [data-bar="lost"]');
+  assert.match(await page.innerText('#why h2'), /^Durability is violated/);
+  assert.ok((await run(page)).ns < 7_000_000_000n);
+  await control(page, 'play').click();
+  await page.locator('#why').waitFor({ state: 'detached' });
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a violated guarantee goes to the moment of its witness, and closing the panel returns', async () => {
+  const page = await open(STALE, { newcomer: false });
+  assert.equal((await askWhy(page, '[data-verdict="linearizable"]')).at(-1), 'stale');
+  assert.ok((await run(page)).ns < 7_000_000_000n);
+  await control(page, 'why-close').click();
+  await page.waitForSelector('[data-run-time-ns="7000000000"]');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('on a phone every sentence takes two lines, and the status line keeps its height', async () => {
+  const heights = new Set();
+  for (const text of [OUTAGE, STALE, LOST]) {
+    const page = await open(text, { viewport: PHONE, touch: true });
+    await control(page, 'why').waitFor();
+    await settled(page);
+    const lines = await page.locator('[data-status]').evaluate((line) => line.scrollHeight / Number.parseFloat(getComputedStyle(line).lineHeight));
+    assert.ok(Math.round(lines) <= 2, `${lines} lines: ${await page.innerText('[data-status]')}`);
+    heights.add((await page.locator('#status').boundingBox()).height);
+    await askWhy(page);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
+    await assertGood(page, '#why');
+    await closePage(page);
+  }
+  assert.equal(heights.size, 1);
+});

@@ -1,0 +1,124 @@
+// The deployed site without a network: saved in the browser, and as one file.
+
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+
+import { DOORS, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
+import { assertClean, assertGood, closePage, launch, openPage } from '../support/harness.mjs';
+import { control } from '../support/lab.mjs';
+import { serve } from '../../../src/tools/site/serve.mjs';
+
+const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
+let browser;
+before(async () => {
+  browser = await launch();
+  // A Chromium that has just started puts off updates of service workers, unless an ordinary tab has shown something.
+  await (await browser.newBrowserCDPSession()).send('Target.createTarget', { url: 'data:text/html,started' });
+});
+after(async () => {
+  await browser?.close();
+  rmSync(scratch, { recursive: true });
+});
+
+// A page that is prepared shares its storage with no other test.
+const open = (url) => openPage(browser, url, { prepare: () => {} });
+const says = (page, words) => page.getByText(words).waitFor();
+
+async function host(t, folder = deployed) {
+  const server = await serve(folder, { prefix: '/some/where/' });
+  t.after(server.close);
+  return server;
+}
+
+async function save(page, outcome = 'now opens in this browser') {
+  await page.click('#keep');
+  await says(page, outcome);
+}
+
+test('nothing is saved unasked; once saved, everything works with the host gone', async (t) => {
+  const server = await host(t);
+  const page = await open(`${server.url}offline.html`);
+  await says(page, 'isn’t saved here yet');
+  await assertGood(page);
+  assert.equal(page.context().serviceWorkers().length, 0);
+  await save(page);
+  await server.close();
+  const { start_url } = JSON.parse(readFileSync(join(deployed, 'netsplit.webmanifest'), 'utf8'));
+  await page.goto(server.url + start_url, { waitUntil: 'commit' });
+  await useEverything(page);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('half an upload is not saved, an update waits for the last open page, and the copy can be removed', async (t) => {
+  const [built, folder] = [join(scratch, 'built'), join(scratch, 'site')];
+  // It is packed and saved several times, so it has only what this test opens.
+  cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|netsplit-(front|theatre|worker)/.test(path.slice(unpacked.length)) });
+  const deploy = (words) => {
+    writeFileSync(join(built, 'source/raft.rs'), words);
+    pack(built, folder);
+  };
+  const source = (page) => page.evaluate(async () => (await fetch(`${document.documentElement.dataset.files}source/raft.rs`)).text());
+  const copies = (page) => page.evaluate(async () => (await caches.keys()).length);
+  deploy('old');
+  const { url } = await host(t, folder);
+  const page = await open(`${url}offline.html`);
+  writeFileSync(join(folder, await page.getAttribute('html', 'data-files'), 'source/raft.rs'), 'ol');
+  await save(page, 'couldn’t be saved');
+  deploy('old');
+  await save(page);
+
+  const lab = await page.context().newPage();
+  await lab.goto(`${url}lab.html`);
+  await lab.waitForSelector(DOORS.lab.ready);
+  deploy('new');
+  // The browser decides when it looks for an update, so this has no time limit of its own.
+  const untilWaiting = (wanted) => page.evaluate(async ({ url, wanted }) => {
+    const saved = await navigator.serviceWorker.getRegistration(url);
+    while (Boolean(saved.waiting) !== wanted) {
+      if (wanted) await saved.update();
+      await new Promise((done) => setTimeout(done, 50));
+    }
+  }, { url, wanted });
+  await untilWaiting(true);
+  await page.reload();
+  await says(page, 'A new version is ready');
+  // The same host, but no page of the site.
+  await page.goto(new URL('/elsewhere', url).href);
+  assert.equal(await source(lab), 'old');
+  await lab.close();
+  await untilWaiting(false);
+  await page.goto(`${url}offline.html`);
+  assert.equal(await source(page), 'new');
+  assert.equal(await copies(page), 1);
+
+  await page.click('#remove');
+  await says(page, 'isn’t saved here yet');
+  assert.equal(await copies(page), 0);
+  await save(page);
+  await closePage(page);
+});
+
+test('the one file is downloaded, and everything works from a folder, under any name', async (t) => {
+  const server = await host(t);
+  const offer = await open(`${server.url}offline.html`);
+  const [download] = await Promise.all([offer.waitForEvent('download'), offer.click('a[download]')]);
+  const file = join(scratch, 'week 1 (copy).html');
+  await download.saveAs(file);
+  await closePage(offer);
+  await server.close();
+  const page = await open(String(pathToFileURL(file)));
+  await useEverything(page);
+  assertClean(page);
+  await page.goBack();
+  await control(page, 'history-example').waitFor();
+
+  writeFileSync(file, readFileSync(file).subarray(0, 100_000));
+  await page.reload();
+  await says(page, 'damaged or incomplete');
+  await closePage(page);
+});

@@ -1,0 +1,155 @@
+// A new build replaces the deployed site on a host that lets browsers keep every file for ten minutes, as GitHub Pages does.
+
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { after, before, test } from 'node:test';
+
+import { DOORS, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
+import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
+import { linkOf } from '../support/lab.mjs';
+import { serve } from '../../../src/tools/site/serve.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+const ON_THE_MAP = `
+protocol = { name = "quorum" }
+sites = [{ name = "Lima", latitude = -12.0, longitude = -77.0 }, { name = "Oslo", latitude = 59.9, longitude = 10.8 }]
+nodes = [{ name = "n1", site = "Lima" }, { name = "n2", site = "Oslo" }, { name = "n3", site = "Oslo" }]
+clients = [{ name = "c1", site = "Lima" }]
+`;
+
+const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
+const next = join(scratch, 'next');
+/** @type {import('playwright-core').Browser} */
+let browser;
+
+before(async () => {
+  browser = await launch();
+  // A function that the modules import gets another name, so the scripts of one build can't start the modules of the other.
+  const built = join(scratch, 'built');
+  cpSync(unpacked, built, { recursive: true });
+  for (const name of readdirSync(built).filter((name) => /^netsplit-.*\.(js|wasm)$/.test(name))) {
+    const content = readFileSync(join(built, name), 'latin1');
+    assert.ok(content.includes('__wbindgen_throw') || name === 'netsplit-tools.wasm', `${name} no longer names that function`);
+    writeFileSync(join(built, name), content.replaceAll('__wbindgen_throw', '__wbindgen_THROW'), 'latin1');
+  }
+  pack(built, next);
+});
+after(async () => {
+  await browser?.close();
+  rmSync(scratch, { recursive: true });
+});
+
+/** @param {string} site */
+const filesOf = (site) => `files/${readdirSync(join(site, 'files'))[0]}/`;
+
+/**
+ * Serves the first build, and records the paths that it is asked for. `redeploy` swaps in the second build, and keeps no old file.
+ * @param {import('node:test').TestContext} t
+ * @param {(path: string) => void} [onRequest]
+ */
+async function host(t, onRequest) {
+  const folder = join(mkdtempSync(join(scratch, 'host-')), 'site');
+  symlinkSync(deployed, folder);
+  /** @type {string[]} */
+  const asked = [];
+  const prefix = '/some/where/';
+  const answers = (/** @type {{ url?: string }} */ { url }) => {
+    // For a page without an icon, a browser asks the domain's root.
+    if (url.startsWith(prefix)) asked.push(url.slice(prefix.length));
+    onRequest?.(url);
+    return false;
+  };
+  const { url, close } = await serve(folder, { prefix, maxAge: 600, answers });
+  t.after(close);
+  const redeploy = () => {
+    rmSync(folder);
+    symlinkSync(next, folder);
+  };
+  return { url, asked, redeploy };
+}
+
+/** A page that is prepared shares its cache with no other test. It has no routes, because they would switch the cache off. */
+const open = (/** @type {string} */ url) => openPage(browser, url, { prepare: () => {} });
+
+/**
+ * Leaves the site and comes back by a link, so that the browser takes the page from its cache.
+ * @param {Page} page
+ * @param {string} url
+ */
+async function comeBack(page, url) {
+  await page.goto('about:blank');
+  await page.goto(url, { waitUntil: 'commit' });
+}
+
+/**
+ * @param {Page} page
+ * @param {string} ready what the page shows once it works
+ */
+const runsNextBuild = (page, ready) => page.waitForSelector(`html[data-files="${filesOf(next)}"] ${ready}`);
+
+test('every file that a page loads has a content-based address, and a returning visitor gets the whole new build', async (t) => {
+  const { url, asked, redeploy } = await host(t);
+  const loaded = () => [...new Set(asked.splice(0))].filter((path) => !/^([\w-]+\.html)?$/.test(path));
+  const page = await open(url);
+  await useEverything(page);
+  // The world map, and the pages without a program.
+  await Promise.all([page.waitForResponse(/land\.svg$/), page.goto(`${url}lab.html#/lab/${linkOf(ON_THE_MAP)}`)]);
+  for (const name of ['course.html', 'ticket.html', 'offline.html']) await page.goto(url + name);
+  assertClean(page);
+  const first = loaded();
+  assert.deepEqual(first.filter((path) => !path.startsWith(filesOf(deployed)) && path !== 'netsplit.webmanifest'), []);
+  assert.deepEqual([...new Set(first.map(extname))].filter((kind) => !['.webmanifest', '.png'].includes(kind)).sort(), ['.css', '.js', '.rs', '.svg', '.txt', '.wasm', '.woff2']);
+
+  await comeBack(page, url);
+  await page.waitForSelector(DOORS.front.ready);
+  assert.ok(!loaded().some((path) => path.endsWith('boot.js')), 'the browser uses its cache');
+
+  redeploy();
+  assert.notEqual(filesOf(next), filesOf(deployed));
+  for (const { page: address, ready } of [DOORS.lab, DOORS.theatre, DOORS.front]) {
+    await comeBack(page, url + address);
+    await runsNextBuild(page, ready);
+  }
+  // Until they reloaded, the old pages may have asked for files that are gone.
+  for (const list of Object.values(problems(page))) list.length = 0;
+  await useEverything(page);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a cached page whose files are neither cached nor on the host starts the new build, at the same address', async (t) => {
+  const { url, redeploy } = await host(t);
+  const page = await open(`${url}ticket.html`);
+  await page.evaluate(async () => (await fetch('lab.html?embed')).text());
+  redeploy();
+  const address = `${url}lab.html?embed#/chapter/1/leader`;
+  await comeBack(page, address);
+  await runsNextBuild(page, '[data-lesson="leader"]');
+  assert.equal(page.url(), address);
+  await closePage(page);
+});
+
+test('a page that arrives just before the redeploy starts the new build', async (t) => {
+  const site = await host(t, (path) => path.includes(filesOf(deployed)) && site.redeploy());
+  const page = await open('about:blank');
+  await comeBack(page, `${site.url}lab.html`);
+  await runsNextBuild(page, DOORS.lab.ready);
+  await closePage(page);
+});
+
+test('a page that stays open during the redeploy keeps its run, asks for a reload, and works after it', async (t) => {
+  const { url, redeploy } = await host(t);
+  const page = await openPage(browser, `${url}lab.html`, { newcomer: true, prepare: () => {} });
+  const stage = await page.waitForSelector(DOORS.lab.ready);
+  redeploy();
+  await page.click('[data-control="share"]');
+  assert.match(await page.innerText('[data-tools="failed"]'), /reload/);
+  assert.ok(await stage.evaluate((element) => element.isConnected));
+  await page.reload();
+  await page.click('[data-control="share"]');
+  await runsNextBuild(page, '[data-control="link"]');
+  await closePage(page);
+});

@@ -1,0 +1,91 @@
+// Scenes, guided runs and runs in the frames of a long page of somebody else.
+
+import assert from 'node:assert/strict';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
+import { centre, control, touchDrag } from '../support/lab.mjs';
+import { serve } from '../../../src/tools/site/serve.mjs';
+
+const site = useSite();
+
+/** Opens a long page with a snippet in it, and checks what every embed promises. `handle` is what a hand could take hold of. */
+async function inLongPage(snippet, handle, check) {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'));
+  const head = '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">';
+  writeFileSync(join(folder, 'index.html'), `${head}<title>Notes</title><body style="margin: 400px 0 3000px">${snippet}`);
+  const foreign = await serve(folder);
+  const page = await openPage(site.browser, foreign.url, { viewport: { width: 364, height: 800 }, touch: true });
+  const frame = await (await page.waitForSelector('iframe')).contentFrame();
+  const held = frame.locator(handle).first();
+  await held.waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0, 'the page stays where its reader is');
+  assert.ok(!await frame.locator('header.top').isVisible(), 'it stands alone');
+  assert.ok(await frame.evaluate(() => document.body.scrollHeight <= innerHeight), 'it fits its frame');
+
+  const scrolls = async (how, least) => {
+    // The browser knows what is where only after a picture.
+    await page.evaluate(() => new Promise((done) => {
+      scrollTo(0, 200);
+      requestAnimationFrame(() => requestAnimationFrame(done));
+    }));
+    await how(await centre(held));
+    await page.waitForFunction((least) => scrollY >= 200 + least, least);
+  };
+  await scrolls(({ x, y }) => page.mouse.move(x, y).then(() => page.mouse.wheel(0, 120)), 119);
+  await scrolls((at) => touchDrag(page, at, { x: at.x, y: at.y - 150 }, { steps: 6 }), 60);
+  await check(frame, page);
+  await closePage(page);
+  await foreign.close();
+}
+
+/** The snippet of the lab's card. */
+async function shared(address, ready, choose) {
+  const page = await openPage(site.browser, site.url + address, { newcomer: true });
+  await page.waitForSelector(ready);
+  await control(page, 'share').click();
+  await control(page, 'share-embed').click();
+  await choose?.(page);
+  const snippet = await control(page, 'embed').inputValue();
+  await closePage(page);
+  return snippet;
+}
+
+test('a scene’s menu leads to its snippet, and the frame stays with that scene', async () => {
+  const page = await openPage(site.browser, site.server.url);
+  await page.waitForSelector('.stage:not(.wide, .tall)');
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('link', { name: 'Put this scene in your page' }).click();
+  const snippet = await page.locator('.snippet code').first().textContent();
+  await assertGood(page);
+  await closePage(page);
+  await inLongPage(snippet, '.handle', async (frame, host) => {
+    assert.ok(await frame.locator('.handle').isVisible(), 'a finger that scrolls cuts no cable');
+    const [tab] = await Promise.all([host.context().waitForEvent('page'), frame.locator('.whole').dispatchEvent('click')]);
+    await tab.waitForURL(`${site.server.url}theatre.html#/scene/start`, { waitUntil: 'commit' });
+    await tab.close();
+    assert.match(frame.url(), /\?embed#\/scene\/start$/);
+  });
+});
+
+test('a guided run can be embedded', async () => {
+  await inLongPage(await shared('#/chapter/1/leader', '[data-lesson]'), 'main:has([data-lesson="leader"]) [data-node]', async (frame) => {
+    assert.equal(await control(frame, 'open-whole').getAttribute('href'), `${site.url}#/chapter/1/leader`);
+    await assertGood(frame);
+  });
+});
+
+test('an embedded run can show the meters with their strips', async () => {
+  const snippet = await shared('#/lab', '[data-node]', async (page) => {
+    await control(page, 'embed-clients').check();
+    await page.waitForFunction(() => document.querySelector('textarea').value.includes('#/embed/clients/'));
+  });
+  await inLongPage(snippet, '[data-node]', async (frame) => {
+    assert.ok(await frame.locator('.meter-strip').first().isVisible());
+    assert.ok(await control(frame, 'undo').isDisabled(), 'a finger that scrolls moves no node');
+    await assertGood(frame, 'main');
+  });
+});

@@ -1,0 +1,111 @@
+// Guided runs: the stage of the lab, one sentence, and what can be pressed; and the list of all of them.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, run } from '../support/lab.mjs';
+
+const site = useSite();
+
+/** Opens a guided run, which comes a moment after the page. */
+async function open(name, options) {
+  const page = await openPage(site.browser, `${site.url}#/chapter/1/${name}`, options);
+  await waitForApp(page);
+  await page.locator('[data-lesson] [data-state]').waitFor();
+  return page;
+}
+
+/** Waits until nothing plays, and says what there is to read. */
+async function settled(page) {
+  await page.locator('[data-step]:not([data-state="watching"])').waitFor();
+  return page.locator('.say').innerText();
+}
+
+test('a bet, a gesture, what was measured, and why', async () => {
+  const page = await open('strong-against-eventual', { viewport: { width: 1280, height: 720 } });
+  assert.equal(await page.locator('.stage').count(), 2, 'two stores side by side');
+  await hurry(page, 5);
+  await page.getByRole('button', { name: 'Start' }).click();
+  assert.match(await settled(page), /\d+ of \d+ quick ones were old/);
+  await control(page, 'do-for-me').click();
+  assert.deepEqual(await accessibilityProblems(page), []);
+  await page.locator('[data-predict]').first().click();
+  // The cable is cut by hand, and both stages have it.
+  await page.locator('[data-link="island-south"]').first().press('Enter');
+  assert.match(await settled(page), /You said “Ida, in both stores”/);
+  assert.equal(await page.locator('.stage').last().locator('[data-link="island-north"][aria-pressed="true"]').count(), 1);
+  await page.getByRole('button', { name: 'Mend the cable' }).click();
+  await page.locator('[data-step="meaning"]').waitFor();
+  await control(page, 'why').click();
+  const measured = await page.locator('.why [data-outcome]').allInnerTexts();
+  assert.ok(measured.length > 0 && measured.every((text) => /\w/.test(text)), measured.join());
+  await control(page, 'why-close').click();
+  // The stage opens in the lab as it stands.
+  const here = await run(page);
+  await control(page, 'open-in-lab').click();
+  await page.waitForFunction(() => location.hash.startsWith('#/compare'));
+  assert.equal((await run(page)).hash, here.hash);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a task is done by hand, and the run says when', async () => {
+  const page = await open('lose-a-write');
+  await page.getByRole('button', { name: 'Yes' }).click();
+  await page.getByRole('button', { name: 'Let me try' }).click();
+  const cable = page.locator('[data-link="london-tokyo"]');
+  await cable.press('Enter');
+  // Tokyo leads too, and has a note that London doesn't know.
+  await page.waitForFunction(() => {
+    const value = (name) => /v\d+/.exec(document.querySelector(name).getAttribute('aria-label'))?.[0];
+    const [chie, tokyo, london] = ['[data-client="chie"]', '[data-node="tokyo"]', '[data-node="london"]'].map(value);
+    return document.querySelectorAll('[data-leads="true"]').length === 2 && chie && chie === tokyo && tokyo !== london;
+  });
+  await cable.press('Enter');
+  assert.match(await settled(page), /You did it!/);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('through the eyes of a node the others are out of sight', async () => {
+  const page = await open('be-the-node');
+  const spoken = () => page.locator('[data-node="boss"]').getAttribute('aria-label');
+  while ((await spoken()) !== 'Node boss, out of sight') {
+    await page.locator('.strip .row button').first().click();
+    await settled(page);
+  }
+  assert.equal(await page.locator('.node.down, .node.paused, .link.cut').count(), 0);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the chapter lists every guided run, and the address of an old lesson leads to what took its place', async () => {
+  const page = await openPage(site.browser, `${site.url}#/chapter/1`);
+  await page.getByText('what do you want to know?').waitFor();
+  assert.ok((await page.locator('.cards .card').count()) >= 20);
+  assert.deepEqual(await accessibilityProblems(page), []);
+  await page.getByText('What do two stores do when the cable is cut?').click();
+  await page.locator('[data-lesson="strong-against-eventual"]').waitFor();
+  await page.getByRole('link', { name: 'Chapter 1' }).click();
+  await page.getByText('what do you want to know?').waitFor();
+  await closePage(page);
+});
+
+test('what somebody had finished before stays finished', async () => {
+  const page = await openPage(site.browser, `${site.url}#/chapter/1`, {
+    prepare: (page) =>
+      page.addInitScript(() => localStorage.setItem('netsplit.progress', 'strong-against-eventual old done;batching one begun')),
+  });
+  await page.locator('.card.played').waitFor();
+  assert.equal(await page.locator('.card.played').count(), 1);
+  await closePage(page);
+});
+
+test('while the guided runs are on their way, the page says so', async () => {
+  const page = await openPage(site.browser, `${site.url}#/chapter/1/light-floor`, {
+    prepare: (page) => page.route('**/lessons.txt', () => {}),
+  });
+  await waitForApp(page);
+  assert.match(await page.innerText('.strip'), /Loading/);
+  await closePage(page);
+});

@@ -1,0 +1,157 @@
+// Three demonstrations, from an empty page to the outcome on a wall: five presses to prepare, and a clicker to give.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { control, settled } from '../support/lab.mjs';
+
+const site = useSite();
+
+async function prepare(week) {
+  const page = await openPage(site.browser, site.url, { newcomer: true, viewport: { width: 1920, height: 1080 } });
+  await waitForApp(page);
+  for (const name of ['more', 'present', 'course']) await control(page, name).click();
+  await page.locator(`section:has(h2:text-is("${week}"))`).getByText('20 minutes').click();
+  await control(page, 'present-list').click();
+  return page;
+}
+
+/** Words that the back row can't read, or that lie beyond the wall's edge. */
+const illegible = (page) => page.evaluate(() => [...document.querySelectorAll('#app *, #front *')].filter((part) => {
+  const hasWords = [...part.childNodes].some((child) => child instanceof Text && child.data.trim());
+  if (!hasWords || !part.checkVisibility() || part.closest('.unseen')) return false;
+  const size = Number.parseFloat(getComputedStyle(part).fontSize) * (part instanceof SVGGraphicsElement ? Math.hypot(part.getScreenCTM().a, part.getScreenCTM().b) : 1);
+  return size < 23.9 || part.getBoundingClientRect().bottom > innerHeight;
+}).map((part) => part.textContent));
+
+/** Asks, and goes through the stops until a ticket has won. */
+async function give(page) {
+  await hurry(page, 6);
+  await page.waitForSelector('[data-step="hidden"]');
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-step="asked"] .present-next:not([aria-disabled])');
+  assert.equal(await page.locator('[data-right], [data-lost], .doomed, .gist, .leaderless, [data-notice]').count(), 0);
+  while ((await page.locator('[data-right]').count()) === 0) {
+    await page.keyboard.press('PageDown');
+    await settled(page);
+    await page.waitForSelector('#stage[data-playing="false"]', { state: 'attached' });
+    await settled(page);
+    assert.deepEqual(await illegible(page), []);
+  }
+  assertClean(page);
+  return page.locator('[data-right="true"] span').innerText();
+}
+
+test('Raft over three continents, its logs and votes, and a reload that gives nothing away', async () => {
+  const page = await prepare('Consensus');
+  assert.match(await give(page), /Virginia and London/);
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('.wall-logs');
+  const uncommitted = page.locator('.wall-logs td[class]:not(.committed)');
+  assert.equal(await uncommitted.count(), 6);
+  assert.match(await give(page), /deleted/);
+  assert.equal(await uncommitted.count(), 0);
+  await page.keyboard.press('3');
+  await page.waitForSelector('[data-ticket="3"] rect[width="100%"]');
+  assert.deepEqual(await accessibilityProblems(page), []);
+  await page.reload();
+  await page.waitForSelector('[data-step="hidden"]');
+  await uncommitted.nth(5).waitFor();
+  await give(page);
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('.wall-votes');
+  assert.equal(await page.locator('.wall-votes .timer rect').count(), 4);
+  assert.match(await give(page), /Nobody/);
+  await closePage(page);
+});
+
+test('asynchronous against synchronous: the lost writes stand below the two runs', async () => {
+  const page = await prepare('Replication');
+  await give(page);
+  const [a, b] = (await page.locator('[data-gist="thrown_away_writes"] b').allInnerTexts()).map(Number);
+  assert.ok(a > 0 && b === 0, `${a} and ${b}`);
+  await closePage(page);
+});
+
+test('ring against modulo: the keys that moved are drawn and counted', async () => {
+  const page = await prepare('Partitioning');
+  await give(page);
+  const [ring, modulo] = (await page.locator('.wall-moved').allInnerTexts()).map((words) => Number.parseInt(words));
+  assert.ok(ring > 0 && modulo > 2 * ring, `${ring} and ${modulo}`);
+  assert.equal(await page.locator('.wall-keys .moved').count(), ring + modulo);
+  await closePage(page);
+});
+
+test('the clicker leads through a scene and a guided run to a term, also after a reload', async () => {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
+  await control(page, 'present').click();
+  for (const address of ['#/scene/news', '#/chapter/1/the-card', '#/term/raft']) {
+    await control(page, 'present-offers').selectOption(address);
+    await control(page, 'present-offer-add').click();
+  }
+  await page.keyboard.press('F5');
+  const scene = page.frameLocator('.wall-scene iframe');
+  // The keys work wherever the focus is.
+  await scene.locator('.stage').click({ position: { x: 1, y: 1 } });
+  const clickTo = async (place) => {
+    while (!(await page.locator('.present-place').innerText()).startsWith(place)) {
+      await page.keyboard.press('PageDown');
+      await settled(page);
+    }
+  };
+  await hurry(page.frame('netsplit-wall'), 30);
+  await clickTo('2');
+  await page.reload();
+  await page.waitForSelector('[data-lesson="the-card"] [data-step]');
+  assert.deepEqual(await illegible(page), []);
+  await clickTo('3');
+  assert.match(await page.locator('.present-question').innerText(), /elected leader/);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the smallest drawings of the theatre have large letters on the wall, and a bouncing clicker skips no bet', async () => {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
+  await control(page, 'present').click();
+  const scenes = ['news', 'doors', 'patience'];
+  for (const scene of scenes) {
+    await control(page, 'present-offers').selectOption(`#/scene/${scene}`);
+    await control(page, 'present-offer-add').click();
+  }
+  await page.keyboard.press('F5');
+  for (const scene of scenes) {
+    await page.frameLocator(`iframe[src$="${scene}"]`).locator('.stage:not(.wide, .tall)').waitFor();
+    const theatre = page.frame('netsplit-wall');
+    await hurry(theatre, 30);
+    if (scene === 'news') {
+      const answers = theatre.locator('.row button:not(.main)');
+      await answers.first().waitFor();
+      // Any key counts as the press that led here.
+      await page.evaluate(() => ['Shift', 'PageDown'].forEach((key) => frames[0].postMessage(key, '*')));
+      await settled(page);
+      assert.equal(await answers.count(), 3);
+    }
+    for (;;) {
+      await theatre.waitForSelector('[data-through], .row button, .stage [role=button]', { state: 'attached' });
+      assert.deepEqual(await illegible(theatre), [], scene);
+      if (await theatre.locator('[data-through]').count()) break;
+      // Past the lab, where one press too many would lead to the next scene.
+      await theatre.locator('body').dispatchEvent('keydown', { key: 'PageDown' });
+    }
+    while (scene !== scenes.at(-1) && (await page.locator(`iframe[src$="${scene}"]`).count())) {
+      await page.keyboard.press('PageDown');
+      await settled(page);
+    }
+  }
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a ticket fills the phone', async () => {
+  const page = await openPage(site.browser, new URL('ticket.html', site.url).href, { viewport: { width: 390, height: 844 }, touch: true });
+  await page.getByRole('link', { name: '2' }).tap();
+  await page.waitForSelector('#two');
+  assert.deepEqual(await page.locator('#two').boundingBox(), { x: 0, y: 0, width: 390, height: 844 });
+  await closePage(page);
+});

@@ -1,0 +1,156 @@
+// The build on other people's machines: a path with spaces, git's line ends for Windows, and a Node that is too old. Compilers and
+// package managers are small scripts here, so these tests take seconds and install nothing.
+
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { after, test } from 'node:test';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+const root = fileURLToPath(new URL('../../../', import.meta.url));
+const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
+after(() => rmSync(scratch, { recursive: true }));
+
+const read = (/** @type {string} */ path) => readFileSync(join(root, path), 'utf8');
+
+/**
+ * @param {string} folder
+ * @param {Record<string, string>} scripts the commands of each program
+ */
+function writePrograms(folder, scripts) {
+  for (const [name, commands] of Object.entries(scripts)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), `#!/usr/bin/env bash\nset -e\n${commands}\n`, { mode: 0o755 });
+  }
+}
+
+/**
+ * A copy of the checkout, alone in its parent folder, on a machine where `programs` come first on the PATH.
+ * @param {Record<string, string>} programs
+ */
+function machine(programs) {
+  const home = mkdtempSync(join(scratch, 'home-'));
+  const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
+  writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
+  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'Makefile', 'src', 'static', 'tests/wasm'];
+  for (const part of [...parts, ...readdirSync(root).filter((name) => name.endsWith('.html'))]) {
+    cpSync(join(root, part), join(checkout, part), { recursive: true });
+  }
+  // Without the settings of the make that runs these tests. Without a stdin too: given a socket, bash reads ~/.bashrc, which may change the PATH.
+  const make = (/** @type {string[]} */ words, env = {}) =>
+    spawnSync('make', words, { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${bin}:${process.env.PATH}`, ...env } });
+  return { home, checkout, make };
+}
+
+/** A machine on which cargo and npm write programs that write empty modules. */
+function machineWithTools() {
+  const tools = mkdtempSync(join(scratch, 'tools-'));
+  writePrograms(tools, {
+    netsplit: 'cat static/pages/ticket.html', // any page will do for what it prints
+    'netsplit-bindgen-tool': 'for to; do :; done; touch "$to"/netsplit-{lab-page.js,lab-page_bg.wasm,loader.js}',
+    'bin/wasm-opt': '',
+    'bin/esbuild': '',
+  });
+  const built = machine({
+    cargo: `to=\${CARGO_TARGET_DIR:-target}/debug
+      case $1 in
+        build) mkdir -p "$to" && cp -p '${tools}'/netsplit* "$to" ;;
+        run) '${tools}/netsplit-bindgen-tool' "$@" ;;
+      esac`,
+    npm: `mkdir -p "$3/node_modules" && cp -R '${tools}/bin' "$3/node_modules/.bin" && touch "$3/node_modules/.package-lock.json"`,
+  });
+  mkdirSync(join(built.checkout, '.tools'));
+  writeFileSync(join(built.checkout, '.tools/wasm32-auto'), 'native');
+  return built;
+}
+
+test('a checkout under a path with spaces builds, and leaves nothing beside it', () => {
+  const { checkout, make } = machineWithTools();
+  const ways = [
+    { words: ['site'], makes: 'target/site/terms.txt' },
+    { words: ['build'], makes: 'dist/lab.html' },
+    { words: ['assets'], env: { TRUNK_STAGING_DIR: join(checkout, 'target/trunk/.stage') }, makes: 'target/trunk/.stage/terms.txt' },
+    { words: ['site'], env: { CARGO_TARGET_DIR: join(checkout, 'other target') }, makes: 'other target/debug/netsplit' },
+  ];
+  for (const { words, env, makes } of ways) {
+    const { status, stderr } = make(words, env);
+    assert.deepEqual({ status, stderr }, { status: 0, stderr: '' }, makes);
+    assert.ok(existsSync(join(checkout, makes)), makes);
+    assert.deepEqual(readdirSync(dirname(checkout)), ['Ada’s net split']);
+  }
+});
+
+test('make build ships no file that was deleted since the last build, and Trunk builds elsewhere', () => {
+  const { checkout, make } = machineWithTools();
+  const ships = (/** @type {string} */ name) => {
+    assert.equal(make(['build']).status, 0);
+    return readdirSync(join(checkout, 'dist'), { recursive: true, encoding: 'utf8' }).some((path) => path.endsWith(name));
+  };
+  writeFileSync(join(checkout, 'static/images/draft.svg'), '');
+  assert.equal(ships('draft.svg'), true);
+  rmSync(join(checkout, 'static/images/draft.svg'));
+  assert.equal(ships('draft.svg'), false);
+  assert.match(read('Trunk.toml'), /^dist = "target\/trunk"$/m);
+});
+
+test('core.autocrlf changes no file of a clone', { skip: !existsSync(join(root, '.git')) && 'this is not a git checkout' }, () => {
+  const [windows, plain] = ['true', 'false'].map((autocrlf) => {
+    const clone = join(scratch, `autocrlf-${autocrlf}/`);
+    execFileSync('git', ['-c', `core.autocrlf=${autocrlf}`, 'checkout-index', '--all', `--prefix=${clone}`], { cwd: root });
+    return clone;
+  });
+  assert.ok(existsSync(join(windows, '.ci/run')));
+  assert.equal(spawnSync('diff', ['-rq', windows, plain], { encoding: 'utf8' }).stdout, '');
+});
+
+const [, OLDEST] = /^oldest=(\S+)/m.exec(read('.ci/setup/node'));
+const [, FETCHED] = /^fetched=(\S+)/m.exec(read('.ci/setup/node'));
+
+/**
+ * A machine like Debian 12, with the given Node, and a folder in place of nodejs.org. `setUp` returns what make then runs as node.
+ * @param {string} version
+ */
+function machineWithNode(version, { isDamaged = false } = {}) {
+  const { home, checkout, make } = machine({
+    node: `echo v${version}`,
+    npm: '',
+    'apt-cache': 'echo "  Candidate: 18.20.4+dfsg-1~deb12u3"',
+    'apt-get': 'echo "apt was used" >&2',
+    micromamba: 'exit 1',
+  });
+  const name = `node-v${FETCHED}-${process.platform}-${process.arch}`;
+  const release = join(home, `mirror/v${FETCHED}`);
+  writePrograms(release, { [`${name}/bin/node`]: `echo v${FETCHED}`, [`${name}/bin/npm`]: '' });
+  execFileSync('tar', ['-czf', `${name}.tar.gz`, name], { cwd: release });
+  const sum = createHash('sha256').update(isDamaged ? '' : readFileSync(join(release, `${name}.tar.gz`))).digest('hex');
+  writeFileSync(join(release, 'SHASUMS256.txt'), `${'0'.repeat(64)}  ${name}.tar.xz\n${sum}  ${name}.tar.gz\n`);
+  writeFileSync(join(home, 'probe.mk'), 'which-node: have-node\n\t@node --version\n');
+  const env = { NODEJS_ORG_MIRROR: String(pathToFileURL(dirname(release))) };
+  return { checkout, setUp: () => make(['-f', 'Makefile', '-f', join(home, 'probe.mk'), 'which-node'], env) };
+}
+
+test('the set-up keeps a Node that is recent enough, and otherwise ends with one that is', () => {
+  for (const [found, used] of [['18.20.4', FETCHED], ['20.9.0', FETCHED], [`${OLDEST}.0`, `${OLDEST}.0`], ['24.1.0', '24.1.0']]) {
+    const { setUp } = machineWithNode(found);
+    const first = setUp();
+    assert.equal(first.stdout, `v${used}\n`, first.stderr);
+    assert.doesNotMatch(first.stderr, /apt was used/);
+    assert.equal(setUp().stderr, '', 'the second time there is nothing to do');
+  }
+});
+
+test('a damaged download of Node is not used, and the set-up says what it needs', () => {
+  const { checkout, setUp } = machineWithNode('18.20.4', { isDamaged: true });
+  const { status, stderr } = setUp();
+  assert.notEqual(status, 0);
+  assert.ok(stderr.includes(`Node ${OLDEST} or newer with npm is needed (found: 18.20.4)`), stderr);
+  assert.deepEqual(readdirSync(join(checkout, '.tools')), []);
+});
+
+test('the documents and the package name the Node that the set-up asks for', () => {
+  assert.equal(JSON.parse(read('tests/browser/package.json')).engines.node, `>=${OLDEST}`);
+  for (const path of ['README.md', 'docs/develop/build.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
+});
