@@ -1,46 +1,8 @@
-//! Native tests over everything below the page, in one binary.
+//! Native tests that span several crates, in one binary. Their shared code is in `support/`.
 
-mod arrows;
-
-mod damaged;
-
+mod formats;
 mod goldens;
-
-mod gossip;
-
-mod hunts;
-
 mod kernel;
-
-mod kernel_faults;
-
-mod laws;
-
-mod liars;
-
-mod losses;
-
-mod partitioning;
-
-mod portable;
-
-mod primary;
-
-mod quorum;
-
-mod raft;
-
-mod revisions;
-
-mod scenario_file;
-
+mod protocols;
+mod repo;
 mod sharding;
-
-mod swarm;
-
-mod trouble;
-
-mod two_phase_commit;
-
-mod wars_golden;
-mod watched;

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use libfuzzer_sys::fuzz_target;
-use netsplit_tests::outside::{ALL_WAYS, Way};
+use netsplit_tests::untrusted_input::{ALL_WAYS, Way};
 
 static WAY: LazyLock<&Way> = LazyLock::new(|| {
     let name = var("NETSPLIT_WAY").unwrap_or_default();

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use netsplit_scenario::{Session, link, text};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
-use netsplit_tests::judging::{Histories, LiveRun};
+use netsplit_tests::checker_bench::{Histories, LiveRun};
 
 thread_local! {
     /// The histories that were read.
@@ -53,7 +53,7 @@ pub extern "C" fn bench(workload: usize, protocol: usize, seconds: u64) -> u64 {
 /// Draws trials of a model of quorums, and returns a digest of the results.
 #[unsafe(no_mangle)]
 pub extern "C" fn wars(model: usize, trials: u64) -> u64 {
-    netsplit_tests::wars::run_wars(model, trials)
+    netsplit_tests::quorum_model::run_wars(model, trials)
 }
 
 /// Forgets the histories.

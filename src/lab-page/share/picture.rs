@@ -92,8 +92,11 @@ mod tests {
 
     #[test]
     fn the_picture_has_the_colours_of_the_page() {
-        let sheets =
-            [include_str!("../../../static/styles/lab/base.css"), include_str!("../../../static/styles/lab/map.css")].concat();
+        let sheets = [
+            include_str!("../../../static/styles/lab/base.css"),
+            include_str!("../../../static/styles/lab/map.css"),
+        ]
+        .concat();
         for (name, light) in MAP_COLOURS {
             let is_it =
                 |line: &str| line.trim_start().starts_with(&format!("{name}:")) && line.contains(light);

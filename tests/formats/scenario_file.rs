@@ -1,0 +1,350 @@
+//! Writes the tables of `docs/use/scenario-file.md` from what the parser asks for, and holds the page to them. After a change of the
+//! format: `UPDATE=1 cargo test -p netsplit-tests scenario_file`.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::path::Path;
+
+use netsplit_protocols::partitioning;
+use netsplit_scenario::fields::Asked;
+use netsplit_scenario::model::{Client, Coordinates, Node, Overrides, Site};
+use netsplit_scenario::names::Names;
+use netsplit_scenario::settings::{self, Choices, Inner, Number, Setting, Visitor};
+use netsplit_scenario::{Scenario, Session, read, text, toml_text, units, words};
+use netsplit_sim::protocol::{Parameter, Range};
+use netsplit_sim::setup::{LinkQuality, Position};
+use netsplit_sim::time::Span;
+
+/// A scenario with everything in it that there is.
+const EVERYTHING: &str = include_str!("everything.toml");
+
+/// What the settings' own declarations don't say: field, what it is, and what holds where it is left out.
+const WORDS: &[(&str, &str, &str)] = &[
+    ("version", "The version of this format.", "1"),
+    ("revision", "Which [bug fixes](#revisions) apply to the run.", "the newest"),
+    ("title", "A few words for lists and links.", ""),
+    ("note", "What there is to see, for the one who opens it.", ""),
+    ("seed", "Another seed gives another run of the same scenario.", "1"),
+    ("keys", "How many keys the clients use, from `k1` on.", "1"),
+    (
+        "locked",
+        "What may not be touched on the page: a list of `move`, `faults`, `workload`, `protocol` and `time`.",
+        "nothing",
+    ),
+    (
+        "seat",
+        "For a run from the theatre: the key that it is about. The lab then draws nodes as shops and clients as people.",
+        "nothing",
+    ),
+    ("name", "What it is called on the stage, and everywhere else in the file.", ""),
+    ("site", "The name of its site, if there are [sites](#sites).", ""),
+    ("latitude", "To the north of the equator, in degrees; negative: to the south.", ""),
+    ("longitude", "To the east of Greenwich, in degrees; negative: to the west.", ""),
+    ("x_km", "Its place on the map, to the east; with sites, from the middle of its site.", "0"),
+    ("y_km", "Its place on the map, to the south; with sites, from the middle of its site.", "0"),
+    ("home", "The node that it asks first: a name, `\"nearest\"` or `\"round-robin\"`.", "nearest"),
+    (
+        "service_varies",
+        "Whether the time that it works on a message varies at random, around its service time.",
+        "false",
+    ),
+    ("service_per_operation_ms", "Added for each operation in a message.", "0"),
+    ("hiccup_share", "The share of messages that take it much longer, as during a garbage collection.", "0"),
+    ("hiccup_times", "How many times as long they take.", "1"),
+    ("clock_skew_ms", "How far its clock is ahead at the start; negative: behind.", "0"),
+    ("clock_drift_ppm", "How many millionths its clock is too fast.", "0"),
+    ("starts_ms", "When it begins.", "0"),
+    ("operations", "After how many operations it stops; 0: never.", "0"),
+    ("ms", "The delay.", ""),
+    ("exponent", "How strong the favourites are.", "0"),
+    ("between", "The names of its two ends.", ""),
+    ("at_ms", "When it happens, or is shown.", ""),
+    ("caption", "What there is to see at that moment.", ""),
+    ("scheme", "How keys are given to nodes; see below.", ""),
+    ("first", "The first key of a block. It ends where the next one begins.", ""),
+    ("target", "the name of the node that it is about", ""),
+    ("node", "the name of a node; without it, all", ""),
+    ("partitioning", "a table of parameters of how the data is split", ""),
+    ("owners", "The names of the nodes that hold it.", "the scheme chooses"),
+];
+
+/// What the declarations say of each setting: what it does, and its value where nothing is said.
+#[derive(Default)]
+struct Declared {
+    table: &'static str,
+    known: BTreeMap<String, (String, String)>,
+}
+
+impl Declared {
+    fn add(&mut self, setting: &Setting, value: String) {
+        let name =
+            setting.name.strip_prefix(self.table).map_or(setting.name, |rest| rest.trim_start_matches('_'));
+        let place = format!("{}.{name}", self.table);
+        self.known.entry(place).or_insert((setting.help.to_owned(), value));
+    }
+}
+
+impl Visitor for Declared {
+    fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
+        let value = if self.table.is_empty() { place.get() } else { Some(setting.least) };
+        self.add(setting, value.map(units::tick).unwrap_or_default());
+        false
+    }
+
+    fn truth(&mut self, setting: &Setting, _: [&'static str; 2], place: &mut bool) {
+        self.add(setting, place.to_string());
+    }
+
+    fn choice(&mut self, setting: &Setting, _: Choices<'_>, _: &mut usize) -> bool {
+        let kind = format!("{}.kind", self.table);
+        self.known.insert(kind, (setting.help.to_owned(), String::new()));
+        true
+    }
+
+    fn table(&mut self, name: &'static str, _: bool, inner: Inner<'_>) -> bool {
+        let outer = std::mem::replace(&mut self.table, name);
+        inner(self);
+        self.table = outer;
+        true
+    }
+}
+
+/// What is declared of everything in the scenario.
+fn declared(scenario: &mut Scenario) -> Declared {
+    let mut declared = Declared::default();
+    let LinkQuality { stretch, base, loss, duplicate, reorder, bandwidth, .. } = LinkQuality::default();
+    let mut network = Overrides {
+        stretch: Some(stretch),
+        base: Some(base),
+        jitter: None,
+        loss: Some(loss),
+        duplicate: Some(duplicate),
+        reorder: Some(reorder),
+        bandwidth: Some(bandwidth),
+    };
+    network.settings(&mut declared);
+    settings::node(&mut Node::new("n1".to_owned(), Position::default()), &mut declared);
+    let place = Coordinates::default();
+    settings::site(&mut Site { name: String::new(), place, replicas: 0 }, &mut declared);
+    settings::client(&mut Client::new("c1".to_owned(), Position::default()), &mut declared);
+    scenario.clients.iter_mut().for_each(|client| settings::client(client, &mut declared));
+    scenario.links.iter_mut().for_each(|link| link.quality.settings(&mut declared));
+    declared
+}
+
+struct Manual {
+    asked: Vec<Asked>,
+    declared: Declared,
+    missing: Vec<String>,
+}
+
+impl Manual {
+    fn words(&mut self, field: &Asked) -> (String, String) {
+        let table = field.table.rsplit_once('.').map_or("", |(_, table)| table);
+        let known = self.declared.known.get(&format!("{table}.{}", field.name));
+        if let Some((help, default)) = known.filter(|(help, _)| !help.is_empty()) {
+            return (help.clone(), default.clone());
+        }
+        match WORDS.iter().find(|(name, ..)| *name == field.name) {
+            Some((_, help, default)) => ((*help).to_owned(), (*default).to_owned()),
+            None => {
+                self.missing.push(format!("{}.{}", field.table, field.name));
+                <_>::default()
+            }
+        }
+    }
+
+    /// The fields of some tables as one table; what has a section of its own is left out.
+    fn fields(&mut self, tables: &[&str], but: &[&str]) -> String {
+        let mut rows = String::from("| field | what it is | expected | without it |\n|---|---|---|---|\n");
+        let mut done: Vec<&str> = but.to_vec();
+        for field in self.asked.clone() {
+            if !tables.contains(&field.table.as_str()) || done.contains(&field.name) {
+                continue;
+            }
+            done.push(field.name);
+            let (help, default) = self.words(&field);
+            let without = if field.needed { "**needed**" } else { &default };
+            let expected = field.expected.replace('|', "\\|");
+            let _ = writeln!(rows, "| `{}` | {help} | {expected} | {without} |", field.name);
+        }
+        rows
+    }
+
+    /// The kinds of a table such as `pace`, each with its fields.
+    fn kinds(&mut self, scenario: &str, table: &str) -> String {
+        let mut rows = String::from("| `kind` | its fields |\n|---|---|\n");
+        let mut done = Vec::new();
+        let places: Vec<String> = self.asked.iter().map(|field| field.table.clone()).collect();
+        for place in places.iter().filter(|place| place.ends_with(&format!(".{table}"))) {
+            let Some(kind) = kind_at(scenario, place) else { continue };
+            if done.contains(&kind) {
+                continue;
+            }
+            let fields: Vec<Asked> = self
+                .asked
+                .iter()
+                .filter(|field| field.table == *place && field.name != "kind")
+                .cloned()
+                .collect();
+            let told: Vec<String> = fields
+                .iter()
+                .map(|field| {
+                    let (help, _) = self.words(field);
+                    let needed = if field.needed { "" } else { "; may be left out" };
+                    format!("`{}`: {} ({}{needed})", field.name, help.trim_end_matches('.'), field.expected)
+                })
+                .collect();
+            let told = if told.is_empty() { "none".to_owned() } else { told.join("<br>") };
+            let _ = writeln!(rows, "| `{kind}` | {told} |");
+            done.push(kind);
+        }
+        rows
+    }
+
+    /// Every action, with its fields, and what a run says when it happened.
+    fn actions(&self, scenario: &Scenario) -> String {
+        let session = Session::new(scenario.clone()).expect("the scenario with everything is valid");
+        let (names, about) = (Names::of(scenario), session.about());
+        let mut rows = String::from("| `action` | its fields | what a run says of it |\n|---|---|---|\n");
+        for (place, step) in scenario.script.iter().enumerate() {
+            let table = format!("script[{}]", place + 1);
+            let own = |field: &&Asked| field.table == table && !["at_ms", "action"].contains(&field.name);
+            let fields = self.asked.iter().filter(own).map(|field| {
+                let known =
+                    WORDS.iter().find(|(name, ..)| *name == field.name).map_or("", |(_, help, _)| help);
+                let expected =
+                    if field.expected.is_empty() { known.trim_end_matches('.') } else { &field.expected };
+                let optional = if field.needed { "" } else { "; may be left out" };
+                format!("`{}`: {expected}{optional}", field.name)
+            });
+            let fields: Vec<String> = fields.collect();
+            let link = fields.iter().any(|field| field.starts_with("`stretch`"));
+            let fields = if link {
+                let between = fields.iter().find(|field| field.starts_with("`between`"));
+                between
+                    .into_iter()
+                    .cloned()
+                    .chain(["the fields of `[network]` that change".to_owned()])
+                    .collect()
+            } else {
+                fields
+            };
+            let action = read::ACTIONS.split_whitespace().nth(place).unwrap_or_default();
+            let said = words::step(&names, about, &step.action);
+            let _ = writeln!(rows, "| `{action}` | {} | {} |", fields.join("<br>"), said.replace('|', "\\|"));
+        }
+        rows
+    }
+}
+
+/// The kind that the scenario has at a place such as `clients[2].pace`.
+fn kind_at(scenario: &str, place: &str) -> Option<String> {
+    let (list, rest) = place.split_once('[')?;
+    let (number, table) = rest.split_once("].")?;
+    let item = scenario.split(&format!("[[{list}]]")).nth(number.parse().ok()?)?;
+    let line = item
+        .lines()
+        .take_while(|line| !line.starts_with('['))
+        .find(|line| line.starts_with(&format!("{table} =")))?;
+    Some(line.split("kind = \"").nth(1)?.split('"').next()?.to_owned())
+}
+
+fn parameters(of: &[Parameter]) -> String {
+    let mut rows = String::from("| field | what it does | expected | without it |\n|---|---|---|---|\n");
+    for one in of {
+        let (name, expected, default) = match &one.range {
+            Range::Replicas { least, spare, default } => {
+                // Brought into the range, a large one means all.
+                let default = if *default >= 64 { "all nodes".to_owned() } else { default.to_string() };
+                let most =
+                    if *spare == 0 { "all nodes".to_owned() } else { format!("all nodes but {spare}") };
+                (one.id.to_owned(), format!("from {least} to {most}"), default)
+            }
+            Range::Count { least, most, default } => {
+                (one.id.to_owned(), format!("from {least} to {most}"), default.to_string())
+            }
+            Range::Time { least, most, default } => {
+                let ms = |span: &Span| units::tick(span.as_ms());
+                let expected = format!("from {} to {} milliseconds", ms(least), ms(most));
+                (format!("{}_ms", one.id), expected, ms(default))
+            }
+            Range::Choice { of, default } => {
+                let ids: Vec<String> = of.iter().map(|choice| format!("`\"{}\"`", choice.id)).collect();
+                (one.id.to_owned(), ids.join(", "), of[*default as usize].id.to_owned())
+            }
+        };
+        let _ = writeln!(rows, "| `{name}` | {} | {expected} | {default} |", one.summary);
+    }
+    rows
+}
+
+#[test]
+fn the_manual_tells_what_the_parser_asks_for() {
+    let tree = toml_text::read(EVERYTHING).expect("it is TOML");
+    let mut scenario = text::parse(EVERYTHING).unwrap_or_else(|problems| panic!("{problems:#?}"));
+    assert_eq!(
+        scenario.script.len(),
+        read::ACTIONS.split_whitespace().count(),
+        "one step for each action, in their order"
+    );
+    let mut manual =
+        Manual { asked: read::asked(&tree), declared: declared(&mut scenario), missing: Vec::new() };
+
+    let tables =
+        ["protocol", "partitioning", "network", "sites", "nodes", "links", "clients", "script", "bookmarks"];
+    let mut parts = BTreeMap::from([
+        ("top", manual.fields(&[""], &tables)),
+        ("network", manual.fields(&["network"], &["jitter"])),
+        ("jitter", manual.kinds(EVERYTHING, "jitter")),
+        ("sites", manual.fields(&["sites[1]"], &[])),
+        ("nodes", manual.fields(&["nodes[1]"], &[])),
+        ("clients", manual.fields(&["clients[1]"], &["pace", "mix", "keys"])),
+        ("pace", manual.kinds(EVERYTHING, "pace")),
+        ("keys", manual.kinds(EVERYTHING, "keys")),
+        ("mix", manual.fields(&["clients[1].mix"], &[])),
+        ("bookmarks", manual.fields(&["bookmarks[1]"], &[])),
+        ("blocks", manual.fields(&["partitioning.blocks[1]"], &[])),
+        ("actions", manual.actions(&scenario)),
+    ]);
+    let mut protocols = String::new();
+    for about in netsplit_protocols::ALL.iter().map(|entry| (entry.about)()) {
+        let _ = writeln!(protocols, "### {}: `name = \"{}\"`\n\n{}\n", about.title, about.id, about.summary);
+        if !about.parameters.is_empty() {
+            let _ = writeln!(protocols, "{}", parameters(&about.parameters));
+        }
+        for command in &about.commands {
+            let _ = writeln!(protocols, "- `command = \"{}\"`: {}", command.id, command.summary);
+        }
+        protocols.push('\n');
+    }
+    parts.insert("protocols", protocols);
+    let mut schemes = String::from("| `scheme` | | its own fields |\n|---|---|---|\n");
+    for about in partitioning::ALL.iter().map(|entry| (entry.about)()) {
+        let own: Vec<String> =
+            about.parameters.iter().map(|one| format!("`{}`: {}", one.id, one.summary)).collect();
+        let _ = writeln!(schemes, "| `{}` | {} | {} |", about.id, about.summary, own.join("<br>"));
+    }
+    parts.insert("schemes", schemes);
+    parts.insert("splitting", parameters(&partitioning::layout::parameters()));
+    assert!(manual.missing.is_empty(), "no words for {:#?}", manual.missing);
+
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/use/scenario-file.md");
+    let page = std::fs::read_to_string(&path).expect("the page is there");
+    let mut written = page.clone();
+    for (name, part) in &parts {
+        let (begin, end) = (format!("<!-- {name} -->\n"), format!("<!-- end of {name} -->"));
+        let from =
+            written.find(&begin).unwrap_or_else(|| panic!("the page has no place for {name}")) + begin.len();
+        let to = from + written[from..].find(&end).expect("the place ends");
+        written.replace_range(from..to, &format!("{}\n", part.trim_end()));
+    }
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(&path, written).expect("it can be written");
+    } else {
+        assert!(
+            page == written,
+            "docs/use/scenario-file.md is not what the parser asks for: run this with UPDATE=1"
+        );
+    }
+}

@@ -1,0 +1,7 @@
+//! Tests of the simulation kernel, `netsplit_sim`.
+
+mod basics;
+mod determinism;
+mod faults;
+mod line_marks;
+mod lost_writes;

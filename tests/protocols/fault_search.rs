@@ -1,0 +1,33 @@
+//! The hunt against protocols that are sound, and against some that are not. `make hunts` tries every planted bug.
+
+use netsplit_protocols::ALL;
+use netsplit_tests::trials::Subject;
+use netsplit_tests::{fault_search, mutants, sharded_trials};
+
+#[test]
+fn within_its_contract_no_protocol_is_caught() {
+    let sharded = sharded_trials::subjects()
+        .into_iter()
+        .filter(|(name, _)| name.starts_with("ring"))
+        .map(|(_, subject)| (subject, 1));
+    for (subject, clusters) in ALL.iter().map(|entry| (Subject::from(entry), 3)).chain(sharded) {
+        assert_eq!(fault_search::catch(&subject, 0..clusters), None, "{}", (subject.about)().id);
+    }
+}
+
+#[test]
+fn a_planted_bug_is_found_and_called_one() {
+    // The last three need a story that chance hardly tells; each gets the first cluster in which it is found.
+    for (name, clusters) in [
+        ("a vote for a log that lacks committed entries", 0..20),
+        ("an entry of an old term is committed by counting", 208..209),
+        ("a vote is not persisted", 621..622),
+        ("a seal is not on disk when the others hear of it", 79..80),
+    ] {
+        let mut bugs = mutants::all().into_iter().chain(mutants::of_shards());
+        let bug = bugs.find(|bug| bug.name == name).expect("it is planted");
+        let answer = fault_search::catch(&bug.subject, clusters).expect(name);
+        assert!(answer.found.is_some_and(|found| found.steps.len() <= 5), "{}", answer.says);
+        assert!(answer.details.iter().any(|detail| detail.contains("has a bug")));
+    }
+}

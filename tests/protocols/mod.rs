@@ -1,0 +1,12 @@
+//! Tests of the replication protocols: one module per protocol, and the randomised tests that cover all of them.
+
+mod fault_search;
+mod gossip;
+mod masking;
+mod no_leader;
+mod primary_backup;
+mod quorum;
+mod raft;
+mod revisions;
+mod swarm;
+mod two_phase_commit;

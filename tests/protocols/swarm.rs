@@ -1,0 +1,285 @@
+//! The promises of every protocol under the faults of its contract; and the same swarm let loose on broken
+//! variants, every one of which has to be caught. `make swarm` runs many more seeds of the same trials.
+//!
+//! A seed decides everything: the size of the cluster, the parameters, which faults occur and when. A
+//! failure names the seed and the parameters.
+
+use std::collections::BTreeMap;
+
+use netsplit_protocols::ALL;
+use netsplit_protocols::quorum::Quorum;
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::Frame;
+use netsplit_sim::history::Outcome;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::{Fault, Needs, Promise, Protocol, Survives};
+use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::revision::Revision;
+use netsplit_sim::setup::{Pace, Setup};
+use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::{DropCause, EventKind};
+use netsplit_tests::mutants::{self, Bug};
+use netsplit_tests::trials::{Subject, Trial, broken};
+use netsplit_tests::{leadership, sharded_trials};
+
+/// Seeds for each protocol here; `make swarm` runs ten thousand.
+const SEEDS: u64 = 300;
+/// Seeds for each protocol that elects leaders.
+const LEADER_SEEDS: u64 = 90;
+/// Seeds for each planted bug here.
+const BUG_SEEDS: u64 = 150;
+/// Seeds for each scheme with each protocol here.
+const SPLIT_SEEDS: u64 = 25;
+/// Seeds for each planted bug in how shards change hands.
+const SPLIT_BUG_SEEDS: u64 = 1_500;
+
+#[test]
+fn every_protocol_keeps_its_promises_under_its_contract() {
+    for entry in ALL {
+        let subject = Subject::from(entry);
+        let about = (entry.about)();
+        let mut seen: BTreeMap<String, u64> = BTreeMap::new();
+        for seed in 0..SEEDS {
+            let trial = Trial::new(&subject, seed);
+            let report = trial.report(&subject);
+            let (id, parameters) = (about.id, &trial.parameters);
+            assert!(report.broken.is_empty(), "{id}, seed {seed}, {parameters:?}: {:?}", report.broken);
+            for (sight, times) in report.sights {
+                *seen.entry(sight).or_default() += times;
+            }
+        }
+        // The swarm proves nothing about what never happened in it.
+        let notes = about.notes.iter().map(|note| format!("note: {}", note.name));
+        let missing: Vec<String> = notes.filter(|note| !seen.contains_key(note)).collect();
+        // Two may be rarer than that; `make swarm` wants to see them all.
+        assert!(missing.len() <= 2, "{} never came to: {missing:?}", about.id);
+        for sight in ["read: answered", "read: refused", "write: answered", "fault: cut", "fault: crash"] {
+            let expected = !sight.ends_with("refused") || about.id == "quorum";
+            assert!(!expected || seen.contains_key(sight), "{}: {sight} was not seen: {seen:?}", about.id);
+        }
+    }
+}
+
+#[test]
+fn a_leader_that_reaches_a_majority_stays_in_office() {
+    let mut led = Vec::new();
+    for entry in ALL {
+        let id = (entry.about)().id;
+        let trial = |seed| {
+            leadership::trial(entry, seed, Revision::CURRENT).unwrap_or_else(|why| panic!("{id}, {why}"))
+        };
+        if leadership::elects(entry) {
+            let stayed: u32 = (0..LEADER_SEEDS).map(trial).sum();
+            assert!(u64::from(stayed) >= 3 * LEADER_SEEDS, "{id}: {stayed}");
+            led.push(id);
+        }
+    }
+    assert!(led.contains(&"primary-backup") && led.contains(&"raft"), "{led:?}");
+}
+
+#[test]
+fn the_failover_of_revision_1_deposes_healthy_leaders() {
+    let entry = netsplit_protocols::find("primary-backup").expect("registered");
+    assert!((0..LEADER_SEEDS).any(|seed| leadership::trial(entry, seed, Revision::FIRST).is_err()));
+}
+
+/// Clients that read from a cache see old values, but never older ones than before, nor older than their own writes.
+#[test]
+fn a_cache_costs_clients_nothing_but_freshness() {
+    let mut sessions = 0;
+    for entry in ALL {
+        let subject = Subject::from(entry);
+        let mut cached = 0;
+        for seed in 0..SEEDS / 3 {
+            let mut trial = Trial::new(&subject, seed);
+            for client in &mut trial.setup.clients {
+                client.cache = Span::from_ms(1 + seed % 40);
+                // Several operations at once: their answers overtake each other.
+                if seed % 2 == 1 {
+                    client.pace = Pace::Open { per_second: 150.0 };
+                }
+            }
+            let promises = &mut trial.contract.promises;
+            if let Some(strongest) = promises.iter_mut().find(|one| **one == Promise::Linearizable) {
+                *strongest = Promise::ReadYourWrites;
+                promises.push(Promise::MonotonicReads);
+            }
+            sessions += usize::from(promises.contains(&Promise::ReadYourWrites));
+            let machine = trial.run(&subject);
+            let broken = broken(&machine, &trial.contract.promises);
+            assert!(broken.is_empty(), "{}, seed {seed}: {broken:?}", (entry.about)().id);
+            cached += machine.history().operations.iter().filter(|read| read.node.is_none()).count();
+        }
+        assert!(cached > 1_000, "{}: {cached}", (entry.about)().id);
+    }
+    assert!(sessions > 200, "{sessions}");
+}
+
+#[test]
+fn remedies_for_overload_break_no_promise() {
+    let (mut dropped, mut refused) = (0, 0);
+    for (entry, seed) in ALL.iter().flat_map(|entry| (0..SEEDS / 8).map(move |seed| (entry, seed))) {
+        let subject = Subject::from(entry);
+        let mut trial = Trial::new(&subject, seed);
+        trial.setup.nodes.iter_mut().for_each(|node| (node.queue, node.shed) = (2, Span::from_us(300)));
+        for client in &mut trial.setup.clients {
+            (client.breaker, client.breaker_rest) = (2, Span::from_ms(50));
+            (client.backoff, client.backoff_jitter, client.retry_budget) = (Span::from_ms(20), 1.0, 0.5);
+            // Where a client may retry, it may turn to another node.
+            client.hedge = Span::from_ms(5 * u64::from(client.retries));
+        }
+        trial.contract.promises.retain(|promise| *promise != Promise::ReadLocalWrites);
+        let machine = trial.run(&subject);
+        assert_eq!(broken(&machine, &trial.contract.promises), [], "{}, seed {seed}", (entry.about)().id);
+        dropped += machine
+            .trace()
+            .kept()
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Dropped { why: DropCause::Busy, .. }))
+            .count();
+        refused += machine.history().operations.iter().filter(|one| one.node.is_none()).count();
+    }
+    assert!(dropped > 100 && refused > 100, "{dropped} and {refused}");
+}
+
+/// Every scheme with every protocol, while nodes join and leave, ranges split, and crashes fall into the middle
+/// of moves: the promises are those of the protocol.
+#[test]
+fn shards_change_hands_and_keep_their_promises() {
+    let mut seen: BTreeMap<String, u64> = BTreeMap::new();
+    for (name, subject) in sharded_trials::subjects() {
+        for seed in 0..SPLIT_SEEDS {
+            let trial = Trial::new(&subject, seed);
+            let report = trial.report(&subject);
+            let (layout, parameters) = (&trial.layout, &trial.parameters);
+            assert!(
+                report.broken.is_empty(),
+                "{name}, seed {seed}, {layout:?}, {parameters:?}: {:?}",
+                report.broken
+            );
+            for (sight, times) in report.sights {
+                *seen.entry(sight).or_default() += times;
+            }
+        }
+    }
+    let own = ["refused a change", "sealed", "installed", "took over", "stale map", "waits for its shard"];
+    let more = ["partial answer", "split a range", "took a node out", "resumed a transfer"];
+    let notes = own.iter().chain(&more).map(|note| format!("note: {note}"));
+    let changes = ["join", "leave", "remove", "split", "merge", "shift", "assign"];
+    let changes = changes.iter().map(|change| format!("change: {change}"));
+    let missing: Vec<String> = notes.chain(changes).filter(|sight| !seen.contains_key(sight)).collect();
+    assert!(missing.is_empty(), "never came to: {missing:?}");
+}
+
+#[test]
+fn bugs_in_how_shards_change_hands_are_caught() {
+    for bug in mutants::of_shards() {
+        let caught = |seed: &u64| !Trial::new(&bug.subject, *seed).report(&bug.subject).broken.is_empty();
+        assert!((0..SPLIT_BUG_SEEDS).any(|seed| caught(&seed)), "{}", bug.name);
+    }
+}
+
+/// Some bugs take thousands of seeds, and are left to `make swarm`; here at least two of each protocol show
+/// that the trials can tell.
+#[test]
+fn planted_bugs_are_caught() {
+    let bugs = mutants::all();
+    for entry in ALL {
+        let id = (entry.about)().id;
+        let caught = |bug: &&Bug| {
+            (0..BUG_SEEDS).any(|seed| !Trial::new(&bug.subject, seed).report(&bug.subject).broken.is_empty())
+        };
+        let caught = bugs.iter().filter(|bug| (bug.subject.about)().id == id).filter(caught).count();
+        assert!(caught >= 2, "{id}: {caught} planted bugs were caught");
+    }
+}
+
+/// A contract also says which nodes are enough to be served. The rest crash, pause or are cut off, for good; after some
+/// time to notice, every client that talks to the nodes that are left is answered.
+#[test]
+fn a_client_that_reaches_enough_nodes_is_served() {
+    for entry in ALL {
+        let subject = Subject::from(entry);
+        let about = (entry.about)();
+        for seed in 0..60 {
+            let mut trial = Trial::new(&subject, seed);
+            let enough = |needs| match needs {
+                Needs::Any(nodes) => (nodes, false),
+                Needs::Primary(others) => (others + 1, true),
+            };
+            let (reads, writes) = (enough(trial.contract.reads), enough(trial.contract.writes));
+            let alive = reads.0.max(writes.0);
+            let nodes = trial.setup.nodes.len() as u16;
+            assert!(alive <= nodes, "{}: needs {alive} of {nodes}", about.id);
+            for client in &mut trial.setup.clients {
+                client.timeout = Span::from_ms(400);
+                client.retries = 40;
+            }
+            let mut machine = (entry.build)(&trial.setup, &trial.parameters);
+            machine.run_until(Time::ZERO + Span::from_s(2), u64::MAX);
+            let mut frame = Frame::default();
+            machine.frame(&mut frame);
+            let mut random = stream(seed, Purpose::Faults, 5, 5);
+            let mut down: Vec<NodeId> = (frame.nodes.iter())
+                .filter(|node| !(reads.1 || writes.1) || !node.replica.leads)
+                .map(|node| node.id)
+                .collect();
+            while down.len() > usize::from(nodes - alive) {
+                down.remove(random.below(down.len() as u64) as usize);
+            }
+            let faults = [
+                (Fault::Crash, Action::Crash as fn(NodeId) -> Action),
+                (Fault::Pause, Action::Pause),
+                (Fault::Cut, |node| Action::Isolate(node.into())),
+            ];
+            let (fault, away) = faults[seed as usize % faults.len()];
+            if let Survives::Nodes(some) = trial.contract.serves(fault, nodes) {
+                assert_eq!(down.len(), usize::from(some), "{}: {fault:?}", about.id);
+            }
+            for &node in &down {
+                machine.act(&away(node));
+            }
+            // What was called before is allowed to end badly; what is called after the grace is not.
+            let grace = machine.now() + Span::from_s(6);
+            machine.run_until(grace + Span::from_s(4), u64::MAX);
+            let late = (machine.history().operations.iter())
+                .filter(|op| op.invoked > grace && op.returned.is_some());
+            let (mut served, mut other) = (0, Vec::new());
+            for operation in late {
+                match operation.outcome {
+                    Outcome::Unknown(_) => other.push(operation),
+                    Outcome::Refused(why) if why.contains("time") => other.push(operation),
+                    _ => served += 1,
+                }
+            }
+            let (id, parameters) = (about.id, &trial.parameters);
+            assert!(
+                served > 0 && other.is_empty(),
+                "{id}, seed {seed}, {parameters:?}, {down:?} of {nodes} down: {served} served, {:?}",
+                other.first()
+            );
+        }
+    }
+}
+
+/// R + W > N alone is not linearizable: the swarm finds a counterexample, as the protocol's prose says.
+#[test]
+fn overlapping_quorums_are_not_linearizable() {
+    let entry = netsplit_protocols::find("quorum").expect("registered");
+    let place =
+        |id: &str| Quorum::about().parameters.iter().position(|parameter| parameter.id == id).expect(id);
+    let found = (0..1_000).any(|seed| {
+        let mut trial = Trial::new(&Subject::from(entry), seed);
+        let setup: &Setup = &trial.setup;
+        let nodes = setup.nodes.len() as u16;
+        let mut parameters: Vec<u64> =
+            Quorum::about().parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
+        let majority = u64::from(nodes) / 2 + 1;
+        parameters[place("r")] = majority;
+        parameters[place("w")] = majority;
+        trial.parameters = parameters;
+        let machine = trial.run(&Subject::from(entry));
+        broken(&machine, &[Promise::Linearizable]).iter().any(|(_, sentence)| !sentence.is_empty())
+    });
+    assert!(found);
+}

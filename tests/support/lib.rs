@@ -1,0 +1,15 @@
+//! Shared by the native tests, the swarm, the fuzzer and the benchmarks: test clusters, randomised trials, and protocols
+//! with planted bugs.
+
+pub mod checker_bench;
+pub mod clusters;
+pub mod fault_search;
+pub mod invariants;
+pub mod leader_killer;
+pub mod leadership;
+pub mod mutants;
+pub mod quorum_model;
+pub mod sharded_trials;
+pub mod toy_protocol;
+pub mod trials;
+pub mod untrusted_input;
