@@ -106,11 +106,11 @@ fn histories(files: &[String]) {
         operations += count;
     }
     let start = seconds_passed();
-    let linearizable = histories.judge();
+    let linearizable = histories.check();
     let first = seconds_passed() - start;
     let (start, mut rounds) = (seconds_used(), 0);
     while seconds_used() - start < ROUND {
-        std::hint::black_box(histories.judge());
+        std::hint::black_box(histories.check());
         rounds += 1;
     }
     let each = (seconds_used() - start) / f64::from(rounds);
@@ -125,19 +125,19 @@ const FRAMES: usize = 60;
 fn live(operations: usize) {
     let mut run = LiveRun::new();
     while run.play() < operations {
-        std::hint::black_box(run.judge());
+        std::hint::black_box(run.check());
     }
     let (mut all, mut most) = (0.0, 0.0_f64);
     for _ in 0..FRAMES {
         run.play();
         let start = seconds_passed();
-        std::hint::black_box(run.judge());
+        std::hint::black_box(run.check());
         let used = seconds_passed() - start;
         all += used;
         most = most.max(used);
     }
     let start = seconds_passed();
-    std::hint::black_box(run.judge_all());
+    std::hint::black_box(run.check_all());
     let at_once = seconds_passed() - start;
     println!("{}", serde_json::json!([all / FRAMES as f64 * 1e3, most * 1e3, at_once * 1e3]));
 }

@@ -1,5 +1,5 @@
-//! `make hunts`: sets the hunt on every planted bug, each on one core, and prints how long it takes to find and shrink it. Then
-//! what aiming brings: how many runs of a thousand break a promise with aimed faults, and with faults that are drawn evenly.
+//! `make hunts`: runs the fault search on every planted bug, each on one core, and prints how long it takes to find and shrink it. Then
+//! it prints how many runs in a thousand violate a guarantee with targeted faults, and with uniformly random ones.
 //!
 //! `hunts [SECONDS] [WORDS|WORDS…]` gives each bug that long (60), and takes only those with such words in their protocol or name.
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "it measures real time")]

@@ -1,6 +1,6 @@
-//! The big swarm: `make swarm`. Runs the trials of `trials.rs` over thousands of seeds for every registered
-//! protocol, then hunts every planted bug, and prints what it came to. Exits with 1 if a promise was broken
-//! or a bug got away.
+//! The big swarm: `make swarm`. Runs the trials of `support/trials.rs` over thousands of seeds for every registered
+//! protocol, then looks for every planted bug, and prints the totals. Exits with 1 if a guarantee was violated
+//! or a bug was missed.
 //!
 //! Every partitioning scheme with every protocol gets a tenth of the seeds, and so do the trials of `leadership.rs`.
 //!

@@ -1,6 +1,6 @@
 //! Files of the repository, damaged in a few places at once: see `netsplit_tests::untrusted_input`.
 
-use netsplit_tests::untrusted_input::{ALL_WAYS, Way};
+use netsplit_tests::untrusted_input::{INPUT_KINDS, InputKind};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use proptest::test_runner::{Config, TestRunner};
@@ -68,31 +68,31 @@ fn damaged(texts: &[String], which: Index, damage: &[(Index, usize, With)]) -> S
     text.into_iter().collect()
 }
 
-fn hold(way: &Way, cases: u32) {
-    FOUND.iter().for_each(|text| (way.hold)(text));
-    let texts = way.texts();
-    assert!(texts.len() > 2, "{}", way.name);
-    texts.iter().for_each(|text| (way.hold)(text));
+fn check(kind: &InputKind, cases: u32) {
+    FOUND.iter().for_each(|text| (kind.check)(text));
+    let texts = kind.texts();
+    assert!(texts.len() > 2, "{}", kind.name);
+    texts.iter().for_each(|text| (kind.check)(text));
     let config = Config { cases, failure_persistence: None, ..Config::default() };
     TestRunner::new_with_rng(config, prop::test_runner::TestRng::deterministic_rng(Default::default()))
         .run(&(any::<Index>(), damage()), |(which, damage)| {
             let text = damaged(&texts, which, &damage);
-            std::panic::catch_unwind(|| (way.hold)(&text)).map_err(|_| TestCaseError::fail(text))
+            std::panic::catch_unwind(|| (kind.check)(&text)).map_err(|_| TestCaseError::fail(text))
         })
-        .unwrap_or_else(|error| panic!("{}: {error}", way.name));
+        .unwrap_or_else(|error| panic!("{}: {error}", kind.name));
 }
 
 #[test]
 fn whatever_is_in_a_scenario_it_is_read_or_refused() {
-    hold(&ALL_WAYS[0], 1_000);
+    check(&INPUT_KINDS[0], 1_000);
 }
 
 #[test]
 fn whatever_is_in_a_link_it_is_read_or_refused() {
-    hold(&ALL_WAYS[1], 2_000);
+    check(&INPUT_KINDS[1], 2_000);
 }
 
 #[test]
 fn whatever_is_in_a_history_it_is_judged_or_refused() {
-    hold(&ALL_WAYS[2], 500);
+    check(&INPUT_KINDS[2], 500);
 }

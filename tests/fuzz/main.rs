@@ -7,19 +7,19 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use libfuzzer_sys::fuzz_target;
-use netsplit_tests::untrusted_input::{ALL_WAYS, Way};
+use netsplit_tests::untrusted_input::{INPUT_KINDS, InputKind};
 
-static WAY: LazyLock<&Way> = LazyLock::new(|| {
+static KIND: LazyLock<&InputKind> = LazyLock::new(|| {
     let name = var("NETSPLIT_WAY").unwrap_or_default();
-    ALL_WAYS.iter().find(|way| way.name == name).expect("NETSPLIT_WAY is scenario, link or history")
+    INPUT_KINDS.iter().find(|kind| kind.name == name).expect("NETSPLIT_WAY is scenario, link or history")
 });
 
 fuzz_target!(
     init: {
         let folder = var("NETSPLIT_SEEDS").expect("NETSPLIT_SEEDS is a folder");
-        for (number, text) in WAY.texts().iter().enumerate() {
+        for (number, text) in KIND.texts().iter().enumerate() {
             std::fs::write(Path::new(&folder).join(number.to_string()), text).expect("the folder can be written to");
         }
     },
-    |text: &str| (WAY.hold)(text)
+    |text: &str| (KIND.check)(text)
 );

@@ -1,5 +1,5 @@
-//! Trials of the model of quorums come out the same for ever, and in WebAssembly: `tests/browser/site/probe.test.mjs` knows the same
-//! numbers.
+//! The results of the WARS quorum model must never change. `tests/browser/site/probe.test.mjs` expects the same numbers in
+//! WebAssembly.
 
 use netsplit_tests::quorum_model::{WARS, run_wars};
 

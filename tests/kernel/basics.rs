@@ -1,4 +1,4 @@
-//! The kernel's promises about nodes, clients and links, seen through a tiny protocol that only echoes.
+//! The kernel's guarantees about nodes, clients and links, tested with a tiny protocol that only echoes.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;

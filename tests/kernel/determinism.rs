@@ -1,5 +1,5 @@
-//! The laws of the one idea, for every registered protocol: a run is a pure function of its setup and
-//! script; a checkpoint is the past; a fork is the future.
+//! Determinism, for every registered protocol: a run is a pure function of its setup and script, and restoring a checkpoint
+//! or forking a run gives the same events.
 
 use netsplit_protocols::{ALL, Entry};
 use netsplit_sim::action::Action;

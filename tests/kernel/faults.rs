@@ -1,4 +1,4 @@
-//! The kernel's faults and answers, one by one, seen through a tiny protocol.
+//! Each kind of fault and response in the kernel, tested with a tiny protocol.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! What `#[watched]` says ran, line by line, of functions that are made to leave early, to branch and to turn in circles.
-//! Each of their lines is told apart by what stands in it.
+//! Checks which lines `#[watched]` reports as executed, in functions with early returns, branches and loops.
+//! The tests identify each line by its text.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! Lost writes are counted right: the kernel follows every copy while a run goes on, and here other code looks at the disks
-//! that are left at the end of thousands of runs, whatever faults they had.
+//! Checks the kernel's count of lost writes, which it keeps during a run, against the disks at the end of thousands of runs
+//! with random faults.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The hunt against protocols that are sound, and against some that are not. `make hunts` tries every planted bug.
+//! The fault search against correct protocols and against planted bugs. `make hunts` tries every planted bug.
 
 use netsplit_protocols::ALL;
 use netsplit_tests::trials::Subject;

@@ -1,4 +1,4 @@
-//! How many nodes may lie before clients are told something wrong.
+//! Masking quorums: how many Byzantine nodes it takes before a client gets a wrong response.
 
 use netsplit_protocols::{find, masking};
 use netsplit_scenario::model::{Client, Node, Step, StepAction};
@@ -9,7 +9,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives};
 use netsplit_sim::setup::{Home, Position};
 use netsplit_sim::time::Time;
-use netsplit_tests::trials::{Deed, Subject, Trial};
+use netsplit_tests::trials::{Subject, Trial, TrialStep};
 
 /// Nodes with a client each, of which some lie from the start.
 fn lied_to(protocol: &str, nodes: u16, liars: u16, lie: Lie) -> Session {
@@ -74,7 +74,7 @@ fn masking_quorums_outvote_as_many_liars_as_they_say_and_no_more() {
             }
             for liars in [1, 2] {
                 let lie = Lie::ALL[seed as usize % 3];
-                trial.script.insert(0, (Time::ZERO, Deed::Act(Action::Lie(NodeId(liars), Some(lie)))));
+                trial.script.insert(0, (Time::ZERO, TrialStep::Act(Action::Lie(NodeId(liars), Some(lie)))));
                 broken[usize::from(liars) - 1] += usize::from(!trial.report(&subject).broken.is_empty());
             }
         }

@@ -1,5 +1,5 @@
-//! What is said of a cluster that nobody leads, held to what happens next: runs full of faults stop where such a
-//! sentence stands, and go on without any further change of the cluster.
+//! Checks the explanations for a cluster without a leader against what happens next: runs with many faults stop where such
+//! an explanation appears, and then continue without further faults.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! The promises of every protocol under the faults of its contract; and the same swarm let loose on broken
-//! variants, every one of which has to be caught. `make swarm` runs many more seeds of the same trials.
+//! The swarm: checks every protocol's guarantees under the faults of its contract, and that every planted bug is caught.
+//! `make swarm` runs many more seeds of the same trials.
 //!
 //! A seed decides everything: the size of the cluster, the parameters, which faults occur and when. A
 //! failure names the seed and the parameters.

@@ -1,4 +1,4 @@
-//! Two-phase commit, seen from outside: who waits for whom, and who can help.
+//! Two-phase commit: when participants block, and which nodes can unblock them.
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::{Session, text};

@@ -1,4 +1,4 @@
-//! What the benchmarks of the checkers measure: judging a folder of histories, and following a run live.
+//! Workloads for benchmarking the checkers: a folder of histories, and a run that is checked as it grows.
 
 use netsplit_checkers::{DEFAULT_BUDGET, Input, Live, Observations, Verdict, formats, linearizable};
 use netsplit_sim::cluster::Cluster;
@@ -24,7 +24,7 @@ impl Histories {
 
     /// Asks of each whether it is linearizable; how many are.
     #[must_use]
-    pub fn judge(&self) -> usize {
+    pub fn check(&self) -> usize {
         let is_linearizable = |observations: &&Observations| {
             (linearizable::CHECKER.check)(&Input::of(observations), DEFAULT_BUDGET) == Verdict::Holds
         };
@@ -63,16 +63,16 @@ impl LiveRun {
     }
 
     /// Judges what is new; how many promises are broken.
-    pub fn judge(&mut self) -> usize {
+    pub fn check(&mut self) -> usize {
         self.live.observe(self.machine.history());
         let verdicts = self.live.verdicts(None);
         verdicts.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_))).count()
     }
 
     /// Judges everything, as after a change of the past.
-    pub fn judge_all(&mut self) -> usize {
+    pub fn check_all(&mut self) -> usize {
         self.live.reset();
-        self.judge()
+        self.check()
     }
 }
 

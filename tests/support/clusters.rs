@@ -1,4 +1,4 @@
-//! Clusters to try protocols on.
+//! Cluster setups for tests and benchmarks.
 
 use netsplit_sim::cluster::Totals;
 use netsplit_sim::ids::NodeId;

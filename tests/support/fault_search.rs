@@ -1,4 +1,4 @@
-//! Sets the hunt on planted bugs. Like somebody who suspects one, it tries cluster after cluster: those of the swarm's trials.
+//! Runs the fault search against a planted bug, on one cluster of the swarm's trials after another.
 
 use netsplit_experiments::hunt::{Answer, Hunt, Quarry, Tally};
 use netsplit_protocols::partitioning::{self, layout};

@@ -1,5 +1,5 @@
-//! What no client sees but has to hold inside of a protocol with terms and a log, watched from outside
-//! (Ongaro and Ousterhout, figure 3): one leader in a term, and what is committed stays.
+//! Checks two internal invariants of protocols with terms and a log (Ongaro and Ousterhout, figure 3): a term has at most
+//! one leader, and committed entries never change.
 
 use std::collections::BTreeMap;
 
@@ -7,20 +7,20 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::NodeId;
 
-/// What was seen so far.
+/// The leaders and committed entries seen so far.
 #[derive(Default)]
-pub struct Watch {
+pub struct Invariants {
     leaders: BTreeMap<u64, NodeId>,
     committed: BTreeMap<u64, (Option<u64>, String)>,
     frame: Frame,
 }
 
-impl Watch {
-    /// Looks at every node now; tells what is wrong.
+impl Invariants {
+    /// Checks every running node against what was seen before.
     ///
     /// # Errors
-    /// In words, what two nodes contradict each other in.
-    pub fn look(&mut self, machine: &Cluster, logs: bool) -> Result<(), String> {
+    /// Describes the contradiction between two nodes.
+    pub fn check(&mut self, machine: &Cluster, logs: bool) -> Result<(), String> {
         machine.frame(&mut self.frame);
         for node in self.frame.nodes.iter().filter(|node| node.status == Status::Up) {
             if let Some(term) = node.replica.term.filter(|_| node.replica.leads) {
@@ -31,13 +31,13 @@ impl Watch {
                 }
             }
             if logs {
-                Self::look_at_log(&mut self.committed, machine, node.id)?;
+                Self::check_log(&mut self.committed, machine, node.id)?;
             }
         }
         Ok(())
     }
 
-    fn look_at_log(
+    fn check_log(
         committed: &mut BTreeMap<u64, (Option<u64>, String)>,
         machine: &Cluster,
         node: NodeId,

@@ -7,16 +7,15 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::Random;
 use netsplit_sim::time::{Span, Time};
 
-/// An adversary who watches. Soon after a node began to lead it cuts that node off from the others, lets it take
-/// requests for a moment, crashes it, and restarts the one that it crashed before: every leader leaves something
-/// half done, and finds what another left (figure 8 of the Raft paper).
+/// Soon after a node becomes leader, this isolates it, lets it accept requests for a moment, crashes it, and restarts
+/// the previous victim. Every leader thus leaves uncommitted entries and inherits some (figure 8 of the Raft paper).
 #[derive(Clone)]
-pub struct Assassin {
+pub struct LeaderKiller {
     random: Random,
     plan: Plan,
     /// The term of the leader that was struck last.
     struck: Option<Option<u64>>,
-    /// Who was crashed last.
+    /// The node that was crashed last.
     victim: Option<NodeId>,
 }
 
@@ -29,15 +28,15 @@ enum Plan {
     Crash(NodeId, Time),
 }
 
-impl Assassin {
-    /// One who has done nothing yet.
+impl LeaderKiller {
+    /// Starts by waiting for a leader.
     #[must_use]
     pub fn new(random: Random) -> Self {
         Self { random, plan: Plan::Watch, struck: None, victim: None }
     }
 
-    /// Looks what the cluster does now, and perhaps strikes.
-    pub fn look(&mut self, machine: &mut Cluster) {
+    /// Inspects the cluster, and injects the next fault if it is due.
+    pub fn step(&mut self, machine: &mut Cluster) {
         let now = machine.now();
         match self.plan {
             Plan::Watch => {

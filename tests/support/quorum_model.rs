@@ -1,4 +1,4 @@
-//! Trials of the model of quorums, for the benchmark and for the test that they are the same in WebAssembly.
+//! Trials of the WARS quorum model, for the benchmark and for the test that WebAssembly gives the same results.
 
 use std::hash::Hasher;
 

@@ -1,5 +1,5 @@
-//! What a trial of a cluster with shards has besides: a layout, changes of it in the middle of everything, queries,
-//! and what has to be true of the map in the end.
+//! Extends trials to sharded clusters: a random layout, resharding during the run, multi-key queries, and checks of the
+//! final shard map.
 
 use netsplit_protocols::partitioning::layout::parameters;
 use netsplit_protocols::partitioning::{self, Block, Layout};
@@ -13,7 +13,7 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::sharding::ShardState;
 use netsplit_sim::time::{Span, Time};
 
-use crate::trials::{Deed, Split, Subject};
+use crate::trials::{Sharding, Subject, TrialStep};
 
 /// Every registered scheme with every registered protocol.
 #[must_use]
@@ -21,7 +21,7 @@ pub fn subjects() -> Vec<(String, Subject)> {
     let schemes = partitioning::ALL.iter().zip(0u16..);
     let all = schemes.flat_map(|(scheme, place)| {
         netsplit_protocols::ALL.iter().zip(0u16..).filter_map(move |(entry, protocol)| {
-            let split = Split { scheme: place, protocol };
+            let split = Sharding { scheme: place, protocol };
             let name = format!("{} of {}", (scheme.about)().id, (entry.about)().id);
             Some((name, Subject { build: entry.sharded?, split: Some(split), ..Subject::from(entry) }))
         })
@@ -32,7 +32,7 @@ pub fn subjects() -> Vec<(String, Subject)> {
 /// A random layout: some nodes stand by, shards have one to three copies, and transfers are slow enough to be
 /// interrupted.
 #[must_use]
-pub fn layout(split: Split, nodes: u16, setup: &mut Setup, random: &mut Random) -> Layout {
+pub fn layout(split: Sharding, nodes: u16, setup: &mut Setup, random: &mut Random) -> Layout {
     let scheme = &partitioning::ALL[usize::from(split.scheme)];
     let about = (scheme.about)();
     setup.keys = 3 + random.below(14) as u32;
@@ -100,7 +100,7 @@ pub fn changes(
     nodes: u16,
     until: Time,
     random: &mut Random,
-    script: &mut Vec<(Time, Deed)>,
+    script: &mut Vec<(Time, TrialStep)>,
 ) {
     for _ in 0..random.below(7) {
         let mut at = Time(random.below(until.0));
@@ -118,7 +118,7 @@ pub fn changes(
                 // As many as there were: the contract is that of a group of this size.
                 _ => Reshape::Assign(a, distinct(layout.copies(), nodes, random)),
             };
-            script.push((at, Deed::Act(Action::Reshape(change))));
+            script.push((at, TrialStep::Act(Action::Reshape(change))));
             at += Span::from_ms(random.below(400));
         }
     }

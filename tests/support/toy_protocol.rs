@@ -1,4 +1,4 @@
-//! A tiny protocol to try the kernel with: it counts, and keeps half of what it counts on its disk.
+//! A tiny protocol for testing the kernel: it counts, and stores half of its counts on disk.
 
 use std::rc::Rc;
 

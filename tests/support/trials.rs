@@ -1,5 +1,5 @@
-//! A trial of a protocol: a cluster, parameters and a fault plan within the protocol's own contract, all
-//! drawn from one seed; then what it promised, checked. The swarm is many of them.
+//! A trial is one randomised run of a protocol. A seed determines the cluster, the parameters and a fault plan within the
+//! protocol's contract; afterwards its guarantees are checked. The swarm runs many trials.
 
 use std::collections::BTreeMap;
 
@@ -23,8 +23,8 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 
 use crate::clusters;
-use crate::invariants::Watch;
-use crate::leader_killer::{Assassin, leader};
+use crate::invariants::Invariants;
+use crate::leader_killer::{LeaderKiller, leader};
 use crate::sharded_trials;
 
 /// Faults and clients go on this long.
@@ -50,14 +50,14 @@ pub struct Subject {
     /// What it carries out.
     pub calls: fn(&[u64]) -> Vec<CallKind>,
     /// How its data is split, if it is. `build` then takes a layout before the parameters.
-    pub split: Option<Split>,
+    pub split: Option<Sharding>,
     /// Whether a person may end promises by a command; what is left of the contract has to hold all the same.
     pub by_hand: bool,
 }
 
 /// A partitioning scheme, and the protocol that every shard runs.
 #[derive(Clone, Copy, Debug)]
-pub struct Split {
+pub struct Sharding {
     /// The scheme: its place in the registry.
     pub scheme: u16,
     /// The protocol: its place in the registry.
@@ -77,9 +77,9 @@ impl From<&netsplit_protocols::Entry> for Subject {
     }
 }
 
-/// What is done to a cluster at some time.
+/// A step of a trial's script.
 #[derive(Clone, Debug)]
-pub enum Deed {
+pub enum TrialStep {
     /// This.
     Act(Action),
     /// The node that believes to lead, of several the one with the latest term, crashes.
@@ -101,11 +101,11 @@ pub struct Trial {
     /// How the data is split at first, if it is.
     pub layout: Option<Layout>,
     /// What is done to the cluster.
-    pub script: Vec<(Time, Deed)>,
+    pub script: Vec<(Time, TrialStep)>,
     /// Whether faults come thick and fast.
     storm: bool,
     /// The adversary that attacks the leaders of this run, if there is one.
-    assassin: Option<Assassin>,
+    leader_killer: Option<LeaderKiller>,
     /// What has to hold.
     pub contract: Contract,
 }
@@ -204,12 +204,12 @@ impl Trial {
             contract.promises.retain(|&promise| promise != Promise::ReadAtomic || mix.write > 0);
             transactions(&mut setup, mix, &mut random);
         }
-        // The assassin works alone: other faults would only hide the leaders. No coordinator leads for long enough.
+        // The leader killer works alone: other faults would only hide the leaders. No coordinator leads for long enough.
         let crashes = survived.contains(&(Fault::Crash, None)) && layout.is_none() && !about.transactions;
-        let assassin =
-            (crashes && random.below(2) == 0).then(|| Assassin::new(stream(seed, Purpose::Faults, 2, 0)));
-        let survived = if assassin.is_some() { Vec::new() } else { survived };
-        if assassin.is_some() {
+        let leader_killer =
+            (crashes && random.below(2) == 0).then(|| LeaderKiller::new(stream(seed, Purpose::Faults, 2, 0)));
+        let survived = if leader_killer.is_some() { Vec::new() } else { survived };
+        if leader_killer.is_some() {
             // Between operations a leader has nothing of its own to commit: what an earlier one left counts then.
             for client in &mut setup.clients {
                 client.pace = Pace::Closed { think: Span::from_ms(20 + random.below(400)) };
@@ -226,8 +226,8 @@ impl Trial {
             from: Time::ZERO,
             until: active,
         };
-        let mut script: Vec<(Time, Deed)> =
-            plan.actions(&setup).into_iter().map(|(at, action)| (at, Deed::Act(action))).collect();
+        let mut script: Vec<(Time, TrialStep)> =
+            plan.actions(&setup).into_iter().map(|(at, action)| (at, TrialStep::Act(action))).collect();
         if layout.is_none() && (storm || random.below(3) == 0) {
             hunt_leaders(&survived, &mut random, &mut script);
         }
@@ -246,12 +246,12 @@ impl Trial {
             contract.promises.retain(|&promise| promise != Promise::Converges);
         }
         script.sort_by_key(|(at, _)| *at);
-        script.push((active, Deed::RestartAll));
+        script.push((active, TrialStep::RestartAll));
         let silence = (0..clients).map(|c| Action::SetPace(ClientId(c), Pace::Silent));
         let resume = (0..nodes).map(|n| Action::Resume(NodeId(n)));
         let last = [Action::HealAll].into_iter().chain(resume).chain(silence);
-        script.extend(last.map(|action| (active, Deed::Act(action))));
-        Self { setup, parameters, layout, script, storm, assassin, contract }
+        script.extend(last.map(|action| (active, TrialStep::Act(action))));
+        Self { setup, parameters, layout, script, storm, leader_killer, contract }
     }
 
     /// Runs it to its end.
@@ -265,22 +265,22 @@ impl Trial {
         let words = self.layout.as_ref().map_or_else(Vec::new, Layout::to_words);
         let words: Vec<u64> = words.into_iter().chain(self.parameters.iter().copied()).collect();
         let mut machine = (subject.build)(&self.setup, &words);
-        let mut assassin = self.assassin.clone();
+        let mut leader_killer = self.leader_killer.clone();
         let watched = has_terms((subject.about)().id) && self.layout.is_none();
-        let mut watch = watched.then(Watch::default);
+        let mut invariants = watched.then(Invariants::default);
         let mut seen = Ok(());
-        for (at, deed) in &self.script {
-            while (self.storm || assassin.is_some()) && machine.now() + LOOKS_EVERY < *at {
+        for (at, step) in &self.script {
+            while (self.storm || leader_killer.is_some()) && machine.now() + LOOKS_EVERY < *at {
                 machine.run_until(machine.now() + LOOKS_EVERY, u64::MAX);
-                if let Some(assassin) = &mut assassin {
-                    assassin.look(&mut machine);
+                if let Some(leader_killer) = &mut leader_killer {
+                    leader_killer.step(&mut machine);
                 }
-                if let Some(watch) = watch.as_mut().filter(|_| seen.is_ok()) {
-                    seen = watch.look(&machine, assassin.is_some());
+                if let Some(invariants) = invariants.as_mut().filter(|_| seen.is_ok()) {
+                    seen = invariants.check(&machine, leader_killer.is_some());
                 }
             }
             assert_eq!(machine.run_until(*at, u64::MAX), Progress::Reached);
-            for action in deed.actions(&machine) {
+            for action in step.actions(&machine) {
                 machine.act(&action);
             }
         }
@@ -321,7 +321,7 @@ fn hurry(about: &About, random: &mut Random, parameters: &mut [u64]) {
     }
 }
 
-impl Deed {
+impl TrialStep {
     /// What it comes to now.
     #[must_use]
     pub fn actions(&self, machine: &Cluster) -> Vec<Action> {
@@ -348,14 +348,15 @@ impl Deed {
 
 /// An adversary that attacks the leader, again and again: what protects a change of leaders is tried by
 /// nothing else so hard.
-fn hunt_leaders(survived: &[(Fault, Option<u16>)], random: &mut Random, script: &mut Vec<(Time, Deed)>) {
+fn hunt_leaders(survived: &[(Fault, Option<u16>)], random: &mut Random, script: &mut Vec<(Time, TrialStep)>) {
     let may = |fault| survived.contains(&(fault, None));
     let means = [
-        (Fault::Crash, Deed::CrashLeader),
-        (Fault::UnsyncedCrash, Deed::CrashLeaderUnsynced),
-        (Fault::Cut, Deed::IsolateLeader),
+        (Fault::Crash, TrialStep::CrashLeader),
+        (Fault::UnsyncedCrash, TrialStep::CrashLeaderUnsynced),
+        (Fault::Cut, TrialStep::IsolateLeader),
     ];
-    let means: Vec<Deed> = means.into_iter().filter(|(fault, _)| may(*fault)).map(|(_, deed)| deed).collect();
+    let means: Vec<TrialStep> =
+        means.into_iter().filter(|(fault, _)| may(*fault)).map(|(_, step)| step).collect();
     if means.is_empty() {
         return;
     }
@@ -367,10 +368,13 @@ fn hunt_leaders(survived: &[(Fault, Option<u16>)], random: &mut Random, script: 
         if ends >= ACTIVE {
             return;
         }
-        let deed = means[random.below(means.len() as u64) as usize].clone();
-        let mend =
-            if matches!(deed, Deed::IsolateLeader) { Deed::Act(Action::HealAll) } else { Deed::RestartAll };
-        script.extend([(at, deed), (ends, mend)]);
+        let step = means[random.below(means.len() as u64) as usize].clone();
+        let mend = if matches!(step, TrialStep::IsolateLeader) {
+            TrialStep::Act(Action::HealAll)
+        } else {
+            TrialStep::RestartAll
+        };
+        script.extend([(at, step), (ends, mend)]);
     }
 }
 
@@ -379,10 +383,10 @@ fn has_terms(id: &str) -> bool {
     id == "raft"
 }
 
-/// How often a trial is looked at from inside, and the assassin looks.
+/// How often a trial is looked at from inside, and the leader killer looks.
 const LOOKS_EVERY: Span = Span::from_ms(1);
 
-fn add_commands(about: &About, nodes: u16, random: &mut Random, script: &mut Vec<(Time, Deed)>) {
+fn add_commands(about: &About, nodes: u16, random: &mut Random, script: &mut Vec<(Time, TrialStep)>) {
     for _ in 0..random.below(8) {
         let command = random.below(about.commands.len() as u64) as u8;
         let target = NodeId(random.below(u64::from(nodes)) as u16);
@@ -390,7 +394,7 @@ fn add_commands(about: &About, nodes: u16, random: &mut Random, script: &mut Vec
         let at = Time(random.below(ACTIVE.0));
         // The person does not know who leads, and tells everyone.
         let told = (0..nodes).map(|n| Action::Command(NodeId(n), command, target));
-        script.extend(told.map(|action| (at, Deed::Act(action))));
+        script.extend(told.map(|action| (at, TrialStep::Act(action))));
     }
 }
 
@@ -519,17 +523,19 @@ pub fn broken(machine: &Cluster, promises: &[Promise]) -> Vec<(Promise, String)>
 fn sights(machine: &Cluster, trial: &Trial) -> BTreeMap<String, u64> {
     let mut sights = BTreeMap::new();
     let mut see = |what: String| *sights.entry(what).or_insert(0) += 1;
-    for (_, deed) in &trial.script {
-        match deed {
-            Deed::Act(Action::Reshape(change)) => see(format!("change: {}", sharded_trials::name(change))),
-            Deed::Act(action) => {
+    for (_, step) in &trial.script {
+        match step {
+            TrialStep::Act(Action::Reshape(change)) => {
+                see(format!("change: {}", sharded_trials::name(change)));
+            }
+            TrialStep::Act(action) => {
                 if let Some(fault) = fault_of(action) {
                     see(format!("fault: {}", fault.id()));
                 }
             }
-            Deed::CrashLeader | Deed::CrashLeaderUnsynced => see("leader crashed".to_owned()),
-            Deed::IsolateLeader => see("leader cut off".to_owned()),
-            Deed::RestartAll => {}
+            TrialStep::CrashLeader | TrialStep::CrashLeaderUnsynced => see("leader crashed".to_owned()),
+            TrialStep::IsolateLeader => see("leader cut off".to_owned()),
+            TrialStep::RestartAll => {}
         }
     }
     let notes = machine.about().notes;

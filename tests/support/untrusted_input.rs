@@ -1,5 +1,5 @@
-//! What holds of every text that comes from outside, whatever is in it: reading it never panics, and what could be read is
-//! written so that it reads back. `damaged.rs` tries that with damaged files of the repository.
+//! Properties of every reader of untrusted text: it never panics, and whatever it accepts survives a round trip.
+//! `formats/damaged.rs` and the fuzzer check them.
 
 use std::path::Path;
 
@@ -12,25 +12,33 @@ use netsplit_sim::time::Time;
 /// Steps of a checker and events of a run: enough to begin, and little enough for many texts a second.
 const BUDGET: u64 = 2_000;
 
-/// One way into the program for a text.
-pub struct Way {
-    /// What the texts are.
+/// A kind of text that the program reads.
+pub struct InputKind {
+    /// `scenario`, `link` or `history`.
     pub name: &'static str,
-    /// Panics if something doesn't hold of the text.
-    pub hold: fn(&str),
+    /// Panics if the text crashes its reader or does not survive a round trip.
+    pub check: fn(&str),
     /// Files with such texts, as a folder or a file of the repository and their ending.
     from: &'static [(&'static str, &'static str)],
 }
 
 /// All of them.
-pub static ALL_WAYS: [Way; 3] = [
-    Way { name: "scenario", hold: scenario, from: &[("tests/goldens", "toml")] },
-    Way { name: "link", hold: link, from: &[("src/scenario/golden", "txt"), ("tests/goldens", "toml")] },
-    Way { name: "history", hold: history, from: &[("tests/histories", "jsonl"), ("tests/histories", "edn")] },
+pub static INPUT_KINDS: [InputKind; 3] = [
+    InputKind { name: "scenario", check: scenario, from: &[("tests/goldens", "toml")] },
+    InputKind {
+        name: "link",
+        check: link,
+        from: &[("src/scenario/golden", "txt"), ("tests/goldens", "toml")],
+    },
+    InputKind {
+        name: "history",
+        check: history,
+        from: &[("tests/histories", "jsonl"), ("tests/histories", "edn")],
+    },
 ];
 
-impl Way {
-    /// Real texts that come this way: the files of the repository.
+impl InputKind {
+    /// Valid texts of this kind, from the files of the repository.
     ///
     /// # Panics
     /// If they can't be read.

@@ -74,7 +74,7 @@ pub extern "C" fn histories_add() -> usize {
 /// Judges the histories; how many are linearizable.
 #[unsafe(no_mangle)]
 pub extern "C" fn histories_judge() -> usize {
-    HISTORIES.with_borrow(Histories::judge)
+    HISTORIES.with_borrow(Histories::check)
 }
 
 /// Begins a run to be followed.
@@ -92,11 +92,11 @@ pub extern "C" fn live_play() -> usize {
 /// Judges what is new in it; how many promises are broken.
 #[unsafe(no_mangle)]
 pub extern "C" fn live_judge() -> usize {
-    LIVE.with_borrow_mut(|run| run.as_mut().map_or(0, LiveRun::judge))
+    LIVE.with_borrow_mut(|run| run.as_mut().map_or(0, LiveRun::check))
 }
 
 /// Judges all of it; how many promises are broken.
 #[unsafe(no_mangle)]
 pub extern "C" fn live_judge_all() -> usize {
-    LIVE.with_borrow_mut(|run| run.as_mut().map_or(0, LiveRun::judge_all))
+    LIVE.with_borrow_mut(|run| run.as_mut().map_or(0, LiveRun::check_all))
 }

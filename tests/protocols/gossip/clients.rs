@@ -1,4 +1,4 @@
-//! What clients are told.
+//! The responses that clients get from gossip replicas.
 
 use netsplit_protocols::gossip::Gossip;
 use netsplit_sim::action::Action;

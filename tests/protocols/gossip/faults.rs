@@ -1,4 +1,4 @@
-//! What faults do to it.
+//! Gossip under faults.
 
 use netsplit_protocols::gossip::Gossip;
 use netsplit_sim::action::Action;

@@ -1,5 +1,5 @@
-//! Gossip: the laws of its data types, its rumours against the published tables, how fast it spreads, what
-//! faults do to it, and what its clients are told.
+//! Gossip: the laws of its data types, rumour mongering against the published tables, how fast it spreads, its behaviour
+//! under faults, and its responses to clients.
 
 mod clients;
 

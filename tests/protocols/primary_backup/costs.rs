@@ -1,4 +1,4 @@
-//! What a write costs in messages, with nothing broken.
+//! The number of messages per write, without faults.
 
 use std::collections::BTreeMap;
 

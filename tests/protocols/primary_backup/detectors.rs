@@ -1,4 +1,4 @@
-//! How long it takes until somebody takes over, and how often for nothing.
+//! Failure detectors: the time until failover, and the rate of false suspicions.
 
 use netsplit_protocols::primary_backup::note;
 use netsplit_sim::action::Action;

@@ -1,4 +1,4 @@
-//! Who takes over, when, and with what.
+//! Failover: which backup takes over, when, and with which data.
 
 use netsplit_protocols::primary_backup::{command, note};
 use netsplit_sim::action::Action;

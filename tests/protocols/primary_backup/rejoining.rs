@@ -1,4 +1,4 @@
-//! Backups that were away, or lost their disk, or hold another log.
+//! Backups that rejoin after an outage, with an empty disk, or with a diverged log.
 
 use netsplit_protocols::primary_backup::note;
 use netsplit_sim::action::Action;

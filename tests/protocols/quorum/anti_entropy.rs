@@ -1,4 +1,4 @@
-//! Anti-entropy by Merkle trees: what nobody reads becomes the same everywhere too.
+//! Anti-entropy with Merkle trees: keys that are never read converge too.
 
 use netsplit_protocols::quorum::Quorum;
 use netsplit_sim::action::Action;

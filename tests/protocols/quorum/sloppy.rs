@@ -1,4 +1,4 @@
-//! Sloppy quorums and hinted handoff: nodes outside of a key's list stand in for silent ones.
+//! Sloppy quorums and hinted handoff: fallback nodes take the writes of replicas that don't respond.
 
 use netsplit_protocols::quorum::{Correct, Flaws, Leaderless, Quorum};
 use netsplit_sim::action::Action;

@@ -1,5 +1,4 @@
-//! Clusters whose data is split, looked at from outside: what moves when a node joins, what a query touches, and what
-//! a crash in the middle does.
+//! Whole sharded clusters: which shards move when a node joins, which nodes a query touches, and crashes during a move.
 
 mod published;
 mod queries;

@@ -1,4 +1,4 @@
-//! Figures of papers, measured in running clusters.
+//! Published results, measured in running clusters.
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::{Home, Mix, Pace};

@@ -1,3 +1,5 @@
+//! Queries over several keys in a sharded cluster.
+
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::{Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId};

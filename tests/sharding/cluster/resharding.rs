@@ -1,3 +1,5 @@
+//! Changes to the layout of a running cluster.
+
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::NodeId;

@@ -1,4 +1,4 @@
-//! The swarm with changes of hands in it, and what it has to catch.
+//! Swarm trials that include handovers, and the planted bugs that they must catch.
 
 use netsplit_protocols::portable::Portable;
 use netsplit_sim::action::Action;

@@ -1,4 +1,4 @@
-//! What replicas hand on when their group is replaced: nothing acknowledged is lost, and every promise holds across the
+//! Handing data over from one replica group to the next: no acknowledged write is lost, and every guarantee holds across the
 //! change as if there had been one group.
 
 mod host;
@@ -101,9 +101,9 @@ fn trial<P: Portable>(entry: &Entry, seed: u64, careless: Careless) -> Report {
     let mut at = Time::ZERO;
     while at < LENGTH {
         at += STEP;
-        while let Some((when, deed)) = script.next_if(|(when, _)| *when <= at) {
+        while let Some((when, step)) = script.next_if(|(when, _)| *when <= at) {
             cluster.run_until(*when, u64::MAX);
-            for action in deed.actions(&cluster) {
+            for action in step.actions(&cluster) {
                 cluster.act(&action);
             }
         }

@@ -1,4 +1,4 @@
-//! Who replaces a group by another: seals members one by one, puts together what they hold, and has the nodes start.
+//! Replaces one replica group with another: seals the members one by one, merges their data, and starts the new group.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;

@@ -1,4 +1,4 @@
-//! Short stories: what a client sees before and after its group is replaced, when nothing fails.
+//! A client's view before and after its replica group is replaced, without faults.
 
 use netsplit_protocols::atomic_register::AtomicRegister;
 use netsplit_protocols::gossip::Gossip;

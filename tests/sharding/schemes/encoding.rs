@@ -1,4 +1,4 @@
-//! A layout as whole numbers.
+//! The encoding of a layout as integers.
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::random::{Purpose, stream};

@@ -1,4 +1,4 @@
-//! What every scheme has to keep to, under any parameters and after any changes.
+//! Properties of every scheme, under any parameters and after any changes.
 
 use netsplit_protocols::partitioning::{ALL, Block, Layout};
 use netsplit_sim::action::Reshape;

@@ -1,4 +1,4 @@
-//! How keys are split among nodes: what every scheme has to keep to, and each one against its paper.
+//! Partitioning schemes: the properties that all of them must have, and each one against its paper.
 
 mod every_scheme;
 

@@ -1,4 +1,4 @@
-//! What a change of the nodes moves.
+//! The keys that move when nodes join or leave.
 
 use netsplit_protocols::partitioning::measure::{self, Moved};
 use netsplit_protocols::partitioning::{Layout, Wanted};

@@ -1,4 +1,4 @@
-//! Where the other copies are.
+//! The placement of a shard's replicas.
 
 use netsplit_protocols::partitioning::placement;
 use netsplit_sim::ids::NodeId;

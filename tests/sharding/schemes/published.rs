@@ -1,4 +1,4 @@
-//! The published figures, and how the schemes come to them.
+//! Compares the schemes with their published results.
 
 use netsplit_protocols::partitioning::figures::{self, Figure};
 use netsplit_protocols::partitioning::{bounded, hash, jump, measure, modulo, ring};

@@ -1,4 +1,4 @@
-//! The rules by which ranges are split and merged without a person.
+//! The rules that split and merge ranges automatically.
 
 use netsplit_protocols::partitioning::{Layout, measure};
 use netsplit_sim::action::Reshape;

@@ -1,7 +1,7 @@
-//! Protocols broken on purpose, in ways that people really break them. A swarm that can't tell them from
-//! the sound ones tests nothing.
+//! Protocols with planted bugs of the kind that real implementations have. The swarm must catch every one, which shows that
+//! it can tell them from the correct protocols.
 //!
-//! Two flaws wrap any protocol; the others are switched on inside of a protocol, one file for each.
+//! Two flaws wrap any protocol; the others are switched on inside a protocol, one file for each.
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::CallKind;

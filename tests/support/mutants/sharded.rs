@@ -8,7 +8,7 @@ use netsplit_protocols::sharded::{Flaws, build_with};
 use netsplit_protocols::single_copy::SingleCopy;
 
 use super::Bug;
-use crate::trials::{Split, Subject};
+use crate::trials::{Sharding, Subject};
 
 macro_rules! flaw {
     ($name:ident, $flaw:ident) => {
@@ -43,7 +43,7 @@ fn bug<P: Portable, F: Flaws>(name: &'static str) -> Bug {
     let protocol = places(P::about().id).expect("registered");
     let scheme =
         partitioning::ALL.iter().position(|scheme| (scheme.about)().id == "ring").expect("registered");
-    let split = Split { scheme: scheme as u16, protocol: protocol as u16 };
+    let split = Sharding { scheme: scheme as u16, protocol: protocol as u16 };
     let entry = &netsplit_protocols::ALL[protocol];
     Bug { name, subject: Subject { build: build_with::<P, F>, split: Some(split), ..Subject::from(entry) } }
 }
