@@ -6,8 +6,9 @@ use netsplit_checkers::Bounds;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::hunt::{Means, Quarry};
 use netsplit_experiments::literature::HEADINGS;
-use netsplit_scenario::meters::Window;
-use netsplit_scenario::{limits, units};
+use netsplit_scenario::describe::units;
+use netsplit_scenario::metrics::meters::Window;
+use netsplit_scenario::model::limits;
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 

@@ -1,9 +1,10 @@
 //! From one form of a scenario to the other, and the reading of both.
 
 use netsplit_checkers::formats::{self, Reading};
-use netsplit_scenario::files::FileProblem;
+use netsplit_scenario::Session;
+use netsplit_scenario::format::files::FileProblem;
+use netsplit_scenario::format::text;
 use netsplit_scenario::link::{Shared, decode, encode};
-use netsplit_scenario::{Session, text};
 use netsplit_sim::time::{Span, Time};
 use serde_json::error::Category;
 use serde_json::json;

@@ -8,7 +8,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 
 /// A fenced block.
 struct Block {

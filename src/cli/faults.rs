@@ -1,6 +1,6 @@
 //! `netsplit faults`: puts random faults into a scenario as ordinary steps.
 
-use netsplit_scenario::text;
+use netsplit_scenario::format::text;
 use netsplit_sim::fault_plan::wear::{Breakdowns, Wear};
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
 use netsplit_sim::time::Span;

@@ -4,7 +4,7 @@
 //! that held; and `found`, which is null or has `verdict` (its name), `steps` (each `time_ns` and `sentence`) and `link`.
 
 use netsplit_experiments::hunt::{Answer, Hunt, Quarry, Tally};
-use netsplit_scenario::units;
+use netsplit_scenario::describe::units;
 use netsplit_sim::time::Time;
 use serde_json::{Value, json};
 

@@ -1,12 +1,12 @@
 //! `netsplit messages`: what a committed write costs in messages, measured, beside what the literature says.
 //!
-//! [`netsplit_scenario::cost`] has the rule by which a message belongs to a write. As JSON, `messages` is a list of
+//! [`netsplit_scenario::metrics::message_cost`] has the rule by which a message belongs to a write. As JSON, `messages` is a list of
 //! `protocol`, `setting`, `nodes`, `counted` (which messages), `formula`, `expected`, `measured`, `difference`, `source` (`null`
 //! where nobody has written down what the literature says), and of each write `between_nodes`, `requests` and `answers`;
 //! `background_per_s`; `writes`.
 
 use netsplit_scenario::Problem;
-use netsplit_scenario::cost::{Cost, Counted, SETTINGS, Setting, measure, measure_setting};
+use netsplit_scenario::metrics::message_cost::{Cost, Counted, SETTINGS, Setting, measure, measure_setting};
 use serde_json::{Value, json};
 
 use crate::json;

@@ -9,10 +9,11 @@
 pub(crate) mod window;
 
 use netsplit_checkers::{Observations, Verdict};
-use netsplit_scenario::meters::Window;
+use netsplit_scenario::describe::units;
+use netsplit_scenario::describe::{self, Names};
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Revision, StepAction};
-use netsplit_scenario::words::{self, Names};
-use netsplit_scenario::{Metric, Session, units};
+use netsplit_scenario::{Metric, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::frame::{Frame, Status};
@@ -208,7 +209,7 @@ impl Played {
         let overwritten = self.session.fates().overwritten.len() as u64;
         for (name, verdict) in self.session.verdicts() {
             if *name == Promise::NoLostWrites.checker() && overwritten > 0 {
-                out.push_str(&verdict::with_reservation(name, verdict, &words::overwritten(overwritten)));
+                out.push_str(&verdict::with_reservation(name, verdict, &describe::overwritten(overwritten)));
             } else {
                 out.push_str(&verdict::text(name, verdict, verdict.sentence()));
             }
@@ -304,9 +305,9 @@ impl Played {
                     let words = step.map_or_else(String::new, |step| {
                         format!("the script {}", session.describe_step(step))
                     });
-                    words::explained(words, id, machine)
+                    describe::explained(words, id, machine)
                 }
-                _ => words::event(id, machine, session.about(), &names),
+                _ => describe::event(id, machine, session.about(), &names),
             };
             out.push_str(&format!("{:>12}  {words}\n", units::playhead(event.at)));
         }

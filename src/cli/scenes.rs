@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use netsplit_scenes::read;
 use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::read;
 
 use crate::convert::packed;
 use crate::reply::Reply;

@@ -2,8 +2,9 @@
 
 use std::cell::RefCell;
 
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::Series;
-use netsplit_scenario::{Session, text};
 use netsplit_sim::time::Time;
 use serde_json::Value;
 
@@ -610,7 +611,7 @@ fn wear_is_printed_as_ordinary_steps() {
     let words = ["faults", "a.toml", "--mtbf", "900ms", "--mttr", "100ms", "--until", "20s", "--nodes", "1"];
     let reply = netsplit(&words);
     assert_eq!(reply.code, 0);
-    let scenario = netsplit_scenario::text::parse(&reply.out).expect("a scenario");
+    let scenario = netsplit_scenario::format::text::parse(&reply.out).expect("a scenario");
     assert!((20..80).contains(&scenario.script.len()), "{}", scenario.script.len());
     assert!(reply.out.contains("crash") && reply.out.contains("restart"), "{}", reply.out);
     let many = netsplit(&["faults", "a.toml", "--mtbf", "1ms", "--mttr", "1ms"]);
@@ -620,7 +621,7 @@ fn wear_is_printed_as_ordinary_steps() {
 #[test]
 fn all_nodes_of_a_region_crash_at_once() {
     let reply = netsplit(&["faults", "a.toml", "--region-mtbf", "2s", "--region-mttr", "1s"]);
-    let scenario = netsplit_scenario::text::parse(&reply.out).expect("a scenario");
+    let scenario = netsplit_scenario::format::text::parse(&reply.out).expect("a scenario");
     // Behind the step that was there before.
     let times: Vec<u64> =
         scenario.script.iter().map(|step| step.at.0).filter(|at| *at != 500_000_000).collect();
@@ -635,8 +636,8 @@ fn faults_are_printed_as_ordinary_steps() {
     let words = ["faults", "a.toml", "--kinds", "crash,pause", "--per-minute", "200", "--until", "2s"];
     let reply = netsplit(&words);
     assert_eq!((reply.code, reply.error.as_str()), (0, ""));
-    let scenario = netsplit_scenario::text::parse(&reply.out).expect("a valid scenario");
-    let before = netsplit_scenario::text::parse(SCENARIO).expect("a valid scenario");
+    let scenario = netsplit_scenario::format::text::parse(&reply.out).expect("a valid scenario");
+    let before = netsplit_scenario::format::text::parse(SCENARIO).expect("a valid scenario");
     assert!(scenario.script.len() > before.script.len() + 3, "{}", reply.out);
     assert!(reply.out.contains("action = \"restart\"") && reply.out.contains("action = \"isolate\""));
     assert_eq!(netsplit(&words), reply);

@@ -10,8 +10,9 @@ pub mod marks;
 pub mod submissions;
 pub mod token;
 
+use netsplit_scenario::Scenario;
+use netsplit_scenario::link::packing;
 use netsplit_scenario::link::{self, percent_decoded};
-use netsplit_scenario::{Scenario, packing};
 use serde::{Deserialize, Serialize};
 
 use crate::texts;
@@ -52,7 +53,7 @@ pub enum Part {
 pub struct Goal {
     pub says: String,
     pub trial: Trial,
-    /// In the language of [`netsplit_scenario::condition`].
+    /// In the language of [`netsplit_scenario::claims::condition`].
     pub condition: String,
 }
 

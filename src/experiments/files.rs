@@ -146,8 +146,8 @@ pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
         return Ok(Written { name: "netsplit-run.json".to_owned(), text, left_out: String::new() });
     }
     if form == SHIVIZ {
-        let text = netsplit_scenario::shiviz::log(session);
-        let end = netsplit_scenario::units::playhead(session.now());
+        let text = netsplit_scenario::export::shiviz::log(session);
+        let end = netsplit_scenario::describe::units::playhead(session.now());
         let left_out = if session.is_full() { texts::log_ends(end) } else { String::new() };
         return Ok(Written { name: "netsplit-shiviz.log".to_owned(), text, left_out });
     }

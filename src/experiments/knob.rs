@@ -6,9 +6,9 @@
 //! their declarations (`scenario::settings`).
 
 use netsplit_protocols::partitioning;
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::model::settings::{self, Inner, Number, Setting, Visitor};
 use netsplit_scenario::model::{Overrides, Scenario};
-use netsplit_scenario::settings::{self, Inner, Number, Setting, Visitor};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::setup::KeyPick;
 use netsplit_sim::time::Span;

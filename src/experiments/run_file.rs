@@ -4,7 +4,7 @@
 use netsplit_checkers::Observations;
 use netsplit_checkers::observation::{Call, Outcome};
 use netsplit_scenario::Session;
-use netsplit_scenario::words::Names;
+use netsplit_scenario::describe::Names;
 use netsplit_sim::history::{Operation, Outcome as SimOutcome};
 use netsplit_sim::ids::{OpId, Value as Held};
 use serde_json::{Map, Value, json};

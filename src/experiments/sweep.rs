@@ -99,7 +99,7 @@ impl Sweep {
                 return Err(texts::no_such_promise(name));
             }
         }
-        if plan.until_ns == 0 || plan.until_ns > netsplit_scenario::limits::TIME.0 {
+        if plan.until_ns == 0 || plan.until_ns > netsplit_scenario::model::limits::TIME.0 {
             return Err(texts::LENGTH_OF_RUN.to_owned());
         }
         let sweep = Self { scenario, plan, knobs };
@@ -168,7 +168,7 @@ impl Sweep {
     pub fn scenario_of_job(&self, job: usize) -> Scenario {
         let mut scenario = self.scenario_of(self.cell_of(job));
         let round = (job / self.cells()) as u64;
-        scenario.seed = scenario.seed.wrapping_add(round) & netsplit_scenario::limits::WHOLE;
+        scenario.seed = scenario.seed.wrapping_add(round) & netsplit_scenario::model::limits::WHOLE;
         scenario
     }
 

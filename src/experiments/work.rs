@@ -321,7 +321,7 @@ impl Bench {
 }
 
 fn read_scenario(name: String, text: &str) -> Report {
-    let scenario = match netsplit_scenario::text::parse(text) {
+    let scenario = match netsplit_scenario::format::text::parse(text) {
         Ok(scenario) => scenario,
         Err(problems) => {
             return Report::Problems { name, lines: problems.iter().map(ToString::to_string).collect() };

@@ -1,8 +1,8 @@
 //! Below the stage of a guided run: one sentence, and what can be pressed.
 
 use netsplit_scenes::Press;
+use netsplit_scenes::dialogue::{Button, Talk};
 use netsplit_scenes::scene::Cue;
-use netsplit_scenes::talk::{Button, Talk};
 
 use crate::chart::Chart;
 use crate::fields::linked;
@@ -59,7 +59,7 @@ fn step(talk: &Talk<'_>) -> (&'static str, &'static str) {
 
 /// Measured numbers stand out.
 fn told(talk: &Talk<'_>, text: &str) -> Html {
-    let part = |told: netsplit_scenario::telling::Phrase| match told.measures.as_str() {
+    let part = |told: netsplit_scenario::claims::template::Phrase| match told.measures.as_str() {
         "" | "bet" => linked(&told.text),
         measures => html! { <span class="measured" data-outcome={measures.to_owned()}>{ told.text }</span> },
     };

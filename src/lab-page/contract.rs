@@ -1,7 +1,7 @@
 //! The choice of protocols, and what the chosen one promises. The protocols describe themselves; nothing here knows one.
 
 use netsplit_lab::panels::Lamp;
-use netsplit_scenario::words::consistency;
+use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
 use crate::fields::word;

@@ -1,7 +1,7 @@
 //! What many components share: text fields, lists, buttons, tables, and acting on an element once it is drawn.
 
 use gloo::events::EventListener;
-use netsplit_scenes::slide::WORDS;
+use netsplit_scenes::catalogue::slide::WORDS;
 use netsplit_scenes::terms;
 use wasm_bindgen::JsValue;
 use web_sys::{Element, File, HtmlElement, HtmlInputElement, Node};

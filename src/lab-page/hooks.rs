@@ -3,7 +3,8 @@
 use netsplit_lab::controls::Entry;
 use netsplit_lab::panel::Panel;
 use netsplit_lab::{Lab, examples};
-use netsplit_scenario::{link, text};
+use netsplit_scenario::format::text;
+use netsplit_scenario::link;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;

@@ -3,7 +3,7 @@
 use netsplit_lab::panels::Lamp;
 use netsplit_lab::why::Subject;
 use netsplit_scenario::Session;
-use netsplit_scenario::fates::Together;
+use netsplit_scenario::metrics::lost_writes::Together;
 
 use crate::fields::word;
 use crate::icons::bulb;
@@ -62,7 +62,7 @@ fn gone(
                 { for together.writes.iter().map(|&op| {
                     let select = live.press(move |lab| lab.select(Some(Selected::Operation(op))));
                     let call = session.machine().history().operations[op.index()].call;
-                    let name = call.writes().map_or_else(|| words::call_kind(call.kind()).to_owned(), words::value);
+                    let name = call.writes().map_or_else(|| describe::call_kind(call.kind()).to_owned(), describe::value);
                     html! { <><button type="button" class="text" data-gone={op.0.to_string()} onclick={select}>{ name }</button>{ " " }</> }
                 }) }
             </li>
@@ -72,7 +72,7 @@ fn gone(
         <>
             if !thrown_away.is_empty() { <ul class="gone">{ for thrown_away.iter().map(row) }</ul> }
             if count > 0 {
-                <p>{ words::overwritten(count) }</p>
+                <p>{ describe::overwritten(count) }</p>
                 if open { <ul class="gone">{ for overwritten.iter().map(row) }</ul> }
             }
         </>

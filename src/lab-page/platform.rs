@@ -12,7 +12,7 @@ use netsplit_lab::saved::{self, StoredRuns};
 use netsplit_lab::stage::Target;
 use netsplit_lab::telling::Telling;
 use netsplit_lab::{Preferences, Route, Theme};
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, MessageId, NodeId, SiteId};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{

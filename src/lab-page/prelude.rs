@@ -4,7 +4,7 @@ pub(crate) use netsplit_lab::compare::To;
 pub(crate) use netsplit_lab::panel::Panel;
 pub(crate) use netsplit_lab::selection::Selected;
 pub(crate) use netsplit_lab::stage::Target;
-pub(crate) use netsplit_lab::{Lab, units, words};
+pub(crate) use netsplit_lab::{Lab, describe, units};
 pub(crate) use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId};
 pub(crate) use netsplit_sim::time::Time;
 pub(crate) use yew::prelude::*;

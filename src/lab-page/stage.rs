@@ -170,7 +170,7 @@ fn WatchedKey(LiveProps { live }: &LiveProps) -> Html {
             <label class="watched">
                 { texts::WATCHED_KEY }
                 <select data-control="watched" onchange={choose}>
-                    { options((0..keys).map(|key| (key.to_string(), words::key(Key(key)))), &watched.to_string()) }
+                    { options((0..keys).map(|key| (key.to_string(), describe::key(Key(key)))), &watched.to_string()) }
                 </select>
             </label>
         }

@@ -266,7 +266,7 @@ fn every_panel_draws_every_run() {
 fn chapter(hash: &str) -> Lab {
     let mut lab = page(hash);
     let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
-    let scenes = netsplit_scenes::read::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
+    let scenes = netsplit_scenes::scene::read::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
     lab.take_scenes(scenes.ok().as_deref());
     lab
 }
@@ -280,7 +280,7 @@ fn a_crowd_is_drawn_without_words() {
     let mut scenario = netsplit_scenario::Scenario::default();
     scenario.protocol.name = "gossip".to_owned();
     scenario.clients[0].pace = netsplit_sim::setup::Pace::Open { per_second: 50.0 };
-    scenario.resize_nodes(netsplit_scenario::limits::NODES);
+    scenario.resize_nodes(netsplit_scenario::model::limits::NODES);
     let shared = Shared { scenario, until: Time(400_000_000), hash: None };
     let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
     settle(&mut lab);

@@ -2,8 +2,8 @@
 
 use netsplit_lab::share::locks::{Lock, REASON};
 use netsplit_lab::units::{self, SPEEDS};
+use netsplit_scenario::describe::fault_spans::Band;
 use netsplit_scenario::session::Stride;
-use netsplit_scenario::trouble::Band;
 use web_sys::{Element, HtmlInputElement};
 
 use crate::fields::options;

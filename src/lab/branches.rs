@@ -3,8 +3,9 @@
 
 use crate::texts;
 
+use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
-use netsplit_scenario::{Problem, Session, limits};
+use netsplit_scenario::{Problem, Session};
 use netsplit_sim::time::Time;
 
 pub const MOST: usize = 24;

@@ -1,7 +1,7 @@
 //! Building a cluster by hand: who is at which site, and what everything is called. All of it holds from the start of the run.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::cities::{CITIES, City, TYPICAL_STRETCH};
+use netsplit_scenario::model::cities::{CITIES, City, TYPICAL_STRETCH};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 use netsplit_sim::setup::LinkQuality;

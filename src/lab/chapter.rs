@@ -4,8 +4,10 @@
 
 use std::rc::Rc;
 
-use netsplit_scenes::guide::{Guide, Turn};
-use netsplit_scenes::{Press, Scene, played, read};
+use netsplit_scenes::catalogue::progress;
+use netsplit_scenes::cluster::{Guide, Turn};
+use netsplit_scenes::scene::read;
+use netsplit_scenes::{Press, Scene};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
@@ -225,13 +227,13 @@ impl Lab {
         }
         if is_over && !self.chapter.played.contains(&scene.slug) {
             self.chapter.played.push(scene.slug.clone());
-            self.effects.push(Effect::Store(played::STORED, self.chapter.played.join(" ")));
+            self.effects.push(Effect::Store(progress::STORED, self.chapter.played.join(" ")));
         }
     }
 
     /// Adds the scenes that the browser remembers as played. Other tabs add to the list too.
     pub fn take_played(&mut self, stored: &str, once: &str) {
-        let mut names = played::read(stored, once);
+        let mut names = progress::read(stored, once);
         names.extend(std::mem::take(&mut self.chapter.played));
         for name in names {
             if !self.chapter.played.contains(&name) {

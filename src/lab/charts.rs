@@ -8,7 +8,7 @@ pub mod choice;
 pub mod measure;
 mod theory;
 
-use netsplit_scenario::availability::Felt;
+use netsplit_scenario::metrics::availability::Felt;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 

@@ -1,13 +1,13 @@
 //! The code that ran: the source of the function that handled an event, with the lines that ran marked.
 //!
-//! To find out which lines ran, a copy of the run replays that event ([`netsplit_scenario::session::watching`]). The
+//! To find out which lines ran, a copy of the run replays that event ([`netsplit_scenario::session::code_trace`]). The
 //! page fetches the source file when it is first needed. The program knows the digest of the file that was compiled, so
 //! the view can tell whether this is the same text.
 
 pub mod asked;
 pub mod tinting;
 
-use netsplit_scenario::session::watching::{self, Function, Ran};
+use netsplit_scenario::session::code_trace::{self, Function, Ran};
 use netsplit_sim::ids::EventId;
 use netsplit_sim::watch::digest;
 
@@ -39,7 +39,7 @@ pub struct File {
 
 impl File {
     pub fn new(path: &str, text: &str) -> Self {
-        let is_compiled = watching::source(path).is_some_and(|source| {
+        let is_compiled = code_trace::source(path).is_some_and(|source| {
             text.len() == source.length as usize && digest(text.as_bytes()) == source.digest
         });
         Self { lines: tint(text), is_compiled }

@@ -5,7 +5,7 @@
 mod cluster;
 mod workload;
 
-use netsplit_scenario::settings::{self, Choices, Inner, Number, Scale, Setting, Visitor};
+use netsplit_scenario::model::settings::{self, Choices, Inner, Number, Scale, Setting, Visitor};
 use netsplit_sim::protocol::{About, Parameter, Range};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;

@@ -1,8 +1,8 @@
 //! Applies settings. At time zero a change belongs to the scenario itself. Later, what can change in a running cluster
 //! becomes a step at the playhead, and everything else replays the run.
 
+use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Lock, Scenario, Step, StepAction};
-use netsplit_scenario::names::Names;
 use netsplit_scenario::{Problem, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
@@ -11,6 +11,7 @@ use netsplit_sim::protocol::{About, Fault};
 use netsplit_sim::time::Time;
 
 use crate::controls::{self, Control, Entry, Takes, enter, list};
+use crate::describe;
 use crate::effect::Effect;
 use crate::examples;
 use crate::route::Route;
@@ -18,7 +19,6 @@ use crate::selection::Target;
 use crate::state::{Lab, Tone};
 use crate::texts;
 use crate::units;
-use crate::words;
 
 /// How often a dragged slider takes effect while the run plays.
 const COMMIT_EVERY_MS: f64 = 250.0;
@@ -345,7 +345,7 @@ impl Lab {
 fn left_out(names: &Names, about: &About, dropped: &[Step]) -> String {
     const NAMED: usize = 3;
     let mut words: Vec<String> =
-        dropped.iter().take(NAMED).map(|step| words::step(names, about, &step.action)).collect();
+        dropped.iter().take(NAMED).map(|step| describe::step(names, about, &step.action)).collect();
     if let (Some(last), Some(more @ 1..)) = (words.last_mut(), dropped.len().checked_sub(NAMED)) {
         last.push_str(&texts::and_more(more));
     }

@@ -5,9 +5,10 @@ mod systems;
 
 use crate::texts::examples as texts;
 
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::{Choice, Count};
 use netsplit_scenario::model::{Client, Node, ParameterValue, ProtocolChoice, Step, StepAction};
-use netsplit_scenario::{Scenario, layouts};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, SiteId};
@@ -82,7 +83,7 @@ pub const ALL: &[Example] = &[
         note: texts::CONTINENTS_NOTE,
         ms_per_second: 500,
         // Whichever continent is lost, a majority is left.
-        run: || layouts::dealt("raft", layouts::THREE_CONTINENTS, 5),
+        run: || templates::dealt("raft", templates::THREE_CONTINENTS, 5),
     },
     Example { title: texts::SHOPPERS, note: texts::SHOPPERS_NOTE, ms_per_second: 20, run: two_shoppers },
     split::THREE_BLOCKS,
@@ -166,7 +167,7 @@ fn script(actions: impl IntoIterator<Item = (u64, Action)>) -> Vec<Step> {
 
 /// One machine on each of three continents, and a primary that waits for this many of the others.
 fn three_cities(acks: u64) -> Scenario {
-    let mut scenario = layouts::dealt("primary-backup", layouts::THREE_CONTINENTS, 3);
+    let mut scenario = templates::dealt("primary-backup", templates::THREE_CONTINENTS, 3);
     scenario.protocol.parameters.insert("acks".to_owned(), Count(acks));
     scenario
 }

@@ -47,7 +47,7 @@ pub(crate) fn on_the_globe(at: Position) -> Coordinates {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::cities::CITIES;
+    use netsplit_scenario::model::cities::CITIES;
 
     use super::*;
 

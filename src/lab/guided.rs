@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_scenes::Scene;
-use netsplit_scenes::guide::Guide;
+use netsplit_scenes::cluster::Guide;
 
 use crate::plot::{Plot, curves};
 

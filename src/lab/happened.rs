@@ -7,15 +7,15 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenario::Session;
-use netsplit_scenario::measure::is_noticed;
+use netsplit_scenario::claims::measure::is_noticed;
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
 use netsplit_sim::trace::{Event, EventKind, Trace};
 
 use crate::causality::endpoint_of;
+use crate::describe::{self, Names};
 use crate::texts::runs as texts;
 use crate::units;
-use crate::words::{self, Names};
 
 const BATCH: usize = 256;
 /// The most rows of the list, because browsers can't scroll a taller one. The newest stay.
@@ -65,9 +65,9 @@ pub fn event_words(id: EventId, session: &Session, names: &Names) -> String {
     if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)
     {
-        return words::explained(texts::action(session.describe_step(step)), id, machine);
+        return describe::explained(texts::action(session.describe_step(step)), id, machine);
     }
-    words::event(id, machine, session.about(), names)
+    describe::event(id, machine, session.about(), names)
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -8,12 +8,12 @@ use netsplit_sim::setup::light;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use crate::describe::{self, Names};
 use crate::figure::axis::Axis;
 use crate::figure::{Band, Cell, Figure, Form, Place, Plot, Row, Series, Table};
 use crate::run::Run;
 use crate::texts::charts as texts;
 use crate::units;
-use crate::words::{self, Names};
 
 /// The most operations that are drawn: the latest.
 const LATEST: usize = 400;
@@ -81,7 +81,7 @@ pub fn places(points: &[Point], names: &Names) -> impl Iterator<Item = Place> {
 
 /// Such as `c1: write 4.20 ms, at 132.05 ms`.
 fn told(point: &Point, names: &Names) -> String {
-    let (client, kind) = (names.client(point.client), words::call_kind(point.kind));
+    let (client, kind) = (names.client(point.client), describe::call_kind(point.kind));
     let (took, ended) = (units::ms(point.latency_ms), units::playhead(point.ended));
     if point.outcome != Ended::Success {
         return texts::without_result(client, kind, &took, &ended);
@@ -141,7 +141,7 @@ pub fn latency(run: &Run, lit: &[OpId]) -> Figure {
             _ => texts::NO_RESULT.to_owned(),
         };
         let client = run.names.client(point.client).to_owned();
-        let cells = [words::call_kind(point.kind).to_owned(), client, units::playhead(point.ended), took];
+        let cells = [describe::call_kind(point.kind).to_owned(), client, units::playhead(point.ended), took];
         Row { cells: cells.map(Cell::Text).to_vec(), op: Some(point.op) }
     };
     let rows: Vec<Row> = points.iter().rev().take(ROWS).map(row).collect();

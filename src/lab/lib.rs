@@ -100,7 +100,8 @@ mod working;
 pub mod writes;
 pub mod zoom;
 
-pub use netsplit_scenario::{queries, units, words};
+pub use netsplit_scenario::describe;
+pub use netsplit_scenario::describe::{queries, units};
 pub use netsplit_scenes::markup;
 
 pub use effect::{Effect, Theme};

@@ -7,7 +7,7 @@ use netsplit_sim::time::Time;
 use crate::run::Run;
 use crate::state::Lab;
 use crate::texts::{aftermath as texts, runs};
-use crate::{units, words};
+use crate::{describe, units};
 
 /// The most reasons that are listed, the latest, and the most writes for each client and reason.
 const LISTED: (usize, usize) = (12, 60);
@@ -115,8 +115,8 @@ impl Lost {
                 let name = texts::confirmed_from(name, units::playhead(own.clone().next()?.returned?));
                 let mut own = own.map(|one| match one.call.writes() {
                     _ if run.has_shops() => run.shown_key(one.call.key()),
-                    Some(value) => words::value(value),
-                    None => words::call(one.call),
+                    Some(value) => describe::value(value),
+                    None => describe::call(one.call),
                 });
                 let listed = own.by_ref().take(LISTED.1).collect::<Vec<_>>().join(", ");
                 Some((name, listed + if own.next().is_some() { " …" } else { "" }))

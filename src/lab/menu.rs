@@ -11,6 +11,7 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::time::Span;
 
 use crate::controls::{self, Control, Form, Takes, list};
+use crate::describe;
 use crate::effect::Effect;
 use crate::selection::{Selected, Target};
 use crate::share::locks::lock_of;
@@ -19,7 +20,6 @@ use crate::state::Lab;
 use crate::texts::menus as texts;
 use crate::units;
 use crate::versions::{Seen, last_seen};
-use crate::words;
 
 /// The most elements of a set that can be removed from the menu.
 const ELEMENTS: usize = 8;
@@ -285,7 +285,7 @@ impl Lab {
         let clock = now(&|form| controls::clock(&mut ahead_ns.clone(), &mut drift_ppm.clone(), form));
         let clock = menu.group("clock", texts::CLOCK, clock);
         if (ahead_ns, drift_ppm) != (0, 0) {
-            clock.now = words::clock(ahead_ns, drift_ppm);
+            clock.now = describe::clock(ahead_ns, drift_ppm);
             clock.item(
                 "clock-right",
                 texts::CLOCK_RIGHT,
@@ -419,7 +419,7 @@ impl Lab {
         menu.fact(texts::WAITS_FOR, units::count(client.pending as u64, texts::OPERATION));
         let history = self.run.session.machine().history();
         if let Some(last) = client.last.and_then(|last| history.operations.get(last.index())) {
-            menu.fact(texts::LAST, words::outcome(last, history, &self.run.names));
+            menu.fact(texts::LAST, describe::outcome(last, history, &self.run.names));
         }
         Some(menu)
     }
@@ -427,14 +427,14 @@ impl Lab {
     /// The operations that the protocol supports, on the watched key, writes before reads.
     fn operations(&self, id: ClientId, menu: &mut Menu) {
         let (key, value) = (self.shown.watched, Value::FRESH);
-        let k = words::key(key);
+        let k = describe::key(key);
         let ask = |call| Action::Operate(id, call);
         menu.item("write", texts::write(&k), texts::WRITE_HINT, ask(Call::Write { key, value }));
         menu.item("read", texts::read(&k), texts::READ_HINT, ask(Call::Read { key }));
         let history = self.run.session.machine().history();
         let (from, hint) = match last_seen(history, id, key) {
             Seen::Read(value) | Seen::Wrote(value) => {
-                (Some(value), texts::only_if_still(words::held(history, key, value)))
+                (Some(value), texts::only_if_still(describe::held(history, key, value)))
             }
             _ => (None, texts::ONLY_IF_NEVER_WRITTEN.to_owned()),
         };
@@ -448,7 +448,7 @@ impl Lab {
         let home = self.run.frame.clients.get(id.index()).map(|client| client.home);
         let node = home.and_then(|home| self.run.frame.nodes.get(home.index()));
         let held = node.into_iter().flat_map(|node| &node.replica.keys).filter(|held| held.key == key);
-        let remove = |value| (words::value(value), ask(Call::Remove { key, value }));
+        let remove = |value| (describe::value(value), ask(Call::Remove { key, value }));
         let elements = held.take(ELEMENTS).map(|held| remove(held.value)).collect();
         menu.item("remove", texts::remove(&k), texts::REMOVE_ELEMENT_HINT, Does::OneOf(elements));
         let calls = self.run.session.calls();
@@ -512,7 +512,7 @@ impl Lab {
 
     fn message_menu(&self, id: MessageId) -> Option<Menu> {
         let (flight, about) = (self.flight(id)?, self.run.session.about());
-        let mut menu = Menu::new(texts::message(words::message_kind(flight.label, about)));
+        let mut menu = Menu::new(texts::message(describe::message_kind(flight.label, about)));
         if flight.held.is_some() {
             menu.item("release", texts::RELEASE, texts::RELEASE_HINT, Action::ReleaseMessage(id));
         } else {

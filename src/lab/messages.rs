@@ -4,11 +4,11 @@ use netsplit_sim::frame::FlightFrame;
 use netsplit_sim::ids::{MessageId, NodeId};
 use netsplit_sim::sorting::InOrder;
 
+use crate::describe;
 use crate::geometry::Point;
 use crate::state::Lab;
 use crate::texts::runs as texts;
 use crate::units;
-use crate::words;
 
 /// How near a mouse has to be to a message, in pixels.
 pub(crate) const MOUSE_REACH: f64 = 14.0;
@@ -41,7 +41,7 @@ impl Lab {
 
     /// Such as `Append from n1 to n2`.
     pub fn message_words(&self, flight: &FlightFrame) -> String {
-        let kind = words::message_kind(flight.label, self.run.session.about());
+        let kind = describe::message_kind(flight.label, self.run.session.about());
         texts::message_from_to(kind, self.run.names.endpoint(flight.from), self.run.names.endpoint(flight.to))
     }
 
@@ -49,8 +49,8 @@ impl Lab {
         let history = self.run.session.machine().history();
         let operation = flight.op.and_then(|op| history.operations.get(op.index()));
         match (operation, flight.version) {
-            (Some(op), _) => texts::operation(self.run.names.client(op.client), words::call(op.call)),
-            (None, Some((key, _))) => texts::value_of(words::key(key)),
+            (Some(op), _) => texts::operation(self.run.names.client(op.client), describe::call(op.call)),
+            (None, Some((key, _))) => texts::value_of(describe::key(key)),
             (None, None) => String::new(),
         }
     }

@@ -1,7 +1,7 @@
 //! The three meters: latency, consistency and availability.
 //!
 //! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, and [`strips`]
-//! draws each client's requests over time. All measuring is done by [`netsplit_scenario::meters`], which the command line uses too.
+//! draws each client's requests over time. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
 
 pub mod numbers;
 mod picture;
@@ -12,7 +12,7 @@ mod tests;
 mod texts;
 pub mod timeline;
 
-use netsplit_scenario::meters::{Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{Reading, Request, Window};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::ids::{ClientId, OpId};
 use netsplit_sim::time::{Span, Time};

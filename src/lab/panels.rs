@@ -184,8 +184,8 @@ mod tests {
         let scenario = r#"protocol = { name = "quorum", r = 1, w = 1 }
             nodes = [{ name = "n1" }, { name = "n2", x_km = 9000 }]
             clients = [{ name = "c1" }, { name = "c2", x_km = 9000 }]"#;
-        let mut session =
-            Session::new(netsplit_scenario::text::parse(scenario).expect("a scenario")).expect("valid");
+        let mut session = Session::new(netsplit_scenario::format::text::parse(scenario).expect("a scenario"))
+            .expect("valid");
         let mut look = |at: Time| {
             session.advance(at, u64::MAX);
             let lamp = lamps(&mut session, None).into_iter().find(|lamp| lamp.name == "no-lost-writes");

@@ -6,7 +6,7 @@ use netsplit_sim::ids::NodeId;
 use crate::data::log::{Logs, Page, State};
 use crate::state::Lab;
 use crate::texts::aftermath as texts;
-use crate::{units, words};
+use crate::{describe, units};
 
 /// How many entries are shown, from the last one that both logs share.
 const ENTRIES: usize = 6;
@@ -50,7 +50,7 @@ impl Lab {
                     let value = entry.op.and_then(|op| operations.get(op.index())?.call.writes());
                     Entry {
                         term: entry.term,
-                        value: value.map_or_else(|| units::NO_SAMPLE.to_owned(), words::value),
+                        value: value.map_or_else(|| units::NO_SAMPLE.to_owned(), describe::value),
                         is_doomed: state == State::Doomed,
                     }
                 }));

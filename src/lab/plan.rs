@@ -1,7 +1,7 @@
 //! The form for random faults: which kinds, how often, how long, and when. Its button adds ordinary steps to the
 //! script, and one undo removes them all.
 
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
 use netsplit_sim::fault_plan::wear::{Breakdowns, Wear};
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
 use netsplit_sim::protocol::Fault;

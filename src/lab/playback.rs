@@ -1,6 +1,6 @@
 //! Playing: wall-clock time becomes virtual time at the chosen speed, within what one frame may cost.
 
-use netsplit_scenario::layouts;
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::session::Stride;
 use netsplit_sim::cluster::Progress;
@@ -133,7 +133,7 @@ impl Lab {
     /// A new cluster on the map is met at work: it has a leader, and has given its first answers.
     pub(crate) fn warm_up(&mut self) {
         if self.run.has_sites() {
-            let until = Time::ZERO + layouts::longest_way(self.run.session.scenario()) * WARM_UP;
+            let until = Time::ZERO + templates::longest_way(self.run.session.scenario()) * WARM_UP;
             self.run.session.seek(until, SEEK);
             self.rewritten();
         }

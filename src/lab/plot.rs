@@ -9,8 +9,8 @@ use netsplit_sim::sorting::InOrder;
 use std::rc::Rc;
 
 use netsplit_experiments::sweep::{Results, Sweep};
-use netsplit_scenario::condition::Sum;
-use netsplit_scenes::curves::{self, Curves};
+use netsplit_scenario::claims::condition::Sum;
+use netsplit_scenes::cluster::curves::{self, Curves};
 
 use crate::figure::axis::Axis;
 use crate::figure::{self, Cell, Figure, Form, Place, Row, Series, Table};
@@ -234,8 +234,8 @@ fn lay_out(
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::condition::Formula;
-    use netsplit_scenes::curves::{Point, Series};
+    use netsplit_scenario::claims::condition::Formula;
+    use netsplit_scenes::cluster::curves::{Point, Series};
 
     use super::*;
 

@@ -4,7 +4,7 @@
 mod tests;
 mod texts;
 
-use netsplit_scenario::meters::{Reading, Window};
+use netsplit_scenario::metrics::meters::{Reading, Window};
 use netsplit_scenario::model::{Lock, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;

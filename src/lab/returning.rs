@@ -3,7 +3,7 @@
 
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenario::{Session, link};
-use netsplit_scenes::guide::Guide;
+use netsplit_scenes::cluster::Guide;
 use netsplit_sim::time::Time;
 
 use crate::compare::Side;

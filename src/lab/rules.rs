@@ -1,7 +1,8 @@
 //! The replication choices of the sentence: each is a protocol with the settings that people know it by.
 
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
-use netsplit_scenario::{Scenario, Session, layouts};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
 
@@ -210,7 +211,7 @@ impl Rule {
         self.ensure_replicas(&mut scenario);
         self.apply(&mut scenario);
         if !old.sites.is_empty() && old.protocol.name != self.protocol {
-            layouts::fit_to_distances(&mut scenario);
+            templates::fit_to_distances(&mut scenario);
         }
         (scenario, dropped)
     }
@@ -297,7 +298,7 @@ mod tests {
 
     #[test]
     fn quorum_is_a_majority_of_the_replicas_and_not_of_the_nodes() {
-        let seven = layouts::over("quorum", &[("oslo", 4), ("paris", 3)]);
+        let seven = templates::over("quorum", &[("oslo", 4), ("paris", 3)]);
         assert_eq!(quorums(seven.clone()), [4, 4]);
         let mut three_replicas = seven.clone();
         three_replicas.protocol.parameters.insert("n".to_owned(), ParameterValue::Count(3));

@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use netsplit_protocols::partitioning;
-use netsplit_scenario::measure::is_noticed;
-use netsplit_scenario::trouble::{Band, Mark, bands};
+use netsplit_scenario::claims::measure::is_noticed;
+use netsplit_scenario::describe::fault_spans::{Band, Mark, bands};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::frame::{Frame, LinkFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, Key, MessageId, NodeId, OpId, SiteId};
@@ -18,6 +18,7 @@ use crate::code::Code;
 use crate::controls::Entry;
 use crate::crowd::{IN_FULL, is_crowd, links_of};
 use crate::data::Data;
+use crate::describe::{self, Names};
 use crate::geometry::{Point, Size, View};
 use crate::happened::{self, Happened};
 use crate::health::Health;
@@ -32,7 +33,6 @@ use crate::spacetime::SpaceTime;
 use crate::texts::runs as texts;
 use crate::timebar::{self, Moments};
 use crate::versions::{HUES, Versions, held_writes};
-use crate::words::{self, Names};
 
 /// The stage of a run, and what a person does there.
 pub struct Ground {
@@ -363,7 +363,7 @@ impl Run {
                 // Without their sending, which would take too long to find for every mark.
                 EventKind::Held { .. } => texts::MESSAGE_HELD.to_owned(),
                 EventKind::Released { .. } => texts::MESSAGE_RELEASED.to_owned(),
-                _ => words::event(id, machine, self.session.about(), &self.names),
+                _ => describe::event(id, machine, self.session.about(), &self.names),
             },
         };
         latest.take(timebar::NOTES).map(mark).collect()

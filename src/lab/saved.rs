@@ -4,9 +4,9 @@
 //! For a reload, the browser stores the latest runs as text. That text may come from another version, or be cut or made
 //! up: a run in it is either complete or ignored.
 
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
-use netsplit_scenes::guide::Guide;
+use netsplit_scenes::cluster::Guide;
 
 use crate::branches::{Branches, NOTHING};
 use crate::guided::Visit;

@@ -3,11 +3,11 @@
 use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::Event;
 
+use crate::describe;
 use crate::selection::{Selected, Target};
 use crate::state::Lab;
 use crate::texts::runs as texts;
 use crate::units;
-use crate::words;
 
 impl Lab {
     /// A short name of what is selected, for the button that shows it.
@@ -26,7 +26,7 @@ impl Lab {
             Selected::Target(Target::Message(_)) | Selected::Message(_) => texts::A_MESSAGE.to_owned(),
             Selected::Operation(op) => {
                 let operation = machine.history().operations.get(op.index())?;
-                texts::operation(self.run.names.client(operation.client), words::call(operation.call))
+                texts::operation(self.run.names.client(operation.client), describe::call(operation.call))
             }
             Selected::Event(_) => {
                 let (id, event) = self.selected_event()?;

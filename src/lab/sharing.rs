@@ -1,9 +1,9 @@
 //! What the card that shares a run can do: links, locks, files and pictures. And opening a scenario file.
 
 use netsplit_experiments::work::{Report, Task};
+use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::Series;
 use netsplit_scenario::model::Lock;
-use netsplit_scenario::text;
 use netsplit_sim::time::Time;
 
 use crate::desk::Desk;

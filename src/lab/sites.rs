@@ -1,7 +1,7 @@
 //! Sites on the stage, at two scales. On the map of the world each is a plate, and only the ways between plates are to scale.
 //! Inside a site its machines are to scale, and the other sites are signs at the edge.
 
-use netsplit_scenario::cities::{CITIES, City};
+use netsplit_scenario::model::cities::{CITIES, City};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;

@@ -10,6 +10,7 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::trace::{Event, EventKind};
 
+use crate::describe;
 use crate::menu::Item;
 use crate::run::Run;
 use crate::shards::{Labelled, PendingChange, Split, SplitDrag};
@@ -17,7 +18,6 @@ use crate::share::locks::Lock;
 use crate::state::{Lab, Tone};
 use crate::texts;
 use crate::units;
-use crate::words;
 
 const SCANNED: u32 = 10;
 /// The note of a protocol that refuses a change.
@@ -116,7 +116,7 @@ impl Lab {
         let is_new = self.run.split.shift.is_none_or(|shift| (shift.from, shift.to) != (from, to));
         self.run.split.shift = Some(SplitDrag { from, to, since_ms: by_keys.then_some(self.clock.clock_ms) });
         if is_new {
-            self.say(texts::shard_starts_at(words::key(to)));
+            self.say(texts::shard_starts_at(describe::key(to)));
         }
     }
 
@@ -240,7 +240,8 @@ impl Lab {
         let (keys, first) = (self.run.session.scenario().keys, self.shown.watched);
         let count = SCANNED.min(keys);
         let from = Key(first.0.min(keys - count));
-        let scanned = texts::menus::reads_from_to(who, words::key(from), words::key(Key(from.0 + count - 1)));
+        let scanned =
+            texts::menus::reads_from_to(who, describe::key(from), describe::key(Key(from.0 + count - 1)));
         let scan = texts::menus::scan(units::count(u64::from(count), texts::menus::KEY));
         let mut items = vec![
             Item::new("scan", scan, scanned, Action::Ask(client, Many::Scan { from, count })),
@@ -253,7 +254,7 @@ impl Lab {
         ];
         if keys > 1 {
             let second = Key((first.0 + keys / 2) % keys);
-            let [one, other] = [first, second].map(words::key);
+            let [one, other] = [first, second].map(describe::key);
             let is_atomic = self.run.session.about().transactions;
             let both = if is_atomic {
                 texts::menus::atomic(one, other)

@@ -1,6 +1,6 @@
 //! Distributions by percentile, drawn as HdrHistogram does it, and availability in nines.
 
-use netsplit_scenario::distribution::{Distribution, QUANTILES};
+use netsplit_scenario::metrics::distribution::{Distribution, QUANTILES};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
@@ -122,7 +122,8 @@ mod tests {
 
     #[test]
     fn the_table_of_nines_reads_as_it_is_published() {
-        let year = |share: f64| duration(netsplit_scenario::availability::downtime_per_year_s(share));
+        let year =
+            |share: f64| duration(netsplit_scenario::metrics::availability::downtime_per_year_s(share));
         let published = ["36.5 days", "3.65 days", "8.77 hours", "52.6 minutes", "5.26 minutes", "31.6 s"];
         let shares = [0.9, 0.99, 0.999, 0.9999, 0.99999, 0.999999];
         assert_eq!(shares.map(year), published);

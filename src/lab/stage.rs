@@ -8,6 +8,7 @@ mod texts;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
 
+use crate::describe;
 use crate::detail::Detail;
 use crate::geometry::{Point, Size};
 use crate::globe::on_the_map;
@@ -15,7 +16,6 @@ use crate::plates::Plate;
 use crate::run::Run;
 use crate::shards::Split;
 use crate::units;
-use crate::words;
 
 pub use crate::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
 pub use crate::selection::Target;
@@ -154,7 +154,7 @@ pub fn stage(run: &Run, watched: Key, conceals: bool) -> Stage {
         map: run.map(),
         has_shops: run.has_shops(),
         is_sharded: run.session.is_split(),
-        leaderless: leaderless.map_or_else(String::new, |why| words::leaderless(why, &run.names)),
+        leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &run.names)),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: attention.swipe,
         ghost: ghost(run),

@@ -3,7 +3,7 @@
 
 use netsplit_experiments::work::Task;
 use netsplit_scenario::{Problem, Scenario, Session};
-use netsplit_scenes::played;
+use netsplit_scenes::catalogue::progress;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;
@@ -273,7 +273,8 @@ impl Lab {
 
     /// Takes in what the browser has stored and other tabs may have added to.
     pub fn take_stored(&mut self, stored: fn(&str) -> Option<String>) {
-        let [played, once] = [played::STORED, played::STORED_ONCE].map(|key| stored(key).unwrap_or_default());
+        let [played, once] =
+            [progress::STORED, progress::STORED_ONCE].map(|key| stored(key).unwrap_or_default());
         self.take_played(&played, &once);
         if let Some(list) = stored(present::STORED) {
             self.present.remember(&list);

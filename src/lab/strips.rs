@@ -7,12 +7,12 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use crate::describe;
 use crate::figure::axis::Axis;
 use crate::figure::{Cell, Figure, Form, Place, Plot, Row, Series, Table};
 use crate::run::Run;
 use crate::texts::charts as texts;
 use crate::versions::HUES;
-use crate::words;
 
 const STRIPS: usize = 6;
 const ROW: f64 = 21.0;
@@ -57,7 +57,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
 
         let value = value(run, write.op);
         let times = [write.acknowledged].into_iter().chain(write.visible.iter().copied());
-        let head = Cell::Text(texts::written(words::key(write.key), &value));
+        let head = Cell::Text(texts::written(describe::key(write.key), &value));
         rows.push(Row { op: Some(write.op), ..Row::new(head, times.map(|at| at.map(since))) });
     }
     let most = series.iter().flat_map(|series| &series.points).map(|(ms, _)| *ms).fold(1.0, f64::max);
@@ -97,7 +97,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
 fn value(run: &Run, op: OpId) -> String {
     match run.session.machine().history().operations.get(op.index()).map(|op| op.call) {
         Some(Call::Add { amount, .. }) => format!("{amount:+}"),
-        Some(Call::Remove { value, .. }) => format!("−{}", words::value(value)),
-        call => call.and_then(Call::writes).map_or_else(|| "?".to_owned(), words::value),
+        Some(Call::Remove { value, .. }) => format!("−{}", describe::value(value)),
+        call => call.and_then(Call::writes).map_or_else(|| "?".to_owned(), describe::value),
     }
 }

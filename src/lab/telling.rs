@@ -2,14 +2,14 @@
 //! and the rest as a count.
 
 use netsplit_scenario::Session;
-use netsplit_scenario::measure;
+use netsplit_scenario::claims::measure;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::{History, Outcome};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::trace::EventKind;
 
+use crate::describe::{self, Names};
 use crate::texts;
-use crate::words::{self, Names};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Telling {
@@ -84,7 +84,7 @@ impl Announcer {
                 continue;
             }
             if self.sentences.len() < SENTENCES {
-                self.sentences.push(words::event(id, machine, session.about(), names));
+                self.sentences.push(describe::event(id, machine, session.about(), names));
             } else {
                 self.more += 1;
             }

@@ -1,6 +1,6 @@
 //! The lab without a browser: gestures go in, and effects and pictures come out.
 
-use netsplit_scenario::built::builds;
+use netsplit_scenario::build::builds;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
@@ -533,7 +533,7 @@ fn a_client_writes_when_it_is_asked_to() {
     frames(&mut lab, 4_000);
     let last = lab.run.session.machine().history().operations.last().copied().expect("operations");
     assert_eq!((last.client, last.outcome), (ClientId(0), netsplit_sim::history::Outcome::Written));
-    let value = crate::words::value(last.call.writes().expect("it is a write"));
+    let value = crate::describe::value(last.call.writes().expect("it is a write"));
     assert!(
         lab.stage().nodes.iter().all(|node| node.endpoint.spoken.contains(&value)),
         "every copy shows {value}"

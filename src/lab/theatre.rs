@@ -1,7 +1,7 @@
 //! A run that comes from the theatre, so that people meet the cast again: shops, people, and the seat
 //! that the scene was about. What the run's scenario says of it is one number, the seat.
 
-use netsplit_scenes::take::OTHERS;
+use netsplit_scenes::theatre::recorder::OTHERS;
 use netsplit_sim::frame::ClientFrame;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, OpId};
 
@@ -11,7 +11,7 @@ use crate::run::Run;
 use crate::stage::{CLIENT_RADIUS, NODE_RADIUS};
 use crate::texts::runs as texts;
 use crate::versions::Seen;
-use crate::{units, words};
+use crate::{describe, units};
 
 /// The hues of the cast, as the theatre's style sheet has them.
 const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
@@ -81,7 +81,7 @@ impl Run {
 
     /// Such as “seat 7”.
     pub(crate) fn shown_key(&self, key: Key) -> String {
-        if self.has_shops() { texts::seat(key.0 + 1) } else { words::key(key) }
+        if self.has_shops() { texts::seat(key.0 + 1) } else { describe::key(key) }
     }
 
     /// What somebody was told about the seat.

@@ -1,8 +1,8 @@
 //! What a person does in the views of the run: the two diagrams, the code, the events, the data and the charts.
 
-use netsplit_scenario::fates::Together;
 use netsplit_scenario::metrics::Series;
-use netsplit_scenario::session::watching::handler;
+use netsplit_scenario::metrics::lost_writes::Together;
+use netsplit_scenario::session::code_trace::handler;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{EventId, OpId};
 use netsplit_sim::time::Time;

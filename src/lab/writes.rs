@@ -4,11 +4,11 @@
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::OpId;
 
+use crate::describe;
 use crate::panel::Panel;
 use crate::state::Lab;
 use crate::texts::runs as texts;
 use crate::units;
-use crate::words;
 
 impl Lab {
     pub fn point_at_write(&mut self, op: OpId) {
@@ -85,7 +85,7 @@ impl Lab {
             client,
             operation.node.map_or("", |node| self.run.names.node(node)),
             units::playhead(operation.invoked),
-            words::call(operation.call),
+            describe::call(operation.call),
             &ended,
         )
     }

@@ -1,7 +1,7 @@
 //! The browser: its address, its screen, its memory, and files beside the page.
 
 use js_sys::futures::JsFuture;
-use netsplit_scenes::played;
+use netsplit_scenes::catalogue::progress;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Response, Window};
 
@@ -124,13 +124,13 @@ fn storage() -> Option<web_sys::Storage> {
 /// Scenes that were played to their end.
 pub(crate) fn played() -> Vec<String> {
     let kept = |key| storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default();
-    played::read(&kept(played::STORED), &kept(played::STORED_ONCE))
+    progress::read(&kept(progress::STORED), &kept(progress::STORED_ONCE))
 }
 
 pub(crate) fn keep_played(names: &[String]) {
     if let Some(storage) = storage() {
         // Storage may be full or switched off; then nothing is remembered.
-        let _ = storage.set_item(played::STORED, &names.join(" "));
+        let _ = storage.set_item(progress::STORED, &names.join(" "));
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_scenes::Scene;
-use netsplit_scenes::cover::cover;
+use netsplit_scenes::catalogue::cover::cover;
 use netsplit_scenes::scene::SECTIONS;
 use netsplit_scenes::terms::plain;
 use yew::prelude::*;

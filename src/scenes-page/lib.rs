@@ -18,8 +18,9 @@ mod why;
 
 use std::rc::Rc;
 
-use netsplit_scenes::read::unpack;
-use netsplit_scenes::{Repertoire, Scene, repertoire};
+use netsplit_scenes::scene::read::unpack;
+use netsplit_scenes::theatre::bundle;
+use netsplit_scenes::{Repertoire, Scene};
 use yew::Html;
 
 #[cfg(test)]
@@ -34,8 +35,8 @@ pub struct Door {
     view: fn(&str, &app::Props, &[String]) -> Option<Html>,
 }
 
-pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &repertoire::FIRST, view: |_, _, _| None };
-pub static THEATRE: Door = Door { scenes: "theatre.txt", repertoire: &repertoire::ALL, view: list_or_index };
+pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &bundle::FIRST, view: |_, _, _| None };
+pub static THEATRE: Door = Door { scenes: "theatre.txt", repertoire: &bundle::ALL, view: list_or_index };
 
 fn list_or_index(hash: &str, app: &app::Props, played: &[String]) -> Option<Html> {
     cards::view(hash, app, played).or_else(|| terms::view(hash)).or_else(|| snippets::view(hash, app))

@@ -1,6 +1,6 @@
 //! The snippets that put a scene into somebody else's page.
 
-use netsplit_scenes::embed::{ALONE, Host};
+use netsplit_scenes::catalogue::embed::{ALONE, Host};
 use yew::prelude::*;
 
 use crate::{app, browser, texts};

@@ -2,8 +2,8 @@
 
 use crate::{browser, texts};
 use netsplit_scenes::Press;
-use netsplit_scenes::picture::Picture;
-use netsplit_scenes::shape::{At, Shape};
+use netsplit_scenes::theatre::picture::Picture;
+use netsplit_scenes::theatre::shape::{At, Shape};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

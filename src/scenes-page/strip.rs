@@ -4,7 +4,7 @@ use crate::linked::linked;
 use crate::texts;
 use netsplit_scenes::Button;
 use netsplit_scenes::Press;
-use netsplit_scenes::picture::title;
+use netsplit_scenes::theatre::picture::title;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

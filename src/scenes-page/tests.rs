@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use netsplit_scenes::picture::picture;
-use netsplit_scenes::read::{pack_first, unpack};
-use netsplit_scenes::{Player, Scene, repertoire};
+use netsplit_scenes::scene::read::{pack_first, unpack};
+use netsplit_scenes::theatre::bundle;
+use netsplit_scenes::theatre::picture::picture;
+use netsplit_scenes::{Player, Scene};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
@@ -43,7 +44,7 @@ struct First {
 /// The start page before anything moves, for both stages: the style sheet shows one.
 #[component]
 fn FirstPicture(props: &First) -> Html {
-    let player = Player::new(Rc::clone(&props.scene), &repertoire::FIRST);
+    let player = Player::new(Rc::clone(&props.scene), &bundle::FIRST);
     html! {
         <>
             <Top />

@@ -11,35 +11,21 @@
 //!
 //! The index of terms ([`terms`]) leads into all of it.
 
-mod check;
+pub mod catalogue;
+pub mod cluster;
 pub mod course;
-pub mod cover;
-pub mod curves;
+pub mod dialogue;
 mod drawings;
-pub mod embed;
-mod facts;
-pub mod film;
-pub mod guide;
 pub mod markup;
-pub mod pace;
-pub mod picture;
-pub mod places;
-pub mod played;
-pub mod player;
-pub mod read;
-pub mod repertoire;
 pub mod scene;
-pub mod shape;
-pub mod slide;
-pub mod take;
-pub mod talk;
 pub mod terms;
 mod texts;
+pub mod theatre;
 
-pub use player::Player;
-pub use repertoire::Repertoire;
+pub use dialogue::{Button, Press};
 pub use scene::Scene;
-pub use talk::{Button, Press};
+pub use theatre::bundle::Repertoire;
+pub use theatre::player::Player;
 
 #[cfg(test)]
 mod tests;

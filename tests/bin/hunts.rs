@@ -9,7 +9,7 @@ use std::time::Instant;
 
 use netsplit_experiments::hunt::{Hunt, Outcome, Quarry};
 use netsplit_protocols::ALL;
-use netsplit_scenario::text;
+use netsplit_scenario::format::text;
 use netsplit_tests::fault_search::catch;
 use netsplit_tests::mutants::{self, Bug};
 use netsplit_tests::sharded_trials;

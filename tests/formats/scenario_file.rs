@@ -6,11 +6,13 @@ use std::fmt::Write;
 use std::path::Path;
 
 use netsplit_protocols::partitioning;
-use netsplit_scenario::fields::Asked;
+use netsplit_scenario::describe::units;
+use netsplit_scenario::format::fields::Asked;
+use netsplit_scenario::format::{read, text, toml_tree};
+use netsplit_scenario::model::names::Names;
+use netsplit_scenario::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
 use netsplit_scenario::model::{Client, Coordinates, Node, Overrides, Site};
-use netsplit_scenario::names::Names;
-use netsplit_scenario::settings::{self, Choices, Inner, Number, Setting, Visitor};
-use netsplit_scenario::{Scenario, Session, read, text, toml_text, units, words};
+use netsplit_scenario::{Scenario, Session, describe};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::setup::{LinkQuality, Position};
 use netsplit_sim::time::Span;
@@ -231,7 +233,7 @@ impl Manual {
                 fields
             };
             let action = read::ACTIONS.split_whitespace().nth(place).unwrap_or_default();
-            let said = words::step(&names, about, &step.action);
+            let said = describe::step(&names, about, &step.action);
             let _ = writeln!(rows, "| `{action}` | {} | {} |", fields.join("<br>"), said.replace('|', "\\|"));
         }
         rows
@@ -281,7 +283,7 @@ fn parameters(of: &[Parameter]) -> String {
 
 #[test]
 fn the_manual_tells_what_the_parser_asks_for() {
-    let tree = toml_text::read(EVERYTHING).expect("it is TOML");
+    let tree = toml_tree::read(EVERYTHING).expect("it is TOML");
     let mut scenario = text::parse(EVERYTHING).unwrap_or_else(|problems| panic!("{problems:#?}"));
     assert_eq!(
         scenario.script.len(),

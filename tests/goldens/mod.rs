@@ -7,8 +7,9 @@ mod quorum_model;
 
 use std::path::{Path, PathBuf};
 
-use netsplit_scenario::transcript::transcript;
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::export::transcript::transcript;
+use netsplit_scenario::format::text;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::{Span, Time};
 

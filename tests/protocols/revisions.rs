@@ -1,9 +1,10 @@
 //! Each fix of `netsplit_sim::revision`: the bug under revision 1, and its absence today.
 
 use netsplit_protocols::primary_backup::note;
+use netsplit_scenario::format::text;
 use netsplit_scenario::link::{self, Shared};
 use netsplit_scenario::model::Revision;
-use netsplit_scenario::{Scenario, Session, text};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::Outcome;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;

@@ -1,7 +1,8 @@
 //! Two-phase commit: when participants block, and which nodes can unblock them.
 
 use netsplit_checkers::Verdict;
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};

@@ -8,7 +8,7 @@ use netsplit_checkers::{Input, Observations, Replicas, Verdict};
 use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::parts::regions;
 use netsplit_protocols::sharded;
-use netsplit_scenario::contract::weakest;
+use netsplit_scenario::build::contract::weakest;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};

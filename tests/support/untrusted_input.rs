@@ -5,8 +5,9 @@ use std::path::Path;
 
 use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::{ALL, Input};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::{plain, text, tree};
 use netsplit_scenario::link::{Shared, decode, encode};
-use netsplit_scenario::{Session, plain, text, tree};
 use netsplit_sim::time::Time;
 
 /// Steps of a checker and events of a run: enough to begin, and little enough for many texts a second.
@@ -28,7 +29,7 @@ pub static INPUT_KINDS: [InputKind; 3] = [
     InputKind {
         name: "link",
         check: link,
-        from: &[("src/scenario/golden", "txt"), ("tests/goldens", "toml")],
+        from: &[("src/scenario/link/frozen", "txt"), ("tests/goldens", "toml")],
     },
     InputKind {
         name: "history",

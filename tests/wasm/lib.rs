@@ -4,7 +4,8 @@
 
 use std::cell::RefCell;
 
-use netsplit_scenario::{Session, link, text};
+use netsplit_scenario::format::text;
+use netsplit_scenario::{Session, link};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
 use netsplit_tests::checker_bench::{Histories, LiveRun};

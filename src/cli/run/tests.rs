@@ -1,6 +1,6 @@
 //! What `netsplit run` fails on, and what it tells of a long run.
 
-use netsplit_scenario::text;
+use netsplit_scenario::format::text;
 
 use super::*;
 use crate::tests::{SCENARIO, perform};

@@ -1,6 +1,6 @@
 //! `netsplit run --window`: the metrics of a part of the run, including those of the lab's meters.
 
-use netsplit_scenario::meters::Window;
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_sim::time::Time;
 
 use crate::arguments::{spelled, time};

@@ -1,6 +1,6 @@
 //! Solutions side by side for the next lecture: where their machines stand, and what runs tell them apart by.
 
-use netsplit_scenario::measure::Window;
+use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::NodeId;

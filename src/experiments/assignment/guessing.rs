@@ -1,7 +1,8 @@
 //! What a student would try who has understood nothing: a few changes at random, of protocol and machines as far as they are free.
 //! And, if no guess solves a task, a search that goes on from the best cluster so far.
 
-use netsplit_scenario::{Scenario, layouts};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Range;
 use netsplit_sim::random::{Purpose, stream};
@@ -25,7 +26,7 @@ pub(crate) fn guess(terms: &Terms, start: &Scenario, best: &Scenario, number: u1
                     .with_protocol((netsplit_protocols::ALL[below(netsplit_protocols::ALL.len())].about)().id)
                     .0;
                 if !own.sites.is_empty() {
-                    layouts::fit_to_distances(&mut own);
+                    templates::fit_to_distances(&mut own);
                 }
             }
             (1, true, _) => {

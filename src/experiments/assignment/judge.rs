@@ -1,10 +1,11 @@
 //! Holds a student's cluster to an assignment: whether only what is free was changed, and how it does in the trials.
 
-use netsplit_scenario::condition::Condition;
-use netsplit_scenario::measure::Window;
+use netsplit_scenario::claims::condition::Condition;
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template::Value;
+use netsplit_scenario::describe::units;
 use netsplit_scenario::model::{Step, StepAction};
-use netsplit_scenario::telling::Value;
-use netsplit_scenario::{Scenario, Session, units};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::NodeId;

@@ -1,6 +1,6 @@
 //! A task is solved in several ways, and by no trick.
 
-use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
 use netsplit_scenario::link::{Shared, encode};
 use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
 use netsplit_sim::action::Action;

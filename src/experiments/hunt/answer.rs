@@ -1,7 +1,9 @@
 //! What a hunt came to, in words.
 
+use netsplit_scenario::describe::units;
+use netsplit_scenario::model::limits;
 use netsplit_scenario::model::{Bookmark, StepAction};
-use netsplit_scenario::{Scenario, Session, limits, link, units};
+use netsplit_scenario::{Scenario, Session, link};
 use netsplit_sim::action::Action;
 use serde::{Deserialize, Serialize};
 
@@ -99,7 +101,7 @@ impl Hunt {
 /// A message's number says nothing, so its kind and its way are named.
 fn words(session: &Session, step: &StepAction) -> String {
     let (names, about) = (session.names(), session.about());
-    let message = |id| netsplit_scenario::words::message(session.machine().trace(), id, about, names);
+    let message = |id| netsplit_scenario::describe::message(session.machine().trace(), id, about, names);
     match *step {
         StepAction::Do(Action::DropMessage(id)) => texts::dropped(message(id)),
         StepAction::Do(Action::DuplicateMessage(id)) => texts::duplicated(message(id)),
@@ -115,6 +117,6 @@ fn words(session: &Session, step: &StepAction) -> String {
             };
             texts::cut_off(side(0), side(1))
         }
-        _ => netsplit_scenario::words::step(names, about, step),
+        _ => netsplit_scenario::describe::step(names, about, step),
     }
 }

@@ -1,6 +1,6 @@
 //! Hunts from end to end.
 
-use netsplit_scenario::text;
+use netsplit_scenario::format::text;
 
 use super::*;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_lab::code::tinting::Tint;
 use netsplit_lab::code::{File, LONG, asked, ran};
-use netsplit_scenario::session::watching::{Function, Ran, handler};
+use netsplit_scenario::session::code_trace::{Function, Ran, handler};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 

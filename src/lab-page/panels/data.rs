@@ -137,7 +137,7 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
             .iter()
             .zip(nodes)
             .map(|(cell, node)| key_cell(lab, node.id, *cell, fresh.contains(&(node.id, row.key)), live));
-        let key = words::key(row.key);
+        let key = describe::key(row.key);
         html! {
             <tr key={key.clone()} data-key={key.clone()} data-differs={row.differs.to_string()}><th scope="row">{ key }</th>{ for cells }</tr>
         }
@@ -196,7 +196,7 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, li
     let sign = sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.run().doom() } else { says }));
     let chip = |view: &KeyView| {
         let class = format!("chip version-{}", lab.run().versions.hue(view.op));
-        let value = words::held(lab.run().session.machine().history(), view.key, view.value);
+        let value = describe::held(lab.run().session.machine().history(), view.key, view.value);
         written(lab, view.op, class, value.into(), live)
     };
     html! {

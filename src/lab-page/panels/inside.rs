@@ -37,7 +37,7 @@ fn Inside(LiveProps { live }: &LiveProps) -> Html {
             if let Some(node) = node { { replica(lab, node, live) } } else {
                 <ul class="roles">{ for listed.iter().map(|node| role(lab, &frame.nodes[node.index()], live)) }</ul>
                 { for more.map(|more| html! { <p class="small">{ more }</p> }) }
-                if let Some(why) = frame.leaderless { <p class="small">{ words::leaderless(why, &lab.run().names) }</p> }
+                if let Some(why) = frame.leaderless { <p class="small">{ describe::leaderless(why, &lab.run().names) }</p> }
             }
             { messages(lab, chosen, live) }
             { happened(lab, chosen, live) }
@@ -71,7 +71,7 @@ fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
     let fields = inspection.fields.iter().filter(|(name, value)| !badge(name, value));
     let fields = fields.map(|(name, value)| (*name, value.clone()));
     let clock = (node.clock_ahead_ns != 0 || node.clock_drift_ppm != 0)
-        .then(|| ("clock", words::clock(node.clock_ahead_ns, node.clock_drift_ppm)));
+        .then(|| ("clock", describe::clock(node.clock_ahead_ns, node.clock_drift_ppm)));
     html! {
         <>
             <p class="who" data-role={state.clone()}>
@@ -108,9 +108,9 @@ fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
 }
 
 fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
-    let name = words::key(values[0].key);
+    let name = describe::key(values[0].key);
     let chip = |held: &KeyView| {
-        let value = words::held(lab.run().session.machine().history(), held.key, held.value);
+        let value = describe::held(lab.run().session.machine().history(), held.key, held.value);
         let op = held.op;
         let chosen = lab.run().pointed_write == Some(op);
         html! {
@@ -264,7 +264,7 @@ fn happened(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
             if latest.is_empty() { <p class="nothing">{ texts::NOTHING_HAPPENED }</p> }
             <ol class="happened" data-happened={latest.len().to_string()}>
                 { for latest.iter().map(|(id, event)| {
-                    let words = words::event(*id, machine, lab.run().session.about(), &lab.run().names);
+                    let words = describe::event(*id, machine, lab.run().session.about(), &lab.run().names);
                     html! { <li>{ moment(event.at, words, live) }</li> }
                 }) }
             </ol>

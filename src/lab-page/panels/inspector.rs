@@ -69,7 +69,7 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
         let at = units::playhead(event.at);
         let what = match event.kind {
             EventKind::Sent { from, to, label, .. } => {
-                let kind = words::message_kind(label, lab.run().session.about());
+                let kind = describe::message_kind(label, lab.run().session.about());
                 let names = &lab.run().names;
                 menu.title = texts::message_from_to(kind, names.endpoint(from), names.endpoint(to));
                 texts::GO_TO_SENDING
@@ -87,7 +87,7 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
 fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     let (history, names) = (lab.run().session.machine().history(), &lab.run().names);
     let operation = history.operations.get(op.index())?;
-    let call = words::call(operation.call);
+    let call = describe::call(operation.call);
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
     let asked = units::playhead(operation.invoked);
     menu.fact(texts::ASKED, asked.clone());
@@ -102,7 +102,7 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     } else {
         menu.fact(texts::ANSWERED, texts::NOT_YET);
     }
-    menu.fact(texts::OUTCOME, words::outcome(operation, history, names));
+    menu.fact(texts::OUTCOME, describe::outcome(operation, history, names));
     Some(menu)
 }
 

@@ -6,7 +6,7 @@ use netsplit_lab::operations::bars::{Bar, Bars, ROW, bars};
 use netsplit_lab::operations::card::explained;
 use netsplit_lab::queries;
 use netsplit_lab::spacetime::MARGIN;
-use netsplit_scenario::trouble::Band;
+use netsplit_scenario::describe::fault_spans::Band;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use crate::fields::link;
@@ -200,7 +200,7 @@ fn sentence(lab: &Lab, operation: &Operation) -> String {
     let words = match query {
         Some(query) if query.returned.is_some() => queries::told(query, history, about, names),
         Some(query) => queries::asked(query, names),
-        None => words::outcome(operation, history, names),
+        None => describe::outcome(operation, history, names),
     };
     format!("{}: {words}", units::playhead(operation.invoked))
 }
@@ -210,21 +210,21 @@ fn short(operation: &Operation, history: &History) -> String {
     if let Some(query) = operation.query.and_then(|query| history.queries.get(query.0 as usize)) {
         return queries::wanted(query.many);
     }
-    let key = words::key(operation.call.key());
+    let key = describe::key(operation.call.key());
     match operation.call {
         Call::Read { .. } => match operation.outcome {
             Outcome::Read(Some(value)) => {
-                format!("r {key}→{}", words::held(history, operation.call.key(), value))
+                format!("r {key}→{}", describe::held(history, operation.call.key(), value))
             }
             Outcome::Read(None) => texts::read_nothing(key),
-            Outcome::Values(id) => format!("r {key}→{}", words::values(history.values(id))),
+            Outcome::Values(id) => format!("r {key}→{}", describe::values(history.values(id))),
             _ => format!("r {key}"),
         },
-        Call::Write { value, .. } => format!("w {key}={}", words::value(value)),
-        Call::Cas { to, .. } => format!("cas {key}→{}", words::value(to)),
+        Call::Write { value, .. } => format!("w {key}={}", describe::value(value)),
+        Call::Cas { to, .. } => format!("cas {key}→{}", describe::value(to)),
         Call::Add { amount, .. } => format!("{key}{amount:+}").replace('-', "−"),
-        Call::Insert { value, .. } => format!("{key}+{}", words::value(value)),
-        Call::Remove { value, .. } => format!("{key}−{}", words::value(value)),
+        Call::Insert { value, .. } => format!("{key}+{}", describe::value(value)),
+        Call::Remove { value, .. } => format!("{key}−{}", describe::value(value)),
     }
 }
 
@@ -236,7 +236,7 @@ fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
     html! {
         <section class="op-card" aria-label={texts::SELECTED_OPERATION} tabindex="0" data-op={operation.id.0.to_string()}>
             <header>
-                <p class="op-title">{ format!("{}: {}", lab.run().names.client(operation.client), words::call(operation.call)) }</p>
+                <p class="op-title">{ format!("{}: {}", lab.run().names.client(operation.client), describe::call(operation.call)) }</p>
                 { closer(Some("operation-close"), live.press(|lab| lab.select(None))) }
             </header>
             { for broken.map(|(title, witness)| html! {
@@ -247,7 +247,7 @@ fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
                 { link("operation-call", texts::GO_TO_CALL, go(operation.invoked_event)) }
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_ANSWER, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {
-                    { link("operation-source", texts::show_that_write(words::call(call)),
+                    { link("operation-source", texts::show_that_write(describe::call(call)),
                         live.press(move |lab| lab.select(Some(Selected::Operation(id))))) }
                 }
             </p>

@@ -128,7 +128,7 @@ fn kinds(lab: &Lab, live: &Live) -> Html {
                 { for labels.map(|label| {
                     let toggle = live.on(move |lab, _: Event| lab.toggle_messages(label));
                     html! {
-                        <label><input type="checkbox" data-control={format!("kind-{label}")} checked={!is_hidden(label)} onchange={toggle} />{ words::message_kind(label, about) }</label>
+                        <label><input type="checkbox" data-control={format!("kind-{label}")} checked={!is_hidden(label)} onchange={toggle} />{ describe::message_kind(label, about) }</label>
                     }
                 }) }
                 if hidden > 0 { <button type="button" onclick={live.press(Lab::show_all_messages)}>{ texts::SHOW_ALL }</button> }

@@ -222,7 +222,7 @@ impl SplitView<'_> {
         let now = held.map_or(key, |shift| shift.to);
         let (least, most) = split.room(key);
         let before = split.holder(Key(key.0 - 1)).map_or("", |before| &before.label);
-        let spoken = texts::split_point(&shard.label, words::key(now), before);
+        let spoken = texts::split_point(&shard.label, describe::key(now), before);
         let x = at(f64::from(now.0) / split.map.owners.len() as f64);
         let onkeydown = live.keys(move |sign, shift| {
             let far = if shift { 10 } else { 1 };
@@ -239,12 +239,12 @@ impl SplitView<'_> {
             <g key={format!("split-{}", key.0)} class={if held.is_some() { "split-point held" } else { "split-point" }} role="slider" tabindex="0"
                 aria-label={spoken} aria-valuenow={(now.0 + 1).to_string()}
                 aria-valuemin={(least.0 + 1).to_string()} aria-valuemax={(most.0 + 1).to_string()}
-                aria-valuetext={texts::begins_at(words::key(now))}
+                aria-valuetext={texts::begins_at(describe::key(now))}
                 data-split={(key.0 + 1).to_string()} data-drag={format!("split:{}", key.0)} {onkeydown}
                 onblur={live.on(|lab, _: FocusEvent| lab.drop_split())}>
                 <line class="reach" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
                 <line class="cut-line" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
-                if held.is_some() { <text class="held-at" x={x} y={px(BAR + TALL + 6.0)}>{ words::key(now) }</text> }
+                if held.is_some() { <text class="held-at" x={x} y={px(BAR + TALL + 6.0)}>{ describe::key(now) }</text> }
             </g>
         }
     }
@@ -333,7 +333,7 @@ impl SplitView<'_> {
                         { self.choices("remove-copy", texts::REMOVE_REPLICA.to_owned(), members, move |lab, gone| lab.drop_copy(key, gone)) }
                     }
                     if let Some(middle) = middle {
-                        { change("split-shard", texts::SPLIT_IN_MIDDLE, texts::new_range(words::key(middle)), Reshape::Split(middle)) }
+                        { change("split-shard", texts::SPLIT_IN_MIDDLE, texts::new_range(describe::key(middle)), Reshape::Split(middle)) }
                     }
                     if ordered && key.0 > 0 { { change("merge-shard", texts::MERGE, texts::WITH_RANGE_BEFORE.to_owned(), Reshape::Merge(key)) } }
                 </div>
@@ -535,7 +535,7 @@ impl SplitView<'_> {
 /// Such as `k1 to k15`, or `k3, k9 and 4 more`.
 fn in_words(keys: &[Key]) -> String {
     let follow = keys.windows(2).all(|pair| pair[1].0 == pair[0].0 + 1);
-    let name = |key: &Key| words::key(*key);
+    let name = |key: &Key| describe::key(*key);
     match keys {
         [] => texts::NO_KEY.to_owned(),
         [one] => name(one),

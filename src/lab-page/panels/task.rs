@@ -6,7 +6,7 @@ use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
 use netsplit_lab::desk::Pile;
 use netsplit_lab::homework::{Homework, Marks};
 use netsplit_lab::share::only_here;
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
 
 use crate::fields::{file, link, options, press, read, toggle, words_field};
 use crate::prelude::*;

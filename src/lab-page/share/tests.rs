@@ -1,7 +1,8 @@
 //! The share card without a browser.
 
 use netsplit_lab::compare::To;
-use netsplit_scenario::{link, text};
+use netsplit_scenario::format::text;
+use netsplit_scenario::link;
 
 use super::*;
 use crate::tests::{TestWorkers, fresh, keep, page, picture, play};

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenario::Metrics;
-use netsplit_scenario::availability::Felt;
+use netsplit_scenario::metrics::availability::Felt;
 use netsplit_scenario::metrics::{Ended, Point};
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::sorting::InOrder;

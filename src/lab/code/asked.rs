@@ -1,6 +1,6 @@
 //! Which event the code view shows, and why some events have no code.
 
-use netsplit_scenario::session::watching::handler;
+use netsplit_scenario::session::code_trace::handler;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::{DropCause, EventKind};
 

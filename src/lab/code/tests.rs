@@ -1,6 +1,6 @@
 //! The code that ran, for events of real runs.
 
-use netsplit_scenario::session::watching::handler;
+use netsplit_scenario::session::code_trace::handler;
 use netsplit_sim::trace::EventKind;
 
 use super::*;

@@ -3,17 +3,17 @@
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Step;
-use netsplit_scenario::names::Names;
+use netsplit_scenario::model::names::Names;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::About;
 
 use super::Side;
 use crate::controls::{self, Control, Field, Takes, list};
+use crate::describe;
 use crate::edit::Settings;
 use crate::state::Lab;
 use crate::texts;
 use crate::units;
-use crate::words;
 
 const NAMED: usize = 2;
 
@@ -172,7 +172,7 @@ fn scripts(a: &(Scenario, About), b: &(Scenario, About)) -> Option<Difference> {
         let mut words: Vec<String> = own
             .iter()
             .take(NAMED)
-            .map(|step| texts::step_at(words::step(&names, about, &step.action), units::playhead(step.at)))
+            .map(|step| texts::step_at(describe::step(&names, about, &step.action), units::playhead(step.at)))
             .collect();
         if own.len() > NAMED {
             words.push(texts::more(own.len() - NAMED));

@@ -2,7 +2,7 @@
 //! that promises more, or less. All of it is read off the protocols' own descriptions.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::words::consistency;
+use netsplit_scenario::describe::consistency;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Consistency, Parameter, Range};
 use netsplit_sim::sorting::InOrder;

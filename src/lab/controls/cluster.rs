@@ -2,9 +2,9 @@
 
 use crate::texts::menus as texts;
 
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::model::settings;
 use netsplit_scenario::model::{Node, Overrides, Scenario};
-use netsplit_scenario::settings;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::LinkQuality;
 

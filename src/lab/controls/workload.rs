@@ -2,8 +2,8 @@
 
 use crate::texts::menus as texts;
 
+use netsplit_scenario::model::settings;
 use netsplit_scenario::model::{Client, Home};
-use netsplit_scenario::settings;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;

@@ -1,8 +1,9 @@
 //! The sentence's second phrase: where the nodes are.
 
-use netsplit_scenario::cities::City;
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Partitioning};
-use netsplit_scenario::{Scenario, layouts};
 use netsplit_sim::ids::SiteId;
 
 use super::{Change, Choice, listed};
@@ -23,13 +24,13 @@ static PLACEMENTS: [Placement; 4] = [
     Placement {
         id: "city",
         texts: [texts::IN_ONE_CITY, texts::IN_ONE_CITY_EXPLAINED, texts::IN_ONE_CITY_SYSTEM],
-        cities: layouts::ONE_CITY,
+        cities: templates::ONE_CITY,
         more_cities: &[],
     },
     Placement {
         id: "europe",
         texts: [texts::ACROSS_EUROPE, texts::ACROSS_EUROPE_EXPLAINED, texts::ACROSS_EUROPE_SYSTEM],
-        cities: layouts::ONE_REGION,
+        cities: templates::ONE_REGION,
         more_cities: &["amsterdam", "milan"],
     },
     Placement {
@@ -39,13 +40,13 @@ static PLACEMENTS: [Placement; 4] = [
             texts::ON_THREE_CONTINENTS_EXPLAINED,
             texts::ON_THREE_CONTINENTS_SYSTEM,
         ],
-        cities: layouts::THREE_CONTINENTS,
+        cities: templates::THREE_CONTINENTS,
         more_cities: &["mumbai", "boardman"],
     },
     Placement {
         id: "world",
         texts: [texts::AROUND_THE_WORLD, texts::AROUND_THE_WORLD_EXPLAINED, texts::AROUND_THE_WORLD_SYSTEM],
-        cities: layouts::THE_WORLD,
+        cities: templates::THE_WORLD,
         more_cities: &[],
     },
 ];
@@ -124,7 +125,7 @@ impl Lab {
         let mut new = Scenario {
             protocol: old.protocol.clone(),
             locked: old.locked.clone(),
-            ..layouts::dealt(&old.protocol.name, cities, nodes)
+            ..templates::dealt(&old.protocol.name, cities, nodes)
         };
         if let Some(partitioning) = &old.partitioning {
             new.keys = old.keys;
@@ -133,7 +134,7 @@ impl Lab {
         }
         new.clamp_counts();
         self.keep_rule(&mut new);
-        layouts::fit_to_distances(&mut new);
+        templates::fit_to_distances(&mut new);
         if self.allows(Lock::Protocol) && self.allows(Lock::Move) && self.load(new) {
             self.example = None;
             self.warm_up();

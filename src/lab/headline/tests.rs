@@ -1,8 +1,8 @@
 //! The sentence is true of any settings, and each menu entry leads to what it says.
 
 use netsplit_protocols::partitioning;
-use netsplit_scenario::cities::City;
-use netsplit_scenario::layouts;
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, ParameterValue, Partitioning};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
@@ -37,7 +37,7 @@ fn opened(scenario: Scenario) -> Lab {
 }
 
 fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
-    let mut scenario = layouts::dealt(protocol, layouts::THREE_CONTINENTS, 5);
+    let mut scenario = templates::dealt(protocol, templates::THREE_CONTINENTS, 5);
     for (id, count) in counts {
         scenario.protocol.parameters.insert((*id).to_owned(), ParameterValue::Count(*count));
     }
@@ -159,7 +159,7 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
 
 #[test]
 fn the_placement_follows_the_nodes() {
-    let mut scenario = layouts::dealt("raft", layouts::THREE_CONTINENTS, 3);
+    let mut scenario = templates::dealt("raft", templates::THREE_CONTINENTS, 3);
     scenario.relocate(NodeId(0).into(), SiteId(1));
     assert_eq!(scenario.sites.len(), 3, "a client stays in Ashburn");
     assert!(opened(scenario).sentence().starts_with("3 nodes in London and Tokyo,"));

@@ -9,7 +9,7 @@ use super::{ReplicaState, Trouble, stores_data, texts};
 use crate::menu::Menu;
 use crate::run::Run;
 use crate::state::Lab;
-use crate::{units, words};
+use crate::{describe, units};
 
 /// The most keys that a menu lists. The Node state panel has all of them.
 const LISTED: usize = 6;
@@ -54,7 +54,7 @@ impl Run {
             let value = self.value_at(node, *key);
             let value =
                 if *missing > 0 { texts::value_behind(value, texts::writes(*missing)) } else { value };
-            menu.fact(&words::key(*key), value);
+            menu.fact(&describe::key(*key), value);
         }
         if keys.len() > LISTED {
             menu.fact(texts::OTHER_KEYS, (keys.len() - LISTED).to_string());
@@ -68,12 +68,12 @@ impl Run {
         match held[..] {
             [] => texts::NO_VALUE.to_owned(),
             [one] => {
-                let value = words::held(history, key, one.value);
+                let value = describe::held(history, key, one.value);
                 let write = history.operations.get(one.op.index());
                 let is_acknowledged = write.is_some_and(|write| write.outcome.is_success());
                 if is_acknowledged { value } else { texts::not_acknowledged(value) }
             }
-            _ => words::values(&held.iter().map(|held| held.value).collect::<Vec<_>>()),
+            _ => describe::values(&held.iter().map(|held| held.value).collect::<Vec<_>>()),
         }
     }
 
@@ -95,8 +95,8 @@ impl Run {
         let read = history.operations.get(stale.or(latest.read)?.index())?;
         let key = read.call.key();
         let got = match read.outcome {
-            Outcome::Read(Some(value)) => words::held(history, key, value),
-            Outcome::Values(values) => words::values(history.values(values)),
+            Outcome::Read(Some(value)) => describe::held(history, key, value),
+            Outcome::Values(values) => describe::values(history.values(values)),
             _ => texts::NO_VALUE.to_owned(),
         };
         let newer = stale
@@ -105,8 +105,8 @@ impl Run {
         let missed =
             newer.iter().rfind(|write| write.at <= read.invoked).and_then(|write| write.call.writes());
         Some(match missed {
-            Some(missed) => texts::read_instead(words::key(key), got, words::value(missed)),
-            None => texts::read(words::key(key), got),
+            Some(missed) => texts::read_instead(describe::key(key), got, describe::value(missed)),
+            None => texts::read(describe::key(key), got),
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::quorum::Quorum;
 use netsplit_protocols::raft::Raft;
-use netsplit_scenario::trouble::{Trouble, bands};
+use netsplit_scenario::describe::fault_spans::{Trouble, bands};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Version};

@@ -1,7 +1,7 @@
 //! The states of replicas and clients in real runs.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
 use netsplit_scenario::model::{ParameterValue, Partitioning};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, SiteId, Value};
@@ -248,7 +248,7 @@ fn with_sharding_a_replica_is_behind_only_on_its_own_keys() {
 fn a_run_in_slow_motion_shows_its_trouble_sooner_but_not_its_usual_lag() {
     for protocol in ["raft", "primary-backup", "quorum"] {
         let mut lab = page("#/lab");
-        assert!(lab.load(dealt(protocol, netsplit_scenario::layouts::ONE_REGION, 3)));
+        assert!(lab.load(dealt(protocol, netsplit_scenario::edit::templates::ONE_REGION, 3)));
         settle(&mut lab);
         play_on(&mut lab, 300);
         for _ in 0..40 {

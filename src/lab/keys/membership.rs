@@ -1,6 +1,6 @@
 //! “Add a node” and “Remove a node”. Both take effect at the playhead, and the cluster then moves its keys by itself.
 
-use netsplit_scenario::limits;
+use netsplit_scenario::model::limits;
 use netsplit_scenario::model::{Lock, ParameterValue, Step, StepAction};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::frame::Status;

@@ -1,6 +1,6 @@
 //! The large number of each meter, and the number that it is compared with.
 
-use netsplit_scenario::meters::{DEADLINE, Estimate, Reading, Request, Window};
+use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, Window};
 
 use super::strips::Source;
 use super::texts;

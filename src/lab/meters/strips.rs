@@ -6,7 +6,7 @@
 use std::fmt::Write;
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::meters::{DEADLINE, Request, Window};
+use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
 use netsplit_sim::ids::ClientId;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
@@ -106,8 +106,9 @@ fn groups(scenario: &Scenario) -> Vec<Group> {
     };
     let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || scenario.sites.len() < 2 {
         // This client only sells seats before the run begins.
-        let shown = clients()
-            .filter(|(_, client)| scenario.seat.is_none() || client.name != netsplit_scenes::take::OTHERS);
+        let shown = clients().filter(|(_, client)| {
+            scenario.seat.is_none() || client.name != netsplit_scenes::theatre::recorder::OTHERS
+        });
         shown.map(|(id, client)| named("client", &client.name, vec![id])).collect()
     } else {
         let at = |site| {

@@ -1,6 +1,6 @@
 //! The meters in real runs.
 
-use netsplit_scenario::layouts;
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
@@ -15,7 +15,7 @@ const ASHBURN: SiteId = SiteId(0);
 const TOKYO: SiteId = SiteId(2);
 
 fn three_cities(protocol: &str, settings: &[(&str, u64)]) -> Scenario {
-    let mut scenario = layouts::dealt(protocol, layouts::THREE_CONTINENTS, 3);
+    let mut scenario = templates::dealt(protocol, templates::THREE_CONTINENTS, 3);
     scenario
         .protocol
         .parameters
@@ -57,9 +57,9 @@ fn all_numbers(view: &MetersView) -> Vec<&Number> {
 #[test]
 fn every_number_is_a_metric_of_its_window_under_every_protocol() {
     for entry in netsplit_protocols::ALL {
-        for cities in [layouts::THREE_CONTINENTS, &layouts::THE_WORLD[..5]] {
+        for cities in [templates::THREE_CONTINENTS, &templates::THE_WORLD[..5]] {
             let id = (entry.about)().id;
-            let mut lab = playing(layouts::dealt(id, cities, 5));
+            let mut lab = playing(templates::dealt(id, cities, 5));
             for action in [Action::Site(ASHBURN, Together::CutOff), Action::HealAll] {
                 let view = after(&mut lab, action, 4_000);
                 // A separate session, as on the command line.
@@ -97,7 +97,7 @@ fn every_example_fills_its_strips_with_valid_paths() {
 #[test]
 fn moving_a_replica_away_changes_only_the_latency() {
     let mut lab = synchronous();
-    let singapore = netsplit_scenario::cities::City::find("singapore").expect("a city").site().place;
+    let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
     let MetersView { meters: [latency, consistency, availability], flags, .. } =
         after(&mut lab, Action::Site(TOKYO, Together::Move(singapore)), 5_000);
     let before = latency.headline.other.expect("it changed").0.value();

@@ -1,6 +1,6 @@
 //! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
 
-use netsplit_scenario::meters::Window;
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::{Action, Reshape};

@@ -9,10 +9,10 @@ use netsplit_sim::ids::{EventId, Value};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 
+use crate::describe;
 use crate::run::Run;
 use crate::texts;
 use crate::units;
-use crate::words;
 
 const LOOK_BACK: usize = 40_000;
 const NAMED: usize = 4;
@@ -78,7 +78,7 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
         Outcome::Written | Outcome::Swapped => texts::runs::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::runs::NOT_SWAPPED.to_owned(),
         Outcome::Values(id) => {
-            texts::runs::returned(words::values(run.session.machine().history().values(id)))
+            texts::runs::returned(describe::values(run.session.machine().history().values(id)))
         }
         Outcome::Read(None) => texts::runs::RETURNED_NOTHING.to_owned(),
     })
@@ -86,7 +86,7 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
 
 /// The write that a returned value came from.
 fn origin(run: &Run, read: &Operation, value: Value, source: Option<&Operation>) -> String {
-    let told = words::held(run.session.machine().history(), read.call.key(), value);
+    let told = describe::held(run.session.machine().history(), read.call.key(), value);
     if value.is_forged() {
         return texts::runs::MADE_UP.to_owned();
     }
@@ -117,7 +117,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
         .filter(|write| write.returned_event < read.invoked_event)
         .find(|write| source.is_none_or(|source| source.returned_event < write.invoked_event))?;
     let writer = run.names.client(write.client);
-    let value = write.call.writes().map_or_else(String::new, words::value);
+    let value = write.call.writes().map_or_else(String::new, describe::value);
     let at = units::playhead(write.returned?);
     Some(texts::runs::out_of_date(writer, &value, &at))
 }
@@ -135,10 +135,10 @@ fn meanwhile(run: &Run, operation: &Operation) -> String {
     let mut names: Vec<String> = others
         .map(|other| match (run.names.client(other.client), other.call.kind()) {
             (client, CallKind::Read) => texts::runs::reading(client),
-            (client, _) => texts::runs::changing(client, words::call(other.call)),
+            (client, _) => texts::runs::changing(client, describe::call(other.call)),
         })
         .collect();
-    let key = words::key(operation.call.key());
+    let key = describe::key(operation.call.key());
     if names.is_empty() {
         return texts::runs::nothing_concurrent(&key);
     }

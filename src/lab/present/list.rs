@@ -1,7 +1,7 @@
-//! Reads a prepared list, in the forms that [`netsplit_scenes::slide`] describes.
+//! Reads a prepared list, in the forms that [`netsplit_scenes::catalogue::slide`] describes.
 
 use netsplit_scenario::link::{self, percent_decoded};
-pub use netsplit_scenes::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
+pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 use netsplit_sim::time::Span;
 
 use crate::route::Route;

@@ -1,7 +1,7 @@
 //! What can be put on a list besides one's own runs: the scenes, the guided runs, and the terms of the index.
 
-use netsplit_scenes::read;
 use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::read;
 use netsplit_scenes::terms::{self, See};
 use netsplit_sim::sorting::InOrder;
 

@@ -1,9 +1,9 @@
 //! Predictions against real runs.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::cities::City;
-use netsplit_scenario::layouts::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
 use netsplit_scenario::model::Partitioning;
+use netsplit_scenario::model::cities::City;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::SiteId;
 

@@ -1,7 +1,7 @@
 //! The run or the guided run in the frame of another page: its snippet, and its way back to Netsplit.
 
-use netsplit_scenes::embed::ALONE;
-pub use netsplit_scenes::embed::Host;
+use netsplit_scenes::catalogue::embed::ALONE;
+pub use netsplit_scenes::catalogue::embed::Host;
 
 use crate::route::Route;
 use crate::state::{Lab, Page};

@@ -1,9 +1,9 @@
 //! The trouble on each line of the space-time diagram: when a node was down or paused, and when a link of an endpoint was
 //! cut. The time bar tells when something was wrong, and these tell where.
 
+use netsplit_scenario::describe::fault_spans::{self, Fault, Trouble};
 use netsplit_scenario::model::Scenario;
-use netsplit_scenario::names::Names;
-use netsplit_scenario::trouble::{self, Fault, Trouble};
+use netsplit_scenario::model::names::Names;
 use netsplit_sim::time::Time;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,10 +19,10 @@ pub(super) struct EndpointTrouble {
 pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
     let endpoints = Names::of(scenario).endpoints();
     let mut troubles: Vec<EndpointTrouble> = Vec::new();
-    let mut cuts = trouble::Cuts::new();
+    let mut cuts = fault_spans::Cuts::new();
     for step in &scenario.script {
         for action in scenario.one_by_one(&step.action) {
-            trouble::follow_cuts(&mut cuts, &endpoints, &action);
+            fault_spans::follow_cuts(&mut cuts, &endpoints, &action);
         }
         for (line, endpoint) in endpoints.iter().enumerate() {
             let open = troubles.iter_mut().find(|trouble| trouble.line == line && trouble.to == Time::MAX);
@@ -35,7 +35,7 @@ pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
             }
         }
     }
-    for trouble::Band { from, to, trouble, fault, endpoint, .. } in trouble::bands(scenario) {
+    for fault_spans::Band { from, to, trouble, fault, endpoint, .. } in fault_spans::bands(scenario) {
         let line = endpoints.iter().position(|known| Some(*known) == endpoint);
         if let (Fault::Down | Fault::Paused, Some(line)) = (fault, line) {
             troubles.push(EndpointTrouble { line, from, to, kind: trouble });

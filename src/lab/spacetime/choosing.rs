@@ -4,10 +4,10 @@ use netsplit_sim::ids::EventId;
 
 use super::picture::{Arrow, Dot, Picture, Shape, is_hidden};
 use crate::causality::NOWHERE;
+use crate::describe::Names;
 use crate::geometry::Point;
 use crate::run::Run;
 use crate::selection::{Selected, Target};
-use crate::words::Names;
 
 /// How near a pointer must be to an event and to an arrow, in pixels. A finger may be twice as far away.
 const REACH: (f64, f64) = (10.0, 6.0);

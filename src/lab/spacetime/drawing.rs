@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use super::picture::{Arrow, Picture, Role, Shape, Tip};
-use netsplit_scenario::trouble::Trouble;
+use netsplit_scenario::describe::fault_spans::Trouble;
 
 use crate::geometry::{Point, Size};
 use crate::markup::escaped;

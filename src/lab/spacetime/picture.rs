@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use netsplit_scenario::trouble::Trouble;
+use netsplit_scenario::describe::fault_spans::Trouble;
 use netsplit_sim::ids::{EventId, MessageId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;

@@ -4,11 +4,11 @@ use netsplit_sim::ids::EventId;
 use netsplit_sim::sorting::InOrder;
 
 use super::picture::{Picture, Role, Shape};
+use crate::describe;
 use crate::run::Run;
 use crate::selection::{Selected, Target};
 use crate::texts::runs as texts;
 use crate::units::{count, grouped, playhead};
-use crate::words;
 
 /// The most events that are put into words: the latest in view, or those around the selected one.
 const TOLD: usize = 24;
@@ -59,7 +59,7 @@ pub fn selected(run: &Run) -> String {
         }
         Some(Selected::Operation(op)) if run.ground.attention.eyes.is_none() => {
             machine.history().operations.get(op.index()).map(|operation| {
-                let words = words::outcome(operation, machine.history(), &run.names);
+                let words = describe::outcome(operation, machine.history(), &run.names);
                 texts::at(playhead(operation.invoked), &words)
             })
         }
@@ -71,7 +71,7 @@ pub fn selected(run: &Run) -> String {
 fn event(run: &Run, id: EventId) -> String {
     let machine = run.session.machine();
     let at = machine.trace().get(id.index()).map(|event| playhead(event.at)).unwrap_or_default();
-    texts::at(&at, words::event(id, machine, run.session.about(), &run.names))
+    texts::at(&at, describe::event(id, machine, run.session.about(), &run.names))
 }
 
 /// What could have influenced the selected event, what may depend on it, and what is concurrent. For an operation, what

@@ -1,7 +1,7 @@
 //! The space-time diagram, checked against runs.
 
+use netsplit_scenario::describe::fault_spans::Trouble;
 use netsplit_scenario::model::{Step, StepAction};
-use netsplit_scenario::trouble::Trouble;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::time::Time;

@@ -11,7 +11,7 @@ use crate::meters::numbers::milliseconds;
 use crate::run::Run;
 use crate::shards::{ShardCopy, Split};
 use crate::versions::{Seen, last_seen};
-use crate::{units, words};
+use crate::{describe, units};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EndpointMark {
@@ -205,10 +205,10 @@ impl<'a> Marks<'a> {
         let (spoken, value) = match values[..] {
             _ if run.is_theatre() => single(run.holder(held.last().map(|held| held.op))),
             [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
-            [one] => single(words::held(run.session.machine().history(), watched, one)),
+            [one] => single(describe::held(run.session.machine().history(), watched, one)),
             _ => {
                 let count = values.len();
-                (texts::has_values(&key, count, words::values(&values)), texts::several_values(count))
+                (texts::has_values(&key, count, describe::values(&values)), texts::several_values(count))
             }
         };
         (value, spoken, values.len())
@@ -247,13 +247,13 @@ impl<'a> Marks<'a> {
             Seen::Nothing => String::new(),
             seen if run.is_theatre() && seen.is_certain() => run.told(seen).to_owned(),
             Seen::Empty => texts::READ_NOTHING.to_owned(),
-            Seen::Read(value) => texts::read(words::held(history, self.watched, value)),
+            Seen::Read(value) => texts::read(describe::held(history, self.watched, value)),
             Seen::Several(found) => match history.values(found) {
-                few if few.len() <= 2 => texts::read(words::values(few)),
+                few if few.len() <= 2 => texts::read(describe::values(few)),
                 many => texts::read_values(many.len()),
             },
-            Seen::Wrote(value) => texts::wrote(words::value(value)),
-            Seen::Changed(kind) => texts::done(words::call_kind(kind)),
+            Seen::Wrote(value) => texts::wrote(describe::value(value)),
+            Seen::Changed(kind) => texts::done(describe::call_kind(kind)),
             Seen::Refused => health::texts::REFUSED.to_owned(),
             Seen::Unanswered => health::texts::TIMED_OUT.to_owned(),
         }

@@ -1,6 +1,6 @@
 //! The status line, checked against what the clients see.
 
-use netsplit_scenario::cities::City;
+use netsplit_scenario::model::cities::City;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::sites::Together;

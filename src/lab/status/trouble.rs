@@ -1,6 +1,6 @@
 //! Picks the most serious thing that is true of the cluster now, and finds its cause.
 
-use netsplit_scenario::meters::Window;
+use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Leaderless, Status as NodeStatus};

@@ -1,6 +1,7 @@
 //! What the page says of a cut is what then happens.
 
-use netsplit_scenario::{Scenario, layouts};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId};
 
@@ -31,7 +32,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
     {
         for seed in 0..25 {
             let mut lab = lab();
-            let cluster = layouts::dealt("single-copy", layouts::THREE_CONTINENTS, 3 + seed as usize % 3);
+            let cluster = templates::dealt("single-copy", templates::THREE_CONTINENTS, 3 + seed as usize % 3);
             assert!(lab.load(Scenario { seed, ..rule.over(&cluster).0 }));
             play_on(&mut lab, 2_000 + 37 * seed);
             isolate_the_leader(&mut lab);

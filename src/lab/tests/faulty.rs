@@ -47,7 +47,7 @@ fn values_that_nodes_hold_together_differ_in_colour() {
             let held = held.filter(|held| held.key == lab.shown.watched);
             let mut hues = BTreeMap::new();
             for (value, hue) in
-                held.map(|held| (crate::words::value(held.value), lab.run.versions.hue(held.op)))
+                held.map(|held| (crate::describe::value(held.value), lab.run.versions.hue(held.op)))
             {
                 assert_eq!(*hues.entry(value.clone()).or_insert(hue), hue, "{value} has one colour");
             }

@@ -1,7 +1,7 @@
 //! How long links are. `--nocapture` prints the figures of `docs/develop/links.md`.
 
-use netsplit_scenario::cities::CITIES;
 use netsplit_scenario::link;
+use netsplit_scenario::model::cities::CITIES;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
 use netsplit_sim::sites::Together;

@@ -1,6 +1,7 @@
 //! The views of a run that is too long for its record.
 
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_sim::ids::OpId;
 
 use super::*;

@@ -1,7 +1,7 @@
 //! The Back button, and reloading the page.
 
-use netsplit_scenes::read;
 use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::read;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 

@@ -1,8 +1,8 @@
 //! Sites on the stage: what is done to one is done to everybody there.
 
-use netsplit_scenario::cities::CITIES;
-use netsplit_scenario::layouts;
+use netsplit_scenario::edit::templates;
 use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::model::cities::CITIES;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{Endpoint, SiteId};
@@ -22,7 +22,7 @@ fn lab() -> Lab {
 }
 
 fn over(cities: &[(&str, usize)]) -> Lab {
-    let shared = Shared { scenario: layouts::over("raft", cities), until: Time::ZERO, hash: None };
+    let shared = Shared { scenario: templates::over("raft", cities), until: Time::ZERO, hash: None };
     let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
     lab.resize(Size { width: 880.0, height: 560.0 });
     lab.fit();
@@ -145,7 +145,8 @@ fn a_machine_moves_to_another_site_and_shares_its_fate() {
         (lab.run.site_of(one), lab.run.link(n(1), one).is_some_and(|link| link.cut_forward))
     };
     assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
-    let city = crate::globe::on_the_map(netsplit_scenario::cities::City::find("Delhi").expect("known").place);
+    let city =
+        crate::globe::on_the_map(netsplit_scenario::model::cities::City::find("Delhi").expect("known").place);
     assert_eq!(carry(n(2), &|lab| lab.run.ground.view.point(city)), (Some(SiteId(3)), false));
     assert_eq!(lab.run.names.sites[3], "Delhi");
 }

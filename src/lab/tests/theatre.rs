@@ -3,10 +3,12 @@
 use std::path::Path;
 use std::rc::Rc;
 
-use netsplit_scenes::film::Reply;
-use netsplit_scenes::picture::title;
 use netsplit_scenes::scene::Stage;
-use netsplit_scenes::{Player, Press, Scene, read, repertoire};
+use netsplit_scenes::scene::read;
+use netsplit_scenes::theatre::bundle;
+use netsplit_scenes::theatre::picture::title;
+use netsplit_scenes::theatre::recording::Reply;
+use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;
 
 use crate::geometry::Size;
@@ -17,7 +19,7 @@ const SIZES: [Size; 2] = [Size { width: 880.0, height: 560.0 }, Size { width: 39
 
 /// Plays a scene to its end, and leaves it for the lab after every beat.
 fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
-    let mut player = Player::new(Rc::clone(scene), &repertoire::ALL);
+    let mut player = Player::new(Rc::clone(scene), &bundle::ALL);
     for _ in 0..100 {
         for _ in 0..3_000 {
             if player.tick(0.1).is_none() {

@@ -1,6 +1,6 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
-use netsplit_scenario::fates::Why;
+use netsplit_scenario::metrics::lost_writes::Why;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
@@ -12,7 +12,7 @@ use super::losses::Failover;
 use super::{Subject, texts};
 use crate::run::Run;
 use crate::state::Lab;
-use crate::{units, words};
+use crate::{describe, units};
 
 /// The most operations of a witness that get a bar: the last ones.
 const WITNESSED: usize = 3;
@@ -237,7 +237,7 @@ impl Run {
 
     fn explain_unserved(&self, op: OpId) -> Option<Explanation> {
         let request = self.operation(op)?;
-        let (client, kind) = (self.names.client(request.client), words::call_kind(request.call.kind()));
+        let (client, kind) = (self.names.client(request.client), describe::call_kind(request.call.kind()));
         let took = units::span(request.returned.unwrap_or(self.session.now()).since(request.invoked));
         let (title, outcome) = match request.outcome {
             Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
@@ -283,16 +283,16 @@ impl Run {
         let (history, key) = (self.session.machine().history(), self.shown_key(operation.call.key()));
         let text = match (operation.call, operation.outcome) {
             (Call::Write { value, .. }, Outcome::Written) => {
-                texts::writes_acknowledged(key, words::value(value))
+                texts::writes_acknowledged(key, describe::value(value))
             }
-            (Call::Write { value, .. }, _) => texts::writes(key, words::value(value)),
+            (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
             (_, Outcome::Read(Some(value))) => {
-                texts::reads(key, words::held(history, operation.call.key(), value))
+                texts::reads(key, describe::held(history, operation.call.key(), value))
             }
             (_, Outcome::Read(None)) => texts::reads_nothing(key),
-            (_, Outcome::Values(values)) => texts::reads(key, words::values(history.values(values))),
-            (call, Outcome::NotSwapped) => texts::fails_to(words::call(call)),
-            (call, _) => texts::asks_to(words::call(call)),
+            (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),
+            (call, Outcome::NotSwapped) => texts::fails_to(describe::call(call)),
+            (call, _) => texts::asks_to(describe::call(call)),
         };
         Bar {
             who: self.names.client(operation.client).to_owned(),

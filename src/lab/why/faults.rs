@@ -1,7 +1,7 @@
 //! Looks up what was broken while an operation ran, who the leader was, and where a write was first applied.
 
+use netsplit_scenario::describe::fault_spans::{self, Band, bands};
 use netsplit_scenario::model::StepAction;
-use netsplit_scenario::trouble::{self, Band, bands};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
@@ -48,7 +48,7 @@ impl<'a> Faults<'a> {
     /// The fault that stops messages between two endpoints: one of them is down or paused, or their link is cut.
     pub(crate) fn between(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let stopped = self.bands.iter().find(|band| {
-            matches!(band.fault, trouble::Fault::Down | trouble::Fault::Paused)
+            matches!(band.fault, fault_spans::Fault::Down | fault_spans::Fault::Paused)
                 && [Some(a), Some(b)].contains(&band.endpoint)
         });
         stopped.map(|band| self.of_band(band)).or_else(|| self.cut(a, b))
@@ -56,7 +56,7 @@ impl<'a> Faults<'a> {
 
     /// A fault that lets messages through, such as a slow node or message loss.
     pub(crate) fn degradation(&self) -> Option<Fault> {
-        let stops = [trouble::Fault::Cut, trouble::Fault::Down, trouble::Fault::Paused];
+        let stops = [fault_spans::Fault::Cut, fault_spans::Fault::Down, fault_spans::Fault::Paused];
         self.bands.iter().rfind(|band| !stops.contains(&band.fault)).map(|band| self.of_band(band))
     }
 
@@ -68,15 +68,15 @@ impl<'a> Faults<'a> {
     fn of_band(&self, band: &Band) -> Fault {
         let node = band.endpoint.map_or("", |node| self.run.place_name(node));
         let text = match band.fault {
-            trouble::Fault::Cut => texts::LINKS_ARE_CUT.to_owned(),
-            trouble::Fault::Down => texts::is_down(node),
-            trouble::Fault::Paused => texts::is_paused(node),
-            trouble::Fault::Slow => texts::is_slow(node),
-            trouble::Fault::Clock => texts::has_wrong_clock(node),
-            trouble::Fault::Lies => texts::is_byzantine(node),
-            trouble::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
-            trouble::Fault::Duplicate => texts::DUPLICATES_MESSAGES.to_owned(),
-            trouble::Fault::Reorder => texts::REORDERS_MESSAGES.to_owned(),
+            fault_spans::Fault::Cut => texts::LINKS_ARE_CUT.to_owned(),
+            fault_spans::Fault::Down => texts::is_down(node),
+            fault_spans::Fault::Paused => texts::is_paused(node),
+            fault_spans::Fault::Slow => texts::is_slow(node),
+            fault_spans::Fault::Clock => texts::has_wrong_clock(node),
+            fault_spans::Fault::Lies => texts::is_byzantine(node),
+            fault_spans::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
+            fault_spans::Fault::Duplicate => texts::DUPLICATES_MESSAGES.to_owned(),
+            fault_spans::Fault::Reorder => texts::REORDERS_MESSAGES.to_owned(),
         };
         Fault { from: band.from, to: band.to, text, place: band.endpoint.map(|node| [node; 2]) }
     }

@@ -1,6 +1,6 @@
 //! Finds out why an acknowledged write was lost, or is about to be.
 
-use netsplit_scenario::fates::{Lost, Why};
+use netsplit_scenario::metrics::lost_writes::{Lost, Why};
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::ledger::How;

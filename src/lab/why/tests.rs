@@ -1,6 +1,7 @@
 //! The explanations of stale reads, lost writes and unserved requests.
 
-use netsplit_scenario::{Scenario, layouts};
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId, SiteId};
 use netsplit_sim::random::Jitter;
@@ -29,9 +30,9 @@ pub(crate) fn three_cities(protocol: &str) -> Lab {
     let text = format!(
         "protocol = {{ {protocol} }}\nnodes = [{{ name = \"a\" }}, {{ name = \"b\" }}, {{ name = \"c\" }}]"
     );
-    let protocol = netsplit_scenario::text::parse(&text).expect("a scenario").protocol;
-    let mut scenario = Scenario { protocol, ..layouts::dealt("raft", layouts::THREE_CONTINENTS, 3) };
-    layouts::fit_to_distances(&mut scenario);
+    let protocol = netsplit_scenario::format::text::parse(&text).expect("a scenario").protocol;
+    let mut scenario = Scenario { protocol, ..templates::dealt("raft", templates::THREE_CONTINENTS, 3) };
+    templates::fit_to_distances(&mut scenario);
     let mut lab = lab();
     assert!(lab.load(scenario));
     play_on(&mut lab, 3_000);
@@ -61,7 +62,7 @@ pub(crate) fn failed_over() -> Lab {
 
 /// The default settings of every protocol, and every entry of the menu.
 pub(crate) fn all_protocols() -> Vec<Scenario> {
-    let cluster = |id| layouts::dealt(id, layouts::THREE_CONTINENTS, 3);
+    let cluster = |id| templates::dealt(id, templates::THREE_CONTINENTS, 3);
     let defaults = netsplit_protocols::ALL.iter().map(|entry| cluster((entry.about)().id));
     defaults.chain(rules::RULES.iter().map(|rule| rule.over(&cluster("single")).0)).collect()
 }

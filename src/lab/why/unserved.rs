@@ -1,6 +1,6 @@
 //! Finds out why a request failed, or why it has to wait.
 
-use netsplit_scenario::meters::DEADLINE;
+use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::history::{CallKind, Operation};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Needs;

@@ -7,7 +7,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use super::{Ended, Metrics, Point, Traffic};
-use crate::distribution::Distribution;
+use crate::metrics::distribution::Distribution;
 
 /// A time that is measured again and again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use netsplit_sim::time::Time;
 
-use super::{Ended, Metrics};
+use crate::metrics::{Ended, Metrics};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Series {

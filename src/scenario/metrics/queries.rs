@@ -7,8 +7,8 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::attribution::{Owner, Owners};
-use crate::built::Timed;
+use crate::build::Timed;
+use crate::metrics::attribution::{Owner, Owners};
 
 /// As metrics call them.
 pub(crate) const KINDS: [&str; 3] = ["scan", "query_all", "pair"];

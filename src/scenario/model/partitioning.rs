@@ -41,6 +41,6 @@ impl Scenario {
     /// parameters depend on it.
     pub fn group(&self) -> u16 {
         let all = u16::try_from(self.nodes.len()).unwrap_or(u16::MAX);
-        crate::built::sharding::layout(self).map_or(all, |layout| layout.copies() as u16)
+        crate::build::sharding::layout(self).map_or(all, |layout| layout.copies() as u16)
     }
 }

@@ -7,9 +7,9 @@ use netsplit_sim::time::Time;
 
 use super::Session;
 use crate::Problem;
-use crate::built::sharding;
+use crate::build::sharding;
+use crate::metrics::sharding::{Balance, Sharding, Sources};
 use crate::model::{ParameterValue, Parameters, StepAction};
-use crate::sharding::{Balance, Sharding, Sources};
 use crate::texts::problems as texts;
 
 impl Session {

@@ -4,10 +4,10 @@ use netsplit_sim::trace::EventKind;
 
 use super::Session;
 use crate::Problem;
-use crate::built::Timed;
+use crate::build::Timed;
+use crate::describe;
+use crate::describe::fault_spans::{self, Mark};
 use crate::model::StepAction;
-use crate::trouble::{self, Mark};
-use crate::words;
 
 impl Session {
     /// Including actions that are still to come.
@@ -40,10 +40,14 @@ impl Session {
     pub fn describe_step(&self, step: usize) -> String {
         let Some(done) = self.play.scenario.script.get(step) else { return String::new() };
         let is_idle = self.idle().any(|idle| idle == step);
-        (if is_idle { words::idle } else { words::step })(&self.play.built.names, &self.about, &done.action)
+        (if is_idle { describe::idle } else { describe::step })(
+            &self.play.built.names,
+            &self.about,
+            &done.action,
+        )
     }
 
     pub fn marks(&self) -> Vec<Mark> {
-        trouble::marks(&self.play.scenario, &self.about, &self.idle().collect::<Vec<_>>())
+        fault_spans::marks(&self.play.scenario, &self.about, &self.idle().collect::<Vec<_>>())
     }
 }

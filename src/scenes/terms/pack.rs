@@ -3,19 +3,20 @@
 use std::cell::RefCell;
 use std::path::Path;
 
-use netsplit_scenario::condition::{Condition, Measure};
-use netsplit_scenario::fields::{Fields, Reader};
-use netsplit_scenario::files::{FileProblem, read_folder};
-use netsplit_scenario::measure::Window;
+use netsplit_scenario::claims::condition::{Condition, Measure};
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template;
+use netsplit_scenario::format::fields::{Fields, Reader};
+use netsplit_scenario::format::files::{FileProblem, read_folder};
+use netsplit_scenario::format::tree::{Tree, Value};
+use netsplit_scenario::format::{plain, text, toml_tree};
 use netsplit_scenario::problem::{Problem, did_you_mean};
-use netsplit_scenario::telling;
-use netsplit_scenario::tree::{Tree, Value};
-use netsplit_scenario::{Scenario, Session, plain, text, toml_text};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
 use super::linked::terms_in;
 use super::{See, Term, called, settle, topic};
-use crate::read::{self, items_of};
+use crate::scene::read::{self, items_of};
 use crate::scene::{Scene, Stage};
 use crate::texts;
 
@@ -27,7 +28,7 @@ pub fn pack(folder: &Path) -> Result<String, Vec<FileProblem>> {
     let places = Places::around(folder)?;
     let known: RefCell<Vec<Term>> = RefCell::default();
     let topics = read_folder(folder, "toml", |_, text| {
-        let mut tree = toml_text::read(text)?;
+        let mut tree = toml_tree::read(text)?;
         let reader = Reader::default();
         let terms = topic(&reader, "", &tree, |fields| places.see(fields));
         for (place, term) in terms.iter().enumerate() {
@@ -79,7 +80,7 @@ impl Places {
     /// The runs in a folder's `runs`, and the scenes beside it.
     pub(crate) fn around(folder: &Path) -> Result<Self, Vec<FileProblem>> {
         let scenes = folder.with_file_name("scenes");
-        let scene = |file: &str, text: &str| read::scene(file, &toml_text::read(text)?);
+        let scene = |file: &str, text: &str| read::scene(file, &toml_tree::read(text)?);
         Ok(Self {
             scenes: if scenes.is_dir() { read_folder(&scenes, "toml", scene)? } else { Vec::new() },
             runs: read_folder(&folder.join("runs"), "toml", |file, text| {
@@ -150,7 +151,7 @@ fn hold(reader: &Reader, path: &str, tree: &Tree, window: &mut Window<'_>) {
     let mut measured = Vec::new();
     condition.measures(&mut |measure| {
         let value = match window.value(&measure.name) {
-            Some(telling::Value::Number(value)) => Some(value),
+            Some(template::Value::Number(value)) => Some(value),
             _ => None,
         };
         measured.push((measure, value));

@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use netsplit_scenario::fields::Reader;
-use netsplit_scenario::measure::Window;
-use netsplit_scenario::telling::Value;
-use netsplit_scenario::{Scenario, Session, link, text, toml_text};
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template::Value;
+use netsplit_scenario::format::fields::Reader;
+use netsplit_scenario::format::{text, toml_tree};
+use netsplit_scenario::{Scenario, Session, link};
 use netsplit_sim::time::{Span, Time};
 
 use super::linked::terms_in;
 use super::pack::{Places, RUN};
 use super::{Index, Term, called, pack, topic, unpack};
-use crate::read;
 use crate::scene::Stage;
+use crate::scene::read;
 
 /// What students type, and the term that has to be among the first three. Written before the index was.
 const QUERIES: [(&str, &str); 60] = [
@@ -314,7 +315,7 @@ fn what_is_wrong_is_told_with_its_line_and_its_field() {
     let places = Places { scenes: Vec::new(), runs: vec![run] };
     let problems = |see: &str| {
         let file = format!("topic = \"Reads\"\n[[terms]]\nname = \"stale read\"\nsays = \"Old.\"\n{see}");
-        let (tree, reader) = (toml_text::read(&file).expect("TOML"), Reader::default());
+        let (tree, reader) = (toml_tree::read(&file).expect("TOML"), Reader::default());
         topic(&reader, "", &tree, |fields| places.see(fields));
         reader.problems().iter().map(ToString::to_string).collect::<Vec<_>>()
     };

@@ -100,7 +100,7 @@ fn as_many_people_are_drawn_as_wait() {
             player.press(Press::Try(option));
             while player.tick(LOOK_S).is_some() {}
         }
-        let waiting = |way: &crate::player::Way| match scene.below {
+        let waiting = |way: &crate::theatre::player::Way| match scene.below {
             Below::Bus => way.end().crowd.waiting as usize,
             // The clerk at a second till is drawn like the customers.
             _ => {
@@ -129,7 +129,7 @@ fn as_many_things_are_drawn_as_there_were() {
         };
         counted += 1;
         let player = play(scene, 0, |_| {});
-        let wrong = |way: &crate::player::Way| facts::number(fact, &scene.names, &way.film.shots);
+        let wrong = |way: &crate::theatre::player::Way| facts::number(fact, &scene.names, &way.film.shots);
         let expected: Option<f64> = player.ways().iter().map(wrong).sum();
         assert!(player.ways().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
         for tall in [false, true] {
@@ -154,7 +154,7 @@ fn as_many_people_carry_seats_as_seats_move() {
         if !player.has_ended() || player.ways().is_empty() {
             return;
         }
-        let moved = |way: &crate::player::Way| facts::number("moved", &scene.names, &way.film.shots);
+        let moved = |way: &crate::theatre::player::Way| facts::number("moved", &scene.names, &way.film.shots);
         let last = &player.ways()[player.ways().len().saturating_sub(2)..];
         let expected: Option<f64> = last.iter().map(moved).sum();
         for tall in [false, true] {

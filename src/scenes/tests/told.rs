@@ -1,7 +1,7 @@
 //! What people are told about seats, and what is drawn of it.
 
-use netsplit_scenario::measure::Window;
-use netsplit_scenario::telling::Value;
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template::Value;
 use netsplit_sim::time::Time;
 
 use super::*;

@@ -1,6 +1,7 @@
 //! Explanations of results: which nodes had a lost write, why it was lost, and whether the run left the contract.
 
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_sim::protocol::{Fault, Promise, Survives};
 use netsplit_sim::time::{Span, Time};
 

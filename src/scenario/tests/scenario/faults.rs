@@ -1,7 +1,8 @@
 //! Plans of random faults as steps of the script.
 
+use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Step, StepAction};
-use netsplit_scenario::{Scenario, Session, build, text};
+use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
 use netsplit_sim::protocol::Fault;

@@ -154,7 +154,7 @@ fn a_scenario_that_is_too_long_for_a_link_says_so() {
     assert!(encoded.expect("fits").len() < 65_536);
 }
 
-const GOLDEN_TEXT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/golden/links-text.toml");
+const GOLDEN_TEXT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/link/frozen/links-text.toml");
 
 fn opened(file: &str) -> Vec<(String, Shared)> {
     let links = file.lines().filter(|line| !line.starts_with('#'));
@@ -162,7 +162,7 @@ fn opened(file: &str) -> Vec<(String, Shared)> {
 }
 
 fn golden() -> Vec<(String, Shared)> {
-    opened(include_str!("../../golden/links.txt"))
+    opened(include_str!("../../link/frozen/links.txt"))
 }
 
 /// Links that were shared open for ever, and show the run that they showed.
@@ -179,14 +179,14 @@ fn golden_links_replay_to_their_hash() {
 
 #[test]
 fn golden_links_of_version_3_hold_the_same_runs() {
-    let new = opened(include_str!("../../golden/links-3.txt"));
+    let new = opened(include_str!("../../link/frozen/links-3.txt"));
     assert_eq!(new.len(), 10);
     for ((line, new), (_, old)) in new.into_iter().zip(golden()) {
         assert!(line.starts_with("3.") && new == old, "{line}");
     }
 }
 
-/// The texts in `golden/links-text.toml`, without the line above each.
+/// The texts in `link/frozen/links-text.toml`, without the line above each.
 fn golden_texts() -> Vec<String> {
     let all = std::fs::read_to_string(GOLDEN_TEXT).expect("the file is there");
     let texts = all.split("# link ").skip(1);
@@ -200,8 +200,8 @@ fn golden_links_hold_what_they_held() {
     let (links, texts) = (golden(), golden_texts());
     assert_eq!(links.len(), texts.len());
     for ((line, shared), text) in links.iter().zip(&texts) {
-        assert_eq!(&netsplit_scenario::text::write(&shared.scenario), text, "{line}");
-        assert_eq!(netsplit_scenario::text::parse(text).as_ref(), Ok(&shared.scenario), "{line}");
+        assert_eq!(&netsplit_scenario::format::text::write(&shared.scenario), text, "{line}");
+        assert_eq!(netsplit_scenario::format::text::parse(text).as_ref(), Ok(&shared.scenario), "{line}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! A run that goes on beyond a full record says what it would say if nothing had been thinned.
 
-use netsplit_scenario::{Session, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};

@@ -1,9 +1,11 @@
 //! Clusters as large as a scenario may have.
 
 use netsplit_protocols::{ALL, partitioning};
+use netsplit_scenario::format::text;
 use netsplit_scenario::link::{Shared, decode, encode};
+use netsplit_scenario::model::limits;
 use netsplit_scenario::model::{Node, Partitioning};
-use netsplit_scenario::{Scenario, Session, build, limits, text};
+use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::{Pace, Position};

@@ -1,7 +1,8 @@
 //! Moving through a run: seeking is replaying, a step back is the step forward undone, and bookmarks are no part of it.
 
+use netsplit_scenario::format::text;
 use netsplit_scenario::session::{Session, Stride};
-use netsplit_scenario::{Scenario, link, text};
+use netsplit_scenario::{Scenario, link};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::random::{Purpose, stream};

@@ -1,7 +1,8 @@
 //! The same scenario under another protocol.
 
+use netsplit_scenario::format::text;
 use netsplit_scenario::model::{ParameterValue, Parameters, ProtocolChoice, Step, StepAction};
-use netsplit_scenario::{Scenario, Session, build, text};
+use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::time::Time;

@@ -1,8 +1,9 @@
 //! Scenarios with sharded data: their text, what is refused, and how they are played.
 
+use netsplit_scenario::format::text;
+use netsplit_scenario::metrics::sharding::Sharding;
 use netsplit_scenario::model::{Client, Home, Node, ParameterValue, Partitioning, Step, StepAction};
-use netsplit_scenario::sharding::Sharding;
-use netsplit_scenario::{Scenario, Session, build, text};
+use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};

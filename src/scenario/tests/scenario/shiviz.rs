@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_scenario::{Session, shiviz, text};
+use netsplit_scenario::Session;
+use netsplit_scenario::export::shiviz;
+use netsplit_scenario::format::text;
 use netsplit_sim::time::Time;
 
 const SCENARIO: &str = r#"

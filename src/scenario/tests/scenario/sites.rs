@@ -1,8 +1,9 @@
 //! Sites: who is where, how far apart they are, and what happens to them as a whole.
 
-use netsplit_scenario::layouts::over;
+use netsplit_scenario::edit::templates::over;
+use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Coordinates, StepAction};
-use netsplit_scenario::{Scenario, Session, text};
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};

@@ -1,7 +1,7 @@
 //! What a step of the script did, and whether there was anything to do.
 
 use netsplit_scenario::Session;
-use netsplit_scenario::words::{self, Names};
+use netsplit_scenario::describe::{self, Names};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::Call;
@@ -53,7 +53,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
             let plain = {
                 let (names, action) =
                     (Names::of(session.scenario()), &session.scenario().script[step].action);
-                words::step(&names, session.about(), action)
+                describe::step(&names, session.about(), action)
             };
             assert_eq!(session.describe_step(step) == plain, changed, "{}", session.describe_step(step));
             *(if changed { &mut busy } else { &mut idle }) += 1;
@@ -99,7 +99,7 @@ fn a_counter_below_zero_is_a_number() {
         session.act(Action::Operate(client, Call::Read { key })).expect("valid");
         session.advance(session.now() + Span::from_s(1), u64::MAX);
         let (history, names) = (session.machine().history(), Names::of(session.scenario()));
-        let read = words::outcome(history.operations.last().expect("a read"), history, &names);
+        let read = describe::outcome(history.operations.last().expect("a read"), history, &names);
         assert!(read.starts_with(&format!("c1 read k1 = {is} after ")), "{read}");
     }
 }

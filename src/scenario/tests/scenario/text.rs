@@ -1,10 +1,11 @@
 //! Texts: what is written reads back, and what is wrong is said in sentences.
 
 use netsplit_scenario::Session;
-use netsplit_scenario::condition::Sum;
+use netsplit_scenario::claims::condition::Sum;
+use netsplit_scenario::format::text;
+use netsplit_scenario::format::text::{parse, write};
 use netsplit_scenario::problem::one_of;
-use netsplit_scenario::text::{parse, write};
-use netsplit_scenario::{Scenario, build, link, text};
+use netsplit_scenario::{Scenario, build, link};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::time::Time;
 use proptest::prelude::*;

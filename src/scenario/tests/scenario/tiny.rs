@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_scenario::fates::Fates;
-use netsplit_scenario::transcript::transcript;
+use netsplit_scenario::export::transcript::transcript;
+use netsplit_scenario::metrics::lost_writes::Fates;
 use netsplit_scenario::{Metrics, Scenario, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;

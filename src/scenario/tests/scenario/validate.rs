@@ -1,7 +1,8 @@
 //! What the one door refuses.
 
+use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Client, Node, Step, StepAction};
-use netsplit_scenario::{Scenario, build, text};
+use netsplit_scenario::{Scenario, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::setup::{Pace, Position};
 use netsplit_sim::time::{Span, Time};

@@ -1,7 +1,7 @@
 //! Which code ran: of every protocol, every event that a node handled has its handler, with lines of the file as it is.
 
 use netsplit_protocols::{ALL, SOURCES};
-use netsplit_scenario::session::watching::{handled, handler, source};
+use netsplit_scenario::session::code_trace::{handled, handler, source};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{EventId, NodeId};

@@ -1,8 +1,8 @@
 //! What clients ask for: keys by pattern, pairs, jobs, batches, caches; and nodes that stumble.
 
+use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Client, Node, Partitioning, Step, StepAction};
-use netsplit_scenario::names::Names;
-use netsplit_scenario::{Scenario, Session, words};
+use netsplit_scenario::{Scenario, Session, describe};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, Many, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Key, Value};
@@ -276,7 +276,7 @@ fn a_client_knows_what_it_wrote_and_says_where_an_answer_came_from() {
     for read in [cached, again] {
         assert_eq!((read.outcome, read.node, read.version), (Outcome::Read(value), None, written.version));
         assert_eq!(read.returned, Some(read.invoked), "at once");
-        assert_eq!(words::outcome(read, history, &names), "c1 read k1 = v1 from its cache");
+        assert_eq!(describe::outcome(read, history, &names), "c1 read k1 = v1 from its cache");
         // The record says which answer it was.
         let end = session.machine().trace()[read.returned_event.index()];
         assert_eq!(end.cause, written.returned_event);

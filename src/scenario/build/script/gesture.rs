@@ -1,0 +1,65 @@
+//! Gestures as steps.
+
+use netsplit_protocols::partitioning::Layout;
+use netsplit_sim::action::Action;
+use netsplit_sim::protocol::{About, Parameter};
+use netsplit_sim::sorting::gathered;
+
+use super::Standing;
+use crate::build::sharding;
+use crate::model::{Overrides, ParameterValue, Parameters, StepAction};
+use crate::problem::Problem;
+use crate::texts::problems as texts;
+
+impl Standing {
+    /// A gesture as a step, which says only what changes.
+    pub(crate) fn step(&self, about: &About, action: &Action) -> Result<StepAction, Problem> {
+        Ok(match action {
+            Action::Command(node, command, target) => {
+                let Some(known) = about.commands.get(usize::from(*command)) else {
+                    return Err(Problem::whole(texts::no_command(about.id, command)));
+                };
+                StepAction::Command { node: *node, command: known.id.to_owned(), target: *target }
+            }
+            Action::SetLink(a, b, quality) => StepAction::SetLink {
+                between: [*a, *b],
+                quality: Overrides::difference(self.link(*a, *b), quality),
+            },
+            Action::SetNetwork(quality) => {
+                StepAction::SetNetwork { quality: Overrides::difference(&self.network, quality) }
+            }
+            Action::Configure(only, words) => {
+                let (partitioning, values) = self.sharding_change(words);
+                let values = &values;
+                if values.len() != about.parameters.len() {
+                    let expected = texts::parameters(about.parameters.len());
+                    return Err(Problem::whole(texts::expected(expected, values.len())));
+                }
+                let differs = |index: usize| match only {
+                    Some(node) => self.parameters(*node).get(index) != Some(&values[index]),
+                    None => self.parameters.iter().any(|node| node[index] != values[index]),
+                };
+                let parameters = (about.parameters.iter().zip(values).enumerate())
+                    .filter(|(index, _)| differs(*index))
+                    .map(|(_, (p, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)));
+                StepAction::Configure { node: *only, parameters: gathered(parameters), partitioning }
+            }
+            _ => StepAction::Do(action.clone()),
+        })
+    }
+}
+
+impl Standing {
+    /// The changed parameters of the sharding, and the protocol's values. A gesture may name only the latter.
+    fn sharding_change(&self, words: &[u64]) -> (Parameters, Vec<u64>) {
+        let whole = self.layout.as_ref().and_then(|layout| Some((layout, Layout::from_words(words)?)));
+        let Some((layout, (told, length))) = whole else { return (Parameters::new(), self.own(words)) };
+        let known: Vec<Parameter> = sharding::parameters(layout.partitioner());
+        let (before, after) = (sharding::values(layout), sharding::values(&told));
+        let changed =
+            known.iter().zip(before.iter().zip(&after)).filter(|(_, (before, after))| before != after);
+        let parameters =
+            changed.map(|(p, (_, value))| (p.id.to_owned(), ParameterValue::from_value(&p.range, *value)));
+        (gathered(parameters), words[length..].to_vec())
+    }
+}

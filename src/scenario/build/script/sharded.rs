@@ -1,0 +1,75 @@
+//! Steps that need sharded data.
+
+use netsplit_protocols::partitioning::Layout;
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::history::Many;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::About;
+
+use super::Standing;
+use crate::build::validate::Check;
+use crate::build::{given_values, sharding};
+use crate::model::Parameters;
+use crate::model::limits;
+use crate::texts::problems as texts;
+
+impl Standing {
+    /// Checks an action that needs sharded data. What can never be done is refused here; the cluster decides about
+    /// the rest.
+    pub(super) fn check_sharded(&self, check: &mut Check, field: &str, about: &About, action: &Action) {
+        let at = |name: &str| format!("{field}.{name}");
+        let asks = matches!(action, Action::Ask(..));
+        if self.layout.is_none() && !(asks && about.transactions) {
+            let what = if asks { texts::QUERIES } else { texts::RESHARDING };
+            return check.add(at("action"), texts::needs_sharding(what));
+        }
+        match action {
+            Action::Ask(_, Many::Scan { count, .. }) => {
+                check.whole(&at("count"), u64::from(*count), 1, limits::KEYS.into());
+            }
+            Action::Ask(_, Many::Pair { first, second }) if first == second => {
+                check.add(at("second"), texts::TWO_KEYS);
+            }
+            Action::Reshape(Reshape::Leave(NodeId(0)) | Reshape::Remove(NodeId(0))) => {
+                let name = check.names.node(NodeId(0)).to_owned();
+                check.add(at("node"), texts::keeps_shard_map(name));
+            }
+            Action::Reshape(Reshape::Assign(_, owners)) if owners.is_empty() => {
+                check.add(at("owners"), texts::AN_OWNER);
+            }
+            Action::Reshape(Reshape::Assign(_, owners)) => check.owners(&at("owners"), owners),
+            _ => {}
+        }
+    }
+
+    /// The sharding with some parameters changed.
+    pub(super) fn configured(
+        &self,
+        check: &mut Check,
+        field: &str,
+        only: Option<NodeId>,
+        given: &Parameters,
+    ) -> Option<Layout> {
+        if given.is_empty() {
+            return self.layout.clone();
+        }
+        let field = format!("{field}.partitioning");
+        let Some(mut layout) = self.layout.clone() else {
+            check.add(field, texts::needs_sharding(texts::PARAMETERS));
+            return None;
+        };
+        if only.is_some() {
+            check.add(field, texts::SAME_FOR_ALL_NODES);
+            return Some(layout);
+        }
+        let partitioner = layout.partitioner();
+        let all = self.parameters.len() as u16;
+        let mut values = sharding::values(&layout);
+        let known = sharding::parameters(partitioner);
+        for (index, value) in given_values(check, &field, (partitioner.about)().id, &known, all, given) {
+            values[index] = value;
+        }
+        sharding::set_values(&mut layout, &values);
+        Some(layout)
+    }
+}

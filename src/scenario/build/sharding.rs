@@ -1,0 +1,155 @@
+//! The sharding, checked and in the kernel's terms.
+
+use netsplit_protocols::partitioning::{self, Block, Layout, Partitioner};
+use netsplit_sim::ids::{Key, NodeId};
+
+use super::given_values;
+use crate::build::validate::Check;
+use crate::model::limits;
+use crate::model::names::Names;
+use crate::model::{Partitioning, Scenario};
+use crate::problem::one_of;
+use crate::texts::problems as texts;
+
+/// The sharding at the start; `None` if there is none, or it is wrong.
+pub(crate) fn layout(scenario: &Scenario) -> Option<Layout> {
+    let name = &scenario.protocol.name;
+    let protocol = netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == name);
+    checked(&mut Check::new(Names::of(scenario)), scenario, protocol.unwrap_or_default() as u16)
+}
+
+/// Like [`layout`], but reports what is wrong. `protocol` is the index of the replication protocol.
+pub(super) fn checked(check: &mut Check, scenario: &Scenario, protocol: u16) -> Option<Layout> {
+    spares(check, scenario);
+    let partitioning = scenario.partitioning.as_ref()?;
+    let scheme = partitioning::ALL.iter().position(|entry| (entry.about)().id == partitioning.scheme);
+    let Some(scheme) = scheme else {
+        let abouts: Vec<_> = partitioning::ALL.iter().map(|entry| (entry.about)()).collect();
+        let ids = one_of(abouts.iter().map(|about| about.id));
+        let found = &partitioning.scheme;
+        check.add("partitioning.scheme", texts::expected(texts::a_scheme(ids), format_args!("{found:?}")));
+        return None;
+    };
+    let partitioner = &partitioning::ALL[scheme];
+    let mut layout = Layout {
+        keys: scenario.keys.clamp(1, limits::KEYS),
+        nodes: inside(scenario),
+        regions: regions(scenario),
+        rooms: rooms(scenario),
+        scheme: scheme as u16,
+        protocol,
+        common: Vec::new(),
+        own: Vec::new(),
+        blocks: blocks(check, scenario, partitioning, partitioner),
+        pins: Vec::new(),
+    };
+    let known = parameters(partitioner);
+    let all = scenario.nodes.len() as u16;
+    let mut values: Vec<u64> = known.iter().map(|p| p.range.default_value(all)).collect();
+    let given = &partitioning.parameters;
+    for (index, value) in given_values(check, "partitioning", &partitioning.scheme, &known, all, given) {
+        values[index] = value;
+    }
+    set_values(&mut layout, &values);
+    (!layout.nodes.is_empty()).then_some(layout)
+}
+
+/// First those that every scheme has, then the scheme's own.
+pub(crate) fn parameters(partitioner: &Partitioner) -> Vec<netsplit_sim::protocol::Parameter> {
+    let mut all = partitioning::layout::parameters();
+    all.extend((partitioner.about)().parameters);
+    all
+}
+
+/// In the order of [`parameters`].
+pub(crate) fn values(layout: &Layout) -> Vec<u64> {
+    layout.common.iter().chain(&layout.own).copied().collect()
+}
+
+/// In the order of [`parameters`].
+pub(crate) fn set_values(layout: &mut Layout, values: &[u64]) {
+    let common = partitioning::layout::parameters().len().min(values.len());
+    layout.common = values[..common].to_vec();
+    layout.own = values[common..].to_vec();
+}
+
+/// What a cluster is told: the sharding, if there is one, and the protocol's parameters; without sharding, also who is in
+/// which region.
+pub(crate) fn words(layout: Option<&Layout>, parameters: &[u64], regions: &[u64]) -> Vec<u64> {
+    match layout {
+        Some(layout) => [&layout.to_words(), parameters].concat(),
+        None => [parameters, regions].concat(),
+    }
+}
+
+fn regions(scenario: &Scenario) -> Vec<u16> {
+    scenario.nodes.iter().map(|node| node.region).collect()
+}
+
+/// By site: how many copies it has; empty if no site with a node says it.
+fn rooms(scenario: &Scenario) -> Vec<u16> {
+    let rooms: Vec<u16> = scenario.sites.iter().map(|site| site.replicas).collect();
+    let has_room = |region: u16| rooms.get(usize::from(region)).is_some_and(|room| *room > 0);
+    if regions(scenario).into_iter().any(has_room) { rooms } else { Vec::new() }
+}
+
+/// Who is in which region, as words behind a protocol's parameters.
+pub(crate) fn region_words(scenario: &Scenario) -> Vec<u64> {
+    netsplit_protocols::parts::regions::words(&regions(scenario), &rooms(scenario))
+}
+
+/// The nodes that are in the cluster at the start.
+fn inside(scenario: &Scenario) -> Vec<NodeId> {
+    let inside = scenario.nodes.iter().enumerate().filter(|(_, node)| !node.spare);
+    inside.map(|(index, _)| NodeId(index as u16)).collect()
+}
+
+fn spares(check: &mut Check, scenario: &Scenario) {
+    for (index, _) in scenario.nodes.iter().enumerate().filter(|(_, node)| node.spare) {
+        let field = format!("nodes[{}].spare", index + 1);
+        if scenario.partitioning.is_none() {
+            check.add(field, texts::SPARE_NEEDS_SHARDING);
+        } else if index == 0 {
+            check.add(field, texts::FIRST_IS_NO_SPARE);
+        }
+    }
+}
+
+fn blocks(
+    check: &mut Check,
+    scenario: &Scenario,
+    partitioning: &Partitioning,
+    partitioner: &Partitioner,
+) -> Vec<Block> {
+    let about = (partitioner.about)();
+    if !about.ordered && !partitioning.blocks.is_empty() {
+        check.add("partitioning.blocks", texts::no_blocks(about.id));
+        return Vec::new();
+    }
+    let mut blocks: Vec<Block> = Vec::new();
+    if let Some(message) = super::wrong_count(partitioning.blocks.len(), 0, limits::KEYS as usize) {
+        check.add("partitioning.blocks", message);
+        return blocks;
+    }
+    for (index, block) in partitioning.blocks.iter().enumerate() {
+        let field = format!("partitioning.blocks[{}]", index + 1);
+        check.key(&format!("{field}.first"), block.first, scenario.keys);
+        match blocks.last() {
+            None if block.first != 0 => {
+                check.add(format!("{field}.first"), texts::FIRST_BLOCK);
+            }
+            Some(before) if before.first.0 >= block.first => {
+                check.add(format!("{field}.first"), texts::BLOCK_ORDER);
+            }
+            _ => {}
+        }
+        check.owners(&format!("{field}.owners"), &block.owners);
+        for owner in &block.owners {
+            if scenario.nodes.get(owner.index()).is_some_and(|node| node.spare) {
+                check.add(format!("{field}.owners"), texts::SPARE_HOLDS_NOTHING);
+            }
+        }
+        blocks.push(Block { first: Key(block.first), owners: block.owners.clone() });
+    }
+    blocks
+}

@@ -1,0 +1,330 @@
+//! What a script does to a cluster over time: every action, and the spans in which something was broken.
+
+use std::collections::BTreeSet;
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::protocol::About;
+use netsplit_sim::sites::Together;
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+
+use crate::model::names::Names;
+use crate::model::{Scenario, Step, StepAction};
+use crate::{describe, texts};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Trouble {
+    Cut,
+    Down,
+    /// A node is paused, or slow.
+    Paused,
+    /// Loss, a wrong clock, lies.
+    Odd,
+}
+
+impl Trouble {
+    /// Its class in style sheets, and its name.
+    pub fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Cut => ("cut", texts::LINKS_CUT),
+            Self::Down => ("down", texts::NODE_DOWN),
+            Self::Paused => ("paused", texts::NODE_PAUSED),
+            Self::Odd => ("odd", texts::SOMETHING_ODD),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    Cut,
+    Down,
+    Paused,
+    Slow,
+    Clock,
+    Lies,
+    Loss,
+    Duplicate,
+    Reorder,
+}
+
+impl Fault {
+    /// Its kind, and what follows the name of its endpoint.
+    fn words(self) -> (Trouble, &'static str) {
+        match self {
+            Self::Cut => (Trouble::Cut, texts::LINKS_CUT),
+            Self::Down => (Trouble::Down, texts::DOWN),
+            Self::Paused => (Trouble::Paused, texts::PAUSED),
+            Self::Slow => (Trouble::Paused, texts::SLOW),
+            Self::Clock => (Trouble::Odd, texts::CLOCK_WRONG),
+            Self::Lies => (Trouble::Odd, texts::LIES),
+            Self::Loss => (Trouble::Odd, texts::MESSAGES_LOST),
+            Self::Duplicate => (Trouble::Odd, texts::MESSAGES_DUPLICATED),
+            Self::Reorder => (Trouble::Odd, texts::MESSAGES_REORDERED),
+        }
+    }
+}
+
+/// A span of time in which something was broken.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Band {
+    pub from: Time,
+    /// [`Time::MAX`] if it never ends.
+    pub to: Time,
+    pub trouble: Trouble,
+    /// The band lasts until exactly this is repaired.
+    pub fault: Fault,
+    /// `None`: the network's.
+    pub endpoint: Option<Endpoint>,
+    pub text: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mark {
+    pub at: Time,
+    pub text: String,
+}
+
+/// `idle` are the steps that found nothing to do. Moves of one drag within a second are one mark.
+pub fn marks(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<Mark> {
+    let names = Names::of(scenario);
+    let mut marks: Vec<Mark> = Vec::new();
+    let mut before: Option<&Step> = None;
+    for (index, step) in scenario.script.iter().enumerate() {
+        let words = if idle.contains(&index) { describe::idle } else { describe::step };
+        let mark = Mark { at: step.at, text: words(&names, about, &step.action) };
+        let goes_on = |before: &Step| {
+            step.at.since(before.at).0 < 1_000_000_000 && is_one_gesture(&before.action, &step.action)
+        };
+        match marks.last_mut() {
+            Some(last) if before.is_some_and(goes_on) => *last = mark,
+            _ => marks.push(mark),
+        }
+        before = Some(step);
+    }
+    marks
+}
+
+/// Whether two steps can be moves of one gesture.
+fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
+    match (before, after) {
+        (StepAction::Do(Action::Move(a, _)), StepAction::Do(Action::Move(b, _))) => a == b,
+        (
+            StepAction::Do(Action::Site(a, Together::Move(_))),
+            StepAction::Do(Action::Site(b, Together::Move(_))),
+        ) => a == b,
+        (StepAction::Do(Action::SetPace(a, _)), StepAction::Do(Action::SetPace(b, _))) => a == b,
+        _ => before == after,
+    }
+}
+
+pub fn bands(scenario: &Scenario) -> Vec<Band> {
+    let names = Names::of(scenario);
+    let endpoints = names.endpoints();
+    let mut bands = Vec::new();
+    let mut cut = Cuts::new();
+    let mut began = Time::ZERO;
+    for step in &scenario.script {
+        let was_cut = !cut.is_empty();
+        let each = scenario.one_by_one(&step.action);
+        each.iter().for_each(|action| follow_cuts(&mut cut, &endpoints, action));
+        match (was_cut, !cut.is_empty()) {
+            (false, true) => began = step.at,
+            (true, false) => bands.push(cut_band(began, step.at)),
+            _ => {}
+        }
+        each.iter().for_each(|action| follow_node(&mut bands, &names, step.at, action));
+        follow_network(&mut bands, &names, scenario, step);
+    }
+    if !cut.is_empty() {
+        bands.push(cut_band(began, Time::MAX));
+    }
+    bands.put_in_order_by_key(|band| (band.trouble, band.from));
+    bands
+}
+
+fn cut_band(from: Time, to: Time) -> Band {
+    let (trouble, what) = Fault::Cut.words();
+    Band { from, to, trouble, fault: Fault::Cut, endpoint: None, text: what.to_owned() }
+}
+
+/// Links that are cut in at least one direction, with their ends in order.
+pub type Cuts = BTreeSet<(Endpoint, Endpoint)>;
+
+/// Brings the cuts among these endpoints up to date with an action: see [`Scenario::one_by_one`].
+pub fn follow_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
+    let StepAction::Do(action) = action else { return };
+    let pair = |a: &Endpoint, b: &Endpoint| (*a.min(b), *a.max(b));
+    match action {
+        Action::Cut(a, b) | Action::CutOneWay(a, b) => _ = cuts.insert(pair(a, b)),
+        Action::Isolate(endpoint) => {
+            cuts.extend(
+                endpoints.iter().filter(|other| *other != endpoint).map(|other| pair(endpoint, other)),
+            );
+        }
+        Action::Heal(a, b) => _ = cuts.remove(&pair(a, b)),
+        Action::HealAll => cuts.clear(),
+        Action::Partition(groups) => {
+            let group = |endpoint: &Endpoint| groups.iter().position(|group| group.contains(endpoint));
+            for (place, a) in endpoints.iter().enumerate() {
+                for b in &endpoints[place + 1..] {
+                    match (group(a), group(b)) {
+                        (Some(of_a), Some(of_b)) if of_a == of_b => _ = cuts.remove(&pair(a, b)),
+                        (Some(_), Some(_)) => _ = cuts.insert(pair(a, b)),
+                        _ => {}
+                    }
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+fn follow_node(bands: &mut Vec<Band>, names: &Names, at: Time, action: &StepAction) {
+    let StepAction::Do(action) = action else { return };
+    let (node, fault, begins) = match action {
+        Action::Crash(node) | Action::CrashUnsynced(node) | Action::Wipe(node) => {
+            // A crash also ends a pause.
+            if let Some(paused) = open_band(bands, (Fault::Paused, Some((*node).into()))) {
+                paused.to = at;
+            }
+            (node, Fault::Down, true)
+        }
+        Action::Restart(node) => (node, Fault::Down, false),
+        Action::Pause(node) => (node, Fault::Paused, true),
+        Action::Resume(node) => (node, Fault::Paused, false),
+        Action::Slow(node, times) => (node, Fault::Slow, *times > 1),
+        Action::SetClock(node, ahead_ns, drift_ppm) => {
+            (node, Fault::Clock, *ahead_ns != 0 || *drift_ppm != 0)
+        }
+        Action::Lie(node, how) => (node, Fault::Lies, how.is_some()),
+        _ => return,
+    };
+    open_or_close(bands, names, (fault, Some((*node).into())), at, begins);
+}
+
+/// A band for every part of the network's quality that is worse than at the start.
+fn follow_network(bands: &mut Vec<Band>, names: &Names, scenario: &Scenario, step: &Step) {
+    let StepAction::SetNetwork { quality } = &step.action else { return };
+    let parts = [
+        (Fault::Loss, quality.loss, scenario.network.loss),
+        (Fault::Duplicate, quality.duplicate, scenario.network.duplicate),
+        (Fault::Reorder, quality.reorder, scenario.network.reorder),
+    ];
+    for (fault, now, before) in parts {
+        if let Some(now) = now {
+            open_or_close(bands, names, (fault, None), step.at, now > before);
+        }
+    }
+}
+
+fn open_band(bands: &mut [Band], of: (Fault, Option<Endpoint>)) -> Option<&mut Band> {
+    bands.iter_mut().find(|band| band.to == Time::MAX && (band.fault, band.endpoint) == of)
+}
+
+fn open_or_close(
+    bands: &mut Vec<Band>,
+    names: &Names,
+    of: (Fault, Option<Endpoint>),
+    at: Time,
+    begins: bool,
+) {
+    match open_band(bands, of) {
+        Some(band) if !begins => band.to = at,
+        None if begins => {
+            let (fault, endpoint) = of;
+            let (trouble, what) = fault.words();
+            let text = endpoint
+                .map_or_else(|| what.to_owned(), |endpoint| texts::of_node(names.endpoint(endpoint), what));
+            bands.push(Band { from: at, to: Time::MAX, trouble, fault, endpoint, text });
+        }
+        _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::model::Step;
+    use netsplit_sim::ids::NodeId;
+    use netsplit_sim::setup::Position;
+
+    use super::*;
+
+    fn scripted(steps: Vec<(u64, StepAction)>) -> Scenario {
+        let script = steps.into_iter().map(|(at, action)| Step { at: Time(at), action }).collect();
+        Scenario { script, ..Scenario::default() }
+    }
+
+    #[test]
+    fn a_band_lasts_from_the_first_cut_to_the_last_heal() {
+        let scenario = scripted(vec![
+            (10, StepAction::Do(Action::Cut(NodeId(0).into(), NodeId(1).into()))),
+            (20, StepAction::Do(Action::CutOneWay(NodeId(2).into(), NodeId(0).into()))),
+            (30, StepAction::Do(Action::Heal(NodeId(1).into(), NodeId(0).into()))),
+            (40, StepAction::Do(Action::HealAll)),
+            (50, StepAction::Do(Action::Isolate(NodeId(1).into()))),
+        ]);
+        let spans: Vec<_> = bands(&scenario).iter().map(|band| (band.from.0, band.to.0)).collect();
+        assert_eq!(spans, [(10, 40), (50, u64::MAX)]);
+    }
+
+    #[test]
+    fn nodes_have_their_own_bands() {
+        let n2 = || NodeId(1);
+        let scenario = scripted(vec![
+            (5, StepAction::Do(Action::Pause(n2()))),
+            (10, StepAction::Do(Action::Crash(n2()))),
+            (20, StepAction::Do(Action::Restart(n2()))),
+        ]);
+        let bands = bands(&scenario);
+        let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
+        assert_eq!(spans, [("n2 down", 10, 20), ("n2 paused", 5, 10)]);
+    }
+
+    #[test]
+    fn slow_nodes_wrong_clocks_lies_and_a_bad_network_have_bands() {
+        let n2 = || NodeId(1);
+        let loss = |share| StepAction::SetNetwork {
+            quality: crate::model::Overrides { loss: Some(share), ..Default::default() },
+        };
+        let clock = |ahead_ns| StepAction::Do(Action::SetClock(n2(), ahead_ns, 0));
+        let lie = Some(netsplit_sim::action::Lie::TwoFaced);
+        let scenario = scripted(vec![
+            (1, StepAction::Do(Action::Slow(n2(), 10))),
+            (2, clock(5)),
+            (3, StepAction::Do(Action::Lie(n2(), lie))),
+            (4, loss(0.2)),
+            (5, loss(0.3)),
+            (6, loss(0.0)),
+            (7, StepAction::Do(Action::Slow(n2(), 1))),
+            (8, clock(0)),
+            (9, StepAction::Do(Action::Wipe(n2()))),
+            (10, StepAction::Do(Action::Restart(n2()))),
+        ]);
+        let bands = bands(&scenario);
+        let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
+        let for_ever = u64::MAX;
+        assert_eq!(
+            spans,
+            [
+                ("n2 down", 9, 10),
+                ("n2 slow", 1, 7),
+                ("n2 clock wrong", 2, 8),
+                ("n2 lies", 3, for_ever),
+                ("messages lost", 4, 6)
+            ]
+        );
+    }
+
+    #[test]
+    fn the_moves_of_a_drag_are_one_mark() {
+        let at = |x_km| Position { x_km, y_km: 0 };
+        let moved = |x| StepAction::Do(Action::Move(NodeId(2).into(), at(x)));
+        let scenario = scripted(vec![(0, moved(1)), (250_000_000, moved(2)), (500_000_000, moved(3))]);
+        let about = (netsplit_protocols::ALL[0].about)();
+        assert_eq!(
+            marks(&scenario, &about, &[]),
+            [Mark { at: Time(500_000_000), text: "moved n3".to_owned() }]
+        );
+    }
+}

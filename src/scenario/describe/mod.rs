@@ -1,0 +1,502 @@
+//! Picks the texts for actions and events: the captions of the time bar, the narration under the stage, what a screen reader
+//! says, and the story that the command line tells.
+
+pub mod fault_spans;
+pub mod queries;
+pub mod units;
+
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::frame::Leaderless;
+use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, Query, QueryId};
+use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, MessageId, NodeId, Value};
+use netsplit_sim::protocol::{About, Consistency, Contract};
+use netsplit_sim::random::Jitter;
+use netsplit_sim::setup::Pace;
+use netsplit_sim::sites::Together;
+use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace};
+
+pub use crate::model::names::Names;
+use crate::model::{Overrides, ParameterValue, StepAction};
+use crate::texts;
+
+pub fn key(key: Key) -> String {
+    format!("k{}", key.0 + 1)
+}
+
+/// A written value, such as `v7`. One that a liar made up has no number worth reading.
+pub fn value(value: Value) -> String {
+    match value.0 as i64 {
+        _ if value.is_forged() => texts::A_LIE.to_owned(),
+        // Nobody writes a negative one: it is a sum.
+        below @ ..0 => format!("−{}", below.unsigned_abs()),
+        number => format!("v{number}"),
+    }
+}
+
+/// What a key holds: a written value, such as `v7`, or the number of a counter.
+pub fn held(history: &History, key: Key, held: Value) -> String {
+    let text = value(held);
+    if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
+}
+
+/// Several values, such as `v3 and v5`; of more than six only the first five.
+pub fn values(values: &[Value]) -> String {
+    match values {
+        [] => texts::NOTHING.to_owned(),
+        few if few.len() <= 6 => list(few.iter().map(|one| value(*one)).collect()),
+        many => {
+            let first: Vec<String> = many.iter().take(5).map(|one| value(*one)).collect();
+            texts::and_more(first.join(", "), many.len() - 5)
+        }
+    }
+}
+
+/// What a step of the script did, such as `cut n1–n2`. A protocol has its own words for its commands.
+pub fn step(names: &Names, about: &About, action: &StepAction) -> String {
+    let node = |node: &NodeId| names.node(*node);
+    match action {
+        StepAction::Do(action) => done(names, action),
+        StepAction::Command { node: of, command, target } => {
+            let known = about.commands.iter().find(|known| known.id == command);
+            let done = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
+            let target = target.as_ref().map_or("?", node);
+            done.replace("{node}", node(of)).replace("{target}", target)
+        }
+        StepAction::SetLink { between: [a, b], quality } => {
+            texts::set_on(overrides(quality), format!("{}–{}", names.endpoint(*a), names.endpoint(*b)))
+        }
+        StepAction::SetNetwork { quality } => texts::set(overrides(quality)),
+        StepAction::Configure { node: of, parameters: given, partitioning } => {
+            let both = parameters(given.iter().chain(partitioning));
+            match of {
+                Some(of) => texts::set_on(both, node(of)),
+                None => texts::set(both),
+            }
+        }
+    }
+}
+
+/// What a step tried that found nothing to do.
+pub fn idle(names: &Names, about: &About, action: &StepAction) -> String {
+    let found = match action {
+        StepAction::Do(action) => action,
+        other => return texts::without_effect(step(names, about, other)),
+    };
+    match *found {
+        Action::Cut(a, b) | Action::CutOneWay(a, b) => {
+            texts::already_cut(names.endpoint(a), names.endpoint(b))
+        }
+        Action::Heal(a, b) => texts::not_cut(names.endpoint(a), names.endpoint(b)),
+        Action::HealAll => texts::NOTHING_CUT.to_owned(),
+        Action::Crash(node) | Action::CrashUnsynced(node) => texts::already_down(names.node(node)),
+        Action::Restart(node) => texts::already_running(names.node(node)),
+        Action::Pause(node) => texts::already_stopped(names.node(node)),
+        Action::Resume(node) => texts::not_paused(names.node(node)),
+        Action::DropMessage(message) => texts::no_message("drop", message.0),
+        Action::DuplicateMessage(message) => texts::no_message("duplicate", message.0),
+        Action::HoldMessage(message) => texts::no_message("hold", message.0),
+        Action::ReleaseMessage(message) => texts::no_message("release", message.0),
+        _ => texts::without_effect(done(names, found)),
+    }
+}
+
+fn done(names: &Names, action: &Action) -> String {
+    let (endpoint, node, client) = (
+        |endpoint: &Endpoint| names.endpoint(*endpoint),
+        |node: &NodeId| names.node(*node),
+        |client: &ClientId| names.client(*client),
+    );
+    match action {
+        Action::Cut(a, b) => texts::cut(endpoint(a), endpoint(b)),
+        Action::CutOneWay(from, to) => texts::cut_one_way(endpoint(from), endpoint(to)),
+        Action::Heal(a, b) => texts::healed(endpoint(a), endpoint(b)),
+        Action::HealAll => texts::HEALED_ALL.to_owned(),
+        Action::Partition(groups) => {
+            let groups = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>().join(", "));
+            match &groups.collect::<Vec<_>>()[..] {
+                [one] => texts::healed_among(one),
+                several => texts::partitioned(several.join(" | ")),
+            }
+        }
+        Action::Isolate(one) => texts::isolated(endpoint(one)),
+        Action::Crash(one) => texts::crashed(node(one)),
+        Action::CrashUnsynced(one) => texts::crashed_unsynced(node(one)),
+        Action::Wipe(one) => texts::wiped(node(one)),
+        Action::Slow(one, 1) => texts::at_normal_speed(node(one)),
+        Action::Slow(one, times) => texts::slowed(node(one), times),
+        Action::SetClock(one, ahead_ns, drift_ppm) => {
+            texts::set_clock(node(one), clock(*ahead_ns, *drift_ppm))
+        }
+        Action::Lie(one, None) => texts::made_honest(node(one)),
+        Action::Lie(one, Some(lie)) => texts::made_a_liar(node(one), lie.summary()),
+        Action::DropMessage(message) => texts::dropped(message.0),
+        Action::DuplicateMessage(message) => texts::duplicated(message.0),
+        Action::HoldMessage(message) => texts::held(message.0),
+        Action::ReleaseMessage(message) => texts::released(message.0),
+        Action::Restart(one) => texts::restarted(node(one)),
+        Action::Pause(one) => texts::paused(node(one)),
+        Action::Resume(one) => texts::resumed(node(one)),
+        Action::Move(one, _) => texts::moved(endpoint(one)),
+        Action::Site(one, what) => {
+            let site = names.site(*one);
+            match what {
+                Together::CutOff => texts::isolated(site),
+                Together::Rejoin => texts::rejoined(site),
+                Together::Lose => texts::lost_site(site),
+                Together::BringBack => texts::brought_back(site),
+                Together::Move(_) => texts::moved(site),
+            }
+        }
+        Action::Operate(one, asked) => {
+            let what = match *asked {
+                // The value is drawn when the client writes it.
+                Call::Write { key: k, .. } | Call::Cas { key: k, .. } => texts::write_to(key(k)),
+                Call::Insert { key: k, .. } => texts::insert_something(key(k)),
+                Call::Read { .. } | Call::Add { .. } | Call::Remove { .. } => call(*asked),
+            };
+            texts::asked(client(one), what)
+        }
+        Action::Ask(one, many) => texts::asked(client(one), queries::wanted(*many)),
+        Action::SetPace(one, Pace::Silent) => texts::silenced(client(one)),
+        Action::SetPace(one, _) => texts::changed_pace(client(one)),
+        Action::Reshape(change) => match change {
+            Reshape::Join(one) => texts::joined(node(one)),
+            Reshape::Leave(one) => texts::left(node(one)),
+            Reshape::Remove(one) => texts::removed(node(one)),
+            Reshape::Split(k) => texts::split(key(*k)),
+            Reshape::Merge(k) => texts::merged(key(*k)),
+            Reshape::Shift(from, to) => texts::moved_split_point(key(*from), key(*to)),
+            Reshape::Assign(k, owners) => {
+                let owners = owners.iter().map(|owner| node(owner).to_owned()).collect();
+                texts::assigned(key(*k), list(owners))
+            }
+        },
+        // Steps say what changed instead.
+        Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {
+            texts::CHANGED_SOMETHING.to_owned()
+        }
+    }
+}
+
+/// A clock against true time, such as `20.0 ms ahead and 100 ppm fast`.
+pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
+    let mut words = Vec::new();
+    if ahead_ns != 0 {
+        let size = units::ms(ahead_ns.unsigned_abs() as f64 / 1e6);
+        words.push(if ahead_ns > 0 { texts::on_time(size) } else { texts::behind_time(size) });
+    }
+    if drift_ppm != 0 {
+        let size = units::grouped(f64::from(drift_ppm.unsigned_abs()));
+        words.push(if drift_ppm > 0 { texts::fast(size) } else { texts::slow(size) });
+    }
+    if words.is_empty() { texts::RIGHT.to_owned() } else { list(words) }
+}
+
+/// Protocol parameters with their values, such as `acks to 1`.
+fn parameters<'a>(given: impl Iterator<Item = (&'a String, &'a ParameterValue)>) -> String {
+    let words = given.map(|(id, value)| match value {
+        ParameterValue::Count(count) => texts::to(id, count),
+        ParameterValue::Time(span) => texts::to(id, units::span(*span)),
+        ParameterValue::Choice(choice) => texts::to(id, choice),
+    });
+    list(words.collect())
+}
+
+/// The parts of a link's quality that are given, such as `loss to 5.0 %`.
+fn overrides(given: &Overrides) -> String {
+    let jitter = |jitter| match jitter {
+        Jitter::Constant { ms } => texts::to(texts::JITTER, units::ms(ms)),
+        Jitter::Uniform { low_ms, high_ms } => {
+            texts::to(texts::JITTER, texts::between(units::ms(low_ms), units::ms(high_ms)))
+        }
+        Jitter::Exponential { mean_ms } => texts::to(texts::MEAN_JITTER, units::ms(mean_ms)),
+        Jitter::Pareto { .. } => texts::to(texts::JITTER, texts::PARETO),
+        Jitter::ParetoExponential { .. } => texts::to(texts::JITTER, texts::PARETO_EXPONENTIAL),
+        Jitter::LogNormal { median_ms, .. } => texts::to(texts::MEDIAN_JITTER, units::ms(median_ms)),
+    };
+    let share = |what, share: Option<f64>| share.map(|share| texts::to(what, units::percent(share)));
+    let bandwidth = |bytes| match bytes {
+        0 => texts::UNLIMITED.to_owned(),
+        bytes => texts::kilobytes_per_second(units::three_digits(bytes as f64 / 1_000.0)),
+    };
+    let stretch = |times| texts::to(texts::PATH_LENGTH, texts::times_distance(units::three_digits(times)));
+    let words = [
+        given.base.map(|base| texts::to(texts::BASE, units::span(base))),
+        given.jitter.map(jitter),
+        share(texts::LOSS, given.loss),
+        share(texts::DUPLICATES, given.duplicate),
+        share(texts::REORDERED, given.reorder),
+        given.stretch.map(stretch),
+        given.bandwidth.map(|bytes| texts::to(texts::BANDWIDTH, bandwidth(bytes))),
+    ];
+    list(words.into_iter().flatten().collect())
+}
+
+/// `a`, `a and b`, `a, b and c`.
+fn list(mut words: Vec<String>) -> String {
+    match words.pop() {
+        None => texts::NOTHING_NEW.to_owned(),
+        Some(last) if words.is_empty() => last,
+        Some(last) => texts::and(words.join(", "), last),
+    }
+}
+
+pub fn message_kind(label: u8, about: &About) -> &'static str {
+    match label {
+        REQUEST => texts::REQUEST,
+        RESPONSE => texts::ANSWER,
+        kind => about.messages.get(usize::from(kind)).map_or(texts::MESSAGE, |kind| kind.name),
+    }
+}
+
+/// What a client asked for, such as `write v17 to k1`.
+pub fn call(call: Call) -> String {
+    let k = key(call.key());
+    match call {
+        Call::Read { .. } => texts::read(k),
+        Call::Write { value: v, .. } => texts::write(value(v), k),
+        Call::Cas { from: Some(from), to, .. } => texts::change(k, value(from), value(to)),
+        Call::Cas { from: None, to, .. } => texts::set_if_empty(k, value(to)),
+        Call::Add { amount, .. } if amount < 0 => texts::subtract(amount.unsigned_abs(), k),
+        Call::Add { amount, .. } => texts::add(amount, k),
+        Call::Insert { value: v, .. } => texts::insert(value(v), k),
+        Call::Remove { value: v, .. } => texts::remove(value(v), k),
+    }
+}
+
+pub fn call_kind(kind: CallKind) -> &'static str {
+    match kind {
+        CallKind::Read => texts::READ,
+        CallKind::Write => texts::WRITE,
+        CallKind::Cas => texts::CAS,
+        CallKind::Add => texts::ADD,
+        CallKind::Insert => texts::INSERT,
+        CallKind::Remove => texts::REMOVE,
+    }
+}
+
+/// How an operation ended, as a sentence about its client.
+pub fn outcome(operation: &Operation, history: &History, names: &Names) -> String {
+    let client = names.client(operation.client);
+    let took = match operation.returned {
+        None => String::new(),
+        Some(_) if operation.is_from_cache() => texts::FROM_CACHE.to_owned(),
+        Some(_) if operation.node.is_none() => String::new(),
+        Some(returned) => texts::after(units::span(returned.since(operation.invoked))),
+    };
+    let (k, asked) = (key(operation.call.key()), call(operation.call));
+    match operation.outcome {
+        Outcome::Pending => texts::waits(client, asked),
+        Outcome::Read(Some(read)) => {
+            texts::has_read(client, k, held(history, operation.call.key(), read), took)
+        }
+        Outcome::Read(None) => texts::never_written(client, k, took),
+        Outcome::Values(found) => texts::has_read_several(client, k, values(history.values(found)), took),
+        Outcome::Written => texts::acknowledged(client, asked, took),
+        Outcome::Swapped => {
+            texts::swapped(client, k, operation.call.writes().map_or_else(String::new, value), took)
+        }
+        Outcome::NotSwapped => texts::not_swapped(client, k, took),
+        Outcome::Refused(why) => texts::refused(client, why, took),
+        Outcome::Unknown(why) => texts::unknown(client, asked, why, took),
+    }
+}
+
+/// How many events are searched for the sending of a message.
+const LOOK_BACK: usize = 50_000;
+
+/// A message by its number, such as `Append from n1 to n2`.
+pub fn message(trace: &Trace, wanted: MessageId, about: &About, names: &Names) -> String {
+    let sent = trace.kept().iter().rev().take(LOOK_BACK).find_map(|event| match event.kind {
+        EventKind::Sent { message, from, to, label } if message == wanted => Some((from, to, label)),
+        _ => None,
+    });
+    sent.map_or_else(
+        || texts::A_MESSAGE.to_owned(),
+        |(from, to, label)| {
+            texts::message(message_kind(label, about), names.endpoint(from), names.endpoint(to))
+        },
+    )
+}
+
+fn query_of(history: &History, id: QueryId) -> Option<&Query> {
+    history.queries.get(id.0 as usize)
+}
+
+/// One event of a run as a sentence, with the reason that the protocol gave for it.
+pub fn event(id: EventId, machine: &Cluster, about: &About, names: &Names) -> String {
+    let (trace, history) = (machine.trace(), machine.history());
+    let event = trace.get(id.index()).map(|event| bare_event(event, trace, history, about, names));
+    event.map_or_else(String::new, |event| explained(event, id, machine))
+}
+
+/// Adds the reason that the protocol gave for an event, if it gave one.
+pub fn explained(mut event: String, id: EventId, machine: &Cluster) -> String {
+    for reason in machine.reasons(id) {
+        event.push_str(": ");
+        event.push_str(reason);
+    }
+    event
+}
+
+/// The consistency that a contract promises, in a few words.
+pub fn consistency(contract: &Contract) -> &'static str {
+    match contract.consistency {
+        Consistency::None if contract.promises.is_empty() => texts::NO_PROMISE,
+        Consistency::None => texts::SOME_PROMISES,
+        model => model.name(),
+    }
+}
+
+/// Why nobody leads or is served, as a sentence.
+pub fn leaderless(why: Leaderless, names: &Names) -> String {
+    let name = |node| names.node(node);
+    match why {
+        Leaderless::NoMajority { reached, needed, members } => {
+            let reached = if reached < 2 { texts::ANOTHER.to_owned() } else { texts::more_than(reached) };
+            texts::no_majority(needed, members, reached)
+        }
+        Leaderless::OldLog { node, newer } => texts::old_log(name(node), name(newer)),
+        Leaderless::Held(leader) => texts::leads_no_majority(name(leader)),
+        Leaderless::CutOff { leader, reached: 1, .. } => texts::cut_off(name(leader)),
+        Leaderless::CutOff { leader, reached, members } => texts::leads_only(name(leader), reached, members),
+        Leaderless::Split(one, other) => texts::split_vote(name(one), name(other)),
+        Leaderless::Election => texts::ELECTION.to_owned(),
+        Leaderless::Next(node) => texts::takes_over(name(node)),
+        Leaderless::Yields(node, to) => texts::yields(name(node), name(to)),
+        Leaderless::ByHand => texts::BY_HAND.to_owned(),
+        Leaderless::Waits { leader, reached, needed } => {
+            let reached = if reached == 0 { texts::NONE.to_owned() } else { texts::only(reached) };
+            let needed = if needed == 1 { texts::A_BACKUP.to_owned() } else { texts::backups(needed) };
+            texts::finishes_no_write(name(leader), needed, reached)
+        }
+        Leaderless::InDoubt { node, other: None, coordinator } => {
+            texts::in_doubt(name(node), name(coordinator))
+        }
+        Leaderless::InDoubt { node, other: Some(other), coordinator } => {
+            texts::both_in_doubt(name(node), name(other), name(coordinator))
+        }
+    }
+}
+
+/// Says how many writes were overwritten by concurrent ones, and how that differs from a lost write.
+pub fn overwritten(writes: u64) -> String {
+    let counted = units::count(writes, texts::ACKNOWLEDGED_WRITE);
+    texts::overwritten(if writes == 1 { texts::was(counted) } else { texts::were(counted) })
+}
+
+fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, names: &Names) -> String {
+    let kind = |label| message_kind(label, about);
+    let operation = |op: netsplit_sim::ids::OpId| history.operations.get(op.index());
+    match event.kind {
+        EventKind::Sent { from, to, label, .. } => {
+            texts::sent(names.endpoint(from), kind(label), names.endpoint(to))
+        }
+        EventKind::Delivered { from, to, label, .. } => {
+            texts::handled(names.endpoint(to), kind(label), names.endpoint(from))
+        }
+        EventKind::Dropped { from, to, why, .. } => {
+            let why = match why {
+                DropCause::Cut => texts::LINK_IS_CUT,
+                DropCause::Loss => texts::NETWORK_DROPPED_IT,
+                DropCause::NodeDown => texts::RECEIVER_IS_DOWN,
+                DropCause::Busy => texts::RECEIVER_IS_BUSY,
+                DropCause::Hand => texts::DROPPED_BY_HAND,
+            };
+            let what = match trace.get(event.cause.index()).map(|sent| sent.kind) {
+                Some(EventKind::Sent { label, .. }) => kind(label),
+                _ => texts::A_MESSAGE,
+            };
+            texts::lost(texts::message(what, names.endpoint(from), names.endpoint(to)), why)
+        }
+        EventKind::TimerFired { node, label } => {
+            let timer = about.timers.get(usize::from(label)).map_or(texts::TIMER, |kind| kind.name);
+            texts::timer_fired(names.node(node), timer)
+        }
+        EventKind::Invoked { op } => operation(op).map_or_else(String::new, |op| match op.node {
+            Some(node) => texts::query_asked(names.client(op.client), names.node(node), call(op.call)),
+            None if op.is_from_cache() => texts::asked_cache(names.client(op.client), call(op.call)),
+            None => texts::wanted(names.client(op.client), call(op.call)),
+        }),
+        EventKind::Retried { op, node } => operation(op)
+            .map_or_else(String::new, |op| texts::retried(names.client(op.client), names.node(node))),
+        EventKind::Returned { op } => {
+            operation(op).map_or_else(String::new, |op| outcome(op, history, names))
+        }
+        EventKind::Hiccup { node, .. } => texts::hiccup(names.node(node)),
+        EventKind::Asked { query } => {
+            query_of(history, query).map_or_else(String::new, |query| queries::asked(query, names))
+        }
+        EventKind::Told { query } => query_of(history, query)
+            .map_or_else(String::new, |query| queries::told(query, history, about, names)),
+        EventKind::Visible { node, op, key: k } => {
+            let shown = match operation(op).map(|op| op.call) {
+                Some(Call::Write { value: v, .. } | Call::Cas { to: v, .. }) => {
+                    format!("{} = {}", key(k), value(v))
+                }
+                Some(other) => format!("{}: {}", key(k), call(other)),
+                None => key(k),
+            };
+            texts::shows(names.node(node), shown)
+        }
+        EventKind::Noted { node, note } => {
+            let note = about.notes.get(usize::from(note)).map_or(texts::SOMETHING_HAPPENED, |note| note.name);
+            texts::noted(names.node(node), note)
+        }
+        EventKind::Held { message: held } => texts::on_hold(message(trace, held, about, names)),
+        EventKind::Released { message: held } => texts::let_go(message(trace, held, about, names)),
+        EventKind::Started { node } => texts::started(names.node(node)),
+        EventKind::Acted { .. } => texts::ACTED.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names() -> Names {
+        Names { nodes: vec!["n1".into(), "n2".into()], clients: vec!["c1".into()], sites: Vec::new() }
+    }
+
+    fn about() -> About {
+        let entry = netsplit_protocols::find("primary-backup").expect("registered");
+        (entry.about)()
+    }
+
+    #[test]
+    fn a_link_is_named_by_its_ends_in_order() {
+        let names = names();
+        let (n1, c1) = (Endpoint::from(NodeId(0)), Endpoint::from(ClientId(0)));
+        assert_eq!(names.link(NodeId(1).into(), n1), "n1-n2");
+        assert_eq!(names.link(n1, c1), "c1-n1");
+        assert_eq!(names.find("c1"), Some(c1));
+        assert_eq!(names.find("n9"), None);
+    }
+
+    #[test]
+    fn actions_are_said_in_the_past_tense() {
+        assert_eq!(step(&names(), &about(), &StepAction::Do(Action::Crash(NodeId(1)))), "crashed n2");
+        let (n1, n2) = (NodeId(0), NodeId(1));
+        let groups = vec![vec![n1.into(), ClientId(0).into()], vec![n2.into()]];
+        assert_eq!(
+            step(&names(), &about(), &StepAction::Do(Action::Partition(groups))),
+            "partitioned the network: n1, c1 | n2"
+        );
+        let quality = Overrides { loss: Some(0.05), stretch: Some(1.2), ..Overrides::default() };
+        let changed = step(&names(), &about(), &StepAction::SetNetwork { quality });
+        assert_eq!(changed, "set loss to 5.0 % and path length to 1.20 ×");
+        let parameters = [("acks".to_owned(), ParameterValue::Count(1))].into();
+        let partitioning = [("chunk".to_owned(), ParameterValue::Count(4))].into();
+        let both = StepAction::Configure { node: None, parameters, partitioning };
+        assert_eq!(step(&names(), &about(), &both), "set acks to 1 and chunk to 4");
+        let command =
+            |id: &str| StepAction::Command { node: NodeId(1), command: id.to_owned(), target: None };
+        assert_eq!(step(&names(), &about(), &command("force")), "made n2 primary by force");
+        let owners = vec![n1, n2];
+        assert_eq!(
+            step(&names(), &about(), &StepAction::Do(Action::Reshape(Reshape::Assign(Key(8), owners)))),
+            "moved the shard of k9 to n1 and n2"
+        );
+    }
+}

@@ -1,0 +1,7 @@
+//! Makes new scenarios from templates, and changes existing ones so that they stay valid.
+
+pub mod random_faults;
+pub(crate) mod relocate;
+pub(crate) mod resize;
+pub(crate) mod switch_protocol;
+pub mod templates;

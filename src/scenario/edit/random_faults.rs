@@ -1,0 +1,117 @@
+//! Random faults as ordinary steps of the script: they can be read, shared, changed and undone like any other.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::fault_plan::FaultPlan;
+use netsplit_sim::fault_plan::wear::Wear;
+use netsplit_sim::time::{Span, Time};
+
+use crate::build::script::Standing;
+use crate::build::{Built, Timed, build};
+use crate::model::limits;
+use crate::model::{Scenario, Step};
+use crate::problem::Problem;
+use crate::texts::problems as texts;
+
+impl Scenario {
+    /// The scenario with a plan's faults in its script. At the same instant, the steps that it already had come
+    /// first.
+    pub fn with_faults(&self, plan: &FaultPlan) -> Result<Self, Problem> {
+        Ok(self.with_steps(steps(self, plan)?))
+    }
+
+    /// The scenario with crashes and repairs by wear in its script.
+    pub fn with_wear(&self, wear: &Wear) -> Result<Self, Problem> {
+        Ok(self.with_steps(wear_steps(self, wear)?))
+    }
+
+    fn with_steps(&self, steps: Vec<(usize, Step)>) -> Self {
+        let mut with = self.clone();
+        for (index, step) in steps {
+            with.script.insert(index, step);
+        }
+        with
+    }
+}
+
+/// The steps of a plan, each with its index once those before it are in the script.
+pub(crate) fn steps(scenario: &Scenario, plan: &FaultPlan) -> Result<Vec<(usize, Step)>, Problem> {
+    check(plan)?;
+    placed(scenario, |built| plan.actions(&built.setup))
+}
+
+/// The crashes and repairs by wear, as in [`steps`].
+pub(crate) fn wear_steps(scenario: &Scenario, wear: &Wear) -> Result<Vec<(usize, Step)>, Problem> {
+    check_times(wear.from, wear.until)?;
+    let Wear { machines, regions, .. } = wear;
+    // What never fails has no times, but something has to fail.
+    if machines.mtbf > Span::ZERO || regions.mtbf == Span::ZERO {
+        check_span("mtbf", machines.mtbf)?;
+        check_span("mttr", machines.mttr)?;
+    }
+    if regions.mtbf > Span::ZERO {
+        check_span("region_mtbf", regions.mtbf)?;
+        check_span("region_mttr", regions.mttr)?;
+    }
+    placed(scenario, |built| wear.actions(&built.setup.nodes))
+}
+
+fn placed(
+    scenario: &Scenario,
+    actions: impl Fn(&Built) -> Vec<(Time, Action)>,
+) -> Result<Vec<(usize, Step)>, Problem> {
+    let first = |problems: Vec<Problem>| {
+        problems.into_iter().next().unwrap_or_else(|| Problem::whole(texts::CANT_RUN))
+    };
+    let built = build(scenario).map_err(first)?;
+    let actions = actions(&built);
+    let (present, more, most) = (scenario.script.len(), actions.len(), limits::STEPS);
+    if present + more > most {
+        return Err(Problem::at("script", texts::too_many_faults(most, present, more)));
+    }
+    let mut standing = Standing::of(scenario, &built);
+    let mut rest: &[Timed] = &built.script;
+    let mut steps = Vec::new();
+    for (at, action) in actions {
+        let (before, after) = rest.split_at(rest.partition_point(|timed| timed.at <= at));
+        standing.follow(before.iter().map(|timed| &timed.action));
+        rest = after;
+        let index = scenario.script.partition_point(|step| step.at <= at) + steps.len();
+        let step = standing.step(&built.about, &action)?;
+        standing.follow([&action]);
+        steps.push((index, Step { at, action: step }));
+    }
+    Ok(steps)
+}
+
+fn check(plan: &FaultPlan) -> Result<(), Problem> {
+    check_times(plan.from, plan.until)?;
+    check_span("lasting", plan.lasting)?;
+    for rate in &plan.faults {
+        let found = rate.per_minute;
+        let most = limits::FAULTS_PER_MINUTE;
+        if !(0.0..=most).contains(&found) {
+            let expected = texts::number_between(0, most);
+            return Err(Problem::at("per_minute", texts::expected(expected, found)));
+        }
+    }
+    Ok(())
+}
+
+fn check_times(from: Time, until: Time) -> Result<(), Problem> {
+    if until > limits::TIME {
+        let most = texts::at_most_a_day(limits::TIME.as_ms());
+        return Err(Problem::at("until", texts::only_expected(most)));
+    }
+    if from > until {
+        return Err(Problem::at("from", texts::NO_MORE_THAN_UNTIL));
+    }
+    Ok(())
+}
+
+fn check_span(name: &str, span: Span) -> Result<(), Problem> {
+    if span > limits::SPAN || span == Span::ZERO {
+        let expected = texts::above_zero(limits::SPAN.as_ms());
+        return Err(Problem::at(name, texts::expected(expected, span.as_ms())));
+    }
+    Ok(())
+}

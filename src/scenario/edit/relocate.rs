@@ -1,0 +1,92 @@
+//! Machines and clients that come to a site. They share its fate: a cable that the script cuts is cut for them too.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{Endpoint, EndpointKind, NodeId, SiteId};
+use netsplit_sim::setup::Position;
+
+use crate::model::cities::City;
+use crate::model::limits;
+use crate::model::{Coordinates, Scenario, Site, StepAction};
+
+impl Scenario {
+    /// A site at this place, called after the nearest city. No other has its name.
+    pub fn site_at(&self, place: Coordinates) -> Site {
+        let city = City::nearest(place).site_name();
+        let mut names = [city.clone()].into_iter().chain((2..).map(|number| format!("{city}-{number}")));
+        Site { name: names.find(|name| !self.has_name(name)).unwrap_or_default(), place, replicas: 0 }
+    }
+
+    /// From the start of the run. The site that it leaves goes, if nobody else is there.
+    pub fn relocate(&mut self, endpoint: Endpoint, to: SiteId) {
+        let Some(from) = self.site_of(endpoint).filter(|from| *from != to) else { return };
+        let before = self.clone();
+        self.put_at(endpoint, to);
+        self.keep_cables(&before);
+        if self.members(from).is_empty() {
+            self.forget_site(from);
+        }
+    }
+
+    /// One more machine, if the limit allows.
+    pub fn add_node_at(&mut self, site: SiteId) {
+        let (before, count) = (self.clone(), self.nodes.len());
+        if count < limits::NODES {
+            self.resize_nodes(count + 1);
+            self.put_at(NodeId(count as u16).into(), site);
+            self.keep_cables(&before);
+        }
+    }
+
+    /// Like [`Scenario::resize_nodes`], but each new machine goes to the site with the fewest.
+    pub fn spread_nodes(&mut self, count: usize) {
+        for _ in self.nodes.len()..count {
+            if let Some(site) = self.site_ids().min_by_key(|site| self.nodes_at(*site).count()) {
+                self.add_node_at(site);
+            }
+        }
+        self.resize_nodes(count);
+    }
+
+    fn put_at(&mut self, endpoint: Endpoint, site: SiteId) {
+        let there = (site.0, Position::default());
+        match endpoint.kind() {
+            EndpointKind::Node(id) => {
+                let node = &mut self.nodes[id.index()];
+                (node.region, node.position) = there;
+            }
+            EndpointKind::Client(id) => {
+                let client = &mut self.clients[id.index()];
+                (client.region, client.position) = there;
+            }
+        }
+    }
+
+    /// Partitions that ran between whole sites still do.
+    fn keep_cables(&mut self, before: &Self) {
+        let mut script = std::mem::take(&mut self.script);
+        script.retain_mut(|step| {
+            let StepAction::Do(Action::Partition(groups)) = &mut step.action else { return true };
+            let now = |group: &Vec<Endpoint>| {
+                Some(before.whole_sites(group)?.into_iter().flat_map(|site| self.members(site)).collect())
+            };
+            if let Some(now) = groups.iter().map(now).collect() {
+                *groups = now;
+            }
+            groups.iter().all(|group| !group.is_empty())
+        });
+        self.script = script;
+    }
+
+    fn forget_site(&mut self, gone: SiteId) {
+        self.sites.remove(gone.index());
+        let renumber = |site: &mut u16| *site -= u16::from(*site > gone.0);
+        self.nodes.iter_mut().for_each(|node| renumber(&mut node.region));
+        self.clients.iter_mut().for_each(|client| renumber(&mut client.region));
+        self.script.retain_mut(|step| {
+            let StepAction::Do(Action::Site(site, _)) = &mut step.action else { return true };
+            let stays = *site != gone;
+            renumber(&mut site.0);
+            stays
+        });
+    }
+}

@@ -1,0 +1,215 @@
+//! A scenario with more or fewer nodes, clients or keys. Whatever refers to removed ones goes with them, so the rest
+//! stays valid.
+
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::protocol::Parameter;
+use netsplit_sim::setup::{Mix, Position};
+
+use crate::model::limits;
+use crate::model::{Client, Home, Node, ParameterValue, Parameters, Scenario, StepAction};
+
+impl Scenario {
+    /// Within [`limits::NODES`]. New nodes are like the last one and stand where there is room; the last ones go first.
+    pub fn resize_nodes(&mut self, count: usize) {
+        let count = count.clamp(1, limits::NODES);
+        while self.nodes.len() < count {
+            let mut node = self.nodes.last().cloned().unwrap_or_else(|| Node::new("n1", Position::default()));
+            let is_crowded = self.nodes.len() >= RINGED;
+            node.position =
+                free_place(self, |ground| if is_crowded { ground.between() } else { ground.around(1.0) });
+            node.name = free_name(self, 'n');
+            node.spare = false;
+            self.nodes.push(node);
+        }
+        while self.nodes.len() > count {
+            self.nodes.pop();
+            forget_endpoint(self, NodeId(self.nodes.len() as u16).into());
+        }
+        self.clamp_counts();
+    }
+
+    /// Within [`limits::CLIENTS`]. New clients are like the last one.
+    pub fn resize_clients(&mut self, count: usize) {
+        let count = count.clamp(1, limits::CLIENTS);
+        while self.clients.len() < count {
+            let mut client =
+                self.clients.last().cloned().unwrap_or_else(|| Client::new("c1", Position::default()));
+            client.position = free_place(self, |ground| ground.around(1.35));
+            client.name = free_name(self, 'c');
+            self.clients.push(client);
+        }
+        while self.clients.len() > count {
+            self.clients.pop();
+            forget_endpoint(self, ClientId(self.clients.len() as u16).into());
+        }
+    }
+
+    /// Within [`limits::KEYS`]. Steps that name other keys go.
+    pub fn resize_keys(&mut self, count: u32) {
+        let keys = count.clamp(1, limits::KEYS);
+        self.keys = keys;
+        self.script.retain(|step| match &step.action {
+            StepAction::Do(action) => action.keys().iter().all(|key| key.0 < keys),
+            _ => true,
+        });
+        if let Some(partitioning) = &mut self.partitioning {
+            partitioning.blocks.retain(|block| block.first < keys);
+        }
+    }
+
+    /// Brings counts of replicas into their ranges, which depend on the size of the cluster.
+    pub fn clamp_counts(&mut self) {
+        let Some(entry) = netsplit_protocols::find(&self.protocol.name) else { return };
+        let clamp = |parameters: &mut Parameters, of: &Parameter, nodes| {
+            if let Some(ParameterValue::Count(value)) = parameters.get_mut(of.id) {
+                let (least, most) = of.range.bounds(nodes);
+                *value = (*value).clamp(least, most);
+            }
+        };
+        if let Some(partitioning) = &mut self.partitioning {
+            for parameter in netsplit_protocols::partitioning::layout::parameters() {
+                clamp(&mut partitioning.parameters, &parameter, self.nodes.len() as u16);
+            }
+        }
+        let group = self.group();
+        for parameter in (entry.about)().parameters {
+            clamp(&mut self.protocol.parameters, &parameter, group);
+            for step in &mut self.script {
+                if let StepAction::Configure { parameters, .. } = &mut step.action {
+                    clamp(parameters, &parameter, group);
+                }
+            }
+        }
+    }
+
+    /// Removes everything that needs sharded data. A protocol with transactions needs none for operations on several
+    /// keys.
+    pub fn forget_sharding(&mut self) {
+        let entry = netsplit_protocols::find(&self.protocol.name);
+        let has_transactions = entry.is_some_and(|entry| (entry.about)().transactions);
+        self.nodes.iter_mut().for_each(|node| node.spare = false);
+        for client in self.clients.iter_mut().filter(|_| !has_transactions) {
+            let mix = &mut client.mix;
+            (mix.scan, mix.query_all, mix.pair) = (0, 0, 0);
+            if *mix == Mix::default() {
+                mix.read = 1;
+            }
+        }
+        self.script.retain_mut(|step| match &mut step.action {
+            StepAction::Do(Action::Ask(..)) => has_transactions,
+            StepAction::Do(action) => !action.needs_a_split(),
+            StepAction::Configure { parameters, partitioning, .. } => {
+                partitioning.clear();
+                !parameters.is_empty()
+            }
+            _ => true,
+        });
+    }
+}
+
+/// The first free name, such as `n4`.
+fn free_name(scenario: &Scenario, letter: char) -> String {
+    (1..).map(|n| format!("{letter}{n}")).find(|name| !scenario.has_name(name)).unwrap_or_default()
+}
+
+/// With more nodes than this, new ones stand among the others: rings around them would get wider and wider.
+const RINGED: usize = 32;
+
+/// At a site there is always room.
+fn free_place(scenario: &Scenario, find: impl FnOnce(&Ground) -> Position) -> Position {
+    if scenario.sites.is_empty() { find(&Ground::of(scenario)) } else { Position::default() }
+}
+
+/// What stands where, so that the next one finds a free place.
+struct Ground {
+    /// The centre of the nodes, in kilometres.
+    x: f64,
+    y: f64,
+    /// How far from there they are on average, at least 300 km.
+    spread: f64,
+    taken: Vec<Position>,
+}
+
+impl Ground {
+    fn of(scenario: &Scenario) -> Self {
+        let nodes: Vec<Position> = scenario.nodes.iter().map(|node| node.position).collect();
+        let count = nodes.len().max(1) as f64;
+        let x = nodes.iter().map(|p| f64::from(p.x_km)).sum::<f64>() / count;
+        let y = nodes.iter().map(|p| f64::from(p.y_km)).sum::<f64>() / count;
+        let centre = Position { x_km: x as i32, y_km: y as i32 };
+        let spread = nodes.iter().map(|p| p.distance_km(centre)).sum::<f64>() / count;
+        let clients = scenario.clients.iter().map(|client| client.position);
+        Self { x, y, spread: spread.max(300.0), taken: nodes.into_iter().chain(clients).collect() }
+    }
+
+    /// The place at this distance from the centre, in kilometres, and in this direction.
+    fn at(&self, out: f64, turns: f64) -> Position {
+        let angle = turns * std::f64::consts::TAU;
+        let within = |km: f64| (km as i32).clamp(-limits::KM, limits::KM);
+        Position {
+            x_km: within(self.x + out * libm::cos(angle)),
+            y_km: within(self.y + out * libm::sin(angle)),
+        }
+    }
+
+    fn nearest(&self, place: &Position) -> f64 {
+        self.taken.iter().map(|other| other.distance_km(*place)).fold(f64::MAX, f64::min)
+    }
+
+    fn roomiest(&self, places: impl Iterator<Item = Position>) -> Position {
+        places.max_by(|a, b| self.nearest(a).total_cmp(&self.nearest(b))).unwrap_or_default()
+    }
+
+    /// A place on a ring around the nodes, far from the endpoints that are there.
+    fn around(&self, wide: f64) -> Position {
+        let ring = self.spread * wide;
+        let best_on = |ring: f64| self.roomiest((0..24).map(|turn| self.at(ring, f64::from(turn) / 24.0)));
+        // A wider ring only when this one is full.
+        let rings = [1.0, 1.3, 1.6, 2.0, 2.5, 3.0].map(|wider| best_on(ring * wider));
+        let roomy = rings.into_iter().find(|place| self.nearest(place) > ring * 0.85);
+        roomy.unwrap_or_else(|| best_on(ring * 3.0))
+    }
+
+    /// A place between the nodes, far from the endpoints that are there.
+    fn between(&self) -> Position {
+        const PLACES: u32 = 240;
+        // The points of a disc are two thirds of its radius from the centre on average, so this one keeps its size.
+        let disc = self.spread * 1.5;
+        // Spread like the seeds of a sunflower.
+        let place = |place| {
+            self.at(disc * libm::sqrt((place + 0.5) / f64::from(PLACES)), place * 0.381_966_011_250_105)
+        };
+        self.roomiest((0..PLACES).map(f64::from).map(place))
+    }
+}
+
+/// Removes the last node or client, which is gone, from the rest of the scenario.
+fn forget_endpoint(scenario: &mut Scenario, gone: Endpoint) {
+    if let Some(partitioning) = &mut scenario.partitioning {
+        partitioning
+            .blocks
+            .iter_mut()
+            .for_each(|block| block.owners.retain(|owner| Endpoint::from(*owner) != gone));
+    }
+    scenario.links.retain(|link| !link.between.contains(&gone));
+    for client in &mut scenario.clients {
+        if gone.node().is_some_and(|gone| client.home == Home::Node(gone)) {
+            client.home = Home::Nearest;
+        }
+    }
+    scenario.script.retain_mut(|step| match &mut step.action {
+        StepAction::Do(Action::Partition(groups)) => {
+            groups.iter_mut().for_each(|group| group.retain(|endpoint| *endpoint != gone));
+            groups.retain(|group| !group.is_empty());
+            !groups.is_empty()
+        }
+        StepAction::Do(Action::Reshape(Reshape::Assign(_, owners))) => {
+            owners.retain(|owner| Endpoint::from(*owner) != gone);
+            !owners.is_empty()
+        }
+        // With other endpoints, the numbers belong to other messages.
+        StepAction::Do(action) if action.is_about_a_message() => false,
+        action => !action.endpoints().contains(&gone),
+    });
+}

@@ -1,0 +1,122 @@
+//! Clusters as people build them: machines over sites, with a client at each site.
+
+use netsplit_sim::random::Jitter;
+use netsplit_sim::setup::{Mix, Pace, Position};
+use netsplit_sim::time::Span;
+
+use crate::model::cities::City;
+use crate::model::{Client, Node, ParameterValue, Scenario};
+
+/// They share the fate of one city.
+pub const ONE_CITY: &[&str] = &["frankfurt"];
+/// Near each other, so that a majority is near too.
+pub const ONE_REGION: &[&str] = &["frankfurt", "paris", "london"];
+/// Every majority is an ocean wide.
+pub const THREE_CONTINENTS: &[&str] = &["ashburn", "london", "tokyo"];
+pub const THE_WORLD: &[&str] =
+    &["boardman", "ashburn", "sao-paulo", "london", "frankfurt", "cape-town", "mumbai", "singapore", "tokyo"];
+
+/// The people of the theatre come first.
+const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
+
+/// A cluster that is ready to be watched: machines dealt out to these cities in turn, and in each city somebody who reads and
+/// writes at a pace that fits the distances.
+pub fn dealt(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
+    let mut scenario = over(protocol, &cities.iter().map(|city| (*city, 1)).collect::<Vec<_>>());
+    scenario.spread_nodes(machines);
+    (scenario.seed, scenario.network.jitter) = (7, Jitter::Exponential { mean_ms: 0.3 });
+    // With a single key, writes would conflict even without a fault.
+    scenario.keys = 6;
+    scenario.nodes.iter_mut().for_each(|node| node.service = Span::from_us(150));
+    let way = longest_way(&scenario);
+    for (client, name) in scenario.clients.iter_mut().zip(PEOPLE) {
+        client.name = name.to_owned();
+        client.mix = Mix { read: 1, write: 1, ..Mix::default() };
+        // They don't wait for answers, so a leader that is cut off goes on filling its log.
+        client.pace = Pace::Open { per_second: libm::ceil(400.0 / way.as_ms()) };
+        client.timeout = way * 30;
+    }
+    fit_to_distances(&mut scenario);
+    scenario
+}
+
+/// Machines in each of these cities ([`City::find`]; unknown ones are left out), named n1, n2 and so on, and one client in
+/// each, named c1, c2 and so on.
+pub fn over(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
+    let mut scenario = Scenario::empty(protocol);
+    for (city, machines) in cities.iter().filter_map(|(name, machines)| Some((City::find(name)?, machines))) {
+        let region = scenario.sites.len() as u16;
+        scenario.sites.push(city.site());
+        for _ in 0..*machines {
+            let name = format!("n{}", scenario.nodes.len() + 1);
+            scenario.nodes.push(Node { region, ..Node::new(name, Position::default()) });
+        }
+        let name = format!("c{}", scenario.clients.len() + 1);
+        scenario.clients.push(Client { region, ..Client::new(name, Position::default()) });
+    }
+    scenario
+}
+
+/// What a protocol waits for, as multiples of the longest way: long enough for an answer, and not much longer.
+const WAITS: [(&str, &str, u64); 7] = [
+    ("raft", "timeout", 10),
+    ("raft", "spread", 10),
+    ("raft", "heartbeat", 3),
+    ("primary-backup", "suspect_after", 8),
+    ("primary-backup", "heartbeat", 2),
+    ("primary-backup", "resend", 4),
+    ("quorum", "timeout", 8),
+];
+/// Within a city, work and jitter take longer than the way.
+const SHORTEST: Span = Span::from_ms(3);
+
+/// The longest way between two sites, in whole milliseconds.
+pub fn longest_way(scenario: &Scenario) -> Span {
+    let from = |one| scenario.site_ids().map(move |other| scenario.sites_apart(one, other));
+    let longest = scenario.site_ids().flat_map(from).max().unwrap_or_default();
+    Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
+}
+
+/// Fits the protocol to the distances.
+pub fn fit_to_distances(scenario: &mut Scenario) {
+    let (way, nodes) = (longest_way(scenario), scenario.group());
+    if scenario.protocol.name == "raft" {
+        // A redirect would send a client across the ocean twice.
+        scenario
+            .protocol
+            .parameters
+            .insert("routing".to_owned(), ParameterValue::Choice("forward".to_owned()));
+    }
+    let about = netsplit_protocols::find(&scenario.protocol.name).map(|entry| (entry.about)());
+    for parameter in about.map(|about| about.parameters).unwrap_or_default() {
+        let same = |(protocol, id, _): &&(&str, &str, u64)| {
+            *protocol == scenario.protocol.name && *id == parameter.id
+        };
+        if let Some((.., times)) = WAITS.iter().find(same) {
+            scenario.protocol.set(&parameter, (way * *times).0, nodes);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn layouts_run_under_every_protocol() {
+        for entry in netsplit_protocols::ALL {
+            let id = (entry.about)().id;
+            for (cities, machines) in [
+                (ONE_CITY, vec![3]),
+                (ONE_REGION, vec![2, 2, 1]),
+                (THREE_CONTINENTS, vec![1; 3]),
+                (THE_WORLD, vec![1; 9]),
+            ] {
+                let layout = dealt(id, cities, machines.iter().sum());
+                crate::build(&layout).unwrap_or_else(|problems| panic!("{id}: {problems:?}"));
+                let found: Vec<usize> = layout.site_ids().map(|site| layout.nodes_at(site).count()).collect();
+                assert_eq!(found, machines);
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+//! Writes a run in formats for other tools.
+
+pub mod shiviz;
+pub mod transcript;

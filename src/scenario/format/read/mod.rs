@@ -1,0 +1,434 @@
+//! Reads a scenario from the neutral form. Every field is documented at its type in [`crate::model`].
+
+mod step;
+
+use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, SiteId};
+use netsplit_sim::setup::{LinkQuality, Position};
+use netsplit_sim::time::{Span, Time};
+
+use crate::describe::units;
+use crate::format::fields::{Asked, Fields, Reader, ms, number, span, whole};
+use crate::format::tree::{Tree, Value, field, text_field};
+use crate::model::limits;
+use crate::model::names::Names;
+use crate::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
+use crate::model::{
+    Block, Bookmark, Client, Coordinates, Home, Link, Lock, Locks, Node, Overrides, ParameterValue,
+    Parameters, Partitioning, ProtocolChoice, Revision, Scenario, Site, VERSION,
+};
+use crate::problem::{Problem, did_you_mean, one_of};
+use crate::texts::problems as texts;
+
+pub use step::{ACTIONS, step_action};
+
+pub(crate) use step::HONEST;
+
+/// Reads a scenario. What its numbers and names mean is checked later.
+pub fn scenario(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
+    let reader = Reader::default();
+    let scenario = read(&reader, tree);
+    let problems = reader.problems();
+    if problems.is_empty() { Ok(scenario) } else { Err(problems) }
+}
+
+/// Every field that reading this scenario asks for, with what is expected of it.
+#[must_use]
+pub fn asked(tree: &Tree) -> Vec<Asked> {
+    let reader = Reader::listening();
+    read(&reader, tree);
+    reader.asked()
+}
+
+fn read(reader: &Reader, tree: &Tree) -> Scenario {
+    let mut fields = reader.table("", tree);
+    let only = texts::only_version(VERSION);
+    fields.value("version", &only, |value| whole(value).filter(|version: &u64| *version == VERSION));
+    let (names, empty) = (names_in(tree), Scenario::empty(""));
+    let known = |revision: &Revision| (Revision::FIRST..=Revision::CURRENT).contains(revision);
+    let revision = fields.value("revision", &texts::a_revision(Revision::CURRENT.0), |value| {
+        whole(value).map(Revision).filter(known)
+    });
+    let scenario = Scenario {
+        revision: revision.unwrap_or(empty.revision),
+        title: fields.text("title"),
+        note: fields.text("note"),
+        seed: fields.whole("seed", 0..=limits::WHOLE as i64).unwrap_or(empty.seed),
+        keys: fields.whole("keys", 1..=limits::KEYS.into()).unwrap_or(empty.keys),
+        protocol: protocol(&mut fields),
+        partitioning: partitioning(&mut fields, &names),
+        network: network(&mut fields),
+        sites: list(&mut fields, "sites", limits::SITES, site),
+        nodes: list(&mut fields, "nodes", limits::NODES, |fields| node(fields, &names)),
+        links: list(&mut fields, "links", limits::LINKS, |fields| link(fields, &names)),
+        clients: list(&mut fields, "clients", limits::CLIENTS, |fields| client(fields, &names)),
+        script: list(&mut fields, "script", limits::STEPS, |fields| step::step(fields, &names)),
+        bookmarks: list(&mut fields, "bookmarks", limits::BOOKMARKS, bookmark),
+        locked: locked(&mut fields),
+        seat: fields.whole("seat", 1..=limits::KEYS.into()).map(|seat: u32| Key(seat - 1)),
+    };
+    fields.finish();
+    scenario
+}
+
+/// Wrong names are reported when the nodes and clients are read.
+fn names_in(tree: &Tree) -> Names {
+    let names = |list, most| {
+        let items = match field(tree, list) {
+            Some(Value::List(items)) => items.as_slice(),
+            _ => &[],
+        };
+        items.iter().take(most).map(|item| text_field(item, "name").unwrap_or_default().to_owned()).collect()
+    };
+    Names {
+        nodes: names("nodes", limits::NODES),
+        clients: names("clients", limits::CLIENTS),
+        sites: names("sites", limits::SITES),
+    }
+}
+
+/// Finds a node or client by name, as `pick` takes it. Reports an unknown name.
+fn named<T>(
+    reader: &Reader,
+    path: &str,
+    tree: &Tree,
+    names: &Names,
+    pick: fn(Endpoint) -> Option<T>,
+) -> Option<T> {
+    let name = reader.text(path, tree)?;
+    let found = names.find(&name).and_then(pick);
+    if found.is_none() {
+        let takes = |endpoint: Endpoint| pick(endpoint).is_some();
+        let (nodes, clients) = (takes(NodeId(0).into()), takes(ClientId(0).into()));
+        let what = match (nodes, clients) {
+            (true, true) => texts::NODE_OR_CLIENT,
+            (true, false) => texts::NODE,
+            _ => texts::CLIENT,
+        };
+        let known = names.nodes.iter().filter(|_| nodes).chain(names.clients.iter().filter(|_| clients));
+        let known: Vec<&str> = known.map(String::as_str).filter(|name| !name.is_empty()).collect();
+        // If no name can be read, that is reported already.
+        if !known.is_empty() {
+            let expected = texts::name_of(what, one_of(known));
+            reader.add(tree.line, path, texts::expected(expected, format_args!("{name:?}")));
+        }
+    }
+    found
+}
+
+/// Like [`named`], for a field that must be there.
+fn need_named<T>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    names: &Names,
+    what: &str,
+    pick: fn(Endpoint) -> Option<T>,
+) -> Option<T> {
+    let tree = fields.need(name, what)?;
+    named(fields.reader(), &fields.path(name), tree, names, pick)
+}
+
+/// Like [`named`], for every name in a list.
+fn all_named<T>(
+    reader: &Reader,
+    path: &str,
+    tree: &Tree,
+    names: &Names,
+    pick: fn(Endpoint) -> Option<T>,
+) -> Vec<T> {
+    let items = reader.list(path, tree, limits::ENDPOINTS);
+    items.into_iter().filter_map(|(_, tree)| named(reader, path, tree, names, pick)).collect()
+}
+
+fn locked(fields: &mut Fields<'_>) -> Locks {
+    let Some(tree) = fields.get("locked") else { return Locks::new() };
+    let (reader, path) = (fields.reader(), fields.path("locked"));
+    let mut locks = Locks::new();
+    for (path, tree) in reader.list(&path, tree, Lock::ALL.len()) {
+        let Some(word) = reader.text(&path, tree) else { continue };
+        match Lock::find(&word) {
+            Some(lock) if locks.insert(lock) => {}
+            Some(_) => reader.add(tree.line, &path, texts::named_twice(format_args!("{word:?}"))),
+            None => {
+                let known = one_of(Lock::ALL.map(Lock::id));
+                reader.add(tree.line, &path, texts::expected(known, format_args!("{word:?}")));
+            }
+        }
+    }
+    locks
+}
+
+fn list<T>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    most: usize,
+    read: impl Fn(&mut Fields<'_>) -> T,
+) -> Vec<T> {
+    let Some(tree) = fields.get(name) else { return Vec::new() };
+    let (reader, path) = (fields.reader(), fields.path(name));
+    if let Value::Table(_) = tree.value {
+        reader.add(tree.line, &path, texts::there_can_be_several(&path));
+        return Vec::new();
+    }
+    let item = |(path, tree): (String, &Tree)| {
+        let mut fields = reader.table(&path, tree);
+        let item = read(&mut fields);
+        fields.finish();
+        item
+    };
+    reader.list(&path, tree, most).into_iter().map(item).collect()
+}
+
+fn protocol(fields: &mut Fields<'_>) -> ProtocolChoice {
+    let empty = ProtocolChoice { name: String::new(), parameters: Parameters::new() };
+    let Some(tree) = fields.need("protocol", texts::PROTOCOL_TABLE) else { return empty };
+    let mut fields = fields.reader().table("protocol", tree);
+    let name = fields.need_text("name", texts::PROTOCOL_NAME);
+    let parameters = parameters(&mut fields);
+    fields.finish();
+    ProtocolChoice { name, parameters }
+}
+
+fn partitioning(fields: &mut Fields<'_>, names: &Names) -> Option<Partitioning> {
+    let tree = fields.get("partitioning")?;
+    let mut fields = fields.reader().table("partitioning", tree);
+    let scheme = fields.need_text("scheme", texts::SCHEME_NAME);
+    let blocks = list(&mut fields, "blocks", limits::KEYS as usize, |fields| block(fields, names));
+    let parameters = parameters(&mut fields);
+    fields.finish();
+    Some(Partitioning { scheme, parameters, blocks })
+}
+
+fn bookmark(fields: &mut Fields<'_>) -> Bookmark {
+    let at: Option<Span> = fields.need_value("at_ms", texts::SINCE_START, span);
+    Bookmark { at: Time(at.unwrap_or_default().0), caption: fields.need_text("caption", texts::CAPTION) }
+}
+
+fn block(fields: &mut Fields<'_>, names: &Names) -> Block {
+    let first: u32 = fields.need_whole("first", texts::FIRST_KEY);
+    Block { first: first.wrapping_sub(1), owners: owners(fields, names) }
+}
+
+fn owners(fields: &mut Fields<'_>, names: &Names) -> Vec<NodeId> {
+    let Some(tree) = fields.get("owners") else { return Vec::new() };
+    all_named(fields.reader(), &fields.path("owners"), tree, names, Endpoint::node)
+}
+
+/// All fields that are left: a number whose name ends in `_ms` is a time.
+fn parameters(fields: &mut Fields<'_>) -> Parameters {
+    let mut parameters = Parameters::new();
+    for (name, tree) in fields.rest() {
+        let (id, value) = match (&tree.value, name.strip_suffix("_ms")) {
+            (value, Some(id)) => (id, span(value).map(ParameterValue::Time)),
+            (Value::Text(text), None) => {
+                let time = units::read_span(text).map(ParameterValue::Time);
+                (name, time.or_else(|| Some(ParameterValue::Choice(text.clone()))))
+            }
+            (value, None) => (name, whole(value).map(ParameterValue::Count)),
+        };
+        match value {
+            Some(value) => {
+                if parameters.insert(id.to_owned(), value).is_some() {
+                    fields.reader().add(tree.line, &fields.path(name), texts::given_under_both(id));
+                }
+            }
+            None => fields.wrong(tree, name, texts::A_PARAMETER),
+        }
+    }
+    parameters
+}
+
+fn network(fields: &mut Fields<'_>) -> LinkQuality {
+    let default = LinkQuality::default();
+    let Some(tree) = fields.get("network") else { return default };
+    let mut fields = fields.reader().table("network", tree);
+    let quality = overrides(&mut fields).over(&default);
+    fields.finish();
+    quality
+}
+
+/// The given parts of a link's quality.
+fn overrides(fields: &mut Fields<'_>) -> Overrides {
+    let mut given = Overrides::default();
+    given.settings(&mut Reading::of(fields));
+    given
+}
+
+/// Puts what a table says into the settings.
+struct Reading<'f, 'a> {
+    fields: &'f mut Fields<'a>,
+    /// The table's name; empty for the thing's own table, where missing settings stay as they are.
+    table: &'static str,
+}
+
+impl<'f, 'a> Reading<'f, 'a> {
+    fn of(fields: &'f mut Fields<'a>) -> Self {
+        Self { fields, table: "" }
+    }
+}
+
+impl Visitor for Reading<'_, '_> {
+    fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
+        let (name, expected) = (setting.name_in(self.table), setting.expected(place.is_whole()));
+        self.fields.expects(name, &expected, setting.needed);
+        let tree = if setting.needed { self.fields.need(name, &expected) } else { self.fields.get(name) };
+        let read = if setting.unit == "ms" { ms } else { number };
+        match tree.map(|tree| (tree, read(&tree.value))) {
+            Some((_, Some(number)))
+                if setting.allows(number) && !(place.is_whole() && number.fract() != 0.0) =>
+            {
+                place.put(number);
+            }
+            Some((tree, _)) => self.fields.wrong(tree, name, &expected),
+            None if self.table.is_empty() => {}
+            None => place.put(setting.least),
+        }
+        false
+    }
+
+    fn truth(&mut self, setting: &Setting, _: [&'static str; 2], place: &mut bool) {
+        *place = self.fields.truth(setting.name_in(self.table)).unwrap_or(*place);
+    }
+
+    fn choice(&mut self, _: &Setting, of: Choices<'_>, chosen: &mut usize) -> bool {
+        let ids = || of.iter().map(|(id, _)| *id);
+        let kind = self.fields.need_text("kind", &one_of(ids()));
+        let found = ids().position(|id| id == kind).or_else(|| unknown(self.fields, "kind", ids()));
+        *chosen = found.unwrap_or(*chosen);
+        found.is_some()
+    }
+
+    fn table(&mut self, name: &'static str, _: bool, inner: Inner<'_>) -> bool {
+        let Some(tree) = self.fields.get(name) else { return false };
+        let mut fields = self.fields.reader().table(&self.fields.path(name), tree);
+        inner(&mut Reading { fields: &mut fields, table: name });
+        fields.finish();
+        true
+    }
+}
+
+/// Reports an unknown word. The other fields can't be judged then.
+fn unknown<'a, T>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    of: impl IntoIterator<Item = &'a str>,
+) -> Option<T> {
+    if let Some(tree) = fields.get(name)
+        && let Value::Text(word) = &tree.value
+    {
+        let names: Vec<&str> = of.into_iter().collect();
+        let near = did_you_mean(word, names.iter().copied());
+        if near.is_empty() {
+            fields.wrong(tree, name, &one_of(names));
+        } else {
+            fields.reader().add(
+                tree.line,
+                &fields.path(name),
+                texts::no_such(format_args!("{word:?}"), near),
+            );
+        }
+    }
+    fields.rest();
+    None
+}
+
+fn site(fields: &mut Fields<'_>) -> Site {
+    let name = fields.need_text("name", texts::NAME_OF_A_SITE);
+    let mut site = Site { name, place: Coordinates::default(), replicas: 0 };
+    settings::site(&mut site, &mut Reading::of(fields));
+    site
+}
+
+fn coordinates(fields: &mut Fields<'_>) -> Coordinates {
+    let mut place = Coordinates::default();
+    settings::coordinates(&mut place, &mut Reading::of(fields));
+    place
+}
+
+/// Where a node or client is. If there are sites, everybody is at one of them.
+fn own_site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
+    fields.expects("site", texts::A_SITE, false);
+    match fields.get("site") {
+        Some(tree) => named_site(fields, tree, names),
+        None if names.sites.is_empty() => None,
+        None => {
+            let known = one_of(names.sites.iter().map(String::as_str));
+            fields.missing("site", texts::everybody_has_a_site(known));
+            None
+        }
+    }
+}
+
+/// Reports an unknown name.
+fn named_site(fields: &Fields<'_>, tree: &Tree, names: &Names) -> Option<SiteId> {
+    let (reader, path) = (fields.reader(), fields.path("site"));
+    if names.sites.is_empty() {
+        reader.add(tree.line, &path, texts::NO_SITES.to_owned());
+        return None;
+    }
+    let name = reader.text(&path, tree)?;
+    let found = names.find_site(&name);
+    if found.is_none() {
+        let expected = texts::name_of(texts::SITE, one_of(names.sites.iter().map(String::as_str)));
+        reader.add(tree.line, &path, texts::expected(expected, format_args!("{name:?}")));
+    }
+    found
+}
+
+fn node(fields: &mut Fields<'_>, names: &Names) -> Node {
+    let name = fields.need_text("name", texts::NAME_OF_A_NODE);
+    let site = own_site(fields, names);
+    let mut node = Node::new(name, position(fields));
+    settings::node(&mut node, &mut Reading::of(fields));
+    if let Some(site) = site {
+        if let Some(tree) = fields.get("region") {
+            fields.reader().add(tree.line, &fields.path("region"), texts::SITE_IS_REGION.to_owned());
+        }
+        node.region = site.0;
+    }
+    node
+}
+
+fn position(fields: &mut Fields<'_>) -> Position {
+    let mut position = Position::default();
+    settings::position(&mut position, &mut Reading::of(fields));
+    position
+}
+
+fn link(fields: &mut Fields<'_>, names: &Names) -> Link {
+    Link { between: between(fields, names), quality: overrides(fields) }
+}
+
+/// If something is wrong, any two ends will do.
+fn between(fields: &mut Fields<'_>, names: &Names) -> [Endpoint; 2] {
+    let (what, nobody) = (texts::TWO_NAMES, [NodeId(0).into(), NodeId(1).into()]);
+    let Some(tree) = fields.need("between", what) else { return nobody };
+    if !matches!(&tree.value, Value::List(items) if items.len() == 2) {
+        fields.wrong(tree, "between", what);
+        return nobody;
+    }
+    let ends = all_named(fields.reader(), &fields.path("between"), tree, names, Some);
+    <[Endpoint; 2]>::try_from(ends).unwrap_or(nobody)
+}
+
+fn client(fields: &mut Fields<'_>, names: &Names) -> Client {
+    let name = fields.need_text("name", texts::NAME_OF_A_CLIENT);
+    let site = own_site(fields, names);
+    let mut client = Client::new(name, position(fields));
+    client.region = site.map_or(0, |site| site.0);
+    client.home = match fields.get("home") {
+        None => Home::Nearest,
+        Some(tree) => match &tree.value {
+            Value::Text(word) if word == "nearest" => Home::Nearest,
+            Value::Text(word) if word == "round-robin" => Home::RoundRobin,
+            _ => {
+                let node = named(fields.reader(), &fields.path("home"), tree, names, Endpoint::node);
+                node.map_or(Home::Nearest, Home::Node)
+            }
+        },
+    };
+    settings::client(&mut client, &mut Reading::of(fields));
+    if let (Some(tree), Some(_)) = (fields.get("keys"), fields.get("zipf")) {
+        fields.wrong(tree, "keys", texts::ZIPF_OR_KEYS);
+    }
+    client
+}

@@ -1,0 +1,285 @@
+//! Reads the steps of the script.
+
+use netsplit_sim::action::{Action, Lie, Reshape};
+use netsplit_sim::history::{Call, Many};
+use netsplit_sim::ids::{Endpoint, Key, MessageId, SiteId, Value};
+use netsplit_sim::setup::Pace;
+use netsplit_sim::sites::Together;
+
+use super::{
+    Reading, all_named, between, coordinates, named, named_site, need_named, overrides, owners, parameters,
+    position, unknown,
+};
+use crate::format::fields::{Fields, ms};
+use crate::format::tree::Value as Written;
+use crate::model::limits;
+use crate::model::names::Names;
+use crate::model::settings;
+use crate::model::{Step, StepAction};
+use crate::problem::one_of;
+use crate::texts::problems as texts;
+
+/// The names of all actions, with spaces between them.
+pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoin lose bring-back crash crash-unsynced wipe \
+    restart pause resume slow clock lie drop-message duplicate-message hold-message release-message command move set-link \
+    set-network read write cas add insert remove scan query-all pair join leave remove-node split merge \
+    shift assign set-pace configure";
+
+/// What people mean by a word that other tools have for an action.
+fn other_word(word: &str) -> Option<&'static str> {
+    Some(match word {
+        "netsplit" => "partition",
+        "disconnect" | "block" => "cut",
+        "cut-off" => "isolate",
+        "connect" | "reconnect" | "repair" => "heal",
+        "kill" | "stop" | "fail" => "crash",
+        "start" | "recover" => "restart",
+        "freeze" => "pause",
+        "continue" => "resume",
+        "delay" => "set-link",
+        "drop" => "drop-message",
+        "promote" | "force" => "command",
+        "get" => "read",
+        "put" => "write",
+        "increment" => "add",
+        _ => return None,
+    })
+}
+
+pub(super) fn step(fields: &mut Fields<'_>, names: &Names) -> Step {
+    let at = fields.need_time("at_ms");
+    let action = fields.need_text("action", &one_of(ACTIONS.split(' ')));
+    let action = known_action(fields, &action, names);
+    Step { at, action: action.unwrap_or(StepAction::Do(Action::HealAll)) }
+}
+
+/// An action without a time. Problems go to the table's reader.
+pub fn step_action(mut fields: Fields<'_>, names: &Names) -> Option<StepAction> {
+    let action = fields.need_text("action", &one_of(ACTIONS.split(' ')));
+    let action = known_action(&mut fields, &action, names);
+    fields.finish();
+    action
+}
+
+/// `None` if there is no such action or a field is wrong; both are reported.
+fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<StepAction> {
+    let node = |fields: &mut Fields<'_>| need_named(fields, "node", names, texts::A_NODE, Endpoint::node);
+    let client =
+        |fields: &mut Fields<'_>| need_named(fields, "client", names, texts::A_CLIENT, Endpoint::client);
+    let endpoint = |fields: &mut Fields<'_>, name| need_named(fields, name, names, texts::AN_ENDPOINT, Some);
+    // People count keys from 1. Key 0 becomes one that no scenario has, and is refused.
+    let key = |fields: &mut Fields<'_>| {
+        let key = fields.whole::<u32>("key", 1..=limits::KEYS.into());
+        Key(key.map_or(0, |key| key.wrapping_sub(1)))
+    };
+    let need_key =
+        |fields: &mut Fields<'_>, name| Key(fields.need_whole::<u32>(name, texts::A_KEY).wrapping_sub(1));
+    let any = 1..=limits::VALUE as i64;
+    let value = |fields: &mut Fields<'_>, name| fields.whole(name, any.clone()).map_or(Value::FRESH, Value);
+    let message = |fields: &mut Fields<'_>| MessageId(fields.need_whole("message", texts::A_MESSAGE));
+    // Every field is read, also after a wrong one, so that all problems are reported.
+    let of_client = |fields: &mut Fields<'_>, call: &dyn Fn(&mut Fields<'_>) -> Call| {
+        let (client, call) = (client(fields), call(fields));
+        client.map(|client| Action::Operate(client, call))
+    };
+    let asks = |fields: &mut Fields<'_>, many: &dyn Fn(&mut Fields<'_>) -> Many| {
+        let (client, many) = (client(fields), many(fields));
+        client.map(|client| Action::Ask(client, many))
+    };
+    let two = |fields: &mut Fields<'_>, make: fn(Endpoint, Endpoint) -> Action| {
+        let [a, b] = between(fields, names);
+        Some(make(a, b))
+    };
+    let done = match action {
+        "cut" => two(fields, Action::Cut),
+        "cut-one-way" => {
+            let (from, to) = (endpoint(fields, "from"), endpoint(fields, "to"));
+            from.zip(to).map(|(from, to)| Action::CutOneWay(from, to))
+        }
+        "heal" => two(fields, Action::Heal),
+        "heal-all" => Some(Action::HealAll),
+        "partition" => Some(Action::Partition(groups(fields, names))),
+        "isolate" => match somewhere(fields, names) {
+            Place::Site(site) => Some(Action::Site(site, Together::CutOff)),
+            Place::Endpoint(endpoint) => endpoint.map(Action::Isolate),
+        },
+        "rejoin" => site(fields, names).map(|site| Action::Site(site, Together::Rejoin)),
+        "lose" => site(fields, names).map(|site| Action::Site(site, Together::Lose)),
+        "bring-back" => site(fields, names).map(|site| Action::Site(site, Together::BringBack)),
+        "crash" => node(fields).map(Action::Crash),
+        "crash-unsynced" => node(fields).map(Action::CrashUnsynced),
+        "wipe" => node(fields).map(Action::Wipe),
+        "restart" => node(fields).map(Action::Restart),
+        "pause" => node(fields).map(Action::Pause),
+        "resume" => node(fields).map(Action::Resume),
+        "slow" => {
+            let node = node(fields);
+            let times = fields.need_whole("times", texts::SLOWNESS);
+            node.map(|node| Action::Slow(node, times))
+        }
+        "clock" => {
+            let node = node(fields);
+            let ahead_ns =
+                libm::round(fields.value("ahead_ms", texts::MILLISECONDS, ms).unwrap_or_default() * 1e6)
+                    as i64;
+            let most = i64::from(limits::DRIFT_PPM);
+            let drift_ppm = fields.whole("drift_ppm", -most..=most).unwrap_or_default();
+            node.map(|node| Action::SetClock(node, ahead_ns, drift_ppm))
+        }
+        "lie" => {
+            let (node, how) = (node(fields), lie(fields)?);
+            node.map(|node| Action::Lie(node, how))
+        }
+        "drop-message" => Some(Action::DropMessage(message(fields))),
+        "duplicate-message" => Some(Action::DuplicateMessage(message(fields))),
+        "hold-message" => Some(Action::HoldMessage(message(fields))),
+        "release-message" => Some(Action::ReleaseMessage(message(fields))),
+        "command" => {
+            let (node, command) = (node(fields), fields.need_text("command", texts::COMMAND_NAME));
+            let target = match fields.get("target") {
+                None => None,
+                Some(tree) => {
+                    Some(named(fields.reader(), &fields.path("target"), tree, names, Endpoint::node)?)
+                }
+            };
+            return Some(StepAction::Command { node: node?, command, target });
+        }
+        "move" => match somewhere(fields, names) {
+            Place::Site(site) => Some(Action::Site(site, Together::Move(coordinates(fields)))),
+            Place::Endpoint(endpoint) => {
+                let position = position(fields);
+                endpoint.map(|endpoint| Action::Move(endpoint, position))
+            }
+        },
+        "set-link" => {
+            return Some(StepAction::SetLink { between: between(fields, names), quality: overrides(fields) });
+        }
+        "set-network" => return Some(StepAction::SetNetwork { quality: overrides(fields) }),
+        "read" => of_client(fields, &|fields| Call::Read { key: key(fields) }),
+        "write" => {
+            of_client(fields, &|fields| Call::Write { key: key(fields), value: value(fields, "value") })
+        }
+        "cas" => of_client(fields, &|fields| Call::Cas {
+            key: key(fields),
+            from: fields.whole("from", any.clone()).map(Value),
+            to: value(fields, "to"),
+        }),
+        "add" => of_client(fields, &|fields| Call::Add {
+            key: key(fields),
+            amount: fields.need_whole("amount", texts::AMOUNT),
+        }),
+        "insert" => {
+            of_client(fields, &|fields| Call::Insert { key: key(fields), value: value(fields, "value") })
+        }
+        "remove" => of_client(fields, &|fields| Call::Remove {
+            key: key(fields),
+            value: Value(fields.need_whole("value", texts::ELEMENT)),
+        }),
+        "scan" => asks(fields, &|fields| Many::Scan {
+            from: key(fields),
+            count: fields.need_whole("count", texts::KEY_COUNT),
+        }),
+        "query-all" => asks(fields, &|_| Many::All),
+        "pair" => asks(fields, &|fields| Many::Pair {
+            first: need_key(fields, "first"),
+            second: need_key(fields, "second"),
+        }),
+        "join" => node(fields).map(|node| Action::Reshape(Reshape::Join(node))),
+        "leave" => node(fields).map(|node| Action::Reshape(Reshape::Leave(node))),
+        "remove-node" => node(fields).map(|node| Action::Reshape(Reshape::Remove(node))),
+        "split" => Some(Action::Reshape(Reshape::Split(need_key(fields, "key")))),
+        "merge" => Some(Action::Reshape(Reshape::Merge(need_key(fields, "key")))),
+        "shift" => Some(Action::Reshape(Reshape::Shift(need_key(fields, "from"), need_key(fields, "to")))),
+        "assign" => Some(Action::Reshape(Reshape::Assign(need_key(fields, "key"), owners(fields, names)))),
+        "set-pace" => {
+            let (client, mut pace) = (client(fields), Pace::Silent);
+            fields.need("pace", texts::PACE_TABLE);
+            settings::pace(&mut pace, true, &mut Reading::of(fields));
+            client.map(|client| Action::SetPace(client, pace))
+        }
+        "configure" => return configure(fields, names),
+        word => match other_word(word) {
+            Some(meant) => {
+                let (path, line) = (fields.path("action"), fields.get("action").and_then(|tree| tree.line));
+                let meant = texts::did_you_mean(format_args!("{meant:?}"));
+                fields.reader().add(line, &path, texts::no_such(format_args!("{word:?}"), meant));
+                fields.rest();
+                None
+            }
+            None => return unknown(fields, "action", ACTIONS.split(' ')),
+        },
+    };
+    done.map(StepAction::Do)
+}
+
+/// What a step may be about.
+enum Place {
+    Site(SiteId),
+    /// `None` if there is no such endpoint, which is reported.
+    Endpoint(Option<Endpoint>),
+}
+
+/// The field `site` of a step that takes a site, or a single node or client.
+fn somewhere(fields: &mut Fields<'_>, names: &Names) -> Place {
+    let Some(tree) = fields.need("site", texts::ANY_PLACE) else { return Place::Endpoint(None) };
+    let name = if let Written::Text(name) = &tree.value { name } else { "" };
+    match (names.find_site(name), names.find(name)) {
+        (Some(site), _) => Place::Site(site),
+        (None, None) if !names.sites.is_empty() && !name.is_empty() => {
+            let known = names.sites.iter().chain(&names.nodes).chain(&names.clients);
+            let expected = texts::name_of(texts::SITE_NODE_OR_CLIENT, one_of(known.map(String::as_str)));
+            let message = texts::expected(expected, format_args!("{name:?}"));
+            fields.reader().add(tree.line, &fields.path("site"), message);
+            Place::Endpoint(None)
+        }
+        _ => Place::Endpoint(named(fields.reader(), &fields.path("site"), tree, names, Some)),
+    }
+}
+
+/// The field `site` of a step that takes only a site.
+fn site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
+    let tree = fields.need("site", texts::A_SITE)?;
+    named_site(fields, tree, names)
+}
+
+/// No lie at all.
+pub(crate) const HONEST: &str = "honest";
+
+fn lie(fields: &mut Fields<'_>) -> Option<Option<Lie>> {
+    let ways = Lie::ALL.map(Lie::id);
+    let ways = || ways.into_iter().chain([HONEST]);
+    let how = fields.need_text("how", &one_of(ways()));
+    match Lie::ALL.into_iter().find(|lie| lie.id() == how) {
+        Some(lie) => Some(Some(lie)),
+        None if how == HONEST => Some(None),
+        None => unknown(fields, "how", ways()),
+    }
+}
+
+fn groups(fields: &mut Fields<'_>, names: &Names) -> Vec<Vec<Endpoint>> {
+    let Some(tree) = fields.need("groups", texts::LISTS_OF_NAMES) else { return Vec::new() };
+    let (reader, path) = (fields.reader(), fields.path("groups"));
+    let groups = reader.list(&path, tree, limits::ENDPOINTS);
+    groups.into_iter().map(|(_, tree)| all_named(reader, &path, tree, names, Some)).collect()
+}
+
+fn configure(fields: &mut Fields<'_>, names: &Names) -> Option<StepAction> {
+    let node = match fields.get("node") {
+        None => None,
+        Some(tree) => Some(named(fields.reader(), &fields.path("node"), tree, names, Endpoint::node)?),
+    };
+    let given = |fields: &mut Fields<'_>, name, tree| {
+        let path = fields.path(name);
+        let mut fields = fields.reader().table(&path, tree);
+        let parameters = parameters(&mut fields);
+        fields.finish();
+        parameters
+    };
+    let partitioning = fields.get("partitioning").map(|tree| given(fields, "partitioning", tree));
+    let own = match &partitioning {
+        Some(_) => fields.get("parameters"),
+        None => fields.need("parameters", texts::PARAMETER_TABLE),
+    };
+    let parameters = own.map(|tree| given(fields, "parameters", tree)).unwrap_or_default();
+    Some(StepAction::Configure { node, parameters, partitioning: partitioning.unwrap_or_default() })
+}

@@ -1,0 +1,150 @@
+//! The scenario as TOML, for people.
+//!
+//! ```toml
+//! version = 1
+//! revision = 2          # which bug fixes apply; all of them by default
+//! title = "One backup far away"
+//! seed = 7
+//!
+//! [protocol]
+//! name = "primary-backup"
+//! acks = 1              # a count
+//! reads = "any"         # a choice
+//! resend_ms = 50        # a time
+//!
+//! [network]
+//! jitter = { kind = "exponential", mean_ms = 2.0 }
+//!
+//! [[nodes]]
+//! name = "n1"
+//! x_km = 0
+//! y_km = 0
+//!
+//! [[clients]]
+//! name = "c1"
+//! home = "n1"           # or "nearest", the default, or "round-robin"
+//! pace = { kind = "closed", think_ms = 20 }
+//! mix = { read = 9, write = 1 }
+//!
+//! [[script]]
+//! at_ms = 1000.5        # milliseconds, to the nanosecond
+//! action = "crash"
+//! node = "n1"
+//! ```
+//!
+//! The actions of a script, with their fields:
+//!
+//! | action | fields |
+//! |---|---|
+//! | `cut`, `heal` | `between` |
+//! | `cut-one-way` | `from`, `to` |
+//! | `heal-all` | |
+//! | `partition` | `groups`, a list of lists of names |
+//! | `isolate` | `site`: a node, a client or a whole site |
+//! | `rejoin`, `lose`, `bring-back` | `site` |
+//! | `crash`, `crash-unsynced`, `wipe`, `restart`, `pause`, `resume` | `node` |
+//! | `slow` | `node`, `times`: 1 is its normal speed |
+//! | `clock` | `node`, `ahead_ms` and `drift_ppm`: by default 0 |
+//! | `lie` | `node`, `how`: `wrong-values`, `two-faced`, `empty-promises` or `honest` |
+//! | `drop-message`, `duplicate-message`, `hold-message`, `release-message` | `message`: 17 for `m17` of the transcript |
+//! | `command` | `node`, `command`, and `target` for one that is about another node |
+//! | `move` | `site`, `x_km`, `y_km`; for a whole site `latitude` and `longitude` |
+//! | `set-link` | `between`, and what changes of a link's quality |
+//! | `set-network` | what changes of every link's quality |
+//! | `read` | `client`, `key` |
+//! | `write`, `insert` | `client`, `key`, `value`: by default one of its own |
+//! | `cas` | `client`, `key`, `from`, `to` |
+//! | `add` | `client`, `key`, `amount` |
+//! | `remove` | `client`, `key`, `value` |
+//! | `set-pace` | `client`, `pace` |
+//! | `configure` | `parameters`, and `node` for one only; or `partitioning`: parameters of the sharding |
+//! | `scan` | `client`, `key`, `count` |
+//! | `query-all` | `client` |
+//! | `pair` | `client`, `first`, `second`: two keys |
+//! | `join`, `leave`, `remove-node` | `node` |
+//! | `split`, `merge` | `key` |
+//! | `shift` | `from`, `to`: keys |
+//! | `assign` | `key`, `owners`, a list of names |
+//!
+//! Those from `scan` on need sharded data, and so do `spare = true` of a node, the weights `scan`,
+//! `query_all` and `pair` of a client's mix, and `partitioning` of `configure`. For operations on several keys,
+//! `two-phase-commit` will do as well.
+//!
+//! ```toml
+//! [partitioning]
+//! scheme = "range"
+//! replicas = 2          # and other parameters, of all schemes and of this one
+//!
+//! [[partitioning.blocks]]
+//! first = 1             # a key; the block ends where the next one begins
+//! owners = ["n1", "n2"] # left out: the scheme chooses
+//! ```
+//!
+//! Keys are picked at random, or by `zipf = 1`, or by `keys` with the `kind` `sequential`, `tenants` (with `tenants` and
+//! `exponent`) or `growing` (with `tenants` and `doubling_ms`). A client's `pace` is `closed` with `think_ms`, `open` with
+//! `per_second`, `job` with `accesses` and `compute_ms`, or `silent`.
+//!
+//! For teaching, a list `locked` above all tables names what people who open the scenario can't touch on the page: `move`,
+//! `faults`, `workload`, `protocol` or `time`, as in `locked = ["move", "time"]`. It changes nothing about the run, and can
+//! be taken out of the file.
+//!
+//! In a run from the theatre, `seat` above all tables is the key that it is about. The page then draws shops, people and seats.
+//!
+//! Nodes and clients can be at sites, `[[sites]]` with `name`, `latitude` and `longitude`. Then each of them has a `site`, and
+//! `x_km` and `y_km` count from its middle.
+//!
+//! A time may have its unit with it: `at = "1s"` or `timeout = "250ms"` in place of `at_ms = 1000` and `timeout_ms = 250`.
+//! What is written is always in milliseconds with up to six decimals, which a 64-bit float holds exactly
+//! for any time that a scenario may name; so what is written reads back to the nanosecond.
+//!
+//! The page never calls [`parse`], so its module holds no parser of TOML: it only reads what [`crate::format::plain`] wrote.
+
+use crate::format::tree::{Tree, Value};
+use crate::model::Revision;
+use crate::model::limits;
+use crate::texts::problems as texts;
+use crate::{Built, Problem, Scenario};
+
+/// Reads a scenario from text and checks it.
+pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
+    if text.len() > limits::TEXT_BYTES {
+        let expected = texts::at_most_bytes(limits::TEXT_BYTES);
+        return Err(vec![Problem::whole(texts::expected(expected, text.len()))]);
+    }
+    let tree = crate::format::toml_tree::read(text)?;
+    if matches!(&tree.value, Value::Table(fields) if fields.is_empty()) {
+        let message = if text.contains('#') { texts::ONLY_COMMENTS } else { texts::EMPTY_FILE };
+        return Err(vec![Problem::whole(message)]);
+    }
+    read(&tree).map(|(scenario, _)| scenario)
+}
+
+/// Reads a scenario that a program stored, as a link or a saved run. It has to replay as it did then, so without a
+/// `revision` it is from before there were any.
+pub(crate) fn read_stored(mut tree: Tree) -> Result<(Scenario, Built), Vec<Problem>> {
+    if let Value::Table(fields) = &mut tree.value
+        && fields.iter().all(|(name, _)| name != "revision")
+    {
+        fields.push(("revision".to_owned(), Value::Integer(Revision::FIRST.0.into()).into()));
+    }
+    read(&tree)
+}
+
+/// Reads a scenario from a tree and builds it, which checks it.
+fn read(tree: &Tree) -> Result<(Scenario, Built), Vec<Problem>> {
+    let scenario = crate::format::read::scenario(tree)?;
+    match crate::build(&scenario) {
+        Ok(built) => Ok((scenario, built)),
+        Err(mut problems) => {
+            for problem in &mut problems {
+                problem.line = tree.line_of(&problem.field);
+            }
+            Err(problems)
+        }
+    }
+}
+
+/// [`parse`] reads it back to the same scenario.
+pub fn write(scenario: &Scenario) -> String {
+    crate::format::plain::write(&crate::format::write::scenario(scenario))
+}

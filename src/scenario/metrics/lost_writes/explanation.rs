@@ -1,0 +1,109 @@
+//! Explains a lost write: which nodes had it, and why the last copy went.
+
+use netsplit_checkers::Witness;
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::ids::{EventId, NodeId, OpId};
+use netsplit_sim::ledger::How;
+use netsplit_sim::ordered::OrderedSet;
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
+
+use super::{Fates, Lost, Why};
+use crate::describe::units;
+use crate::model::names::Names;
+use crate::texts;
+
+impl Fates {
+    /// Records which nodes had applied the writes that were lost since the last call.
+    pub(super) fn find_holders(&mut self, machine: &Cluster) {
+        let lost: OrderedSet<OpId> = machine.losses()[self.taken.0..].iter().map(|loss| loss.op).collect();
+        let Some(first) = lost.iter().next() else { return };
+        let invoked = machine.history().operations[first.index()].invoked_event;
+        for event in machine.trace().since(invoked.index()) {
+            if let EventKind::Visible { node, op, .. } = event.kind
+                && lost.contains(&op)
+            {
+                self.holders.or_default(op).insert(node);
+            }
+        }
+    }
+
+    /// `None` if no write was lost.
+    pub(crate) fn witness(&self, machine: &Cluster, names: &Names) -> Option<Witness> {
+        let first = self.thrown_away.first()?;
+        let mut operations: Vec<OpId> = self.thrown_away.iter().map(|lost| lost.op).collect();
+        operations.put_in_order();
+        let more = self.thrown_away.iter().any(|lost| (lost.event, lost.node) != (first.event, first.node));
+        let all = units::count(self.acknowledged as u64, texts::ACKNOWLEDGED_WRITE);
+        let sentence = texts::writes_lost(
+            operations.len(),
+            if operations.len() == 1 { texts::was(all) } else { texts::were(all) },
+            self.who_had(&operations, names),
+            if more { texts::BEGAN_AT } else { texts::AT },
+            units::playhead(time_of(first.event, machine)),
+            first.because(machine, names),
+        );
+        let (event, at) = (Some(u64::from(first.event.0)), Some(first.certain));
+        Some(Witness { operations, nodes: vec![first.node], event, at, sentence })
+    }
+
+    /// A sentence with a space after it, or nothing if no holder is known.
+    fn who_had(&self, writes: &[OpId], names: &Names) -> String {
+        let each = || writes.iter().map(|op| self.holders.get(op).copied().unwrap_or_default());
+        if each().any(|holders| holders.count() == 0) {
+            return String::new();
+        }
+        let all = (0..names.nodes.len() as u16).map(NodeId);
+        let nodes: Vec<&str> =
+            all.filter(|node| each().any(|of| of.contains(*node))).map(|node| names.node(node)).collect();
+        let them = if writes.len() == 1 { texts::IT } else { texts::THEM };
+        let are_alike = each().all(|holders| holders.count() as usize == nodes.len());
+        let listed = match nodes[..] {
+            [only] => return texts::applied_only_on(only, them),
+            [ref most @ .., last] if nodes.len() <= NAMED => texts::and(most.join(", "), last),
+            _ => units::count(nodes.len() as u64, texts::HOLDER),
+        };
+        if are_alike { texts::applied_on(listed, them) } else { texts::each_applied_on_some(listed) }
+    }
+}
+
+/// More holders than this are counted, not named.
+const NAMED: usize = 5;
+
+pub(super) fn time_of(event: EventId, machine: &Cluster) -> Time {
+    machine.trace().get(event.index()).map_or(Time::ZERO, |event| event.at)
+}
+
+impl Lost {
+    pub(super) fn because(&self, machine: &Cluster, names: &Names) -> String {
+        let node = names.node(self.node);
+        match self.why {
+            Why::Gone(How::Replaced) => match self.resynced_from(machine) {
+                Some(source) => match self.wipe_of(source, machine) {
+                    Some(at) => texts::resynced_from_wiped(node, names.node(source), units::playhead(at)),
+                    None => texts::resynced(node, names.node(source)),
+                },
+                None => texts::discarded(node),
+            },
+            Why::Gone(How::Unsynced) => texts::crashed_before_disk(node),
+            Why::Gone(How::Wiped) => texts::disk_wiped(node),
+            Why::Gone(How::NeverKept) => texts::never_stored(node),
+            Why::Outdated => texts::older_with_newer_timestamp(node),
+        }
+    }
+
+    fn resynced_from(&self, machine: &Cluster) -> Option<NodeId> {
+        match machine.trace().get(self.event.index())?.kind {
+            EventKind::Delivered { from, .. } => from.node(),
+            _ => None,
+        }
+    }
+
+    /// When a node's disk was wiped between this write and its loss.
+    fn wipe_of(&self, node: NodeId, machine: &Cluster) -> Option<Time> {
+        let between = machine.history().operations[self.op.index()].invoked_event..self.event;
+        let (_, wipe) = machine.wipes().iter().find(|(wiped, at)| *wiped == node && between.contains(at))?;
+        Some(time_of(*wipe, machine))
+    }
+}

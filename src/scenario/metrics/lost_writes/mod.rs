@@ -1,0 +1,169 @@
+//! What became of the writes that clients were told are done.
+//!
+//! A write was **thrown away** if no copy is left from which it could come back ([`netsplit_sim::ledger`]), or if a
+//! copy kept an older value in its place that had the newer timestamp.
+//!
+//! A write was **overwritten unseen** if another one replaced it without having heard of it. That happens where the
+//! last writer wins, and two people are promised one seat.
+//!
+//! Both are known because the simulator sees every disk. What clients alone can tell is for the checkers.
+
+mod explanation;
+
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::history::{History, Operation, Outcome};
+use netsplit_sim::ids::{EventId, NodeId, OpId};
+use netsplit_sim::ledger::{How, Loss, Overwrite};
+use netsplit_sim::nodes::Nodes;
+use netsplit_sim::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+
+use crate::model::names::Names;
+use crate::texts;
+
+#[derive(Clone, Debug, Default)]
+pub struct Fates {
+    /// How many writes were acknowledged.
+    pub acknowledged: usize,
+    /// In the order in which they were lost.
+    pub thrown_away: Vec<Lost>,
+    /// Replaced by a write that had not heard of them.
+    pub overwritten: Vec<Overwrite>,
+    /// The length of the trace when `acknowledged` was counted.
+    counted_at: usize,
+    /// The nodes that had applied each lost write.
+    holders: OrderedMap<OpId, Nodes>,
+    /// What each write had heard of when it was acknowledged.
+    heard: OrderedMap<OpId, Vec<OpId>>,
+    /// Overwrites that can't be judged yet.
+    open: Vec<Overwrite>,
+    /// The writes in `thrown_away` and `overwritten`.
+    known: OrderedSet<OpId>,
+    /// How many losses and overwrites of the cluster were taken in.
+    taken: (usize, usize),
+}
+
+/// An acknowledged write that is gone for good.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lost {
+    pub op: OpId,
+    /// The node that gave it up.
+    pub node: NodeId,
+    pub event: EventId,
+    pub why: Why,
+    pub certain: Time,
+}
+
+/// Writes that went at one moment, for one reason.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Together {
+    pub at: Time,
+    pub why: String,
+    pub writes: Vec<OpId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Why {
+    Gone(How),
+    /// An older write has a newer timestamp, and stays.
+    Outdated,
+}
+
+impl Fates {
+    /// Takes in what is new. After a rewind start from an empty value.
+    pub fn follow(&mut self, machine: &Cluster) {
+        let history = machine.history();
+        // The lab calls this several times a frame, and only a new event can acknowledge a write.
+        if std::mem::replace(&mut self.counted_at, machine.trace().len()) != self.counted_at {
+            self.acknowledged =
+                history.operations.iter().filter(|operation| is_acknowledged(operation)).count();
+        }
+        for &Loss { op, node, event, how, certain } in &machine.losses()[self.taken.0..] {
+            self.overwritten.retain(|overwrite| overwrite.op != op);
+            self.known.insert(op);
+            self.thrown_away.push(Lost { op, node, event, why: Why::Gone(how), certain });
+        }
+        self.find_holders(machine);
+        for overwrite in &machine.overwrites()[self.taken.1..] {
+            if overwrite.heard {
+                self.heard.or_default(overwrite.by).push(overwrite.op);
+            } else {
+                self.open.push(*overwrite);
+            }
+        }
+        self.taken = (machine.losses().len(), machine.overwrites().len());
+        for overwrite in std::mem::take(&mut self.open) {
+            self.judge(overwrite, history);
+        }
+        self.thrown_away.put_in_order_by_key(|lost| (lost.event, lost.op));
+    }
+
+    fn judge(&mut self, overwrite: Overwrite, history: &History) {
+        let Overwrite { op, by, node, event, .. } = overwrite;
+        let operations = [op, by].map(|op| history.operations.get(op.index()));
+        let [Some(first), Some(second)] = operations else { return };
+        if first.returned.is_none() || second.returned.is_none() {
+            self.open.push(overwrite);
+            return;
+        }
+        if !is_acknowledged(first) || self.known.contains(&op) || self.has_heard(by, first, history) {
+            return;
+        }
+        self.known.insert(op);
+        if is_acknowledged(second) && second.returned_event < first.invoked_event {
+            let certain = first.returned.unwrap_or_default().max(second.returned.unwrap_or_default());
+            self.thrown_away.push(Lost { op, node, event, why: Why::Outdated, certain });
+        } else {
+            self.overwritten.push(overwrite);
+        }
+    }
+
+    /// Whether a write was confirmed by a node that had `op`, or by one that had a write that had heard of it.
+    fn has_heard(&self, by: OpId, op: &Operation, history: &History) -> bool {
+        let (mut next, mut seen) = (vec![by], OrderedSet::default());
+        while let Some(write) = next.pop() {
+            for &of in self.heard.get(&write).into_iter().flatten() {
+                if of == op.id {
+                    return true;
+                }
+                // No write has heard of a later one.
+                let may_have = history.operations[of.index()].returned_event > op.invoked_event;
+                if may_have && seen.insert(of) {
+                    next.push(of);
+                }
+            }
+        }
+        false
+    }
+
+    /// Thrown-away writes, grouped by moment and reason.
+    pub fn thrown_away_together(&self, machine: &Cluster, names: &Names) -> Vec<Together> {
+        let of = |lost: &Lost| (lost.event, lost.op, lost.because(machine, names));
+        together(machine, self.thrown_away.iter().map(of))
+    }
+
+    /// Writes that were overwritten unseen, grouped by moment and reason.
+    pub fn overwritten_together(&self, machine: &Cluster, names: &Names) -> Vec<Together> {
+        let of = |overwrite: &Overwrite| {
+            (overwrite.event, overwrite.op, texts::overwritten_unseen(names.node(overwrite.node)))
+        };
+        together(machine, self.overwritten.iter().map(of))
+    }
+}
+
+fn together(machine: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<Together> {
+    let mut all: Vec<Together> = Vec::new();
+    for (event, op, why) in writes {
+        let at = explanation::time_of(event, machine);
+        match all.last_mut() {
+            Some(last) if last.at == at && last.why == why => last.writes.push(op),
+            _ => all.push(Together { at, why, writes: vec![op] }),
+        }
+    }
+    all
+}
+
+fn is_acknowledged(operation: &Operation) -> bool {
+    matches!(operation.outcome, Outcome::Written | Outcome::Swapped)
+}

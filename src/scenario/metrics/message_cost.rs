@@ -1,0 +1,358 @@
+//! What a committed write costs in messages: measured, beside what the literature says.
+//!
+//! **The counting rule.** One client at n1 writes now and then, with nothing else going on and no faults. Under a protocol
+//! with transactions it writes two keys at once, the first of which n1 has. A message
+//! belongs to a write if the write caused it, directly or through other messages, as the trace says. What a timer
+//! sets off belongs to no write: heartbeats, gossip, and acknowledgements that wait to be sent together are
+//! **background**, counted per second.
+//!
+//! Papers differ in what they count, so each formula says whether it includes the client's messages.
+
+use netsplit_protocols::Entry;
+use netsplit_sim::action::Action;
+use netsplit_sim::history::{Call, CallKind, Many, Operation, Outcome, Query};
+use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
+use netsplit_sim::setup::{LinkQuality, Pace, Position};
+use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::{EventKind, Trace};
+
+use crate::metrics::attribution::{Owner, Owners};
+use crate::model::limits;
+use crate::model::{Client, Home, Node, ParameterValue, Scenario, Step, StepAction};
+use crate::texts::problems;
+use crate::{Problem, Session, texts};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Counted {
+    /// Messages between nodes.
+    Nodes,
+    /// Messages between nodes, and the client's request.
+    Request,
+    /// Messages between nodes, the client's request and its answer.
+    Client,
+}
+
+impl Counted {
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Nodes => texts::BETWEEN_NODES,
+            Self::Request => texts::WITH_REQUEST,
+            Self::Client => texts::WITH_ANSWER,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum Chosen {
+    Choice(&'static str),
+    /// May depend on the number of nodes.
+    Count(fn(u64) -> u64),
+}
+
+/// A protocol in one setting, and what the literature says that a write costs there.
+#[derive(Clone, Copy, Debug)]
+pub struct Setting {
+    pub protocol: &'static str,
+    pub title: &'static str,
+    /// Those that differ from the default.
+    pub parameters: &'static [(&'static str, Chosen)],
+    pub counted: Counted,
+    /// For n nodes, as text.
+    pub formula: &'static str,
+    /// For n nodes.
+    pub expected: fn(u64) -> u64,
+    /// The paper or book that says so.
+    pub source: &'static str,
+}
+
+/// Every setting whose cost is known, in the order of the table.
+pub const SETTINGS: &[Setting] = &[
+    Setting {
+        protocol: "single",
+        title: texts::ONE_COPY,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "0",
+        expected: |_| 0,
+        source: texts::NOBODY_TO_TELL,
+    },
+    Setting {
+        protocol: "primary-backup",
+        title: texts::ASYNCHRONOUS,
+        parameters: &[("acks", Chosen::Count(|_| 0))],
+        counted: Counted::Request,
+        formula: "n",
+        expected: |n| n,
+        source: texts::BOOK,
+    },
+    Setting {
+        protocol: "primary-backup",
+        title: texts::SYNCHRONOUS,
+        parameters: &[("acks", Chosen::Count(|n| n - 1))],
+        counted: Counted::Client,
+        formula: "2n",
+        expected: |n| 2 * n,
+        source: texts::BOOK,
+    },
+    Setting {
+        protocol: "quorum",
+        title: texts::ALL_ASKED,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "2(n-1)",
+        expected: |n| 2 * (n - 1),
+        source: texts::DYNAMO,
+    },
+    Setting {
+        protocol: "quorum",
+        title: texts::MAJORITY_ASKED,
+        parameters: &[("ask", Chosen::Choice("minimum")), ("w", Chosen::Count(|n| n / 2 + 1))],
+        counted: Counted::Nodes,
+        formula: "2(w-1)",
+        expected: |n| 2 * (n / 2),
+        source: texts::GIFFORD,
+    },
+    Setting {
+        protocol: "abd",
+        title: texts::SEVERAL_WRITERS,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "4(n-1)",
+        expected: |n| 4 * (n - 1),
+        source: texts::LYNCH,
+    },
+    Setting {
+        protocol: "raft",
+        title: texts::STEADY_LEADER,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "2(n-1)",
+        expected: |n| 2 * (n - 1),
+        source: texts::RAFT,
+    },
+    Setting {
+        protocol: "gossip",
+        title: texts::ANTI_ENTROPY,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "0",
+        expected: |_| 0,
+        source: texts::DEMERS,
+    },
+    Setting {
+        protocol: "two-phase-commit",
+        title: texts::ONE_OTHER_NODE,
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "4",
+        expected: |_| 4,
+        source: texts::R_STAR,
+    },
+];
+
+/// What a write costs on average.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Cost {
+    /// How many writes were committed.
+    pub writes: usize,
+    /// Messages between nodes that a write causes.
+    pub between_nodes: f64,
+    pub requests: f64,
+    pub answers: f64,
+    /// Messages between nodes that no write causes.
+    pub background_per_s: f64,
+}
+
+impl Cost {
+    /// The messages that a formula counts, for each write.
+    pub fn counted(&self, counted: Counted) -> f64 {
+        match counted {
+            Counted::Nodes => self.between_nodes,
+            Counted::Request => self.between_nodes + self.requests,
+            Counted::Client => self.between_nodes + self.requests + self.answers,
+        }
+    }
+}
+
+/// When the first write of the warm-up comes: a leader has been found by then.
+const WARM_UP: Time = Time(3_000_000_000);
+/// When the first write that counts comes.
+const BEGIN: Time = Time(6_000_000_000);
+/// From one write to the next.
+const GAP: Span = Span::from_ms(500);
+const WRITES: u64 = 20;
+
+/// Measures what a write costs under a protocol with these parameters, and the rest by default.
+pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Result<Cost, Problem> {
+    if nodes == 0 || usize::from(nodes) > limits::NODES {
+        let expected = problems::whole_between(1, limits::NODES);
+        return Err(Problem::at("nodes", problems::expected(expected, nodes)));
+    }
+    let scenario = scenario(entry, nodes, parameters);
+    let first = |problems: Vec<Problem>| {
+        problems.into_iter().next().unwrap_or_else(|| Problem::whole(problems::CANT_RUN))
+    };
+    let mut session = Session::new(scenario).map_err(first)?;
+    let end = BEGIN + GAP * WRITES;
+    session.seek(end, u64::MAX);
+    let history = session.machine().history();
+    // The first part of a query speaks for all.
+    let speaks = |operation: &Operation| {
+        let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
+        query.is_none_or(|query| query.first == operation.id)
+    };
+    let counts = |op: OpId| {
+        let operation = history.operations.get(op.index()).filter(|operation| speaks(operation));
+        operation.is_some_and(|operation| operation.invoked >= BEGIN && operation.outcome == Outcome::Written)
+    };
+    let writes = history.operations.iter().filter(|operation| counts(operation.id)).count();
+    let sent = sent(session.machine().trace(), &history.queries);
+    let of_writes = |what: What| {
+        let those = sent.iter().filter(|sent| sent.what == what && sent.owner.is_some_and(counts));
+        those.count() as f64 / writes.max(1) as f64
+    };
+    let alone = |sent: &&Sent| sent.what == What::BetweenNodes && sent.owner.is_none() && sent.at >= BEGIN;
+    Ok(Cost {
+        writes,
+        between_nodes: of_writes(What::BetweenNodes),
+        requests: of_writes(What::Request),
+        answers: of_writes(What::Answer),
+        background_per_s: sent.iter().filter(alone).count() as f64 / (end.since(BEGIN).as_ms() / 1e3),
+    })
+}
+
+/// `None` if the protocol is not registered.
+pub fn measure_setting(setting: &Setting, nodes: u16) -> Option<Result<Cost, Problem>> {
+    netsplit_protocols::find(setting.protocol).map(|entry| measure(entry, nodes, setting.parameters))
+}
+
+fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Scenario {
+    let about = (entry.about)();
+    let mut scenario = Scenario::empty(about.id);
+    scenario.network = LinkQuality::default();
+    for (id, chosen) in parameters {
+        let value = match chosen {
+            Chosen::Choice(id) => ParameterValue::Choice((*id).to_owned()),
+            Chosen::Count(count) => ParameterValue::Count(count(u64::from(nodes))),
+        };
+        scenario.protocol.parameters.insert((*id).to_owned(), value);
+    }
+    for n in 0..nodes {
+        // A polygon with whole kilometres; how far they are from each other does not matter here.
+        let position = Position { x_km: i32::from(n % 8) * 20, y_km: i32::from(n / 8) * 20 };
+        scenario.nodes.push(Node::new(format!("n{}", n + 1), position));
+    }
+    scenario.clients.push(Client {
+        home: Home::Node(NodeId(0)),
+        pace: Pace::Silent,
+        ..Client::new("c1", Position::default())
+    });
+    let defaults: Vec<u64> = about.parameters.iter().map(|p| p.range.default_value(nodes)).collect();
+    let calls = (entry.calls)(&defaults);
+    let (key, value) = (Key(0), Value::FRESH);
+    let write = if calls.contains(&CallKind::Write) {
+        Call::Write { key, value }
+    } else if calls.contains(&CallKind::Insert) {
+        Call::Insert { key, value }
+    } else {
+        Call::Add { key, amount: 1 }
+    };
+    let action = if about.transactions {
+        scenario.keys = 2;
+        Action::Ask(ClientId(0), Many::Pair { first: key, second: Key(1) })
+    } else {
+        Action::Operate(ClientId(0), write)
+    };
+    let action = StepAction::Do(action);
+    let writes = BEGIN.since(WARM_UP).0 / GAP.0 + WRITES;
+    scenario.script = (0..writes).map(|n| Step { at: WARM_UP + GAP * n, action: action.clone() }).collect();
+    scenario
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum What {
+    BetweenNodes,
+    Request,
+    Answer,
+}
+
+/// A sent message, and the operation that caused it.
+struct Sent {
+    at: Time,
+    what: What,
+    owner: Option<OpId>,
+}
+
+fn sent(trace: &Trace, queries: &[Query]) -> Vec<Sent> {
+    let mut owners = Owners::default();
+    let mut list = Vec::new();
+    for (id, event) in trace.numbered(0) {
+        let owner = match owners.follow(id, event) {
+            Some(Owner::Operation(op)) => Some(op),
+            Some(Owner::Query(query)) => queries.get(query.0 as usize).map(|query| query.first),
+            None => None,
+        };
+        if let EventKind::Sent { from, to, .. } = event.kind {
+            let what = match (from.node(), to.node()) {
+                (Some(_), Some(_)) => What::BetweenNodes,
+                (None, _) => What::Request,
+                (_, None) => What::Answer,
+            };
+            list.push(Sent { at: event.at, what, owner });
+        }
+    }
+    list
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use netsplit_sim::ids::EventId;
+    use netsplit_sim::trace::Event;
+
+    #[test]
+    fn every_protocol_costs_what_the_literature_says() {
+        let mut measured = 0;
+        for setting in SETTINGS {
+            for nodes in [3, 5, 8] {
+                let Some(cost) = measure_setting(setting, nodes) else { continue };
+                let cost = cost.expect("a valid setting");
+                let name = format!("{}, {}, {nodes} nodes: {cost:?}", setting.protocol, setting.title);
+                assert_eq!(cost.writes as u64, WRITES, "{name}");
+                let expected = (setting.expected)(u64::from(nodes)) as f64;
+                assert!(
+                    (cost.counted(setting.counted) - expected).abs() < 1e-9,
+                    "{name}, expected {expected}"
+                );
+                measured += 1;
+            }
+        }
+        assert!(measured >= 6, "only {measured} settings are of registered protocols");
+    }
+
+    #[test]
+    fn every_protocol_can_be_measured_with_its_defaults() {
+        for entry in netsplit_protocols::ALL {
+            let cost = measure(entry, 3, &[]).expect("valid defaults");
+            assert_eq!(cost.writes as u64, WRITES, "{}", (entry.about)().id);
+        }
+    }
+
+    #[test]
+    fn what_a_timer_sets_off_belongs_to_no_write() {
+        let event = |at, cause: u32, kind| Event { at: Time(at), cause: EventId(cause), kind };
+        let endpoint = |n: u16| netsplit_sim::ids::Endpoint::from(netsplit_sim::ids::NodeId(n));
+        let message = |n| netsplit_sim::ids::MessageId(n);
+        let send =
+            |n, to| EventKind::Sent { message: message(n), from: endpoint(0), to: endpoint(to), label: 0 };
+        let trace = [
+            event(0, u32::MAX, EventKind::Invoked { op: OpId(3) }),
+            event(1, 0, send(0, 1)),
+            event(2, 1, EventKind::TimerFired { node: netsplit_sim::ids::NodeId(0), label: 0 }),
+            event(2, 2, send(1, 1)),
+        ];
+        let owners: Vec<Option<OpId>> =
+            sent(&trace.to_vec().into(), &[]).iter().map(|sent| sent.owner).collect();
+        assert_eq!(owners, [Some(OpId(3)), None]);
+    }
+}

@@ -1,0 +1,92 @@
+//! Readings of made-up requests and of real runs.
+
+use super::*;
+use crate::Session;
+use crate::edit::templates;
+use crate::model::ParameterValue;
+
+fn at(ms: u64) -> Time {
+    Time::ZERO + Span::from_ms(ms)
+}
+
+fn write(client: u16, called_ms: u64, ended_ms: Option<u64>) -> Request {
+    Request {
+        op: OpId(0),
+        client: ClientId(client),
+        is_write: true,
+        called: at(called_ms),
+        ended: ended_ms.map(at),
+        succeeded: ended_ms.is_some(),
+        versions_behind: None,
+    }
+}
+
+fn reading(requests: &[Request], from_ms: u64, to_ms: u64) -> Reading {
+    Reading::of(requests, 2, Window { from: at(from_ms), to: at(to_ms) })
+}
+
+fn value(estimate: Option<Estimate>) -> Option<f64> {
+    estimate.map(|estimate| estimate.value)
+}
+
+#[test]
+fn a_slow_client_has_the_same_weight_as_a_busy_one() {
+    let mut requests: Vec<Request> = (0..50).map(|n| write(0, n * 10, Some(n * 10 + 10))).collect();
+    requests.push(write(1, 0, Some(390)));
+    assert_eq!(value(reading(&requests, 0, 500).latency_ms(true, &|_| true)), Some(200.0));
+}
+
+#[test]
+fn a_waiting_client_is_unserved_although_it_sends_nothing_more() {
+    let mut requests: Vec<Request> = (0..400).map(|n| write(0, n * 10, Some(n * 10 + 10))).collect();
+    requests.push(write(1, 100, None));
+    let later = reading(&requests, 2_000, 4_000);
+    assert_eq!((value(later.availability(None)), later.unserved_clients(true)), (Some(0.5), 1));
+    assert_eq!(later.availability(Some(false)), None, "there were no reads");
+    let early = reading(&requests, 0, 150);
+    assert_eq!((value(early.availability(None)), early.unserved_clients(true)), (Some(1.0), 0));
+}
+
+#[test]
+fn a_response_that_was_in_flight_at_a_fault_does_not_hide_the_outage() {
+    let after = reading(&[write(0, 950, Some(1_050)), write(0, 1_050, None)], 1_000, 3_000);
+    assert_eq!((after.latency_ms(true, &|_| true), after.unserved_clients(true)), (None, 1));
+}
+
+#[test]
+fn a_late_success_has_a_latency_but_was_not_served() {
+    let slow = reading(&[write(0, 0, Some(1_000)), write(0, 1_000, Some(3_000))], 0, 3_000);
+    assert_eq!(value(slow.latency_ms(true, &|_| true)), Some(1_500.0));
+    assert_eq!((value(slow.availability(Some(true))), slow.unserved_clients(true)), (Some(0.5), 0));
+}
+
+#[test]
+fn a_reading_does_not_change_when_the_run_continues() {
+    for entry in netsplit_protocols::ALL {
+        let id = (entry.about)().id;
+        let mut session = Session::new(templates::dealt(id, templates::THREE_CONTINENTS, 3)).expect("valid");
+        session.advance(at(3_000), u64::MAX);
+        let isolated = netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into());
+        session.act(isolated).expect("n1 exists");
+        let window = Window { from: at(2_000), to: at(4_500) };
+        let mut read_at = |now: Time| {
+            session.advance(now, u64::MAX);
+            Reading::of(&session.requests(window), 3, window)
+        };
+        let first = read_at(window.to);
+        assert!(first.availability(None).is_some(), "{id}");
+        assert_eq!(first, read_at(at(9_000)), "{id}");
+    }
+}
+
+#[test]
+fn fresh_reads_are_the_reads_that_are_not_stale() {
+    let mut scenario = templates::dealt("quorum", templates::THREE_CONTINENTS, 3);
+    scenario.protocol.parameters.extend(["r", "w"].map(|id| (id.to_owned(), ParameterValue::Count(1))));
+    let mut session = Session::new(scenario).expect("valid");
+    session.advance(at(5_000), u64::MAX);
+    let metrics = session.window_metrics(Window { from: Time::ZERO, to: at(5_000) });
+    let get = |name: &str| metrics.iter().find(|metric| metric.name == name).and_then(|metric| metric.value);
+    let (fresh, stale) = (get("meters.fresh_reads").expect("reads"), get("stale_reads").expect("reads"));
+    assert!(stale > 0.0 && (fresh + stale - 1.0).abs() < 1e-12, "{fresh} {stale}");
+}

@@ -1,0 +1,593 @@
+//! A session: a scenario that is being played, and everything a person can do to it.
+//!
+//! The scenario is the only state that matters. The cluster, the record and the measures can all be rebuilt from it,
+//! and after a change of the past they are: from the last checkpoint that is still valid, forward to the playhead.
+
+pub(crate) mod checkpoints;
+pub mod code_trace;
+mod excess_faults;
+mod guarantees;
+pub(crate) mod quiescence;
+pub mod runner;
+mod saved;
+mod sharding;
+mod stepping;
+mod steps;
+mod storage;
+pub(crate) mod undo;
+
+use netsplit_checkers::linearizable::Point;
+use netsplit_checkers::{Live, Replicas, Verdict, Witness};
+use netsplit_protocols::Entry;
+use netsplit_sim::action::Action;
+use netsplit_sim::cluster::{Cluster, Progress};
+use netsplit_sim::fault_plan::FaultPlan;
+use netsplit_sim::fault_plan::wear::Wear;
+use netsplit_sim::frame::{Frame, Inspection};
+use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::protocol::{About, Promise};
+use netsplit_sim::setup::Setup;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::{EventKind, Trace};
+
+use crate::build::{Built, build, build_with};
+use crate::edit::random_faults;
+use crate::metrics::load::Load;
+use crate::metrics::lost_writes::{Fates, Together};
+use crate::metrics::meters::{self, Reading, Request, Window};
+use crate::model::limits;
+use crate::model::names::Names;
+use crate::model::{Step, StepAction};
+use crate::session::checkpoints::Checkpoints;
+use crate::session::quiescence::is_settled;
+use crate::session::undo::{Affects, Changes};
+use crate::{Metric, Metrics, Play, Problem, Scenario};
+
+pub use saved::SavedSession;
+pub use stepping::Stride;
+
+/// By checker, in the order of [`netsplit_checkers::LIVE`].
+pub type Verdicts = Vec<(&'static str, Verdict)>;
+
+/// A scenario that is being played.
+///
+/// The playhead is at [`Session::now`]: every event and scripted action up to there is done. Work that
+/// can take long has a budget of events; when it is spent the session says so and goes on at the next
+/// call. After [`Session::undo`], [`Session::redo`] and [`Session::edit`] the playhead may be before
+/// [`Session::goal`]; call [`Session::resume`] until it answers [`Progress::Reached`].
+pub struct Session {
+    play: Play,
+    /// With sharding it says more than the protocol's own.
+    about: About,
+    /// Where the playhead is going, if a seek or a replay ran out of its budget.
+    goal: Option<Time>,
+    horizon: Time,
+    checkpoints: Checkpoints,
+    changes: Changes,
+    measured: Measured,
+    /// Whether it thins a full record and goes on.
+    is_long: bool,
+}
+
+/// What is derived from the record, and how far.
+struct Measured {
+    metrics: Metrics,
+    live: Live,
+    verdicts: Verdicts,
+    fates: Fates,
+    frame: Frame,
+    /// By operation: whether some copy has shown its write.
+    shown: Vec<bool>,
+    shown_of: usize,
+    /// The length of the record and the time of the metrics; `None` after a rewind.
+    metrics_of: Option<(usize, Time)>,
+    /// As `metrics_of`, for the verdicts.
+    verdicts_of: Option<(usize, Time)>,
+}
+
+impl Measured {
+    fn new(Play { scenario, built, .. }: &Play) -> Self {
+        let clients = scenario.clients.iter().map(|client| client.name.clone()).collect();
+        Self {
+            live: Live::with_names(clients, Vec::new()),
+            metrics: Metrics::of(scenario, built.is_split()),
+            verdicts: Vec::new(),
+            fates: Fates::default(),
+            frame: Frame::default(),
+            shown: Vec::new(),
+            shown_of: 0,
+            metrics_of: None,
+            verdicts_of: None,
+        }
+    }
+
+    fn follow_shown(&mut self, trace: &Trace, operations: usize) {
+        self.shown.resize(operations, false);
+        for event in trace.since(self.shown_of) {
+            if let EventKind::Visible { op, .. } = event.kind {
+                self.shown[op.index()] = true;
+            }
+        }
+        self.shown_of = trace.len();
+    }
+}
+
+impl Session {
+    pub fn new(scenario: Scenario) -> Result<Self, Vec<Problem>> {
+        let built = build(&scenario)?;
+        Ok(Self::of(scenario, built))
+    }
+
+    /// With other protocols than the registered ones. Its past can't be changed.
+    pub fn among(protocols: &'static [Entry], scenario: Scenario) -> Result<Self, Vec<Problem>> {
+        let built = build_with(&scenario, protocols)?;
+        Ok(Self::of(scenario, built))
+    }
+
+    fn of(scenario: Scenario, built: Built) -> Self {
+        let play = Play::of(scenario, built);
+        Self {
+            about: play.cluster.about(),
+            goal: None,
+            horizon: Time::ZERO,
+            checkpoints: Checkpoints::new(&play),
+            changes: Changes::default(),
+            measured: Measured::new(&play),
+            play,
+            is_long: false,
+        }
+    }
+
+    /// Lets the run go on when its record is full, by thinning the older part ([`netsplit_sim::trace`]).
+    pub fn long(self) -> Self {
+        Self { is_long: true, ..self }
+    }
+
+    /// Up to here most messages and timers are gone from the record. Going back there brings them back.
+    pub fn thinned_until(&self) -> Option<Time> {
+        self.checkpoints.thinned.as_ref()?.thinned
+    }
+
+    pub fn scenario(&self) -> &Scenario {
+        &self.play.scenario
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.play.built.setup
+    }
+
+    pub fn names(&self) -> &Names {
+        &self.play.built.names
+    }
+
+    /// The protocol's description, and with sharding what that adds.
+    pub fn about(&self) -> &About {
+        &self.about
+    }
+
+    /// What a node's replica shows; of a crashed node, what its disk holds. Empty for a node that does not exist.
+    pub fn inspect(&self, node: NodeId) -> Inspection {
+        let exists = node.index() < self.play.scenario.nodes.len();
+        if exists { self.play.cluster.inspect(node) } else { Inspection::default() }
+    }
+
+    /// The time of the playhead.
+    pub fn now(&self) -> Time {
+        self.play.cluster.now()
+    }
+
+    /// The furthest time that the playhead reached.
+    pub fn horizon(&self) -> Time {
+        self.horizon.max(self.goal())
+    }
+
+    /// Where the playhead is going: now, unless a seek or a replay ran out of its budget.
+    pub fn goal(&self) -> Time {
+        self.goal.unwrap_or(self.now())
+    }
+
+    /// Whether a seek or a replay is unfinished.
+    pub fn is_replaying(&self) -> bool {
+        self.goal.is_some()
+    }
+
+    /// Whether the run can't go on because its record is full.
+    pub fn is_full(&self) -> bool {
+        self.play.is_full()
+    }
+
+    /// Plays on up to and including an instant, a day at most, and handles at most `budget` events. An earlier
+    /// instant changes nothing. An unfinished replay comes first.
+    pub fn advance(&mut self, until: Time, budget: u64) -> Progress {
+        let until = until.min(limits::TIME);
+        if until < self.now() && self.goal.is_none() {
+            return Progress::Reached;
+        }
+        self.run(until.max(self.goal()), budget)
+    }
+
+    /// Goes on with an unfinished seek or replay.
+    pub fn resume(&mut self, budget: u64) -> Progress {
+        match self.goal {
+            Some(goal) => self.run(goal, budget),
+            None => Progress::Reached,
+        }
+    }
+
+    /// Plays on until something happens: one event, or one action of the script. `false` if nothing ever will, or the
+    /// record is full.
+    pub fn step(&mut self) -> bool {
+        self.resume(u64::MAX);
+        let before = self.play.cluster.trace().len();
+        while self.play.cluster.trace().len() == before && !self.is_full() {
+            let event = self.play.cluster.next_at().filter(|at| *at <= limits::TIME);
+            let action = self.play.built.script.get(self.play.applied).map(|timed| timed.at);
+            match (event, action) {
+                (None, None) => return false,
+                (Some(at), _) if action.is_none_or(|action| at <= action) => {
+                    self.play.cluster.step();
+                }
+                (_, Some(at)) => {
+                    // No event is due before it: this only moves the clock.
+                    self.play.cluster.run_until(at, 1);
+                    self.play.apply_next();
+                }
+                (Some(_), None) => unreachable!("an event without an action was handled above"),
+            }
+            self.make_room();
+        }
+        self.horizon = self.horizon.max(self.now());
+        self.play.cluster.trace().len() > before
+    }
+
+    /// Moves the playhead, back or forward, and handles at most `budget` events.
+    pub fn seek(&mut self, to: Time, budget: u64) -> Progress {
+        let to = to.min(limits::TIME);
+        if to < self.now() {
+            self.rewind(to, usize::MAX);
+        }
+        self.goal = Some(to);
+        self.run(to, budget)
+    }
+
+    /// Does something to the cluster now, and writes it into the script. Later steps stay. After an error nothing has
+    /// changed.
+    pub fn act(&mut self, action: Action) -> Result<(), Problem> {
+        self.do_action(&action, None)
+    }
+
+    /// Like [`Session::act`] for one move of a gesture: moves in a row with one `group` are undone together.
+    pub fn act_grouped(&mut self, group: u64, action: Action) -> Result<(), Problem> {
+        self.do_action(&action, Some(group))
+    }
+
+    fn do_action(&mut self, action: &Action, group: Option<u64>) -> Result<(), Problem> {
+        self.finish_instant();
+        let action = self.play.standing.step(&self.play.built.about, action)?;
+        self.add_step(action, group)
+    }
+
+    /// Does a step at this finished instant, and records it.
+    fn add_step(&mut self, action: StepAction, group: Option<u64>) -> Result<(), Problem> {
+        let index = self.play.act(action)?;
+        self.changes.added(index, self.play.scenario.script[index].clone(), group);
+        Ok(())
+    }
+
+    /// Puts a plan's faults into the script as one unit of undo, and replays if some of them lie in the past. Returns
+    /// how many steps they are.
+    pub fn add_faults(&mut self, plan: &FaultPlan) -> Result<usize, Problem> {
+        let steps = random_faults::steps(&self.play.scenario, plan)?;
+        Ok(self.add_steps(steps))
+    }
+
+    /// Like [`Session::add_faults`], for crashes and repairs by wear.
+    pub fn add_wear(&mut self, wear: &Wear) -> Result<usize, Problem> {
+        let steps = random_faults::wear_steps(&self.play.scenario, wear)?;
+        Ok(self.add_steps(steps))
+    }
+
+    fn add_steps(&mut self, steps: Vec<(usize, Step)>) -> usize {
+        let count = steps.len();
+        let index = steps.iter().map(|(index, _)| *index).min();
+        if let (Some(index), Some((_, first))) = (index, steps.first()) {
+            let affects = Affects::From(index, first.at);
+            for (index, step) in &steps {
+                self.play.scenario.script.insert(*index, step.clone());
+            }
+            self.changes.added_all(steps);
+            self.rebuild(affects);
+        }
+        count
+    }
+
+    /// Takes back the last change and replays to the present time; `false` if there is none. See [`Session::resume`].
+    pub fn undo(&mut self) -> bool {
+        let affects = self.changes.undo(&mut self.play.scenario);
+        affects.is_some_and(|affects| self.rebuild(affects))
+    }
+
+    /// `false` if there is nothing to redo.
+    pub fn redo(&mut self) -> bool {
+        let affects = self.changes.redo(&mut self.play.scenario);
+        affects.is_some_and(|affects| self.rebuild(affects))
+    }
+
+    pub fn can_undo(&self) -> bool {
+        self.changes.can_undo()
+    }
+
+    pub fn can_redo(&self) -> bool {
+        self.changes.can_redo()
+    }
+
+    /// How many units of undo were ever made; moves of one gesture count once.
+    pub fn changes_made(&self) -> u64 {
+        self.changes.made()
+    }
+
+    /// Grows with every change, undo and redo, so that a copy can tell whether it is old.
+    pub fn changes_touched(&self) -> u64 {
+        self.changes.touched()
+    }
+
+    /// Whether something is still to come at this very instant, as after a step.
+    pub fn is_mid_instant(&self) -> bool {
+        self.is_replaying() || self.is_due(self.now())
+    }
+
+    /// Drops the steps after now. Undoable.
+    pub fn fork(&mut self) {
+        self.finish_instant();
+        self.horizon = self.now();
+        let (index, rest) = self.play.cut_off();
+        if !rest.is_empty() {
+            self.changes.cut_off(index, rest);
+        }
+    }
+
+    /// Replaces the scenario, script and all, and replays to the present time. Undoable. After an error nothing has
+    /// changed.
+    pub fn edit(&mut self, scenario: Scenario) -> Result<(), Vec<Problem>> {
+        self.do_edit(scenario, None)
+    }
+
+    /// Like [`Session::edit`] for one value of a slider: values in a row with one `group` are undone together.
+    pub fn edit_grouped(&mut self, group: u64, scenario: Scenario) -> Result<(), Vec<Problem>> {
+        self.do_edit(scenario, Some(group))
+    }
+
+    fn do_edit(&mut self, scenario: Scenario, group: Option<u64>) -> Result<(), Vec<Problem>> {
+        if scenario == self.play.scenario {
+            return Ok(());
+        }
+        let built = build(&scenario)?;
+        let old = std::mem::replace(&mut self.play.scenario, scenario);
+        self.changes.replaced(old, group);
+        self.replay(built, Affects::All);
+        Ok(())
+    }
+
+    /// Reuses the buffers of `frame`.
+    pub fn frame(&self, frame: &mut Frame) {
+        self.play.cluster.frame(frame);
+    }
+
+    pub fn machine(&self) -> &Cluster {
+        &self.play.cluster
+    }
+
+    pub fn hash(&self) -> u64 {
+        self.play.cluster.hash()
+    }
+
+    /// `?` for an endpoint that does not exist.
+    pub fn name_of(&self, endpoint: Endpoint) -> &str {
+        self.play.built.names.endpoint(endpoint)
+    }
+
+    pub fn find(&self, name: &str) -> Option<Endpoint> {
+        self.play.built.names.find(name)
+    }
+
+    /// In the order of [`About::parameters`].
+    pub fn parameters(&self, node: NodeId) -> Vec<u64> {
+        self.play.standing.parameters(node).to_vec()
+    }
+
+    pub fn metrics(&mut self) -> &Metrics {
+        let state = (self.play.cluster.trace().len(), self.play.cluster.now());
+        if self.measured.metrics_of != Some(state) {
+            let mut frame = std::mem::take(&mut self.measured.frame);
+            self.play.cluster.frame(&mut frame);
+            let sharding = self.sharding_in(&frame);
+            let measured = &mut self.measured;
+            measured.metrics.observe(&self.play.cluster, &self.play.built.script);
+            measured.fates.follow(&self.play.cluster);
+            measured.metrics.refresh(&frame, &self.play.cluster, sharding, &measured.fates);
+            measured.frame = frame;
+            measured.metrics_of = Some(state);
+        }
+        &self.measured.metrics
+    }
+
+    /// The requests that overlap a window. This is much cheaper than [`Session::metrics`].
+    pub fn requests(&mut self, window: Window) -> Vec<Request> {
+        self.measured.metrics.observe(&self.play.cluster, &self.play.built.script);
+        meters::requests(self.play.cluster.history(), self.measured.metrics.points(), window)
+    }
+
+    /// The metrics of the lab's meters, followed by those of [`Metrics::window`].
+    pub fn window_metrics(&mut self, window: Window) -> Vec<Metric> {
+        let reading = Reading::of(&self.requests(window), self.play.scenario.clients.len(), window);
+        let mut list = meters::list(&reading, &self.play.scenario);
+        list.extend(self.metrics().window(window.from, Time(window.to.0.saturating_add(1))));
+        list
+    }
+
+    /// As of the last call of [`Session::metrics`].
+    pub fn measured(&self) -> &Metrics {
+        &self.measured.metrics
+    }
+
+    pub fn verdicts(&mut self) -> &Verdicts {
+        let state = (self.play.cluster.trace().len(), self.play.cluster.now());
+        let measured = &mut self.measured;
+        if measured.verdicts_of != Some(state) {
+            measured.live.observe(self.play.cluster.history());
+            self.play.cluster.frame(&mut measured.frame);
+            let settled =
+                is_settled(&self.play.built.about, &measured.frame, self.play.cluster.trace().kept());
+            let mut replicas = Replicas::from_frame(&measured.frame, settled);
+            for replica in &mut replicas.replicas {
+                replica.name = self.play.built.names.node(replica.node).to_owned();
+            }
+            measured.follow_shown(self.play.cluster.trace(), self.play.cluster.history().operations.len());
+            replicas.shown = std::mem::take(&mut measured.shown);
+            measured.verdicts = measured.live.verdicts(Some(&replicas));
+            measured.shown = replicas.shown;
+            measured.fates.follow(&self.play.cluster);
+            judge_losses(
+                &mut measured.verdicts,
+                measured.fates.witness(&self.play.cluster, &self.play.built.names),
+            );
+            measured.verdicts_of = Some(state);
+        }
+        &measured.verdicts
+    }
+
+    /// What became of the acknowledged writes.
+    pub fn fates(&mut self) -> &Fates {
+        self.measured.fates.follow(&self.play.cluster);
+        &self.measured.fates
+    }
+
+    /// The writes that were thrown away, and those that were overwritten unseen.
+    pub fn gone(&mut self) -> [Vec<Together>; 2] {
+        self.measured.fates.follow(&self.play.cluster);
+        let (fates, names) = (&self.measured.fates, &self.play.built.names);
+        [
+            fates.thrown_away_together(&self.play.cluster, names),
+            fates.overwritten_together(&self.play.cluster, names),
+        ]
+    }
+
+    /// Where each operation may have taken effect: a legal order of what the clients saw, key by key. Empty if the
+    /// history is not linearizable, or that is not known.
+    pub fn points(&mut self) -> Vec<Point> {
+        let _ = self.verdicts();
+        self.measured.live.points()
+    }
+
+    fn run(&mut self, until: Time, budget: u64) -> Progress {
+        let mut left = budget;
+        let progress = loop {
+            // Stopping for a checkpoint changes nothing about the run.
+            let slice = left.min(self.checkpoints.due_in(&self.play).max(1));
+            let done = |play: &Play| play.cluster.totals().events + play.applied as u64;
+            let before = done(&self.play);
+            let mut progress = self.play.run(until, slice);
+            if self.make_room() && progress == Progress::TraceFull {
+                progress = Progress::OutOfBudget;
+            }
+            left = left.saturating_sub(done(&self.play) - before);
+            if self.checkpoints.due_in(&self.play) == 0 {
+                self.checkpoints.keep(&self.play);
+            }
+            if progress != Progress::OutOfBudget || left == 0 {
+                break progress;
+            }
+        };
+        // With a full record there is nothing left to go on with.
+        self.goal = (progress == Progress::OutOfBudget).then_some(until);
+        self.horizon = self.horizon.max(self.now());
+        progress
+    }
+
+    /// Thins a full record, if it may and can.
+    fn make_room(&mut self) -> bool {
+        let old = (self.is_long && self.is_full()).then(|| self.play.cluster.old_part());
+        let Some(old) = old.flatten() else { return false };
+        // The load is taken in again from the summary. Its memory is free for making that.
+        self.measured.metrics.load = Load::default();
+        self.measured.metrics.load = self.checkpoints.thin(&mut self.play, old).clone();
+        self.measured.metrics_of = None;
+        true
+    }
+
+    /// Whether something is still to come at this instant.
+    fn is_due(&self, now: Time) -> bool {
+        self.play.next_at().is_some_and(|at| at <= now)
+    }
+
+    /// Finishes a replay, and everything at this instant.
+    fn finish_instant(&mut self) {
+        self.resume(u64::MAX);
+        self.run(self.now(), u64::MAX);
+    }
+
+    /// Goes back to `at` or before, with at most `applied` actions applied.
+    fn rewind(&mut self, at: Time, applied: usize) {
+        self.checkpoints.rewind(&mut self.play, at, applied);
+        self.forget();
+    }
+
+    /// Goes back to before the first event.
+    fn start_over(&mut self) {
+        self.play.restart();
+        self.checkpoints = Checkpoints::new(&self.play);
+        self.forget();
+    }
+
+    /// Drops what was measured; the next look starts over.
+    fn forget(&mut self) {
+        self.measured = Measured::new(&self.play);
+        if let Some(summary) = &self.checkpoints.thinned {
+            self.measured.metrics.load = summary.clone();
+        }
+    }
+
+    /// Takes up the changed scenario and heads for the present time. Always `true`.
+    fn rebuild(&mut self, affects: Affects) -> bool {
+        if affects != Affects::Nothing {
+            match build(&self.play.scenario) {
+                Ok(built) => self.replay(built, affects),
+                Err(problems) => unreachable!("every scenario in force was checked: {problems:?}"),
+            }
+        }
+        true
+    }
+
+    /// Replays from where the built scenario differs.
+    fn replay(&mut self, built: Built, affects: Affects) {
+        let goal = self.goal();
+        let old = std::mem::replace(&mut self.play.built, built);
+        match affects {
+            Affects::Nothing => return,
+            Affects::All => {
+                self.start_over();
+                self.about = self.play.cluster.about();
+            }
+            Affects::From(step, at) => {
+                // Up to that step the old and the new script are the same.
+                let applied = old.script.partition_point(|timed| timed.step < step);
+                if self.play.applied > applied || self.now() > at {
+                    self.rewind(at, applied);
+                }
+            }
+        }
+        self.goal = (goal > self.now() || self.is_due(goal)).then_some(goal);
+    }
+}
+
+/// The kernel knows which writes are lost, so clients needn't be asked. But copies may show a wrong number that no
+/// client's event proves.
+fn judge_losses(verdicts: &mut Verdicts, lost: Option<Witness>) {
+    let name = Promise::NoLostWrites.checker();
+    let Some((_, verdict)) = verdicts.iter_mut().find(|(checker, _)| *checker == name) else { return };
+    match (lost, &verdict) {
+        (Some(witness), _) => *verdict = Verdict::Broken(witness),
+        (None, Verdict::Broken(Witness { event: None, .. })) => {}
+        (None, _) => *verdict = Verdict::Holds,
+    }
+}

@@ -1,0 +1,176 @@
+//! A scenario that is being played, up to an instant: what sessions and scenes have in common.
+//!
+//! What is done to the run is written into the script. Only the new step is checked then, and the later steps are
+//! read again, because the values that they change may be others now. The result is that of building the changed
+//! scenario from nothing.
+
+use netsplit_protocols::Entry;
+use netsplit_sim::action::Action;
+use netsplit_sim::cluster::{Checkpoint, Cluster, Progress};
+use netsplit_sim::frame::Frame;
+use netsplit_sim::time::Time;
+
+use crate::build::script::{Standing, check_values, concerns_others};
+use crate::build::validate::Check;
+use crate::build::{Built, build_with};
+use crate::metrics::sharding::Before;
+use crate::model::limits;
+use crate::model::{Step, StepAction};
+use crate::texts::problems as texts;
+use crate::{Problem, Scenario};
+
+pub struct Play {
+    pub(crate) scenario: Scenario,
+    pub(crate) built: Built,
+    pub(crate) cluster: Cluster,
+    /// How many actions of the script are applied.
+    pub(crate) applied: usize,
+    /// Link qualities and parameters after those actions.
+    pub(crate) standing: Standing,
+    /// The state before each change of the sharding, and how many actions were applied by then.
+    pub(crate) resharded: Vec<(usize, Before)>,
+}
+
+/// A state of a [`Play`] to go back to.
+pub(crate) struct Moment {
+    pub(crate) checkpoint: Checkpoint,
+    pub(crate) applied: usize,
+    standing: Standing,
+}
+
+impl Play {
+    /// Begins a scenario in a program that carries only these protocols.
+    pub fn begin(scenario: Scenario, protocols: &'static [Entry]) -> Result<Self, Vec<Problem>> {
+        let built = build_with(&scenario, protocols)?;
+        Ok(Self::of(scenario, built))
+    }
+
+    /// Begins a scenario that is already built.
+    pub(crate) fn of(scenario: Scenario, built: Built) -> Self {
+        let (cluster, standing) = (built.machine(), Standing::of(&scenario, &built));
+        Self { scenario, built, cluster, applied: 0, standing, resharded: Vec::new() }
+    }
+
+    pub(crate) fn restart(&mut self) {
+        self.cluster = self.built.machine();
+        self.applied = 0;
+        self.standing = Standing::of(&self.scenario, &self.built);
+        self.resharded.clear();
+    }
+
+    /// With everything that was done, in its script.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    pub fn built(&self) -> &Built {
+        &self.built
+    }
+
+    /// Link qualities and parameters after the steps so far.
+    pub fn standing(&self) -> &Standing {
+        &self.standing
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// Whether the run can go no further because its record is full.
+    pub fn is_full(&self) -> bool {
+        self.cluster.is_full()
+    }
+
+    /// The next event, or action of the script.
+    pub fn next_at(&self) -> Option<Time> {
+        let action = self.built.script.get(self.applied).map(|timed| timed.at);
+        self.cluster.next_at().into_iter().chain(action).min()
+    }
+
+    /// Plays on up to and including an instant. Each event and each action takes one of the `budget`.
+    pub fn run(&mut self, until: Time, budget: u64) -> Progress {
+        let mut left = budget;
+        while left > 0 {
+            let due = self.built.script.get(self.applied).map(|timed| timed.at).filter(|at| *at <= until);
+            let before = self.cluster.totals().events;
+            match (self.cluster.run_until(due.unwrap_or(until), left), due) {
+                (Progress::Reached, Some(_)) if self.is_full() => return Progress::TraceFull,
+                (Progress::Reached, Some(_)) => self.apply_next(),
+                (progress, _) => return progress,
+            }
+            left = left.saturating_sub(self.cluster.totals().events - before + 1);
+        }
+        Progress::OutOfBudget
+    }
+
+    pub(crate) fn apply_next(&mut self) {
+        let Some(timed) = self.built.script.get(self.applied) else { return };
+        if let Action::Reshape(change) = &timed.action {
+            let mut frame = Frame::default();
+            self.cluster.frame(&mut frame);
+            self.resharded.extend(Before::new(&frame, change).map(|before| (self.applied, before)));
+        }
+        self.cluster.act(&timed.action);
+        self.standing.follow([&timed.action]);
+        self.applied += 1;
+    }
+
+    /// Does something at the end of this instant, and writes it into the script. Returns the index of the new step.
+    /// After an error nothing has changed.
+    pub fn act(&mut self, action: StepAction) -> Result<usize, Problem> {
+        let at = self.cluster.now();
+        if self.run(at, u64::MAX) != Progress::Reached || self.is_full() {
+            return Err(Problem::whole(texts::RECORD_IS_FULL));
+        }
+        let script = &mut self.scenario.script;
+        if script.len() >= limits::STEPS {
+            return Err(Problem::whole(texts::script_is_full(limits::STEPS)));
+        }
+        let index = script.partition_point(|step| step.at <= at);
+        script.insert(index, Step { at, action });
+        let mut check = Check::new(self.built.names.clone());
+        let rest = self.standing.clone().script(&mut check, &self.built.about, &self.scenario, index);
+        if concerns_others(&self.scenario, index) {
+            check_values(&mut check, &self.scenario);
+        }
+        if let Some(problem) = check.problems.into_iter().next() {
+            self.scenario.script.remove(index);
+            return Err(problem);
+        }
+        self.built.script.truncate(self.applied);
+        self.built.script.extend(rest);
+        self.run(at, u64::MAX);
+        Ok(index)
+    }
+
+    /// Drops the steps after this instant, and returns them with their index.
+    pub(crate) fn cut_off(&mut self) -> (usize, Vec<Step>) {
+        let now = self.cluster.now();
+        let index = self.scenario.script.partition_point(|step| step.at <= now);
+        self.built.script.truncate(self.built.script.partition_point(|timed| timed.step < index));
+        (index, self.scenario.script.split_off(index))
+    }
+
+    /// Does something to the cluster, and takes it back.
+    pub fn try_out<T>(&mut self, what: impl FnOnce(&mut Cluster) -> T) -> T {
+        let now = self.cluster.checkpoint();
+        let came = what(&mut self.cluster);
+        self.cluster.restore(&now);
+        came
+    }
+
+    pub(crate) fn moment(&self) -> Moment {
+        Moment {
+            checkpoint: self.cluster.checkpoint(),
+            applied: self.applied,
+            standing: self.standing.clone(),
+        }
+    }
+
+    pub(crate) fn go_back(&mut self, moment: &Moment) {
+        self.cluster.restore(&moment.checkpoint);
+        self.applied = moment.applied;
+        self.standing.clone_from(&moment.standing);
+        self.resharded.retain(|(index, _)| *index < moment.applied);
+    }
+}

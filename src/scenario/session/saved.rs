@@ -1,0 +1,116 @@
+//! Bookmarks, links, and sessions that are laid aside.
+
+use std::cell::OnceCell;
+
+use netsplit_sim::time::Time;
+
+use super::Session;
+use super::storage::Links;
+use crate::link::{self, Shared};
+use crate::model::limits;
+use crate::model::{Bookmark, Locks};
+use crate::session::undo::Changes;
+use crate::texts::problems as texts;
+use crate::{Problem, Scenario};
+
+/// A session laid aside: its scenario, its changes and its playhead. The run is replayed when it is taken up again.
+#[derive(Clone)]
+pub struct SavedSession {
+    pub(super) scenario: Scenario,
+    pub(super) changes: Changes,
+    pub(super) goal: Time,
+    pub(super) horizon: Time,
+    /// Filled when somebody asks: writing links takes time.
+    pub(super) links: OnceCell<Option<Links>>,
+}
+
+impl SavedSession {
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    pub fn at(&self) -> Time {
+        self.goal
+    }
+
+    pub fn horizon(&self) -> Time {
+        self.horizon
+    }
+
+    /// How many changes can be undone, and redone.
+    pub fn changes(&self) -> [u64; 2] {
+        self.changes.count()
+    }
+}
+
+impl Session {
+    /// Opens a link: a session at its start, the instant to show, and the run's hash there, if it is known.
+    pub fn open(link: &str) -> Result<(Self, Time, Option<u64>), Vec<Problem>> {
+        let (Shared { scenario, until, hash }, built) = link::open(link)?;
+        Ok((Self::of(scenario, built), until, hash))
+    }
+
+    /// The payload of a link to this run at this instant.
+    pub fn link(&self) -> Result<String, Problem> {
+        self.link_with(self.play.scenario.locked.clone())
+    }
+
+    /// With other locks; they change nothing about the run.
+    pub fn link_with(&self, locked: Locks) -> Result<String, Problem> {
+        // In the middle of an instant or a replay, the hash would match no other run.
+        let mid = self.is_mid_instant();
+        let shared = Shared {
+            scenario: Scenario { locked, ..self.play.scenario.clone() },
+            until: self.goal(),
+            hash: (!mid).then(|| self.hash()),
+        };
+        link::encode(&shared)
+    }
+
+    pub fn keep(&self) -> SavedSession {
+        SavedSession {
+            scenario: self.play.scenario.clone(),
+            changes: self.changes.clone(),
+            goal: self.goal(),
+            horizon: self.horizon(),
+            links: OnceCell::new(),
+        }
+    }
+
+    /// Takes up a session that was laid aside, and heads for its playhead: see [`Session::resume`].
+    pub fn take_up(kept: &SavedSession) -> Result<Self, Vec<Problem>> {
+        let mut session = Self::new(kept.scenario.clone())?;
+        session.changes = kept.changes.clone();
+        session.horizon = kept.horizon;
+        session.seek(kept.goal, 0);
+        Ok(session)
+    }
+
+    /// Sets the bookmark at this instant; an empty caption removes it. Undoable, and no part of the run.
+    pub fn bookmark(&mut self, at: Time, caption: &str) -> Result<(), Problem> {
+        let caption: String = caption.trim().to_owned();
+        let length = caption.chars().count();
+        if length > limits::CAPTION {
+            return Err(Problem::whole(texts::long_caption(limits::CAPTION, length)));
+        }
+        let mut bookmarks = self.play.scenario.bookmarks.clone();
+        let place = bookmarks.partition_point(|bookmark| bookmark.at < at);
+        let here = bookmarks.get(place).is_some_and(|bookmark| bookmark.at == at);
+        match (here, caption.is_empty()) {
+            (true, true) => {
+                bookmarks.remove(place);
+            }
+            (true, false) => bookmarks[place].caption = caption,
+            (false, true) => return Ok(()),
+            (false, false) if bookmarks.len() >= limits::BOOKMARKS => {
+                return Err(Problem::whole(texts::too_many_bookmarks(limits::BOOKMARKS)));
+            }
+            (false, false) => bookmarks.insert(place, Bookmark { at, caption }),
+        }
+        if bookmarks != self.play.scenario.bookmarks {
+            let old = std::mem::replace(&mut self.play.scenario.bookmarks, bookmarks);
+            self.changes.marked(old);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,71 @@
+//! The picture of a scene in a list.
+
+use std::rc::Rc;
+
+use netsplit_scenario::format::tree::{Value, field};
+
+use crate::scene::{Scene, Stage};
+use crate::theatre::bundle::ALL;
+use crate::theatre::picture::{Picture, picture};
+use crate::theatre::player::Player;
+use crate::theatre::shape::{Shape, circle, path};
+
+/// Width and height of a map, and the room around it.
+const SIZE: (f64, f64) = (1280.0, 500.0);
+const ROOM: f64 = 90.0;
+/// With more nodes than this, cables would cover each other.
+const CABLES: usize = 8;
+
+/// What a scene of the theatre shows first; for a run in the lab, its map.
+pub fn cover(scene: &Rc<Scene>) -> Picture {
+    if scene.stage == Stage::Theatre {
+        let mut first = picture(&Player::new(Rc::clone(scene), &ALL), false);
+        still(&mut first.shapes);
+        return first;
+    }
+    let (nodes, clients) = (places(scene, "nodes"), places(scene, "clients"));
+    let all = || nodes.iter().chain(&clients);
+    let middle = |pick: fn(&(f64, f64)) -> f64| {
+        let (least, most) = all().map(pick).fold((f64::MAX, f64::MIN), |(a, b), at| (a.min(at), b.max(at)));
+        ((least + most) / 2.0, (most - least).max(1.0))
+    };
+    let ((x, width), (y, height)) = (middle(|at| at.0), middle(|at| at.1));
+    let scale = ((SIZE.0 - 4.0 * ROOM) / width).min((SIZE.1 - 2.0 * ROOM) / height);
+    let place = |at: &(f64, f64)| (SIZE.0 / 2.0 + (at.0 - x) * scale, SIZE.1 / 2.0 + (at.1 - y) * scale);
+    let mut cables = String::new();
+    for (index, a) in nodes.iter().enumerate().filter(|_| nodes.len() <= CABLES) {
+        // With several nodes, only the run says which one a client talks to.
+        let alone = clients.iter().filter(|_| nodes.len() == 1);
+        for b in nodes[index + 1..].iter().chain(alone) {
+            let ((x1, y1), (x2, y2)) = (place(a), place(b));
+            cables.push_str(&format!("M{x1:.0} {y1:.0}L{x2:.0} {y2:.0}"));
+        }
+    }
+    let radius = if nodes.len() <= CABLES { 42.0 } else { 20.0 };
+    let mut shapes = vec![path("map-cable", cables)];
+    shapes.extend(nodes.iter().map(|at| circle("map-node", place(at), radius)));
+    shapes.extend(
+        clients
+            .iter()
+            .map(place)
+            .map(|(x, y)| path("map-client", format!("M{x:.0} {:.0}l28 28l-28 28l-28 -28z", y - 28.0))),
+    );
+    Picture { size: SIZE, shapes }
+}
+
+/// A picture in a list can't be touched.
+fn still(shapes: &mut [Shape]) {
+    for shape in shapes {
+        if let Shape::Group { shapes, touch, .. } = shape {
+            *touch = None;
+            still(shapes);
+        }
+    }
+}
+
+fn places(scene: &Scene, list: &str) -> Vec<(f64, f64)> {
+    let Some(Value::List(endpoints)) = field(&scene.run, list) else { return Vec::new() };
+    let km =
+        |endpoint, name| if let Some(Value::Integer(km)) = field(endpoint, name) { *km as f64 } else { 0.0 };
+    endpoints.iter().map(|endpoint| (km(endpoint, "x_km"), km(endpoint, "y_km"))).collect()
+}

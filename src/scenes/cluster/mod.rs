@@ -1,0 +1,308 @@
+//! A guided run on the lab's cluster: how far somebody is in it, and what was measured on the way. It is plain data beside its
+//! scene. A press gives back what has to be done to the runs.
+
+pub mod curves;
+
+use std::collections::BTreeMap;
+
+use netsplit_scenario::claims::condition::Measure;
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::claims::template::Value;
+use netsplit_scenario::format::read;
+use netsplit_scenario::format::tree::Tree;
+use netsplit_scenario::link::packing;
+use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::{Problem, Scenario, Session};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::sorting::gathered;
+use netsplit_sim::time::{Span, Time};
+
+use crate::dialogue::{Press, Talk};
+use crate::scene::{Beat, Cue, Pace, Scene};
+
+/// Marks a measure of the second run.
+const SECOND: &str = "b.";
+
+/// How far somebody is in a guided run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Guide {
+    beat: usize,
+    /// Whether the beat still waits for its cue.
+    waits: bool,
+    bet: Option<usize>,
+    /// Settings of the only knob that were tried.
+    tried: Vec<usize>,
+    /// When the beat begins and ends, in its run's time.
+    from: Time,
+    until: Time,
+    /// Whether the beat was seen to its end.
+    ended: bool,
+    /// By measure and beat.
+    measured: BTreeMap<String, Value>,
+}
+
+impl Default for Guide {
+    fn default() -> Self {
+        Self {
+            beat: 0,
+            waits: true,
+            bet: None,
+            tried: Vec::new(),
+            from: Time::ZERO,
+            until: Time::ZERO,
+            ended: false,
+            measured: BTreeMap::new(),
+        }
+    }
+}
+
+/// What a press does to the runs on the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Turn {
+    /// New runs: one, or two side by side. Empty: the old ones go on.
+    pub runs: Vec<Scenario>,
+    /// What is done to each run.
+    pub actions: Vec<StepAction>,
+    /// Whether the runs go back to where the beat began.
+    pub goes_back: bool,
+    /// How many seconds of the run pass in a second.
+    pub speed: f64,
+}
+
+type Stored =
+    (usize, bool, Option<usize>, Vec<usize>, [u64; 2], bool, Vec<(String, f64)>, Vec<(String, String)>);
+
+impl Guide {
+    /// At a beat, trying one setting.
+    pub(crate) fn at(beat: usize, tried: Option<usize>) -> Self {
+        Self { beat, tried: tried.into_iter().collect(), ..Self::default() }
+    }
+
+    /// Whether the beat begins a run of its own.
+    pub(crate) fn begins(&self, scene: &Scene) -> bool {
+        let beat = &scene.beats[self.beat];
+        beat.again || beat.change.is_some() || beat.cue == Cue::Try
+    }
+
+    /// The scenarios that a beat begins with: the scene's run with the changes of the beat and of the setting that is
+    /// tried.
+    pub fn runs(&self, scene: &Scene) -> Result<Vec<Scenario>, Vec<Problem>> {
+        let beat = &scene.beats[self.beat];
+        let setting = self.setting(scene);
+        let changes = setting.and_then(|setting| setting.change.as_ref()).into_iter().chain(&beat.change);
+        let without: Vec<&str> = beat.without.iter().map(String::as_str).collect();
+        let mut run = scene.run.clone();
+        run.leave_out(&without);
+        changes.cloned().for_each(|change| run.merge(change));
+        let scenario = |tree: &Tree| {
+            let mut scenario = read::scenario(tree)?;
+            scenario.title.clone_from(&scene.title);
+            scenario.note.clone_from(&scene.task);
+            match setting.and_then(|setting| setting.wear).or(scene.wear) {
+                Some(wear) => scenario.with_wear(&wear).map_err(|problem| vec![problem]),
+                None => Ok(scenario),
+            }
+        };
+        let mut runs = vec![scenario(&run)?];
+        if let Some(beside) = &scene.beside {
+            run.merge(beside.clone());
+            runs.push(scenario(&run)?);
+        }
+        Ok(runs)
+    }
+
+    fn setting<'a>(&self, scene: &'a Scene) -> Option<&'a crate::scene::Setting> {
+        let is_tried = scene.beats[self.beat].cue == Cue::Try;
+        scene.knobs.first()?.options.get(*self.tried.last().filter(|_| is_tried)?)
+    }
+
+    /// What measures call the beat that plays.
+    fn name<'a>(&self, scene: &'a Scene) -> &'a str {
+        self.setting(scene).map_or(&scene.beats[self.beat].name, |setting| &setting.name)
+    }
+
+    /// Takes a press. `None` if it changes nothing about the runs.
+    pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<Turn>, Vec<Problem>> {
+        let beat = &scene.beats[self.beat];
+        match press {
+            Press::Go | Press::Answer(_) if self.waits && matches!(beat.cue, Cue::Bet(_)) => {
+                self.bet = if let Press::Answer(answer) = press { Some(answer) } else { None };
+                if beat.act.lasts == Span::ZERO { self.next(scene) } else { self.play(scene) }
+            }
+            Press::Go if self.waits && beat.cue != Cue::Try => self.play(scene),
+            Press::Go if self.ended && self.beat + 1 < scene.beats.len() => self.next(scene),
+            Press::Try(option) if beat.cue == Cue::Try && (self.waits || self.ended) => {
+                self.tried.push(option);
+                self.play(scene)
+            }
+            // What was done by hand is forgotten.
+            Press::Again if self.ended && beat.act.until.is_some() => self.play(scene),
+            Press::Again if self.ended => {
+                self.ended = false;
+                let speed = speed(beat);
+                Ok(Some(Turn { runs: Vec::new(), actions: Vec::new(), goes_back: true, speed }))
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Turns to the next beat, which begins at once if it has nothing to ask.
+    fn next(&mut self, scene: &Scene) -> Result<Option<Turn>, Vec<Problem>> {
+        self.beat += 1;
+        (self.waits, self.ended) = (true, false);
+        let beat = &scene.beats[self.beat];
+        let begins =
+            matches!(beat.cue, Cue::Last) || matches!(beat.cue, Cue::Press(_)) && beat.ask.is_empty();
+        if begins { self.play(scene) } else { Ok(None) }
+    }
+
+    fn play(&mut self, scene: &Scene) -> Result<Option<Turn>, Vec<Problem>> {
+        let beat = &scene.beats[self.beat];
+        let runs = if self.begins(scene) { self.runs(scene)? } else { Vec::new() };
+        (self.waits, self.ended) = (false, false);
+        Ok(Some(Turn { runs, actions: beat.act.actions.clone(), goes_back: false, speed: speed(beat) }))
+    }
+
+    /// The beat begins at this instant of its run.
+    pub fn begin(&mut self, scene: &Scene, now: Time) {
+        // Older measures under this name are out of date.
+        let name = format!("@{}", self.name(scene));
+        self.measured.retain(|key, _| !key.ends_with(&name));
+        self.from = now;
+        self.until = (now + scene.beats[self.beat].act.lasts).min(limits::TIME);
+    }
+
+    /// The node through whose eyes the beat is seen. A beat that waits shows the one before.
+    pub fn eyes(&self, scene: &Scene) -> Option<NodeId> {
+        let place = if self.waits { self.beat.saturating_sub(1) } else { self.beat };
+        scene.beats[place].eyes
+    }
+
+    /// What the waiting beat will do: people may do it by hand instead.
+    pub fn waits_for<'a>(&self, scene: &'a Scene) -> Vec<&'a Action> {
+        let beat = &scene.beats[self.beat];
+        let next =
+            if self.waits { Some(beat) } else { scene.beats.get(self.beat + 1).filter(|_| self.ended) };
+        // A beat with a run of its own is begun by its button.
+        let next =
+            next.filter(|beat| matches!(beat.cue, Cue::Press(_)) && !beat.again && beat.change.is_none());
+        let actions = next.iter().flat_map(|beat| &beat.act.actions);
+        actions
+            .filter_map(|step| if let StepAction::Do(action) = step { Some(action) } else { None })
+            .collect()
+    }
+
+    /// Whether a measure no longer changes, because its beat is not the one that plays.
+    pub fn is_settled(&self, scene: &Scene, measure: &Measure) -> bool {
+        self.ended || self.waits || measure.beat != self.name(scene)
+    }
+
+    pub fn from(&self) -> Time {
+        self.from
+    }
+
+    /// How far the runs may go; `None` while the scene waits for a press.
+    pub fn goes_until(&self) -> Option<Time> {
+        (!self.waits && !self.ended).then_some(self.until)
+    }
+
+    /// Measures the first or the second run as it is now.
+    pub fn measure(&mut self, scene: &Scene, session: &mut Session, is_second: bool) {
+        if self.waits || session.is_replaying() || session.now() > self.until {
+            return;
+        }
+        let name = self.name(scene);
+        let asked = scene.measures.iter().filter(|measure| measure.beat.is_empty() || measure.beat == name);
+        let mut window = Window::since(session, self.from);
+        for measure in asked {
+            let own = measure.name.strip_prefix(SECOND);
+            if own.is_some() != is_second {
+                continue;
+            }
+            match window.value(own.unwrap_or(&measure.name)) {
+                Some(value) => self.measured.insert(key(measure, name), value),
+                None => self.measured.remove(&key(measure, name)),
+            };
+        }
+    }
+
+    /// Whether people may do what they like, until what the beat waits for is true.
+    pub fn is_task(&self, scene: &Scene) -> bool {
+        !self.waits && !self.ended && scene.beats[self.beat].act.until.is_some()
+    }
+
+    /// Ends a task that is done, by what was measured last. Returns whether it has just ended.
+    pub fn judge(&mut self, scene: &Scene) -> bool {
+        let until = scene.beats[self.beat].act.until.as_ref();
+        let ends = self.is_task(scene) && until.is_some_and(|until| self.talk(scene).holds(until));
+        self.ended |= ends;
+        ends
+    }
+
+    /// Notes how far the runs have come. Returns whether the beat has just ended.
+    pub fn follow(&mut self, now: Time) -> bool {
+        let ends = !self.waits && !self.ended && now >= self.until;
+        self.ended |= ends;
+        ends
+    }
+
+    pub fn talk<'a>(&'a self, scene: &'a Scene) -> Talk<'a> {
+        let name = self.name(scene);
+        let measured = move |measure: &Measure| self.measured.get(&key(measure, name)).cloned();
+        Talk {
+            scene,
+            beat: self.beat,
+            waits: self.waits,
+            ended: self.ended,
+            bet: self.bet,
+            tried: self.tried.clone(),
+            measured: Box::new(measured),
+        }
+    }
+
+    /// As one word, for the browser to keep.
+    pub fn write(&self) -> String {
+        let (mut numbers, mut words) = (Vec::new(), Vec::new());
+        for (name, value) in &self.measured {
+            match value {
+                Value::Number(number) => numbers.push((name.clone(), *number)),
+                Value::Words(text) => words.push((name.clone(), text.clone())),
+            }
+        }
+        let window = [self.from.0, self.until.0];
+        let stored: Stored =
+            (self.beat, self.waits, self.bet, self.tried.clone(), window, self.ended, numbers, words);
+        packing::write(&stored)
+    }
+
+    /// `None` for anything that [`Guide::write`] did not write.
+    pub fn read(word: &str) -> Option<Self> {
+        let (beat, waits, bet, tried, window, ended, numbers, words): Stored = packing::read(word)?;
+        let [from, until] = window.map(|ns| Time(ns).min(limits::TIME));
+        let numbers = numbers.into_iter().map(|(name, number)| (name, Value::Number(number)));
+        let words = words.into_iter().map(|(name, text)| (name, Value::Words(text)));
+        Some(Self { beat, waits, bet, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
+    }
+
+    /// Whether it can belong to this scene: it may be of an older version.
+    pub fn fits(&self, scene: &Scene) -> bool {
+        let options = scene.knobs.first().map_or(0, |knob| knob.options.len());
+        self.beat < scene.beats.len() && self.tried.iter().all(|tried| *tried < options)
+    }
+}
+
+/// Seconds of the run per second.
+fn speed(beat: &Beat) -> f64 {
+    match beat.act.pace {
+        Pace::Whole(seconds) => beat.act.lasts.as_ms() / 1000.0 / seconds,
+        Pace::Flight(_) => 1.0,
+    }
+}
+
+/// The name of a measure with its beat; by default the one that plays.
+fn key(measure: &Measure, played: &str) -> String {
+    let beat = if measure.beat.is_empty() { played } else { &measure.beat };
+    format!("{}@{beat}", measure.name)
+}

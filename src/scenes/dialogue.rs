@@ -1,0 +1,248 @@
+//! What a guided run says and offers, on whichever stage it is played: the drawn one ([`crate::theatre::player`]) or the lab's
+//! ([`crate::cluster`]).
+
+use netsplit_scenario::claims::condition::{Condition, Measure};
+use netsplit_scenario::claims::template::{Measured, Phrase, Value, tell};
+
+use netsplit_sim::time::Span;
+
+use crate::scene::{Answer, BET, Beat, Cue, Saying, Scene, Setting, Stage};
+use crate::texts;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Press {
+    /// Gives the cue of the waiting beat, or of the next one.
+    Go,
+    Answer(usize),
+    /// Turns a knob to its next setting.
+    Knob(usize),
+    /// Plays with the only knob set to this.
+    Try(usize),
+    /// Plays with settings that were not tried yet.
+    Other,
+    /// Spends a coin where the fewest were spent.
+    Spend,
+    /// Shows the beat again.
+    Again,
+    /// Starts the game on this stage.
+    Play,
+    Next,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Button {
+    pub say: String,
+    pub press: Press,
+    /// Whether most people will want it.
+    pub main: bool,
+    /// For a knob: its setting, from 0, and how many there are.
+    pub knob: Option<(usize, usize)>,
+}
+
+impl Button {
+    pub fn new(say: &str, press: Press, main: bool) -> Self {
+        Self { say: say.to_owned(), press, main, knob: None }
+    }
+}
+
+/// Where somebody is in a guided run, and what was measured so far.
+pub struct Talk<'a> {
+    pub scene: &'a Scene,
+    pub beat: usize,
+    /// Whether the beat still waits for its cue.
+    pub waits: bool,
+    /// Whether all of it has been shown.
+    pub ended: bool,
+    pub bet: Option<usize>,
+    /// Settings of the only knob that were tried.
+    pub tried: Vec<usize>,
+    pub measured: Box<Measured<'a>>,
+}
+
+impl<'a> Talk<'a> {
+    pub fn on(&self) -> &'a Beat {
+        &self.scene.beats[self.beat]
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.ended && self.beat + 1 == self.scene.beats.len()
+    }
+
+    pub fn holds(&self, condition: &Condition) -> bool {
+        condition.holds(&|measure| (self.measured)(measure)?.number()) == Some(true)
+    }
+
+    /// The answers of the last bet.
+    fn answers(&self) -> &'a [Answer] {
+        let bet =
+            |beat: &'a Beat| if let Cue::Bet(answers) = &beat.cue { Some(answers.as_slice()) } else { None };
+        self.scene.beats[..=self.beat].iter().rev().find_map(bet).unwrap_or_default()
+    }
+
+    pub fn answer(&self) -> Option<&'a Answer> {
+        self.answers().get(self.bet?)
+    }
+
+    /// Whether the scene has said how the bet went.
+    pub fn is_told(&self) -> bool {
+        self.bet_won().is_some() || self.scene.has_told_bet(self.beat)
+    }
+
+    /// Whether enough was measured to judge the bet.
+    fn is_decided(&self) -> bool {
+        let number = |measure: &Measure| (self.measured)(measure)?.number();
+        self.answers().iter().all(|answer| answer.right.holds(&number).is_some())
+    }
+
+    /// `None` until that is told.
+    pub fn bet_won(&self) -> Option<bool> {
+        let tells = self.ended && self.on().tells_bet();
+        self.answer().filter(|_| tells).map(|answer| self.holds(&answer.right))
+    }
+
+    /// What is said now that the beat is over.
+    fn result(&self) -> Option<&'a Saying> {
+        let is_true = |saying: &&Saying| saying.when.as_ref().is_none_or(|when| self.holds(when));
+        self.on().say.iter().rev().find(is_true)
+    }
+
+    /// Whether the game's goal is reached.
+    pub fn has_won(&self) -> bool {
+        self.ended && self.result().is_some_and(|saying| saying.goal)
+    }
+
+    pub fn sentence(&self) -> String {
+        self.tell(self.text())
+    }
+
+    /// As it stands in the scene, with its braces.
+    pub fn text(&self) -> &'a str {
+        let beat = self.on();
+        if self.waits && !beat.ask.is_empty() {
+            return &beat.ask;
+        }
+        let said = if self.ended {
+            self.result()
+        } else {
+            beat.say.first().filter(|saying| !saying.is_result() && !self.waits)
+        };
+        said.map_or_else(|| self.before(), |saying| &saying.text)
+    }
+
+    /// Fills in what was measured, and how the bet went.
+    pub fn tell(&self, text: &str) -> String {
+        self.told(text).into_iter().map(|told| told.text).collect::<String>().trim().to_owned()
+    }
+
+    /// In pieces, each with its measures.
+    pub fn told(&self, text: &str) -> Vec<Phrase> {
+        let value = |measure: &Measure| match (&*measure.name, self.answer()) {
+            ("bet", Some(answer)) if self.holds(&answer.right) => Some(Value::Words(answer.praise.clone())),
+            ("bet", Some(answer)) => Some(Value::Words(texts::you_said(&answer.say))),
+            ("bet", None) => Some(Value::Words(String::new())),
+            _ => (self.measured)(measure),
+        };
+        tell(text, &value)
+    }
+
+    /// The last sentence before this beat.
+    fn before(&self) -> &'a str {
+        let beats = self.scene.beats[..=self.beat].iter().rev();
+        // Its last sentence, or else its question.
+        let said = beats.flat_map(|beat| beat.say.iter().rev().map(|say| &say.text).chain([&beat.ask]));
+        said.into_iter().find(|text| !text.is_empty() && !text.contains(BET)).map_or("", |text| text)
+    }
+
+    /// `own` are the buttons for what can be turned on this stage.
+    pub fn buttons(&self, mut own: Vec<Button>) -> Vec<Button> {
+        let beat = self.on();
+        if self.waits {
+            return match &beat.cue {
+                Cue::Press(say) | Cue::Turn(say) => {
+                    own.push(Button::new(say, Press::Go, true));
+                    own
+                }
+                Cue::Bet(answers) => {
+                    let answers = answers.iter().enumerate();
+                    answers
+                        .filter(|(_, answer)| answer.seat.is_none())
+                        .map(|(index, answer)| Button::new(&answer.say, Press::Answer(index), false))
+                        .collect()
+                }
+                Cue::Try => self.settings(),
+                Cue::Last | Cue::Cut(..) | Cue::Spend(_) => Vec::new(),
+            };
+        }
+        if !self.ended {
+            return Vec::new();
+        }
+        let mut buttons = if beat.cue == Cue::Try { self.settings() } else { own };
+        if self.is_over() && self.scene.play.is_some() && buttons.len() < 2 {
+            buttons.push(Button::new(texts::PLAY, Press::Play, false));
+        }
+        // A beat that only tells has nothing to show again.
+        let is_task = self.scene.stage == Stage::Cluster && beat.act.until.is_some();
+        let shows = self.scene.stage == Stage::Theatre || beat.act.lasts > Span::ZERO;
+        if (beat.tells_bet() || is_task) && shows && !self.is_over() {
+            buttons.push(Button::new(texts::AGAIN, Press::Again, false));
+        }
+        let is_first = !buttons.iter().any(|button| button.main);
+        // People try settings until the question is answered.
+        let next = self.scene.beats.get(self.beat + 1);
+        let is_open = beat.cue == Cue::Try
+            && match self.scene.stage {
+                Stage::Theatre => !self.settings().is_empty(),
+                Stage::Cluster => !self.is_decided(),
+            };
+        match next.filter(|_| !is_open) {
+            Some(Beat { cue: Cue::Press(say), ask, .. }) if ask.is_empty() => {
+                buttons.push(Button::new(say, Press::Go, is_first));
+            }
+            // The drawn stage goes on by itself, unless it has told how a bet went.
+            Some(_) if beat.tells_bet() || self.scene.stage == Stage::Cluster => {
+                buttons.push(Button::new(texts::GO_ON, Press::Go, true));
+            }
+            None if next.is_none() && !self.scene.next.is_empty() => {
+                buttons.push(Button::new(&self.scene.next, Press::Next, is_first));
+            }
+            _ => {}
+        }
+        buttons
+    }
+
+    /// What a clicker presses, of these buttons or on the stage. It skips a bet, since a class bets with its hands.
+    pub fn onward(&self, buttons: &[Button]) -> Option<Press> {
+        let main = buttons.iter().rev().find(|button| button.main);
+        let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));
+        // It tries every setting before it leaves the scene.
+        let button = main.filter(|main| main.press != Press::Next).or(untried).or(main);
+        let cue = match &self.on().cue {
+            Cue::Spend(_) => Press::Spend,
+            // Nothing happens unless a seat is picked.
+            Cue::Bet(answers) if answers.iter().all(|answer| answer.seat.is_some()) => Press::Answer(0),
+            _ => Press::Go,
+        };
+        button.map(|button| button.press).or(self.waits.then_some(cue))
+    }
+
+    /// Whether a clicker has nothing more to show here.
+    pub fn is_through(&self, buttons: &[Button]) -> bool {
+        self.is_over() && self.onward(buttons).is_none_or(|press| press == Press::Next)
+    }
+
+    /// Whether the time to bet is over, with or without an answer.
+    pub fn is_past_bet(&self) -> bool {
+        let begun = &self.scene.beats[..self.beat + usize::from(!self.waits)];
+        begun.iter().any(|beat| matches!(beat.cue, Cue::Bet(_)))
+    }
+
+    /// A button for each setting that was not tried.
+    fn settings(&self) -> Vec<Button> {
+        let options = self.scene.knobs.iter().flat_map(|knob| &knob.options).enumerate();
+        let is_new = |(index, _): &(usize, &Setting)| !self.tried.contains(index);
+        options
+            .filter(is_new)
+            .map(|(index, setting)| Button::new(&setting.say, Press::Try(index), false))
+            .collect()
+    }
+}

@@ -1,0 +1,127 @@
+//! Houses with shelves, and on them the copies that lie there. Where machines were lost, it has burnt. Below stand the people, each
+//! with their seat as long as some copy still knows of it.
+
+use netsplit_sim::ids::ClientId;
+
+use crate::drawings::props::machine::runs;
+use crate::drawings::props::person::{Mood, figure};
+use crate::drawings::props::seat::seat;
+use crate::texts;
+use crate::theatre::picture::Stage;
+use crate::theatre::recording::{Shop, Shot};
+use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
+
+const HOUSES: [&str; 3] = [texts::LONDON, texts::CAIRO, texts::TOKYO];
+/// How far the cities are from the first, in km, and how near to one a machine has to be.
+const KM: [f64; 3] = [0.0, 3_510.0, 9_560.0];
+const NEAR_KM: f64 = 500.0;
+/// The width and height of a picture of three houses in its own lengths.
+const SIZE: (f64, f64) = (610.0, 540.0);
+const FLAME: &str = "M0 0C-26 -2 -30 -30 -14 -46C-12 -34 -4 -36 -6 -50C-8 -66 4 -76 10 -84C8 -64 30 -52 28 -28C28 -10 18 0 0 0Z";
+const CORE: &str = "M2 0C-10 0 -14 -14 -4 -24C-2 -16 4 -20 6 -32C16 -22 18 0 2 0Z";
+
+/// What was tried, side by side.
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    let mut shots: Vec<&Shot> = stage.player.ways().iter().map(|way| way.end()).collect();
+    if stage.player.is_trying() || shots.is_empty() {
+        shots.push(stage.shot);
+    }
+    let mut shapes = Vec::new();
+    for (shot, [x, y, width, height]) in shots.iter().zip(stage.places.split(shots.len())) {
+        let middle = (x + width / 2.0, y + height / 2.0);
+        shapes.push(rect("ground", middle, (width, height), 8.0));
+        let size = (width / SIZE.0).min(height / SIZE.1);
+        shapes.push(group("houses", at(middle.0, middle.1 + 42.0 * size, size), houses(stage, shot)));
+    }
+    shapes
+}
+
+fn houses(stage: &Stage<'_>, shot: &Shot) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    let is_waiting = stage.player.ways().is_empty() && !stage.player.is_trying();
+    for (number, name) in HOUSES.iter().enumerate() {
+        let x = 196.0 * (number as f64 - 1.0);
+        let here = |(_, shop): &(usize, &Shop)| (shop.km - KM[number]).abs() < NEAR_KM;
+        let machines: Vec<usize> = shot
+            .shops
+            .iter()
+            .enumerate()
+            .filter(here)
+            .filter(|_| !is_waiting)
+            .map(|(index, _)| index)
+            .collect();
+        let burns = machines.iter().any(|machine| !runs(shot, *machine));
+        shapes.push(house(stage, shot, at(x, -92.0, 1.0), name, &machines, burns));
+    }
+    if is_waiting {
+        for (number, shop) in shot.shops.iter().enumerate() {
+            let step = number as f64 - 1.0;
+            shapes.push(copy(
+                stage,
+                shop,
+                At { turn: 4.0 * step, ..at(34.0 * step, 58.0 + 5.0 * step, 1.0) },
+            ));
+        }
+    }
+    for index in 0..shot.people.len().min(3) {
+        let id = ClientId(index as u16);
+        let x = 150.0 * (index as f64 - 1.0);
+        let knows = |place: usize| runs(shot, place) && shot.shops[place].seats.contains(&Some(id));
+        let is_known = (0..shot.shops.len()).any(knows);
+        let mood = if is_known { Mood::Glad } else { Mood::Sad };
+        shapes.push(figure(stage, id, at(x - 26.0, 152.0, 1.1), mood, true));
+        let place = at(x + 46.0, 152.0, 2.1);
+        shapes.push(if is_known {
+            seat(stage, place, Some(id))
+        } else {
+            group("gone", At::default(), vec![seat(stage, place, None)])
+        });
+    }
+    shapes
+}
+
+fn house(stage: &Stage<'_>, shot: &Shot, place: At, name: &str, machines: &[usize], burns: bool) -> Shape {
+    let mut shapes = vec![
+        rect("box", (0.0, 12.0), (164.0, 214.0), 6.0),
+        rect("board", (0.0, -108.0), (164.0, 34.0), 6.0),
+        text("house-name", (0.0, -102.0), name),
+    ];
+    for shelf in 0..3 {
+        let y = -48.0 + 62.0 * f64::from(shelf);
+        shapes.push(rect("shelf-board", (0.0, y), (140.0, 52.0), 4.0));
+        let Some(machine) = machines.get(shelf as usize) else { continue };
+        if !runs(shot, *machine) {
+            shapes.push(path("ash", format!("M-52 {:.0}q18 -22 40 -12q22 -18 34 2q18 -4 30 10Z", y + 24.0)));
+            continue;
+        }
+        shapes.push(copy(stage, &shot.shops[*machine], at(0.0, y, 1.0)));
+    }
+    if burns {
+        for (x, y, size) in [
+            (-48.0, -118.0, 0.8),
+            (4.0, -116.0, 1.1),
+            (50.0, -118.0, 0.75),
+            (-72.0, 122.0, 0.7),
+            (74.0, 122.0, 0.7),
+        ] {
+            shapes.push(flame(at(x, y, size)));
+        }
+    }
+    group(if burns { "house burnt" } else { "house" }, place, shapes)
+}
+
+/// From its foot.
+pub(crate) fn flame(place: At) -> Shape {
+    group("flame", place, vec![path("fire", FLAME), path("fire core-fire", CORE)])
+}
+
+/// The list of seats, as one machine has it.
+fn copy(stage: &Stage<'_>, shop: &Shop, place: At) -> Shape {
+    let mut shapes = vec![rect("plan", (0.0, 0.0), (128.0, 44.0), 4.0)];
+    let step = 120.0 / shop.seats.len() as f64;
+    for (number, holder) in (0..).zip(&shop.seats) {
+        let x = -60.0 + step * (f64::from(number) + 0.5);
+        shapes.push(seat(stage, at(x, 0.0, step / 21.0), *holder));
+    }
+    group("copy", place, shapes)
+}

@@ -1,0 +1,208 @@
+//! Shops that share out the seats, each with a colour of its own. On the day on which some seats move, they keep the colour of the shop that
+//! had them, which has a gap now, and are carried to their new shop over somebody's head. Who only swaps seats between old shops is not glad
+//! of it.
+
+use netsplit_sim::ids::NodeId;
+
+use crate::dialogue::Press;
+use crate::drawings::props::person::Mood;
+use crate::drawings::props::seat::seat;
+use crate::drawings::props::{bystander, shop, window};
+use crate::theatre::facts::moved;
+use crate::theatre::picture::Stage;
+use crate::theatre::recording::{Film, Shot};
+use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
+
+/// How many seats lie beside each other in a window, and how far apart.
+const ACROSS: usize = 2;
+const SEAT: (f64, f64) = (49.0, 41.0);
+/// Above the windows.
+const TOP: f64 = 8.0;
+/// How long it takes to push a new shop into its place, in seconds.
+const PUSHED_S: f64 = 0.6;
+/// What somebody who carries a seat takes up, in their own lengths: width, height above the middle, and below it.
+const CARRIER: (f64, f64, f64) = (76.0, 112.0, 70.0);
+const LEGS: [&str; 2] =
+    ["M-12 36L-24 62L-33 58M10 36L22 54L20 68H31", "M12 36L24 62L33 58M-10 36L-22 54L-20 68H-31"];
+const STANDS: &str = "M-12 36V66H-20M12 36V66H20";
+const ARMS: &str = "M-25 18L-31 -22L-24 -54M25 18L31 -22L24 -54";
+
+/// A seat that changes shops.
+struct Journey {
+    seat: usize,
+    from: usize,
+    to: usize,
+    /// In seconds of the film.
+    arrives: f64,
+}
+
+/// The last two days, side by side.
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    let mut films: Vec<(&Film, f64)> =
+        stage.player.ways().iter().map(|way| (&*way.film, way.film.ends)).collect();
+    if stage.player.is_trying() || films.is_empty() || stage.scene.is_play {
+        films.push((stage.film, stage.seconds));
+    }
+    let most = if stage.scene.is_play { 1 } else { 2 };
+    let films = &films[films.len().saturating_sub(most)..];
+    let mut shapes = Vec::new();
+    for ((film, seconds), [x, y, width, height]) in films.iter().zip(stage.places.split(films.len())) {
+        shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
+        shapes.push(group("day", at(x, y, 1.0), day(stage, film, *seconds, (width, height))));
+    }
+    shapes
+}
+
+/// How everything on one ground is laid out.
+struct Day {
+    /// Who carries what; nobody, while the day has not begun.
+    journeys: Vec<Journey>,
+    /// By shop: how many seats it has at first, and how many come.
+    had: Vec<usize>,
+    come: Vec<usize>,
+    /// From one shop to the next.
+    step: f64,
+    /// The size of a shop, and the height of its window in its own lengths.
+    size: f64,
+    window: f64,
+    /// The size of people, and how many stand beside each other and behind each other at most.
+    small: f64,
+    columns: usize,
+    lines: usize,
+    height: f64,
+}
+
+impl Day {
+    fn new(before: &Shot, journeys: Vec<Journey>, (width, height): (f64, f64)) -> Self {
+        let shops = 0..before.shops.len();
+        let had: Vec<usize> =
+            before.shops.iter().map(|shop| shop.keeps.iter().filter(|has| **has).count()).collect();
+        let count = |is_one: &dyn Fn(&Journey) -> bool| journeys.iter().filter(|way| is_one(way)).count();
+        let come: Vec<usize> = shops.clone().map(|shop| count(&|way| way.to == shop)).collect();
+        let after = |shop: usize| had[shop] + come[shop] - count(&|way| way.from == shop);
+        let room: Vec<usize> = shops.map(|shop| had[shop].max(after(shop))).collect();
+        let most = |counts: &[usize]| counts.iter().copied().max().unwrap_or_default();
+        let window = 48.0 + SEAT.1 * most(&room).div_ceil(ACROSS) as f64;
+        let step = width / had.len() as f64;
+        let size = (step * 0.94 / 112.0).min(height * 0.42 / window);
+        let columns = if step > 200.0 { 4 } else { 2 };
+        let lines = most(&come).div_ceil(columns).max(1);
+        let (wide, above, below) = CARRIER;
+        let free = (height - TOP - window * size) * 0.78;
+        let small = (step / columns as f64 / wide).min(free / (lines as f64 * (above + below)));
+        Self { journeys, had, come, step, size, window, small, columns, lines, height }
+    }
+
+    fn x(&self, shop: usize) -> f64 {
+        self.step * (shop as f64 + 0.5)
+    }
+
+    /// The lower edge of the windows.
+    fn floor(&self) -> f64 {
+        TOP + self.window * self.size
+    }
+
+    /// They set out one after the other.
+    fn leaves(&self, number: usize) -> f64 {
+        0.3 + 0.9 * number as f64 / self.journeys.len() as f64
+    }
+
+    /// Where somebody begins and ends their way.
+    fn way(&self, number: usize) -> (At, At) {
+        let (_, above, below) = CARRIER;
+        let way = &self.journeys[number];
+        let before = self.journeys[..number].iter().filter(|other| other.to == way.to).count();
+        let beside = self.come[way.to].min(self.columns);
+        let across = (before % self.columns) as f64 - (beside as f64 - 1.0) / 2.0;
+        let up = (self.lines - 1 - before / self.columns) as f64 * (above + below) + below;
+        let x = self.x(way.to) + across * self.step / self.columns as f64;
+        let start = at(self.x(way.from), self.floor() + above * self.small * 0.6, self.small);
+        (start, at(x, self.height - 4.0 - up * self.small, self.small))
+    }
+}
+
+fn day(stage: &Stage<'_>, film: &Film, seconds: f64, size: (f64, f64)) -> Vec<Shape> {
+    let waits = stage.player.is_waiting() && std::ptr::eq(film, stage.film);
+    let day = if waits {
+        Day::new(stage.shot, Vec::new(), size)
+    } else {
+        Day::new(&film.shots[0], journeys(film), size)
+    };
+    let before = if waits { stage.shot } else { &film.shots[0] };
+    let (mut shapes, mut carriers) = (Vec::new(), Vec::new());
+    for (number, journey) in
+        day.journeys.iter().enumerate().filter(|(number, _)| seconds > day.leaves(*number))
+    {
+        let (start, goal) = day.way(number);
+        let share = ease((seconds - day.leaves(number)) / (journey.arrives - day.leaves(number)).max(0.1));
+        let place = start.towards(goal, share);
+        // To a shop that had no seats; all others only swap.
+        let mood = if day.had[journey.to] == 0 { Mood::Glad } else { Mood::Sad };
+        let legs = if share >= 1.0 { STANDS } else { LEGS[usize::from(goal.x < start.x)] };
+        let owner = format!("carrier owned {}", shop::COLOURS[journey.from % shop::COLOURS.len()]);
+        carriers.push(group(owner, place, carrier(stage, number, mood, legs)));
+    }
+    for (number, before) in before.shops.iter().enumerate() {
+        let has_left = |seat: &usize| {
+            let mut gone = day.journeys.iter().enumerate();
+            gone.any(|(number, way)| way.seat == *seat && seconds > day.leaves(number))
+        };
+        let seats = (0..before.keeps.len()).filter(|seat| before.keeps[*seat]);
+        let slots: Vec<bool> = seats.map(|seat| !has_left(&seat)).collect();
+        // A new shop is pushed into its place.
+        let there = at(day.x(number), TOP + 48.0 * day.size, day.size);
+        let away = at(there.x + day.step * 0.05, there.y + 10.0, day.size);
+        let pushed = match (day.had[number], waits) {
+            (0, true) => 0.0,
+            (0, false) => ease(seconds / PUSHED_S),
+            _ => 1.0,
+        };
+        let can_push = pushed == 0.0 && waits && !stage.player.can_bet();
+        shapes.push(Shape::Group {
+            class: if can_push { "rocks" } else { "" }.into(),
+            at: At { turn: 4.0 * (1.0 - pushed), ..away.towards(there, pushed) },
+            shapes: vec![store(stage, number, &slots, day.window)],
+            touch: can_push.then_some(Touch { press: Press::Go, name: None }),
+        });
+    }
+    shapes.extend(carriers);
+    shapes
+}
+
+fn journeys(film: &Film) -> Vec<Journey> {
+    let (first, last) = (&film.shots[0], &film.shots[film.shots.len() - 1]);
+    let journey = |(seat, to): (usize, NodeId)| {
+        let from = first.shops.iter().position(|shop| shop.keeps[seat]).unwrap_or_default();
+        let here = film.shots.iter().position(|shot| shot.shops[to.index()].keeps[seat]).unwrap_or_default();
+        Journey { seat, from, to: to.index(), arrives: film.starts[here] }
+    };
+    let mut journeys: Vec<Journey> = moved(first, last).into_iter().map(journey).collect();
+    journeys.sort_by_key(|journey| journey.seat);
+    journeys
+}
+
+/// A shop and its seats; `false`: this one has left.
+fn store(stage: &Stage<'_>, number: usize, slots: &[bool], height: f64) -> Shape {
+    let mut shapes = vec![rect("box", (0.0, -48.0 + height / 2.0), (112.0, height), 6.0)];
+    let name = stage.title(&stage.scene.names.nodes[number]);
+    shapes.extend(window::front(name, (-56.0, -48.0), (112.0, 36.0)));
+    for (place, is_here) in slots.iter().enumerate() {
+        let x = SEAT.0 * ((place % ACROSS) as f64 - (ACROSS as f64 - 1.0) / 2.0);
+        let y = 7.0 + SEAT.1 * (place / ACROSS) as f64;
+        let class = if *is_here { "" } else { "gone" };
+        shapes.push(group(class, at(x, y, 2.2), vec![seat(stage, At::default(), None)]));
+    }
+    group(format!("owned {}", shop::COLOURS[number % shop::COLOURS.len()]), At::default(), shapes)
+}
+
+/// Somebody with a seat over their head.
+fn carrier(stage: &Stage<'_>, number: usize, mood: Mood, legs: &'static str) -> Vec<Shape> {
+    vec![
+        path("limb", legs),
+        seat(stage, at(0.0, -80.0, 3.3), None),
+        bystander::one(number, At::default(), mood),
+        path("limb sleeve", ARMS),
+        circle("hand", (-24.0, -57.0), 6.0),
+        circle("hand", (24.0, -57.0), 6.0),
+    ]
+}

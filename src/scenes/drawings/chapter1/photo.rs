@@ -1,0 +1,200 @@
+//! A photo of a shop's window. While the shop is out of sight it tells what was free once; so somebody who trusts it may find their seat
+//! taken. For each time that an answer was trusted, an hour of looks: pale where it told the truth, red where it misled.
+
+use netsplit_sim::ids::ClientId;
+
+use crate::drawings::props::person::{Mood, figure};
+use crate::drawings::props::seat::{seat, sitting};
+use crate::drawings::props::shop;
+use crate::texts;
+use crate::theatre::picture::Stage;
+use crate::theatre::recorder::DOORS_OPEN;
+use crate::theatre::recording::{Film, Reply};
+use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect, text};
+
+/// As long as an hour takes in the run.
+const HOUR_NS: f64 = 6e9;
+/// How long she takes to walk away, in seconds.
+const WALK_S: f64 = 0.8;
+/// One look a minute.
+const LOOKS: usize = 60;
+const CURL: &str = "M60 64V40Q57 58 34 64Z";
+
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.places.ground;
+    let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
+    let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
+    if stage.scene.is_play || stage.player.is_trying() || !stage.player.ways().is_empty() {
+        shapes.extend(hours(stage));
+    } else if let Some(picked) = stage.player.picked() {
+        shapes.extend(arrival(stage, picked));
+    } else {
+        shapes.extend(walk(stage));
+    }
+    shapes
+}
+
+/// At the window, and then farther and farther away from it.
+fn walk(stage: &Stage<'_>) -> Vec<Shape> {
+    let hours = (stage.film.time_ns(stage.seconds) - DOORS_OPEN.0 as f64) / HOUR_NS;
+    let is_long_ago = hours >= 1.0;
+    let away = if hours <= 0.0 {
+        0.0
+    } else if is_long_ago {
+        1.0
+    } else {
+        ease(stage.seconds / WALK_S)
+    };
+    let [from, to] = if stage.places.wide {
+        [
+            [at(236.0, 246.0, 3.0), at(690.0, 232.0, 3.0), at(1080.0, 250.0, 2.0)],
+            [at(112.0, 92.0, 1.1), at(560.0, 232.0, 3.4), at(1080.0, 250.0, 2.0)],
+        ]
+    } else {
+        [
+            [at(104.0, 130.0, 1.5), at(284.0, 124.0, 1.45), at(195.0, 350.0, 1.5)],
+            [at(52.0, 50.0, 0.6), at(204.0, 206.0, 2.1), at(96.0, 400.0, 1.0)],
+        ]
+    };
+    let place = |index: usize| from[index].towards(to[index], away);
+    let clock = if stage.places.wide { at(860.0, 132.0, 1.5) } else { at(300.0, 404.0, 1.1) };
+    let name = &stage.scene.names.nodes[0];
+    // From afar nobody can see which seats are free.
+    let seats = if away > 0.0 { &[][..] } else { &stage.shot.shops[0].seats };
+    let mut shapes = vec![
+        shop::front(stage, place(0), name, seats),
+        photo(stage, At { turn: 3.0 - 6.0 * away, ..place(1) }, is_long_ago, None),
+        figure(stage, chie(stage), place(2), Mood::Glad, true),
+    ];
+    if away > 0.0 {
+        shapes.push(crate::drawings::props::clock::draw("clock", clock, hours));
+    }
+    shapes
+}
+
+/// She comes for the seat that she has picked, and finds who sits on it.
+fn arrival(stage: &Stage<'_>, picked: u32) -> Vec<Shape> {
+    let (card, person, chair) = if stage.places.wide {
+        (at(240.0, 228.0, 3.2), at(600.0, 262.0, 2.0), at(966.0, 300.0, 18.0))
+    } else {
+        (at(106.0, 124.0, 1.42), at(290.0, 118.0, 1.25), at(195.0, 362.0, 8.6))
+    };
+    let id = chie(stage);
+    let is_there = stage.shot.people[id.index()].told != Reply::Waits;
+    let holder = stage.shot.shops[0].seats[picked as usize].filter(|_| is_there);
+    let mood = if holder.is_some_and(|holder| holder != id) { Mood::Startled } else { Mood::Glad };
+    let mut shapes = vec![
+        photo(stage, At { turn: -3.0, ..card }, true, Some(picked)),
+        figure(stage, id, person, mood, true),
+    ];
+    shapes.extend(sitting(stage, chair, holder.as_slice()));
+    shapes
+}
+
+/// The one who trusts the photo comes last in the cast.
+fn chie(stage: &Stage<'_>) -> ClientId {
+    ClientId(stage.shot.people.len() as u16 - 1)
+}
+
+/// What the window showed when people came. Free seats may be picked.
+fn photo(stage: &Stage<'_>, place: At, is_old: bool, picked: Option<u32>) -> Shape {
+    let mut shapes = vec![
+        rect("print", (0.0, 7.0), (120.0, 114.0), 3.0),
+        rect(if is_old { "scene old" } else { "scene" }, (0.0, -2.0), (104.0, 80.0), 1.0),
+    ];
+    let seats = &stage.film.photo;
+    for (number, holder) in (0..).zip(seats) {
+        let inside = shop::place_among(number, seats.len());
+        let place = at(inside.x, inside.y - 18.0, inside.scale);
+        let drawn = seat(stage, At::default(), *holder);
+        shapes.push(match stage.player.answer_at(number).filter(|_| holder.is_none()) {
+            None => group("", place, vec![drawn]),
+            Some((press, name)) => Shape::Group {
+                class: "rocks".into(),
+                at: place,
+                shapes: vec![rect("hit", (0.0, 0.0), (26.0, 22.0), 0.0), drawn],
+                touch: Some(Touch { press, name: Some(name.to_owned()) }),
+            },
+        });
+        if picked == Some(number) {
+            shapes.push(circle("ring", (place.x, place.y), 14.0 * place.scale));
+        }
+    }
+    if is_old {
+        shapes.push(path("curl", CURL));
+    }
+    group("photo", place, shapes)
+}
+
+/// An hour for each time that she trusted an answer, below each other.
+fn hours(stage: &Stage<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.places.ground;
+    let name = |set: &[usize]| stage.scene.knobs[0].options[set[0]].say.clone();
+    let mut rows: Vec<(String, &Film, f64)> =
+        stage.player.ways().iter().map(|way| (name(&way.set), &*way.film, f64::INFINITY)).collect();
+    if stage.player.is_trying() || rows.is_empty() {
+        rows.push((name(&stage.player.set), stage.film, stage.seconds));
+    }
+    if stage.scene.is_play {
+        rows.drain(..rows.len() - 1);
+    }
+    let height = (bottom - top - 16.0) / 3.0;
+    let first = (top + bottom - height * rows.len() as f64) / 2.0;
+    let rows = rows.into_iter().enumerate().flat_map(|(number, (name, film, seconds))| {
+        hour(stage, name, film, seconds, [left, first + height * number as f64, right])
+    });
+    rows.collect()
+}
+
+/// Each look is a cell, with a way to the shop if she asked there; without one it was the photo that answered.
+fn hour(
+    stage: &Stage<'_>,
+    name: String,
+    film: &Film,
+    seconds: f64,
+    [left, top, right]: [f64; 3],
+) -> Vec<Shape> {
+    let wide = stage.places.wide;
+    // On a tall stage half an hour lies above the shop, and half below it.
+    let (lines, from, to, shop, way) = if wide {
+        (1, left + 200.0, right - 150.0, [top + 24.0, 24.0], 32.0)
+    } else {
+        (2, left + 14.0, right - 14.0, [top + 70.0, 20.0], 13.0)
+    };
+    let across = LOOKS / lines;
+    let (step, high) = ((to - from) / across as f64, if wide { 44.0 } else { 24.0 });
+    let has_photo = film.answers(f64::INFINITY).any(|(answer, _)| answer.shop.is_none());
+    let (mut shapes, mut ways, mut misled) = (Vec::new(), String::new(), 0);
+    for (number, (answer, shot)) in film.answers(seconds).take(LOOKS).enumerate() {
+        let x = from + step * ((number % across) as f64 + 0.5);
+        let is_above = !wide && number < across;
+        let (door, side) = if is_above { (shop[0], -1.0) } else { (shop[0] + shop[1], 1.0) };
+        let is_wrong = answer.misleads(shot);
+        misled += usize::from(is_wrong);
+        let class = if is_wrong { "look misled" } else { "look" };
+        let y = door + side * (way + high / 2.0);
+        shapes.push(group(class, at(x, y, 1.0), vec![rect("", (0.0, 0.0), (step - 2.0, high), 2.0)]));
+        if answer.shop.is_some() {
+            ways += &format!("M{x:.1} {door:.1}v{:.1}", side * way);
+        }
+    }
+    shapes.push(path("asks", ways));
+    let (middle, board) = ((from + to) / 2.0, shop[0] + shop[1] / 2.0);
+    shapes.push(rect("board", (middle, board), (to - from, shop[1]), 4.0));
+    shapes.push(text("board-name", (middle, board + 4.5), stage.title(&stage.scene.names.nodes[0])));
+    let (called, count) = if wide {
+        ((left + 98.0, top + 122.0), (right - 76.0, top + 108.0))
+    } else {
+        ((left + 64.0, top + 26.0), (right - 62.0, top + 28.0))
+    };
+    if wide {
+        let beside = if has_photo { 46.0 } else { 0.0 };
+        shapes.push(figure(stage, chie(stage), at(left + 98.0 - beside, top + 66.0, 0.8), Mood::Calm, false));
+        if has_photo {
+            shapes.push(photo(stage, at(left + 98.0 + beside, top + 62.0, 0.64), true, None));
+        }
+    }
+    shapes.push(text("row-name", called, name));
+    shapes.push(text(if misled > 0 { "count over" } else { "count" }, count, texts::wrong(misled)));
+    shapes
+}

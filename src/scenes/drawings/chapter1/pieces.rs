@@ -1,0 +1,223 @@
+//! The hall before its stage, in pieces with a shop's counter and colour on each: on the left along the rows, on the right across them. Who
+//! wants seats goes to every counter that has some of them.
+
+use netsplit_sim::ids::{ClientId, NodeId};
+
+use crate::dialogue::Press;
+use crate::drawings::props::person::{Mood, figure};
+use crate::drawings::props::seat::{self, seat};
+use crate::drawings::props::shop::COLOURS;
+use crate::drawings::props::{bystander, cable};
+use crate::theatre::picture::Stage;
+use crate::theatre::recording::{Film, Person, Reply, Shot};
+use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+
+/// Seats in a row.
+const ROW: usize = 4;
+/// The width and height of one hall in its own lengths.
+const SIZE: (f64, f64) = (606.0, 492.0);
+/// Who waits this many times as long as the one who was served first is annoyed.
+const LATE: u64 = 5;
+
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    let mut films: Vec<(&Film, &Shot)> =
+        stage.player.ways().iter().map(|way| (&*way.film, way.end())).collect();
+    if stage.player.is_trying() {
+        films.push((stage.film, stage.shot));
+    }
+    let is_rush = came(stage, stage.shot).next().is_some();
+    let mut shapes = Vec::new();
+    for (side, [x, y, width, height]) in stage.places.split(2).into_iter().enumerate() {
+        let size = (width / SIZE.0).min(height / SIZE.1);
+        let place = at(x + (width - SIZE.0 * size) / 2.0, y, size);
+        shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
+        let is_it = |(_, shot): &&(&Film, &Shot)| is_along(shot) == (side == 0);
+        shapes.push(match films.iter().rev().find(is_it) {
+            Some((film, shot)) => {
+                // While everybody wants the front row, the other cut waits for them too.
+                let waits = is_rush && came(stage, shot).next().is_none();
+                let shot = if waits { &film.shots[0] } else { shot };
+                let cut = if side == 0 { along(stage, film, shot) } else { across(stage, film, shot) };
+                group("hall-cut", place, cut)
+            }
+            None => Shape::Group {
+                class: "hall-whole".into(),
+                at: place,
+                shapes: whole(stage, side == 0),
+                touch: Some(Touch { press: Press::Try(side), name: None }),
+            },
+        });
+    }
+    shapes
+}
+
+/// Whether the first shop has seats of one row only.
+fn is_along(shot: &Shot) -> bool {
+    let has = |seat: &usize| shot.shops[0].keeps[*seat];
+    let mut rows = (0..shot.shops[0].keeps.len()).filter(has).map(|seat| seat / ROW);
+    rows.next().is_some_and(|first| rows.all(|row| row == first))
+}
+
+/// The stage that all seats look at.
+fn apron(x: f64, y: f64, width: f64) -> [Shape; 2] {
+    let middle = x + width / 2.0;
+    [
+        rect("curtain", (middle, y + 13.0), (width, 26.0), 3.0),
+        rect("wood", (middle, y + 29.0), (width + 16.0, 7.0), 2.0),
+    ]
+}
+
+/// Not cut yet, with the lines along which it could be.
+fn whole(stage: &Stage<'_>, along: bool) -> Vec<Shape> {
+    let (middle, first, step) = (303.0, 112.0, 92.0);
+    let mut shapes = Vec::from(apron(middle - 190.0, 16.0, 380.0));
+    for (number, colour) in (0..4).zip(COLOURS) {
+        let off = (f64::from(number) - 1.5) * step;
+        let (at, size) = if along {
+            ((middle, first + 1.5 * step + off), (380.0, step))
+        } else {
+            ((middle + off, first + 1.5 * step), (step, 380.0))
+        };
+        shapes.push(piece(colour, at, size));
+    }
+    for number in 0..stage.scene.seats as usize {
+        let (row, column) = ((number / ROW) as f64, (number % ROW) as f64);
+        shapes.push(seat(stage, at(middle + (column - 1.5) * step, first + row * step, 3.1), None));
+    }
+    let line = |number: u32| {
+        let off = first + (f64::from(number) + 0.5) * step;
+        if along {
+            format!("M{:.0} {off:.0}H{:.0}", middle - 206.0, middle + 206.0)
+        } else {
+            format!(
+                "M{:.0} {:.0}V{:.0}",
+                off - first - 1.5 * step + middle,
+                first - 56.0,
+                first + 3.0 * step + 56.0
+            )
+        }
+    };
+    shapes.push(path("dash", (0..3).map(line).collect::<String>()));
+    let middle_row = first + 1.5 * step;
+    shapes.push(cable::scissors(if along {
+        At { turn: -90.0, ..at(middle + 190.0, middle_row, 0.9) }
+    } else {
+        at(middle, first + 3.0 * step + 26.0, 0.72)
+    }));
+    shapes
+}
+
+/// A piece for each row, with its counter on the left.
+fn along(stage: &Stage<'_>, film: &Film, shot: &Shot) -> Vec<Shape> {
+    let mut shapes = Vec::from(apron(228.0, 16.0, 360.0));
+    for (number, shop) in shot.shops.iter().enumerate() {
+        let y = 107.0 + 98.0 * number as f64;
+        shapes.push(piece(COLOURS[number % COLOURS.len()], (355.0, y), (478.0, 86.0)));
+        shapes.push(counter(stage, number, 170.0, y));
+        let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
+        for (column, number) in seats.enumerate() {
+            shapes.push(chair(stage, shot, number, at(271.0 + 90.0 * column as f64, y, 3.7)));
+        }
+        if buys(shot, number) {
+            shapes.push(path("trail ada", format!("M58 {y:.0}H112")));
+        }
+        let line = line(stage, shot, NodeId(number as u16));
+        let step = 31.0_f64.min((470.0 - y) / line.len().max(1) as f64);
+        for (place, person) in line.iter().enumerate() {
+            let spot = at(62.0, y + step * place as f64, 0.72);
+            shapes.push(bystander::one(person.index(), spot, patience(film, shot, *person)));
+        }
+    }
+    let y = (0..shot.shops.len()).find(|shop| buys(shot, *shop)).map(|shop| 104.0 + 98.0 * shop as f64);
+    shapes.extend(ada(stage, shot, y.map_or(at(56.0, 430.0, 1.25), |y| at(50.0, y, 1.25))));
+    shapes
+}
+
+/// A piece for each column, with its counter below.
+fn across(stage: &Stage<'_>, film: &Film, shot: &Shot) -> Vec<Shape> {
+    let mut shapes = Vec::from(apron(34.0, 16.0, 502.0));
+    for (number, shop) in shot.shops.iter().enumerate() {
+        let x = 90.0 + 130.0 * number as f64;
+        shapes.push(piece(COLOURS[number % COLOURS.len()], (x, 223.0), (112.0, 326.0)));
+        shapes.push(counter(stage, number, x, 364.0));
+        let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
+        for (row, number) in seats.enumerate() {
+            shapes.push(chair(stage, shot, number, at(x, 98.0 + 72.0 * row as f64, 3.5)));
+        }
+        if buys(shot, number) {
+            shapes.push(path("trail ada", format!("M560 470H{x:.0}V392")));
+        }
+        let line = line(stage, shot, NodeId(number as u16));
+        for (place, person) in line.iter().enumerate() {
+            let spot = at(x + 41.0 * (place % 3) as f64 - 41.0, 440.0 + 20.0 * (place / 3) as f64, 0.68);
+            shapes.push(bystander::one(person.index(), spot, patience(film, shot, *person)));
+        }
+    }
+    shapes.extend(ada(stage, shot, at(562.0, 430.0, 1.25)));
+    shapes
+}
+
+/// Of the hall, in the colour of its shop.
+fn piece(colour: &'static str, middle: (f64, f64), size: (f64, f64)) -> Shape {
+    group(colour, At::default(), vec![rect("own", middle, size, 8.0)])
+}
+
+fn counter(stage: &Stage<'_>, shop: usize, x: f64, y: f64) -> Shape {
+    let name = stage.title(&stage.scene.names.nodes[shop]);
+    let shapes = vec![rect("board", (0.0, 0.0), (94.0, 32.0), 5.0), text("house-name", (0.0, 6.0), name)];
+    group("counter", at(x, y, 1.0), shapes)
+}
+
+/// Ada's, or one that people stand in line for, or any other.
+fn chair(stage: &Stage<'_>, shot: &Shot, number: usize, place: At) -> Shape {
+    let is_hers = shot.shops.iter().any(|shop| shop.seats[number] == Some(ClientId(0)));
+    let is_wanted = came(stage, shot).any(|(_, wants)| wants == number);
+    match (is_hers, is_wanted) {
+        (true, _) => seat(stage, place, Some(ClientId(0))),
+        (_, true) => seat::wanted(place),
+        _ => seat(stage, place, None),
+    }
+}
+
+/// Whether Ada has a seat from this shop.
+fn buys(shot: &Shot, shop: usize) -> bool {
+    shot.shops[shop].seats.contains(&Some(ClientId(0)))
+}
+
+/// She is glad of a single counter. When the others come she has gone.
+fn ada(stage: &Stage<'_>, shot: &Shot, place: At) -> Option<Shape> {
+    let counters = (0..shot.shops.len()).filter(|shop| buys(shot, *shop)).count();
+    let mood = match counters {
+        0 => Mood::Calm,
+        1 => Mood::Glad,
+        _ => Mood::Sad,
+    };
+    came(stage, stage.shot).next().is_none().then(|| figure(stage, ClientId(0), place, mood, false))
+}
+
+/// Everybody who came for a certain seat.
+fn came(stage: &Stage<'_>, shot: &Shot) -> impl Iterator<Item = (ClientId, usize)> {
+    let people = (0..).map(ClientId).zip(stage.scene.people.iter().zip(&shot.people));
+    people
+        .filter(|(_, (_, now))| now.told != Reply::Nothing)
+        .filter_map(|(id, (person, _))| Some((id, person.wants? as usize)))
+}
+
+/// Who came to this shop's counter.
+fn line(stage: &Stage<'_>, shot: &Shot, shop: NodeId) -> Vec<ClientId> {
+    came(stage, shot).filter(|(_, wants)| shot.shops[shop.index()].keeps[*wants]).map(|(id, _)| id).collect()
+}
+
+/// How somebody feels after a wait of this length.
+fn patience(film: &Film, shot: &Shot, person: ClientId) -> Mood {
+    let waited = |person: &Person| {
+        let is_served = !matches!(person.told, Reply::Nothing | Reply::Waits);
+        is_served.then(|| person.told_at.since(film.shots[0].at).0)
+    };
+    let shortest = shot.people.iter().filter_map(waited).min().unwrap_or_default();
+    match waited(&shot.people[person.index()]) {
+        None => Mood::Calm,
+        Some(waited) if waited > shortest * LATE => Mood::Sad,
+        Some(_) => Mood::Glad,
+    }
+}

@@ -1,0 +1,134 @@
+//! When each machine ran, and below, for each rule that was tried, when the shop was open. Ada stands beside it.
+
+use netsplit_sim::ids::ClientId;
+
+use crate::drawings::props::machine;
+use crate::drawings::props::person::{Mood, figure};
+use crate::drawings::props::shop::{front, plate};
+use crate::scene::Below;
+use crate::texts;
+use crate::theatre::picture::Stage;
+use crate::theatre::recording::{Film, Shot, gaps, share};
+use crate::theatre::shape::{Shape, at, circle, rect, text};
+
+/// How many rules fit.
+const ROWS: usize = 3;
+
+pub(crate) fn is_open(shot: &Shot) -> bool {
+    shot.people.first().is_some_and(|person| person.served != Some(false))
+}
+
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.places.ground;
+    let mut shapes =
+        vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
+    let machines = stage.shot.shops.len();
+    let wide = stage.places.wide;
+    // Ada has the right side of a wide stage and the foot of a tall one.
+    let (name, side, foot) = if wide { (200.0, 216.0, 0.0) } else { (118.0, 52.0, 96.0) };
+    let height = (bottom - top - 60.0 - foot) / (machines + ROWS) as f64;
+    let area = |row: usize, below: f64| {
+        let y = top + 20.0 + below + height * row as f64;
+        [left + name, y + height * 0.14, right - side, y + height * 0.86]
+    };
+    let mut row = |place: [f64; 4], class, film: &Film, seconds, is_so: &dyn Fn(&Shot) -> bool| {
+        shapes.extend(strip(class, place, film, seconds, is_so));
+        let shown = shown_ns(film, seconds);
+        if shown > 0.0 {
+            let share = share(&film.shots, shown, is_so);
+            let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
+            shapes.push(text("ms", middle, format!("{:.0} %", share * 100.0)));
+        }
+    };
+    for machine in 0..machines {
+        row(area(machine, 0.0), "machine", stage.film, stage.seconds, &|shot| machine::runs(shot, machine));
+    }
+    let rule = |set: &[usize]| -> Vec<&str> {
+        if stage.scene.knobs.is_empty() {
+            return vec![texts::PEOPLE_SERVED];
+        }
+        stage.scene.knobs.iter().zip(set).map(|(knob, set)| &*knob.options[*set].say).collect()
+    };
+    // Finished tries stay, and the present one is below them.
+    let mut tried: Vec<(Vec<&str>, &Film, f64)> =
+        stage.player.ways().iter().map(|way| (rule(&way.set), &*way.film, f64::INFINITY)).collect();
+    if stage.player.is_trying() || tried.is_empty() {
+        let name = if stage.player.is_trying() { rule(&stage.player.set) } else { vec![texts::THE_SHOP] };
+        tried.push((name, stage.film, stage.seconds));
+    }
+    let tried = &tried[tried.len().saturating_sub(ROWS)..];
+    for (number, (_, film, seconds)) in tried.iter().enumerate() {
+        row(area(machines + number, 20.0), "served", film, *seconds, &is_open);
+    }
+    let middle = |[from, above, _, under]: [f64; 4]| ((left + from) / 2.0, (above + under) / 2.0);
+    for number in 0..machines {
+        let (x, y) = middle(area(number, 0.0));
+        shapes.push(machine::draw(stage.shot, number, at(x, y, if wide { 1.3 } else { 0.95 })));
+    }
+    for (number, (words, film, _)) in tried.iter().enumerate() {
+        let (x, y) = middle(area(machines + number, 20.0));
+        // Under the shop's awning, a lamp for each machine that it needs. On a phone the words take all the room.
+        let needed = needed(film).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
+        let x = if let Some(needed) = needed {
+            shapes.push(front(stage, at(x + 60.0, y, 0.56), "", &[]));
+            let lamp = |lamp| circle("lamp", (x + 42.0 + 18.0 * lamp as f64, y + 10.0), 7.0);
+            shapes.extend((0..needed).map(lamp));
+            x - 32.0
+        } else {
+            x
+        };
+        let first = y + 6.0 - 8.5 * (words.len() as f64 - 1.0);
+        let line = |(line, word): (usize, &&str)| text("row-name", (x, first + 17.0 * line as f64), *word);
+        shapes.extend(words.iter().enumerate().map(line));
+    }
+    let (ada, sign) = if wide {
+        (at(right - 76.0, top + 120.0, 1.5), at(right - 76.0, top + 262.0, 1.25))
+    } else {
+        (at(left + 118.0, bottom - 58.0, 0.8), at(left + 236.0, bottom - 50.0, 1.0))
+    };
+    let is_open = is_open(stage.shot);
+    let mood = if is_open { Mood::Glad } else { Mood::Sad };
+    shapes.push(figure(stage, ClientId(0), ada, mood, true));
+    // A shop that nobody can reach is open all the same.
+    if stage.scene.below != Below::Street {
+        shapes.push(plate(sign, if is_open { texts::SIGN_OPEN } else { texts::SIGN_CLOSED }, is_open));
+    }
+    shapes
+}
+
+/// The fewest running machines with which the shop was mostly open.
+fn needed(film: &Film) -> Option<usize> {
+    let (machines, whole) = (film.shots[0].shops.len(), shown_ns(film, f64::INFINITY));
+    let running = |shot: &Shot| (0..machines).filter(|number| machine::runs(shot, *number)).count();
+    let time =
+        |count, open| share(&film.shots, whole, |shot| running(shot) == count && is_open(shot) == open);
+    (1..=machines).find(|count| whole > 0.0 && time(*count, true) > time(*count, false))
+}
+
+/// How much of the run has been shown.
+pub(crate) fn shown_ns(film: &Film, seconds: f64) -> f64 {
+    film.time_ns(seconds) - film.shots[0].at.0 as f64
+}
+
+/// Pale while something was true, dark while it was not, as far as it has been shown.
+pub(crate) fn strip(
+    class: &'static str,
+    [left, top, right, bottom]: [f64; 4],
+    film: &Film,
+    seconds: f64,
+    is_so: impl Fn(&Shot) -> bool,
+) -> Vec<Shape> {
+    let (middle, height) = ((top + bottom) / 2.0, bottom - top);
+    let mut shapes = vec![rect("track", ((left + right) / 2.0, middle), (right - left, height), 3.0)];
+    let (whole, now) = (shown_ns(film, f64::INFINITY), shown_ns(film, seconds));
+    if now <= 0.0 {
+        return shapes;
+    }
+    let scale = (right - left) / whole;
+    shapes.push(rect(class, (left + now * scale / 2.0, middle), (now * scale, height), 3.0));
+    for (from, to) in gaps(&film.shots, now, is_so) {
+        let width = (to - from) * scale;
+        shapes.push(rect("dark", (left + (from + to) / 2.0 * scale, middle), (width, height), 0.0));
+    }
+    shapes
+}

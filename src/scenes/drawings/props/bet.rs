@@ -1,0 +1,30 @@
+//! The flags of a bet, planted beside the people it was on. They stay until the scene is over.
+
+use crate::texts;
+use crate::theatre::picture::Stage;
+use crate::theatre::shape::{Shape, at, group, path, text};
+
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    // It blows away from the shop, so that it hides nothing.
+    let (class, words) = match stage.player.bet_won() {
+        None => ("flag", texts::YOUR_BET),
+        Some(true) => ("flag won", texts::BET_WON),
+        Some(false) => ("flag lost-bet", texts::BET_LOST),
+    };
+    let flag = |place, side: f64| {
+        let cloth = if side < 0.0 { "M0 -46H-80L-72 -33L-80 -20H0Z" } else { "M0 -46H80L72 -33L80 -20H0Z" };
+        let word = text("", (37.0 * side, -28.0), words);
+        group(class, place, vec![path("pole", "M0 0V-46"), path("cloth", cloth), word])
+    };
+    let people = stage.player.bet_on().iter();
+    people
+        .map(|person| {
+            let place =
+                stage.moved(stage.places.people[person.index()], stage.shot.people[person.index()].at);
+            let side =
+                if stage.places.wide && place.x < stage.places.tear && place.x > 200.0 { -1.0 } else { 1.0 };
+            let (x, y) = place.point(31.0 * side, -16.0);
+            flag(at(x, y, if stage.places.wide { 1.0 } else { 0.82 }), side)
+        })
+        .collect()
+}

@@ -1,0 +1,60 @@
+//! What went well and what didn't, night by night or evening by evening: a row for each time that it was tried.
+
+use crate::theatre::picture::Stage;
+use crate::theatre::recording::Film;
+use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
+
+/// The most rows that find room.
+const ROWS: usize = 3;
+
+/// One try.
+pub(crate) struct Row {
+    pub(crate) name: String,
+    /// A class, and the class and the outline of a sign.
+    pub(crate) cells: Vec<(&'static str, Option<[&'static str; 2]>)>,
+    /// How many went wrong, once there is something to count.
+    pub(crate) count: Option<usize>,
+}
+
+/// `tell` gets what has been shown of a film: all of it, or the first seconds.
+pub(crate) fn draw(stage: &Stage<'_>, tell: impl Fn(&Film, f64) -> Row) -> Vec<Shape> {
+    let [left, top, right, _] = stage.places.ground;
+    let wide = stage.places.wide;
+    let mut films: Vec<(&Film, f64)> =
+        stage.player.ways().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+    if stage.player.is_trying() || films.is_empty() {
+        films.push((stage.film, stage.seconds));
+    }
+    let (first, height) = if wide { (top + 284.0, 66.0) } else { (top + 190.0, 92.0) };
+    let films = films[films.len().saturating_sub(ROWS)..].iter().enumerate();
+    films
+        .map(|(number, (film, seconds))| {
+            let y = first + height * number as f64;
+            group("", At::default(), row(&tell(film, *seconds), [left, y, right, y + height], wide))
+        })
+        .collect()
+}
+
+fn row(row: &Row, [left, top, right, bottom]: [f64; 4], wide: bool) -> Vec<Shape> {
+    let (name, lines, from, to, above) = if wide {
+        ((left + 84.0, (top + bottom) / 2.0 + 6.0), 1, left + 164.0, right - 74.0, top)
+    } else {
+        ((left + 74.0, top + 14.0), 2, left + 10.0, right - 44.0, top + 22.0)
+    };
+    let mut shapes = vec![text("row-name", name, &*row.name)];
+    let across = row.cells.len().div_ceil(lines);
+    let (width, height) = ((to - from) / across as f64, (bottom - above - 4.0) / lines as f64);
+    let size = (width / 34.0).min(height / 34.0);
+    for (number, (class, sign)) in row.cells.iter().enumerate() {
+        let x = from + width * ((number % across) as f64 + 0.5);
+        let y = above + height * ((number / across) as f64 + 0.5);
+        let gap = (width * 0.1).min(3.0);
+        let sky = rect("sky", (0.0, 0.0), ((width - gap) / size, (height - 4.0) / size), 4.0);
+        let sign = sign.map(|[class, outline]| path(class, outline));
+        shapes.push(group(*class, at(x, y, size), [Some(sky), sign].into_iter().flatten().collect()));
+    }
+    if let Some(count) = row.count {
+        shapes.push(text("count", (to + 26.0, above + (bottom - above) / 2.0 + 6.0), count.to_string()));
+    }
+    shapes
+}

@@ -1,0 +1,24 @@
+//! A machine: a box with a lamp, running or broken.
+
+use netsplit_sim::frame::Status;
+
+use crate::texts;
+use crate::theatre::recording::Shot;
+use crate::theatre::shape::{At, Shape, circle, group, path, rect, text};
+
+pub(crate) fn runs(shot: &Shot, machine: usize) -> bool {
+    shot.shops.get(machine).is_some_and(|shop| shop.status == Status::Up)
+}
+
+/// A box, 112 wide and 34 high. A small one is wider, because letters on the wall don't shrink with it.
+pub(crate) fn draw(shot: &Shot, machine: usize, place: At) -> Shape {
+    let class = if runs(shot, machine) { "unit" } else { "unit broken" };
+    let width = if place.scale < 0.9 { 140.0 } else { 112.0 };
+    let shapes = vec![
+        rect("box", (0.0, 0.0), (width, 34.0), 5.0),
+        circle("lamp", (14.0 - width / 2.0, 0.0), 6.5),
+        text("row-name", (11.0, 6.0), texts::machine(machine + 1)),
+        path("crack", "M30 -17L22 -5L34 3L24 17"),
+    ];
+    group(class, place, shapes)
+}

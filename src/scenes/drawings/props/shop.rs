@@ -1,0 +1,116 @@
+//! A shop: a node, with its own copy of the hall's plan in the window, so that people see when two shops differ.
+
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{ClientId, NodeId};
+
+use super::seat::seat;
+use crate::dialogue::Press;
+use crate::texts;
+use crate::theatre::picture::Stage;
+use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+
+const BOARD: &str = "M-56 -27V-42Q-56 -48 -50 -48H50Q56 -48 56 -42V-27Z";
+const AWNING: &str = "M-56 -28h14v5a7 6 0 0 1-14 0ZM-28 -28h14v5a7 6 0 0 1-14 0ZM0 -28h14v5a7 6 0 0 1-14 0ZM28 -28h14v5a7 6 0 0 1-14 0Z";
+const STRIPES: &str = "M-42 -28h14v5a7 6 0 0 1-14 0ZM-14 -28h14v5a7 6 0 0 1-14 0ZM14 -28h14v5a7 6 0 0 1-14 0ZM42 -28h14v5a7 6 0 0 1-14 0Z";
+/// Classes of the style sheet, where it matters which shop has a seat.
+pub(crate) const COLOURS: [&str; 5] = ["rose", "lake", "moss", "sand", "plum"];
+/// Seats in a row, and the distance between them.
+const ROW: u32 = 4;
+
+/// In the shop's own lengths.
+pub(crate) fn place_of(seat: u32) -> At {
+    at(-36.0 + f64::from(seat % ROW) * 24.0, -3.0 + f64::from(seat / ROW) * 20.5, 0.98)
+}
+
+pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+    (0..stage.shot.shops.len()).map(|index| shop(stage, index, stage.shop(NodeId(index as u16)))).collect()
+}
+
+/// An awning, 112 wide.
+pub(crate) fn roof(place: At) -> Vec<Shape> {
+    vec![group("", place, vec![path("awning", AWNING), path("awning stripes", STRIPES)])]
+}
+
+/// A shop without its window.
+fn house(stage: &Stage<'_>, name: &str) -> Vec<Shape> {
+    vec![
+        rect("box", (0.0, 1.5), (112.0, 99.0), 6.0),
+        path("awning", AWNING),
+        path("awning stripes", STRIPES),
+        path("board", BOARD),
+        text("board-name", (0.0, -33.0), stage.title(name)),
+    ]
+}
+
+/// A seat's place in a window that shows only a few, and so larger ones.
+pub(crate) fn place_among(seat: u32, count: usize) -> At {
+    match count {
+        1 => at(0.0, 17.0, 3.2),
+        2..=4 => at(-24.0 + f64::from(seat % 2) * 48.0, 1.0 + f64::from(seat / 2) * 34.0, 1.45),
+        _ => place_of(seat),
+    }
+}
+
+/// A shop with these seats in its window, anywhere on the stage.
+pub(crate) fn front(stage: &Stage<'_>, place: At, name: &str, seats: &[Option<ClientId>]) -> Shape {
+    let mut shapes = house(stage, name);
+    let holders = (0..).zip(seats);
+    shapes.extend(holders.map(|(number, holder)| seat(stage, place_among(number, seats.len()), *holder)));
+    group("shop", place, shapes)
+}
+
+pub(crate) fn shop(stage: &Stage<'_>, index: usize, place: At) -> Shape {
+    let (id, shop) = (NodeId(index as u16), &stage.shot.shops[index]);
+    let mut shapes = house(stage, &stage.scene.names.nodes[id.index()]);
+    for (number, holder) in (0..).zip(&shop.seats) {
+        // A seat that only another shop has, or may sell, is not in the window.
+        if holder.is_some() || shop.keeps[number as usize] && stage.player.sells(id, number) {
+            shapes.push(seat(stage, place_of(number), *holder));
+        }
+    }
+    if shop.status == Status::Down && !stage.player.is_foggy() {
+        shapes.push(path("fracture", "M6 -48L-9 -22L12 -2L-8 24L7 51"));
+        shapes.push(plate(at(0.0, 6.0, 0.92), texts::BROKEN, false));
+    }
+    let class = match shop.status {
+        Status::Up => "shop",
+        Status::Down => "shop down",
+        Status::Paused => "shop paused",
+    };
+    let people = stage.shot.people.iter().zip(0..).filter(|(person, _)| person.at == id);
+    let answer = people.filter_map(|(_, index)| stage.player.answer_on(ClientId(index))).next();
+    let touch = answer.map(|press| Touch { press, name: None });
+    Shape::Group { class: class.into(), at: place, shapes, touch }
+}
+
+/// The signs at the shops, while they matter.
+pub(crate) fn signs(stage: &Stage<'_>) -> Vec<Shape> {
+    if !stage.player.has_knobs() {
+        return Vec::new();
+    }
+    let knobs = stage.scene.knobs.iter().zip(&stage.player.set).enumerate();
+    let signs = knobs.filter_map(|(index, (knob, set))| {
+        let at_shop = knob.at?;
+        let (shop, options) = (stage.shop(NodeId(at_shop as u16)), &knob.options);
+        let place = if stage.places.wide {
+            at(shop.x, shop.y + 116.0, 1.0)
+        } else {
+            at(shop.x + 106.0, shop.y - 2.0, 0.86)
+        };
+        let strings = stage.places.wide.then_some("M-30 -18L-12 -48M30 -18L12 -48");
+        let mut shapes: Vec<Shape> = strings.map(|strings| path("string", strings)).into_iter().collect();
+        shapes.push(plate(at(0.0, 0.0, 1.16), &options[*set].say, *set == 0));
+        shapes.push(rect("hit", (0.0, 0.0), (120.0, 60.0), 0.0));
+        let name = format!("{}: {}", stage.title(&stage.scene.names.nodes[at_shop]), options[*set].say);
+        let can_turn = stage.player.can_turn() && options.len() > 1;
+        let touch = can_turn.then_some(Touch { press: Press::Knob(index), name: Some(name) });
+        let class = if touch.is_some() && stage.player.waits_for_knob() { "sign rocks" } else { "sign" };
+        Some(Shape::Group { class: class.into(), at: place, shapes, touch })
+    });
+    signs.collect()
+}
+
+pub(crate) fn plate(place: At, word: &str, is_light: bool) -> Shape {
+    let class = if is_light { "plate" } else { "plate shut" };
+    group(class, place, vec![rect("", (0.0, 0.0), (92.0, 38.0), 5.0), text("", (0.0, 6.5), word)])
+}

@@ -1,0 +1,564 @@
+//! From a scene's file to the scene. People write it in TOML; a page gets its scenes as one text ([`pack`], [`unpack`]) and needs
+//! no parser for that. What can be wrong is found when they are packed.
+//!
+//! `docs/author/write-a-scene.md` shows a small complete scene. A mistake is told with its line and its field.
+
+use std::cell::RefCell;
+use std::path::Path;
+use std::rc::Rc;
+
+use netsplit_scenario::claims::condition::{Condition, Measure};
+use netsplit_scenario::claims::template;
+use netsplit_scenario::format::fields::{Fields, Reader};
+use netsplit_scenario::format::files::{FileProblem, named, read_folder};
+use netsplit_scenario::format::tree::{Table, Tree, Value, field, text_field};
+use netsplit_scenario::format::{plain, read, toml_tree};
+use netsplit_scenario::model::StepAction;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::model::names::Names;
+use netsplit_scenario::problem::{Problem, one_of};
+use netsplit_sim::fault_plan::wear::{Breakdowns, Wear};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::setup::Position;
+use netsplit_sim::time::{Span, Time};
+
+use crate::cluster::curves;
+use crate::scene::validate;
+use crate::scene::{
+    Act, Answer, Beat, Below, Cue, Goods, Knob, Pace, Person, Place, Saying, Scene, Setting, Stage,
+};
+use crate::texts;
+use crate::theatre::bundle::FIRST;
+use crate::theatre::facts;
+use crate::theatre::recorder::DOORS_OPEN;
+
+/// In any list of a scene.
+const MOST: usize = 50;
+/// The highest number of a scene that the front door carries. The theatre plays the rest, so a first visit stays small.
+const LAST_AT_THE_DOOR: u32 = 80;
+/// In the order of [`crate::theatre::recording::Parts::all`].
+const PARTS: [&str; 4] = ["work", "disk", "line", "light"];
+/// Each has one thing to give: a seat of the run.
+const TRADES: [&str; 4] = ["bank", "basket", "theatre", "feed"];
+
+/// Packs a folder of scenes for the page of one stage, as text for [`unpack`]. Scenes of the other stage keep only
+/// what a list shows.
+pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
+    packed(folder, |scene, tree| Some(if scene.stage == stage { tree } else { cover(&tree) }))
+}
+
+/// Packs the theatre's first scenes for the front door, those that it can play; of the others only what a menu shows.
+pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
+    packed(folder, |scene, tree| {
+        if scene.stage != Stage::Theatre {
+            return None;
+        }
+        Some(if scene.order <= LAST_AT_THE_DOOR && FIRST.plays(scene) { tree } else { named_only(&tree) })
+    })
+}
+
+/// Mistakes that don't keep a folder from being packed: scenes that the list can't put in a section of the book.
+pub fn warnings(folder: &Path) -> Result<Vec<FileProblem>, Vec<FileProblem>> {
+    let warnings = read_folder(folder, "toml", |file, text| {
+        let tree = toml_tree::read(text)?;
+        let problem = validate::section(&scene(file, &tree)?, &tree);
+        Ok(problem.map(|problem| FileProblem { file: file.to_owned(), problem }))
+    })?;
+    Ok(warnings.into_iter().flatten().collect())
+}
+
+/// `keep` says what a page needs of a scene.
+fn packed(folder: &Path, keep: impl Fn(&Scene, Tree) -> Option<Tree>) -> Result<String, Vec<FileProblem>> {
+    let scenes = read_folder(folder, "toml", |file, text| {
+        let tree = toml_tree::read(text)?;
+        let scene = scene(file, &tree)?;
+        validate::scene(&scene, &tree)?;
+        let file = ("file".to_owned(), Value::Text(file.to_owned()).into());
+        Ok(keep(&scene, tree).map(|tree| Value::Table(vec![file, ("scene".to_owned(), tree)]).into()))
+    })?;
+    let scenes = scenes.into_iter().flatten().collect();
+    Ok(plain::write(&vec![("scenes".to_owned(), Value::List(scenes).into())]))
+}
+
+fn only(tree: &Tree, fields: &[&str]) -> Tree {
+    let Value::Table(table) = &tree.value else { return tree.clone() };
+    Value::Table(table.iter().filter(|(name, _)| fields.contains(&name.as_str())).cloned().collect()).into()
+}
+
+/// What a menu shows.
+fn named_only(tree: &Tree) -> Tree {
+    let mut named = only(tree, &["title", "card", "run"]);
+    if let Value::Table(fields) = &mut named.value {
+        fields.iter_mut().filter(|(name, _)| name == "run").for_each(|(_, run)| *run = only(run, &[]));
+    }
+    named
+}
+
+/// What a list of scenes shows: no beats, and of the run only the places.
+fn cover(tree: &Tree) -> Tree {
+    let mut cover = only(tree, &["stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
+    let Value::Table(fields) = &mut cover.value else { return cover };
+    for (_, run) in fields.iter_mut().filter(|(name, _)| name == "run") {
+        *run = only(run, &["nodes", "clients"]);
+        let Value::Table(lists) = &mut run.value else { continue };
+        for (_, list) in lists {
+            let Value::List(endpoints) = &mut list.value else { continue };
+            endpoints.iter_mut().for_each(|endpoint| *endpoint = only(endpoint, &["name", "x_km", "y_km"]));
+        }
+    }
+    cover
+}
+
+/// Reads what [`pack`] wrote.
+pub fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
+    let tree = named("scenes", plain::read(text))?;
+    let Value::Table(fields) = tree.value else { return Ok(Vec::new()) };
+    let mut scenes = Vec::new();
+    for (_, list) in fields {
+        let Value::List(list) = list.value else { continue };
+        for tree in list {
+            let file = text_field(&tree, "file").unwrap_or_default().to_owned();
+            let Value::Table(fields) = tree.value else { continue };
+            for (_, tree) in fields.into_iter().filter(|(name, _)| name == "scene") {
+                scenes.push(named(&file, scene(&file, &tree))?);
+            }
+        }
+    }
+    Ok(scenes)
+}
+
+/// Reads a scene from its file's name and content.
+pub fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
+    let reader = Reader::default();
+    let scene = whole(file_name(file)?, &reader, tree);
+    let problems = reader.problems();
+    if problems.is_empty() { Ok(scene) } else { Err(problems) }
+}
+
+/// Such as `20-news.toml`.
+fn file_name(file: &str) -> Result<(u32, String), Vec<Problem>> {
+    let parts = file.strip_suffix(".toml").and_then(|stem| stem.split_once('-'));
+    let parts = parts.and_then(|(order, slug)| Some((order.parse().ok()?, slug.to_owned())));
+    parts.ok_or_else(|| vec![Problem::whole(texts::only_expected(texts::FILE_NAME))])
+}
+
+/// The names that a scene's file can use, and every measure so far.
+struct Cast {
+    stage: Stage,
+    names: Names,
+    seats: u32,
+    measures: RefCell<Vec<Measure>>,
+}
+
+fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
+    let mut fields = reader.table("", tree);
+    let title = fields.need_text("title", texts::TITLE);
+    let run = fields.need("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
+    let stage = choice(&mut fields, "stage", &[("theatre", Stage::Theatre), ("cluster", Stage::Cluster)]);
+    let clients = if stage == Stage::Cluster { named_in(&run, "clients") } else { Vec::new() };
+    let names = Names { nodes: named_in(&run, "nodes"), clients, sites: named_in(&run, "sites") };
+    let (seats, free) = hall(&mut fields);
+    let mut names = Cast { stage, names, seats, measures: RefCell::default() };
+    let people = items(&mut fields, "people", |fields| {
+        let km = i64::from(limits::KM);
+        let far = [fields.whole("x_km", -km..=km), fields.whole("y_km", -km..=km)];
+        Person {
+            name: fields.need_text("name", texts::A_NAME),
+            at: names.shop(fields, "at").unwrap_or(NodeId(0)),
+            position: far
+                .iter()
+                .any(Option::is_some)
+                .then(|| Position { x_km: far[0].unwrap_or_default(), y_km: far[1].unwrap_or_default() }),
+            wants: fields.whole("wants", 1..=seats.into()).map(|seat: u32| seat - 1),
+        }
+    });
+    names.names.clients.extend(people.iter().map(|person| person.name.clone()));
+    let cables = items_of(&mut fields, "cables", |reader, path, tree| names.cable(reader, path, tree));
+    let cables: Vec<_> = cables.into_iter().flatten().collect();
+    // By default, cables go from the first shop to each other shop, and to people far away.
+    let shops = (1..names.names.nodes.len() as u16).map(|to| (NodeId(0).into(), NodeId(to).into()));
+    let far = people.iter().enumerate().filter(|(_, person)| person.position.is_some());
+    let far = far.map(|(index, person)| (ClientId(index as u16).into(), person.at.into()));
+    let all: Vec<(Endpoint, Endpoint)> = shops.chain(far).collect();
+    let below = choice(
+        &mut fields,
+        "below",
+        &[
+            ("ruler", Below::Ruler),
+            ("ways", Below::Ways),
+            ("parts", Below::Parts),
+            ("waits", Below::Waits),
+            ("strips", Below::Strips),
+            ("year", Below::Year),
+            ("nights", Below::Nights),
+            ("till", Below::Till),
+            ("bus", Below::Bus),
+            ("table", Below::Table),
+            ("band", Below::Band),
+            ("street", Below::Street),
+            ("houses", Below::Houses),
+            ("evening", Below::Evening),
+            ("moving", Below::Moving),
+            ("slates", Below::Slates),
+            ("lightning", Below::Lightning),
+            ("pieces", Below::Pieces),
+            ("copy", Below::Copy),
+            ("photo", Below::Photo),
+            ("curtain", Below::Curtain),
+            ("promises", Below::Promises),
+            ("seats", Below::Seats),
+            ("town", Below::Town),
+        ],
+    );
+    let knobs = names.knobs(&mut fields, below);
+    let play = fields.get("play").map(|tree| {
+        let mut fields = reader.table("play", tree);
+        let play = (names.knobs(&mut fields, below), names.beat(&mut fields));
+        fields.finish();
+        play
+    });
+    let mut scene = Scene {
+        slug,
+        order,
+        title,
+        cables: if cables.is_empty() { all } else { cables },
+        wear: names.wear(&mut fields),
+        seats,
+        sells: choice(&mut fields, "sells", &[("seats", Goods::Seats), ("shoes", Goods::Shoes)]),
+        free,
+        asks: fields.truth("asks").unwrap_or_default(),
+        below,
+        knobs,
+        beats: items(&mut fields, "beats", |fields| names.beat(fields)),
+        play: None,
+        is_play: false,
+        card: fields.text("card"),
+        terms: fields.text("terms"),
+        why: names.paragraphs(&mut fields, "why"),
+        section: (fields.text("section"), fields.text("link")),
+        cluster: fields.text("cluster"),
+        beside: fields.get("beside").cloned(),
+        sides: texts(&mut fields, "sides"),
+        curves: fields
+            .get("curves")
+            .and_then(|tree| curves::read(reader, tree, &|measure| names.note(measure))),
+        task: fields.text("task"),
+        stage,
+        measures: Vec::new(),
+        next: fields.text("next"),
+        next_scene: fields.text("next_scene"),
+        after: fields.text("after"),
+        people,
+        run,
+        names: names.names,
+    };
+    fields.finish();
+    scene.measures = names.measures.take();
+    let play = play.map(|(knobs, beat)| {
+        let (beats, card) = (vec![beat], String::new());
+        Rc::new(Scene { knobs, beats, card, why: Vec::new(), is_play: true, ..scene.clone() })
+    });
+    Scene { play, ..scene }
+}
+
+fn named_in(run: &Tree, list: &str) -> Vec<String> {
+    let Some(Value::List(items)) = field(run, list) else { return Vec::new() };
+    items.iter().filter_map(|item| text_field(item, "name")).map(str::to_owned).collect()
+}
+
+/// How many seats there are, and which are free.
+fn hall(fields: &mut Fields<'_>) -> (u32, Vec<u32>) {
+    let Some(tree) = fields.get("hall") else { return (1, vec![0]) };
+    let mut hall = fields.reader().table("hall", tree);
+    let seats = hall.whole("seats", 1..=limits::KEYS.into()).unwrap_or(12);
+    let free = items_of(&mut hall, "free", |reader, path, tree| match tree.value {
+        Value::Integer(seat) if (1..=i128::from(seats)).contains(&seat) => seat as u32 - 1,
+        _ => {
+            reader.add(tree.line, path, texts::only_expected(texts::a_seat(seats)));
+            0
+        }
+    });
+    hall.finish();
+    (seats, free)
+}
+
+impl Cast {
+    /// Machines that break down by themselves.
+    fn wear(&self, fields: &mut Fields<'_>) -> Option<Wear> {
+        let tree = fields.get("wear")?;
+        let mut wear = fields.reader().table("wear", tree);
+        let mut span = |name| {
+            wear.need_value(name, texts::MILLISECONDS_OR_NONE, netsplit_scenario::format::fields::span)
+        };
+        let [mtbf, mttr, until] =
+            ["mtbf_ms", "mttr_ms", "until_ms"].map(|name| span(name).unwrap_or_default());
+        let machines = Breakdowns { mtbf, mttr };
+        let [mtbf, mttr] =
+            ["region_mtbf_ms", "region_mttr_ms"].map(|name| wear.span(name).unwrap_or_default());
+        let regions = Breakdowns { mtbf, mttr };
+        let seed = wear.whole("seed", 0..=limits::WHOLE as i64).unwrap_or(1);
+        wear.finish();
+        // In the theatre everything runs until people come.
+        let from = Time::ZERO + if self.stage == Stage::Theatre { DOORS_OPEN } else { Span::ZERO };
+        Some(Wear { machines, regions, nodes: None, seed, from, until: from + until })
+    }
+
+    /// Actions as in a scenario's script, without times.
+    fn actions(&self, fields: &mut Fields<'_>, name: &'static str) -> Vec<StepAction> {
+        let action = |reader: &Reader, path: &str, tree: &Tree| {
+            read::step_action(reader.table(path, tree), &self.names)
+        };
+        items_of(fields, name, action).into_iter().flatten().collect()
+    }
+
+    fn beat(&self, fields: &mut Fields<'_>) -> Beat {
+        Beat {
+            name: fields.text("name"),
+            without: texts(fields, "without"),
+            eyes: fields
+                .get("eyes")
+                .and_then(|tree| one(fields.reader(), &fields.path("eyes"), tree, &self.names.nodes))
+                .map(|place| NodeId(place as u16)),
+            cue: self.cue(fields),
+            ask: self.told(fields, "ask"),
+            again: fields.truth("again").unwrap_or_default(),
+            plain: fields.truth("plain").unwrap_or_default(),
+            change: fields.get("change").cloned(),
+            given: self.actions(fields, "given"),
+            fog: fields.truth("fog").unwrap_or_default(),
+            act: self.act(fields),
+            meanwhile: items(fields, "meanwhile", |fields| self.act(fields)),
+            say: items_of(fields, "say", |reader, path, tree| self.saying(reader, path, tree)),
+            place: choice(
+                fields,
+                "place",
+                &[("hall", Place::Hall), ("left", Place::Left), ("taken", Place::Taken)],
+            ),
+            claims: items_of(fields, "claims", |reader, path, tree| self.condition(reader, path, tree))
+                .into_iter()
+                .flatten()
+                .collect(),
+        }
+    }
+
+    fn cue(&self, fields: &mut Fields<'_>) -> Cue {
+        let (press, turn) = (fields.text("press"), fields.text("turn"));
+        let cut = fields.get("cut").and_then(|tree| self.cable(fields.reader(), &fields.path("cut"), tree));
+        let bet = items(fields, "bet", |fields| Answer {
+            say: fields.need_text("say", texts::ANSWER),
+            right: self.need_condition(fields, "right"),
+            praise: Some(fields.text("praise"))
+                .filter(|praise| !praise.is_empty())
+                .unwrap_or(texts::RIGHT.to_owned()),
+            on: self.persons(fields, "on"),
+            seat: fields.whole::<u32>("seat", 1..=self.seats.into()).map(|seat| seat - 1),
+        });
+        match cut {
+            Some((a, b)) => Cue::Cut(a, b),
+            None if !bet.is_empty() => Cue::Bet(bet),
+            None if !press.is_empty() => Cue::Press(press),
+            None if !turn.is_empty() => Cue::Turn(turn),
+            None if fields.truth("try").unwrap_or_default() => Cue::Try,
+            None => fields.whole("coins", 1..=u8::MAX.into()).map_or(Cue::Last, Cue::Spend),
+        }
+    }
+
+    fn act(&self, fields: &mut Fields<'_>) -> Act {
+        Act {
+            actions: self.actions(fields, "do"),
+            buy: self.persons(fields, "buy"),
+            seat: None,
+            later: fields.span("later_ms").unwrap_or_default(),
+            order: self.persons(fields, "order"),
+            call: self.persons(fields, "call"),
+            own: self.own(fields),
+            until: fields
+                .get("until")
+                .and_then(|tree| self.condition(fields.reader(), &fields.path("until"), tree)),
+            lasts: fields.span("lasts_ms").unwrap_or_default(),
+            pace: match (fields.number("flight_s"), fields.number("shown_s")) {
+                (_, Some(seconds)) => Pace::Whole(seconds),
+                (Some(seconds), None) => Pace::Flight(seconds),
+                (None, None) => Pace::default(),
+            },
+        }
+    }
+
+    /// The seats that each shop may sell.
+    fn own(&self, fields: &mut Fields<'_>) -> Vec<(NodeId, u32)> {
+        items(fields, "own", |fields| {
+            let seat = fields.need_whole::<u32>("seat", texts::A_SEAT);
+            (self.shop(fields, "shop").unwrap_or(NodeId(0)), seat.saturating_sub(1))
+        })
+    }
+
+    fn saying(&self, reader: &Reader, path: &str, tree: &Tree) -> Saying {
+        if let Value::Text(text) = &tree.value {
+            self.tells(reader, path, tree, text);
+            return Saying { when: None, text: text.clone(), goal: false };
+        }
+        let mut fields = reader.table(path, tree);
+        let saying = Saying {
+            when: Some(self.need_condition(&mut fields, "when")),
+            text: self.told(&mut fields, "text"),
+            goal: fields.truth("goal").unwrap_or_default(),
+        };
+        fields.finish();
+        saying
+    }
+
+    /// Texts that may contain measured values.
+    fn paragraphs(&self, fields: &mut Fields<'_>, name: &'static str) -> Vec<String> {
+        items_of(fields, name, |reader, path, tree| {
+            let text = reader.text(path, tree).unwrap_or_default();
+            self.tells(reader, path, tree, &text);
+            text
+        })
+    }
+
+    /// A text that may contain measured values.
+    fn told(&self, fields: &mut Fields<'_>, name: &'static str) -> String {
+        let text = fields.text(name);
+        if let Some(tree) = fields.get(name) {
+            self.tells(fields.reader(), &fields.path(name), tree, &text);
+        }
+        text
+    }
+
+    fn tells(&self, reader: &Reader, path: &str, tree: &Tree, text: &str) {
+        if let Err(message) = template::measures(text, &mut |measure| self.note(measure)) {
+            reader.add(tree.line, path, message);
+        }
+    }
+
+    /// Remembers what will have to be measured.
+    fn note(&self, measure: &Measure) {
+        let mut known = self.measures.borrow_mut();
+        if !known.contains(measure) {
+            known.push(measure.clone());
+        }
+    }
+
+    fn need_condition(&self, fields: &mut Fields<'_>, name: &'static str) -> Condition {
+        let tree = fields.need(name, texts::A_CONDITION);
+        let condition = tree.and_then(|tree| self.condition(fields.reader(), &fields.path(name), tree));
+        condition.unwrap_or_default()
+    }
+
+    fn condition(&self, reader: &Reader, path: &str, tree: &Tree) -> Option<Condition> {
+        let text = reader.text(path, tree)?;
+        let condition =
+            Condition::parse(&text).map_err(|message| reader.add(tree.line, path, message)).ok()?;
+        condition.measures(&mut |measure| {
+            if self.stage == Stage::Theatre && !facts::is_known(&measure.name, &self.names) {
+                let message = texts::expected(texts::A_FACT, format_args!("\"{measure}\""));
+                reader.add(tree.line, path, message);
+            }
+            self.note(measure);
+        });
+        Some(condition)
+    }
+
+    fn persons(&self, fields: &mut Fields<'_>, name: &'static str) -> Vec<ClientId> {
+        let persons =
+            items_of(fields, name, |reader, path, tree| one(reader, path, tree, &self.names.clients));
+        persons.into_iter().flatten().map(|place| ClientId(place as u16)).collect()
+    }
+
+    fn shop(&self, fields: &mut Fields<'_>, name: &'static str) -> Option<NodeId> {
+        let tree = fields.need(name, texts::A_SHOP)?;
+        one(fields.reader(), &fields.path(name), tree, &self.names.nodes).map(|place| NodeId(place as u16))
+    }
+
+    fn cable(&self, reader: &Reader, path: &str, tree: &Tree) -> Option<(Endpoint, Endpoint)> {
+        let names: Vec<String> = self.names.nodes.iter().chain(&self.names.clients).cloned().collect();
+        let ends = reader.list(path, tree, 2);
+        let ends: Vec<_> = ends.iter().filter_map(|(path, tree)| one(reader, path, tree, &names)).collect();
+        let endpoint = |place: usize| match place.checked_sub(self.names.nodes.len()) {
+            None => Endpoint::from(NodeId(place as u16)),
+            Some(person) => ClientId(person as u16).into(),
+        };
+        match ends.as_slice() {
+            [a, b] if a != b => Some((endpoint(*a), endpoint(*b))),
+            _ => {
+                reader.add(tree.line, path, texts::only_expected(texts::TWO_NAMES));
+                None
+            }
+        }
+    }
+
+    fn knobs(&self, fields: &mut Fields<'_>, below: Below) -> Vec<Knob> {
+        items(fields, "knobs", |fields| Knob {
+            at: self.place_of_knob(fields, below),
+            options: items(fields, "options", |fields| Setting {
+                say: fields.need_text("say", texts::KNOB),
+                name: fields.text("name"),
+                change: fields.get("change").cloned(),
+                actions: self.actions(fields, "do"),
+                wear: self.wear(fields),
+                later: fields.span("later_ms").unwrap_or_default(),
+                own: self.own(fields),
+            }),
+        })
+    }
+
+    /// The shop, or the part of an answer, that a knob is at; `None` makes it a button.
+    fn place_of_knob(&self, fields: &mut Fields<'_>, below: Below) -> Option<usize> {
+        let names = match below {
+            Below::Parts => PARTS.map(str::to_owned).to_vec(),
+            Below::Promises => TRADES.map(str::to_owned).to_vec(),
+            _ => self.names.nodes.clone(),
+        };
+        let tree = fields.get("at")?;
+        one(fields.reader(), &fields.path("at"), tree, &names)
+    }
+}
+
+/// The index of a name; reports an unknown one.
+fn one(reader: &Reader, path: &str, tree: &Tree, names: &[String]) -> Option<usize> {
+    let name = reader.text(path, tree)?;
+    let place = names.iter().position(|other| *other == name);
+    if place.is_none() {
+        let known = one_of(names.iter().map(String::as_str));
+        reader.add(tree.line, path, texts::expected(known, format_args!("{name:?}")));
+    }
+    place
+}
+
+/// One of several words; the default if it is missing.
+fn choice<T: Copy + Default>(fields: &mut Fields<'_>, name: &'static str, known: &[(&str, T)]) -> T {
+    let Some(tree) = fields.get(name) else { return T::default() };
+    let names: Vec<String> = known.iter().map(|(name, _)| (*name).to_owned()).collect();
+    one(fields.reader(), &fields.path(name), tree, &names).map_or_else(T::default, |place| known[place].1)
+}
+
+pub(crate) fn items<T>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    read: impl Fn(&mut Fields<'_>) -> T,
+) -> Vec<T> {
+    items_of(fields, name, |reader, path, tree| {
+        let mut fields = reader.table(path, tree);
+        let item = read(&mut fields);
+        fields.finish();
+        item
+    })
+}
+
+/// One thing stands for a list of it.
+pub(crate) fn items_of<T>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    read: impl Fn(&Reader, &str, &Tree) -> T,
+) -> Vec<T> {
+    let Some(tree) = fields.get(name) else { return Vec::new() };
+    let (reader, path) = (fields.reader(), fields.path(name));
+    if let Value::Text(_) | Value::Table(_) = tree.value {
+        return vec![read(reader, &path, tree)];
+    }
+    reader.list(&path, tree, MOST).into_iter().map(|(path, tree)| read(reader, &path, tree)).collect()
+}
+
+pub(crate) fn texts(fields: &mut Fields<'_>, name: &'static str) -> Vec<String> {
+    items_of(fields, name, |reader, path, tree| reader.text(path, tree).unwrap_or_default())
+}

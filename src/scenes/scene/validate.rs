@@ -1,0 +1,81 @@
+//! Checks a scene's runs, and what its beats do to them. This happens when scenes are packed, so no page has to do it
+//! again.
+
+use netsplit_scenario::build;
+use netsplit_scenario::format::tree::Tree;
+use netsplit_scenario::model::Step;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
+
+use crate::cluster::Guide;
+use crate::scene::{Cue, SECTIONS, Scene, Stage};
+use crate::texts;
+use crate::theatre::bundle::ALL;
+use crate::theatre::recorder::Take;
+
+/// Begins every run of a scene, and reports everything that is wrong.
+pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
+    known_beats(scene)?;
+    let began = match scene.stage {
+        Stage::Theatre => Take::begin(scene, &ALL, [], []).map(|_| ()),
+        Stage::Cluster => cluster(scene),
+    };
+    began.map_err(|mut problems| {
+        for problem in problems.iter_mut().filter(|problem| !problem.field.starts_with("beats")) {
+            problem.field = format!("run.{}", problem.field);
+            problem.line = tree.line_of(&problem.field);
+        }
+        problems
+    })
+}
+
+/// Reports a missing or unknown section. A scene without a card, such as the start page, isn't listed and needs none.
+pub(crate) fn section(scene: &Scene, tree: &Tree) -> Option<Problem> {
+    if scene.card.is_empty() || scene.has_known_section() {
+        return None;
+    }
+    let (name, known) = (&scene.section.0, SECTIONS.map(|name| format!("{name:?}")));
+    let known = one_of(known.iter().map(String::as_str));
+    let found = if name.is_empty() { texts::NO_SECTION.to_owned() } else { format!("{name:?}") };
+    let message = texts::listed_under_other(known, found, did_you_mean(name, SECTIONS));
+    let line = tree.line_of("section").filter(|_| !name.is_empty());
+    Some(Problem { line, ..Problem::at("section", message) })
+}
+
+/// What is measured in a beat needs one with that name.
+fn known_beats(scene: &Scene) -> Result<(), Vec<Problem>> {
+    let settings = scene.knobs.iter().flat_map(|knob| &knob.options);
+    let names: Vec<&String> =
+        scene.beats.iter().map(|beat| &beat.name).chain(settings.map(|one| &one.name)).collect();
+    let unknown =
+        scene.measures.iter().find(|measure| !measure.beat.is_empty() && !names.contains(&&measure.beat));
+    unknown.map_or(Ok(()), |measure| Err(vec![Problem::at("beats", texts::no_such_beat(measure))]))
+}
+
+fn cluster(scene: &Scene) -> Result<(), Vec<Problem>> {
+    let mut runs = Guide::default().runs(scene)?;
+    for (place, beat) in scene.beats.iter().enumerate() {
+        let tried =
+            if beat.cue == Cue::Try { scene.knobs.first().map_or(0, |knob| knob.options.len()) } else { 1 };
+        for setting in 0..tried {
+            let guide = Guide::at(place, (beat.cue == Cue::Try).then_some(setting));
+            if guide.begins(scene) {
+                runs = guide.runs(scene)?;
+            }
+            for run in &mut runs {
+                // After everything that the run itself scripts.
+                let steps =
+                    beat.act.actions.iter().map(|action| Step { at: limits::TIME, action: action.clone() });
+                run.script.extend(steps);
+                build(run).map_err(|problems| {
+                    let field = format!("beats[{}]", place + 1);
+                    problems
+                        .into_iter()
+                        .map(|problem| Problem::at(&field, problem.to_string()))
+                        .collect::<Vec<_>>()
+                })?;
+            }
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,160 @@
+//! The index: what a word of the field means in one sentence, what it is taken for, and where to see it happen.
+//!
+//! People write it in `static/terms`: each file there is a topic with its terms, and `runs` has the scenarios that they
+//! are seen in (`docs/author/write-a-term.md`). [`pack()`] plays each run to its moment, holds it to what is claimed of it, and
+//! makes it a link, so that the page only has to show it. [`Index`] finds terms by what people type. Texts elsewhere lead to
+//! a term by any name that it has here ([`linked()`]).
+
+mod linked;
+pub(crate) mod pack;
+mod search;
+
+use netsplit_scenario::format::fields::{Fields, Reader};
+use netsplit_scenario::format::files::{FileProblem, named};
+use netsplit_scenario::format::plain;
+use netsplit_scenario::format::tree::{Tree, Value};
+
+use crate::scene::read::{items, texts as list_of_texts};
+use crate::texts;
+
+pub use linked::{address, linked, plain};
+pub use pack::pack;
+pub use search::Index;
+
+#[cfg(test)]
+mod tests;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Term {
+    /// What its address ends with, such as `vector-clock`: made from its name.
+    pub slug: String,
+    /// The heading that it stands under.
+    pub topic: String,
+    pub name: String,
+    /// What it is.
+    pub says: String,
+    /// Its synonyms.
+    pub also: Vec<String>,
+    /// Names of its parts, kinds and neighbours. One that has no entry of its own leads to this term.
+    pub related: Vec<String>,
+    /// What it is taken for; empty if nothing.
+    pub unlike: String,
+    /// What people type who don’t know the word. It is not shown.
+    pub typed: Vec<String>,
+    pub questions: Vec<Question>,
+    pub see: Vec<See>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Question {
+    pub ask: String,
+    pub say: String,
+}
+
+/// A run at its moment, or a guided run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct See {
+    pub address: String,
+    /// What there is to see at the moment, or what the guided run asks.
+    pub say: String,
+}
+
+impl Term {
+    /// Those that may have links.
+    fn texts(&self) -> impl Iterator<Item = &String> {
+        self.questions.iter().map(|question| &question.say).chain([&self.unlike])
+    }
+}
+
+/// The term with this name: its own, a synonym, one that people type, or else a related one.
+pub fn called<'a>(terms: &'a [Term], name: &str) -> Option<&'a Term> {
+    let name = slug(name);
+    // “Timeouts” are explained under “timeout”.
+    let is_it = |other: &String| {
+        let other = slug(other);
+        name.trim_end_matches('s') == other.trim_end_matches('s')
+    };
+    let has = |term: &&Term| term.also.iter().chain(&term.typed).any(is_it);
+    let named = terms.iter().find(|term| is_it(&term.name)).or_else(|| terms.iter().find(has));
+    named.or_else(|| terms.iter().find(|term| term.related.iter().any(is_it)))
+}
+
+impl See {
+    /// Whether it is a run at its moment.
+    pub fn is_moment(&self) -> bool {
+        self.address.starts_with(pack::RUN)
+    }
+}
+
+/// Reads what [`pack()`] wrote.
+pub fn unpack(text: &str) -> Result<Vec<Term>, Vec<FileProblem>> {
+    let see = |fields: &mut Fields<'_>| {
+        Some(See { address: fields.need_text("address", ""), say: fields.need_text("say", "") })
+    };
+    let read = |text| {
+        let tree = plain::read(text)?;
+        let reader = Reader::default();
+        let mut fields = reader.table("", &tree);
+        let topics = fields.get("topics").map(|tree| reader.list("topics", tree, usize::MAX));
+        let terms = topics.into_iter().flatten().flat_map(|(path, tree)| topic(&reader, &path, tree, see));
+        let terms: Vec<Term> = terms.collect();
+        let problems = reader.problems();
+        if problems.is_empty() { Ok(terms) } else { Err(problems) }
+    };
+    named("terms", read(text))
+}
+
+/// Reads a topic. `see` reads where to see one of its terms.
+fn topic(
+    reader: &Reader,
+    path: &str,
+    tree: &Tree,
+    see: impl Fn(&mut Fields<'_>) -> Option<See>,
+) -> Vec<Term> {
+    let mut fields = reader.table(path, tree);
+    let topic = fields.need_text("topic", texts::A_TOPIC);
+    let terms = items(&mut fields, "terms", |fields| {
+        let name = fields.need_text("name", texts::A_TERM);
+        Term {
+            slug: slug(&name),
+            topic: topic.clone(),
+            name,
+            says: fields.need_text("says", texts::ONE_SENTENCE),
+            also: list_of_texts(fields, "also"),
+            related: list_of_texts(fields, "related"),
+            unlike: fields.text("unlike"),
+            typed: list_of_texts(fields, "typed"),
+            questions: items(fields, "questions", |fields| Question {
+                ask: fields.need_text("ask", texts::A_QUESTION),
+                say: fields.need_text("say", texts::ITS_ANSWER),
+            }),
+            see: items(fields, "see", &see).into_iter().flatten().collect(),
+        }
+    });
+    fields.finish();
+    terms
+}
+
+/// Such as `r-w-n` for “R + W > N”.
+fn slug(name: &str) -> String {
+    let name = name.to_lowercase();
+    let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
+
+/// Puts the places that were found where the file names runs and scenes.
+fn settle(tree: &mut Tree, terms: &[Term]) {
+    let Value::Table(topic) = &mut tree.value else { return };
+    for (_, list) in topic.iter_mut().filter(|(name, _)| name == "terms") {
+        let Value::List(list) = &mut list.value else { continue };
+        for (tree, term) in list.iter_mut().zip(terms) {
+            let Value::Table(fields) = &mut tree.value else { continue };
+            let text = |name: &str, text: &str| (name.to_owned(), Value::Text(text.to_owned()).into());
+            let see = |see: &See| {
+                Tree::from(Value::Table(vec![text("address", &see.address), text("say", &see.say)]))
+            };
+            fields.retain(|(name, _)| name != "see");
+            fields.push(("see".to_owned(), Value::List(term.see.iter().map(see).collect()).into()));
+        }
+    }
+}

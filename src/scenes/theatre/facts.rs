@@ -1,0 +1,265 @@
+//! What a condition can ask of the drawn stage, by name, with the names of shops and people from the scene's file:
+//!
+//! - `SHOP.shows.PERSON`: the shop's plan has a seat as theirs;
+//! - `SHOP.keeps`, how many seats are at this shop, and `moved`, how many are elsewhere than when the beat began;
+//! - `SHOP.counts`, how many guests stand on its slate;
+//! - `PERSON.bought` (was told that the seat is theirs), `.late` (it was sold before), `.refused` (the shop would not sell), `.unsure`
+//!   (nobody can know), `.served` (any of these);
+//! - `PERSON.look_ms` and `.buy_ms`: how long a buyer waited to see the seat, and then to get it;
+//! - of somebody who asks by themselves, `PERSON.asked` (how often a shop told them about a seat), `.wait_ms` (how long that took on average),
+//!   `.misled` (how often they were told that a sold seat is free) and `.slip` (which answer no single shop could have given, as it called a
+//!   seat free that an earlier one had called sold; 0: none);
+//! - `SHOP.up`, `SHOP.paused`, `SHOP.down`; `cut`, some cable is; `agree`, all plans are the same; `seat.1.twice`, that seat was sold to two
+//!   people; `lost`, how many messages were since the beat began.
+//!
+//! Each is 1 while it is true, and 0 while it is not. With `.at_ms` behind it, it is when that became true for the first time,
+//! counted from the beat's beginning; what never became true is later than any time. `price` is what all machines cost.
+//!
+//! Of a crowd that asks by itself there are `crowd.waiting` (how many wait), `.served`, `.late` (who had to wait far longer than
+//! others), `.line` (how many did on average), `.wait_ms`, `.longest_ms`, `.took_ms` (how long the beat has lasted), and `.together`
+//! (how many are served at once). `NAME.up_share` is the share of the time in which a machine ran, or somebody was served; and
+//! `NAME.nights` on how many nights it did not, or they were not, if the time is a month of 30.
+
+use netsplit_scenario::claims::condition::Condition;
+use netsplit_scenario::model::names::Names;
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId};
+use netsplit_sim::time::Time;
+
+use crate::theatre::recording::{Reply, Shop, Shot, bad_nights, errands, share, slip, told};
+
+/// Asks when a fact became true.
+const WHEN: &str = ".at_ms";
+/// What begins the name of something about the crowd.
+const CROWD: &str = "crowd.";
+/// Asks for which share of the time.
+const SHARE: &str = ".up_share";
+/// Asks how many seats have changed shops.
+const MOVED: &str = "moved";
+/// Asks on how many nights something went wrong.
+const BAD_NIGHTS: &str = ".nights";
+
+/// Something that can be true at a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fact {
+    /// A shop's plan shows a seat as this person's.
+    Shows(NodeId, ClientId),
+    Is(ClientId, Word),
+    Runs(NodeId, Status),
+    Keeps(NodeId),
+    Counts(NodeId),
+    Price,
+    Lost,
+    Agree,
+    Cut,
+    /// The shops have sold a seat to different people.
+    Twice(u32),
+}
+
+/// What a person was told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Word {
+    Bought,
+    Late,
+    Refused,
+    Unsure,
+    Served,
+}
+
+impl Fact {
+    fn parse(name: &str, names: &Names) -> Option<Self> {
+        let endpoint = |name: &str| names.find(name);
+        Some(match name.split('.').collect::<Vec<_>>().as_slice() {
+            ["lost"] => Self::Lost,
+            ["agree"] => Self::Agree,
+            ["cut"] => Self::Cut,
+            ["price"] => Self::Price,
+            ["seat", seat, "twice"] => Self::Twice(seat.parse::<u32>().ok()?.checked_sub(1)?),
+            [shop, "shows", person] => Self::Shows(endpoint(shop)?.node()?, endpoint(person)?.client()?),
+            [shop, "keeps"] => Self::Keeps(endpoint(shop)?.node()?),
+            [shop, "counts"] => Self::Counts(endpoint(shop)?.node()?),
+            [name, word] => match endpoint(name)?.kind() {
+                EndpointKind::Node(shop) => Self::Runs(
+                    shop,
+                    match *word {
+                        "up" => Status::Up,
+                        "paused" => Status::Paused,
+                        "down" => Status::Down,
+                        _ => return None,
+                    },
+                ),
+                EndpointKind::Client(person) => Self::Is(
+                    person,
+                    match *word {
+                        "bought" => Word::Bought,
+                        "late" => Word::Late,
+                        "refused" => Word::Refused,
+                        "unsure" => Word::Unsure,
+                        "served" => Word::Served,
+                        _ => return None,
+                    },
+                ),
+            },
+            _ => return None,
+        })
+    }
+
+    /// 1 if it is true; of messages, seats, guests and coins, how many.
+    fn at(self, shot: &Shot) -> f64 {
+        let holds = match self {
+            Self::Lost => return shot.lost_so_far as f64,
+            Self::Keeps(shop) => {
+                return shot.shops[shop.index()].keeps.iter().filter(|has| **has).count() as f64;
+            }
+            Self::Counts(shop) => return shot.shops[shop.index()].slate.len() as f64,
+            Self::Price => return shot.shops.iter().map(|shop| shop.price).sum(),
+            Self::Shows(shop, person) => shot.shops[shop.index()].seats.contains(&Some(person)),
+            Self::Is(person, word) => {
+                let told = shot.people[person.index()].told;
+                match word {
+                    Word::Bought => matches!(told, Reply::Yours(_)),
+                    Word::Late => told == Reply::Sold,
+                    Word::Refused => told == Reply::Closed,
+                    Word::Unsure => matches!(told, Reply::Unsure(_)),
+                    Word::Served => !matches!(told, Reply::Nothing | Reply::Waits | Reply::Asks),
+                }
+            }
+            Self::Runs(shop, status) => shot.shops[shop.index()].status == status,
+            Self::Cut => shot.cut.contains(&true),
+            Self::Twice(seat) => {
+                let sold = || shot.shops.iter().filter_map(|shop| *shop.seats.get(seat as usize)?);
+                sold().any(|holder| sold().any(|other| other != holder))
+            }
+            Self::Agree => shot.shops.windows(2).all(|two| two[0].seats == two[1].seats),
+        };
+        f64::from(holds)
+    }
+
+    pub(crate) fn first(self, shots: &[Shot]) -> Option<Time> {
+        shots.iter().find(|shot| self.at(shot) > 0.0).map(|shot| shot.at)
+    }
+}
+
+/// The value of a name at the end of what was seen so far.
+pub(crate) fn number(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
+    let last = shots.last()?;
+    if let Some(word) = name.strip_prefix(CROWD) {
+        return crowd(word, &shots[0], last);
+    }
+    if let Some(value) = answers(name, names, shots) {
+        return Some(value);
+    }
+    if let Some(name) = name.strip_suffix(SHARE) {
+        return Some(works(names.find(name)?, shots));
+    }
+    if let Some(name) = name.strip_suffix(BAD_NIGHTS) {
+        let (endpoint, whole) = (names.find(name)?, last.at.since(shots[0].at).0 as f64);
+        let bad = bad_nights(shots, whole, |shot| is_well(endpoint, shot));
+        return Some(bad.iter().filter(|is_bad| **is_bad).count() as f64);
+    }
+    if name == MOVED {
+        return Some(moved(&shots[0], last).len() as f64);
+    }
+    match name.strip_suffix(WHEN) {
+        Some(name) => {
+            let first = Fact::parse(name, names)?.first(shots);
+            Some(first.map_or(f64::INFINITY, |first| first.since(shots[0].at).as_ms()))
+        }
+        None => Some(Fact::parse(name, names)?.at(last)),
+    }
+}
+
+/// At the end of what was seen so far.
+pub(crate) fn holds(condition: &Condition, names: &Names, shots: &[Shot]) -> bool {
+    condition.holds(&|measure| number(&measure.name, names, shots)) == Some(true)
+}
+
+pub(crate) fn is_known(name: &str, names: &Names) -> bool {
+    if let Some(word) = name.strip_prefix(CROWD) {
+        return [
+            "together",
+            "waiting",
+            "served",
+            "late",
+            "line",
+            "busy_share",
+            "wait_ms",
+            "longest_ms",
+            "took_ms",
+        ]
+        .contains(&word);
+    }
+    if answers(name, names, &[]).is_some() {
+        return true;
+    }
+    let bare = name.strip_suffix(WHEN).unwrap_or(name);
+    let shared = name.strip_suffix(SHARE).or_else(|| name.strip_suffix(BAD_NIGHTS));
+    let shared = shared.and_then(|name| names.find(name));
+    name == MOVED || shared.is_some() || Fact::parse(bare, names).is_some()
+}
+
+/// The seats that have come to a shop which didn't have them before, with that shop.
+pub(crate) fn moved(before: &Shot, after: &Shot) -> Vec<(usize, NodeId)> {
+    let shops = (0..).map(NodeId).zip(before.shops.iter().zip(&after.shops));
+    let came = |(shop, (old, new)): (NodeId, (&Shop, &Shop))| {
+        let seats = old.keeps.iter().zip(&new.keeps).enumerate();
+        seats.filter(|(_, (had, has))| **has && !**had).map(|(seat, _)| (seat, shop)).collect::<Vec<_>>()
+    };
+    shops.flat_map(came).collect()
+}
+
+/// How those fared who asked by themselves, from one moment to another.
+pub(crate) fn crowd(word: &str, from: &Shot, to: &Shot) -> Option<f64> {
+    let (before, after) = (from.crowd, to.crowd);
+    let passed = to.at.since(from.at).as_ms().max(1.0);
+    let waited = after.waited_ms - before.waited_ms;
+    Some(match word {
+        "together" => f64::from(after.together),
+        "waiting" => f64::from(after.waiting),
+        "served" => f64::from(after.served - before.served),
+        "late" => f64::from(after.late - before.late),
+        "line" => waited / passed,
+        "busy_share" => (after.busy_ms - before.busy_ms) / passed / to.shops.len() as f64,
+        "wait_ms" => waited / f64::from((after.served - before.served).max(1)),
+        "longest_ms" => after.longest_ms,
+        "took_ms" => passed,
+        _ => return None,
+    })
+}
+
+/// What somebody was told, and how long they waited for it; `None` if the name asks for something else.
+fn answers(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
+    let (who, word) = name.rsplit_once('.')?;
+    let who = names.find(who)?.client()?;
+    let told = told(shots).filter(|(answer, _)| answer.who == who);
+    let errand = |number: usize| {
+        let errand = errands(shots, who).get(number).copied();
+        errand.and_then(|errand| Some(errand.came?.since(errand.asked).as_ms())).unwrap_or(f64::INFINITY)
+    };
+    Some(match word {
+        "look_ms" => errand(0),
+        "buy_ms" => errand(1),
+        "asked" => told.filter(|(answer, _)| answer.shop.is_some()).count() as f64,
+        "misled" => told.filter(|(answer, shot)| answer.misleads(shot)).count() as f64,
+        "slip" => slip(shots, who).map_or(0.0, |number| number as f64 + 1.0),
+        "wait_ms" => {
+            let waits: Vec<f64> = told.map(|(answer, _)| answer.came.since(answer.asked).as_ms()).collect();
+            waits.iter().sum::<f64>() / waits.len().max(1) as f64
+        }
+        _ => return None,
+    })
+}
+
+/// The share of time in which a machine ran, or somebody was served.
+fn works(endpoint: Endpoint, shots: &[Shot]) -> f64 {
+    let whole = shots.last().map_or(0.0, |last| last.at.since(shots[0].at).0 as f64);
+    share(shots, whole, |shot| is_well(endpoint, shot))
+}
+
+/// Whether a machine runs, or somebody is served.
+fn is_well(endpoint: Endpoint, shot: &Shot) -> bool {
+    match endpoint.kind() {
+        EndpointKind::Node(shop) => shot.shops[shop.index()].status == Status::Up,
+        EndpointKind::Client(person) => shot.people[person.index()].served == Some(true),
+    }
+}

@@ -1,0 +1,411 @@
+//! Plays a scene, beat by beat: what there is to read, what can be pressed, and what is shown.
+
+mod controls;
+mod view;
+
+use std::rc::Rc;
+
+use netsplit_scenario::Problem;
+use netsplit_scenario::format::tree::{Tree, Value};
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::time::Span;
+
+use crate::dialogue::Press;
+use crate::scene::{Act, Beat, Below, Cue, Scene, Setting};
+use crate::texts;
+use crate::theatre::bundle::Repertoire;
+use crate::theatre::recorder::Take;
+use crate::theatre::recording::{Call, Film, Reply, Shot};
+
+/// Seconds to read a word.
+const WORD_S: f64 = 0.32;
+/// Seconds to look up, besides.
+const LOOK_S: f64 = 0.9;
+/// Seconds until the background starts over.
+const IDLE_S: f64 = 2.2;
+/// Seconds that people take to walk.
+const WALK_S: f64 = 0.8;
+
+pub struct Player {
+    scene: Rc<Scene>,
+    pub(crate) repertoire: &'static Repertoire,
+    take: Take,
+    beat: usize,
+    /// Whether that beat still waits for its cue.
+    waits: bool,
+    film: Film,
+    /// In seconds, for the film.
+    seconds: f64,
+    /// While it waits: the run in the background, and how many of its acts are done.
+    idle: Option<(Take, usize)>,
+    bet: Option<usize>,
+    /// By knob.
+    pub(crate) set: Vec<usize>,
+    ways: Vec<Way>,
+    /// How many are left.
+    coins: u32,
+    /// How many coins were refused, and the knob that has just refused one.
+    pub(crate) bounces: u32,
+    pub(crate) bounced: Option<usize>,
+    /// The longest answer so far, in milliseconds.
+    pub(crate) longest: f64,
+    /// The calls of a person who waits for every answer.
+    pub(crate) calls: Vec<Call>,
+    /// Whether nothing moves; then messages leave a line.
+    pub(crate) still: bool,
+    /// If the scene asks for something that can't be done.
+    problem: Option<Problem>,
+}
+
+/// How one setting of the knobs went.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Way {
+    /// By knob.
+    pub set: Vec<usize>,
+    pub film: Rc<Film>,
+}
+
+impl Way {
+    pub fn end(&self) -> &Shot {
+        &self.film.shots[self.film.shots.len() - 1]
+    }
+}
+
+impl Player {
+    /// Panics if the scene's run can't begin; packing has checked that.
+    pub fn new(scene: Rc<Scene>, repertoire: &'static Repertoire) -> Self {
+        let take = Take::begin(&scene, repertoire, [], []).unwrap_or_else(|problems| panic!("{problems:?}"));
+        let set = vec![0; scene.knobs.len()];
+        let mut player = Self {
+            take,
+            beat: 0,
+            waits: true,
+            film: Film::default(),
+            seconds: 0.0,
+            idle: None,
+            bet: None,
+            set,
+            ways: Vec::new(),
+            coins: 0,
+            bounces: 0,
+            longest: 0.0,
+            calls: Vec::new(),
+            bounced: None,
+            still: false,
+            problem: None,
+            scene,
+            repertoire,
+        };
+        player.prepare(0);
+        player
+    }
+
+    pub fn scene(&self) -> &Rc<Scene> {
+        &self.scene
+    }
+
+    pub fn film(&self) -> &Film {
+        &self.film
+    }
+
+    /// How long the film has been shown.
+    pub fn seconds(&self) -> f64 {
+        self.seconds
+    }
+
+    /// Whether this beat's result stays, to be compared with others.
+    fn is_kept(&self) -> bool {
+        let beat = self.beat();
+        let keeps =
+            matches!(self.scene.below, Below::Strips | Below::Street) || self.scene.below.keeps_beats();
+        beat.cue.tells_ways() || keeps && beat.act.lasts > Span::ZERO
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.has_ended() && self.beat + 1 == self.scene.beats.len()
+    }
+
+    /// The payload that opens the shown run in the lab.
+    pub fn link(&self) -> Option<String> {
+        let told = self.film.shots.last().map_or(&[][..], |shot| &shot.people);
+        let seats = || {
+            told.iter()
+                .filter_map(|person| if let Reply::Yours(seat) = person.told { Some(seat) } else { None })
+        };
+        let is_twice = seats().any(|seat| seats().filter(|other| *other == seat).count() > 1);
+        self.take.link(&format!("{}{}", texts::IN_THE_LAB, if is_twice { texts::SOLD_TWICE } else { "" }))
+    }
+
+    pub(crate) fn beat(&self) -> &Beat {
+        &self.scene.beats[self.beat]
+    }
+
+    /// Whether all of this beat has been shown.
+    pub(crate) fn has_ended(&self) -> bool {
+        !self.waits && self.seconds >= self.film.ends
+    }
+
+    /// A press that isn't possible now does nothing.
+    pub fn press(&mut self, press: Press) {
+        match press {
+            Press::Go if self.waits => self.play(),
+            Press::Go if self.has_ended() && self.beat + 1 < self.scene.beats.len() => {
+                self.prepare(self.beat + 1);
+                if self.waits && self.beat().ask.is_empty() {
+                    self.play();
+                }
+            }
+            Press::Go if self.has_ended() && self.scene.is_play => {
+                self.prepare(self.beat);
+                self.play();
+            }
+            Press::Try(option) if self.beat().cue == Cue::Try && (self.waits || self.has_ended()) => {
+                self.set = vec![option];
+                self.prepare(self.beat);
+                self.play();
+            }
+            Press::Other if self.can_turn() => {
+                if let Some(set) = self.untried() {
+                    self.set = set;
+                    self.prepare(self.beat);
+                    self.play();
+                }
+            }
+            Press::Answer(answer) if self.waits && matches!(self.beat().cue, Cue::Bet(_)) => {
+                self.bet = Some(answer);
+                self.play();
+            }
+            Press::Knob(knob) if self.can_turn() => {
+                let options = self.scene.knobs.get(knob).map_or(1, |knob| knob.options.len());
+                let Some(set) = self.set.get_mut(knob) else { return };
+                if let Cue::Spend(_) = self.scene.beats[self.beat].cue {
+                    self.bounced = (*set + 1 >= options).then_some(knob);
+                    self.bounces += u32::from(self.bounced.is_some());
+                    if self.bounced.is_none() {
+                        *set += 1;
+                        self.coins -= 1;
+                        self.spent();
+                    }
+                } else {
+                    *set = (*set + 1) % options;
+                    self.prepare(self.beat);
+                }
+            }
+            Press::Spend => {
+                let knobs = self.scene.knobs.iter().zip(&self.set).enumerate();
+                let least =
+                    knobs.filter(|(_, (knob, _))| knob.options.len() > 1).min_by_key(|(_, (_, set))| **set);
+                if let Some((knob, _)) = least {
+                    self.press(Press::Knob(knob));
+                }
+            }
+            Press::Again if self.has_ended() => self.seconds = 0.0,
+            _ => {}
+        }
+    }
+
+    /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
+    pub fn tick(&mut self, seconds: f64) -> Option<f64> {
+        self.seconds += seconds;
+        let next = self.goes_on_at();
+        // A timer's last bit must not keep anybody waiting.
+        if next.is_some_and(|at| self.seconds >= at - 1e-6) {
+            if self.idle.is_some() {
+                self.idle_on();
+            } else {
+                self.prepare(self.beat + 1);
+            }
+            return Some(0.0);
+        }
+        let moves = self.seconds < self.film.ends.max(WALK_S)
+            && !(self.waits && self.idle.is_none() && self.seconds >= WALK_S);
+        if moves { Some(0.0) } else { next.map(|at| at - self.seconds) }
+    }
+
+    /// When the next beat begins by itself, or the background goes on.
+    fn goes_on_at(&self) -> Option<f64> {
+        if let Some((_, acts)) = &self.idle {
+            let last = *acts == self.beat().meanwhile.len();
+            return Some(self.film.ends + if last { IDLE_S } else { 0.0 });
+        }
+        // How a bet went is left standing until somebody goes on.
+        let next = self.scene.beats.get(self.beat + 1).filter(|_| !self.waits && !self.beat().tells_bet())?;
+        (next.cue == Cue::Last || !next.ask.is_empty()).then(|| self.read_by())
+    }
+
+    /// When the beat has ended and its last sentence can have been read.
+    fn read_by(&self) -> f64 {
+        let words = self.sentence().split_whitespace().count() as f64;
+        let reading = LOOK_S + words * WORD_S;
+        match self.beat().say.as_slice() {
+            [] => self.film.ends,
+            // It has been there since the beat began.
+            [only] if !only.is_result() => reading.max(self.film.ends + LOOK_S),
+            _ => self.film.ends + reading,
+        }
+    }
+
+    /// Every combination of settings.
+    pub(crate) fn all_settings(&self) -> impl Iterator<Item = Vec<usize>> {
+        let options: Vec<usize> = self.scene.knobs.iter().map(|knob| knob.options.len()).collect();
+        (0..options.iter().product()).map(move |mut number: usize| {
+            let digit = |options: &usize| {
+                let set = number % options;
+                number /= options;
+                set
+            };
+            options.iter().map(digit).collect()
+        })
+    }
+
+    /// A combination that was not tried yet.
+    fn untried(&self) -> Option<Vec<usize>> {
+        self.all_settings().find(|set| self.ways.iter().all(|way| way.set != *set))
+    }
+
+    /// Shows the end at once, for people who prefer no motion.
+    pub fn skip(&mut self) {
+        self.still = true;
+        self.seconds = self.seconds.max(self.film.ends);
+    }
+
+    /// Goes on to a beat; without a cue it begins at once.
+    fn prepare(&mut self, beat: usize) {
+        let scene = Rc::clone(&self.scene);
+        self.beat = beat;
+        self.waits = true;
+        self.idle = None;
+        let beat = &scene.beats[beat];
+        if beat.again || beat.cue.tells_ways() {
+            self.begin(beat);
+        }
+        if let Cue::Spend(coins) = beat.cue {
+            self.coins = coins;
+            self.spent();
+            return;
+        }
+        if beat.cue == Cue::Try && self.film.shots.len() > 2 {
+            // The last result stays until something else is tried.
+            self.seconds = self.film.ends;
+            return;
+        }
+        // Old calls belong to other settings.
+        self.calls.clear();
+        // First as it was, then as it is, so that the change can be seen.
+        let before = self.film.shots.last().cloned();
+        self.show(&Act::default());
+        if let Some(before) = before {
+            self.film.shots.insert(0, before);
+            self.film.starts.insert(0, 0.0);
+        }
+        if beat.cue == Cue::Last {
+            self.play();
+        } else if !beat.meanwhile.is_empty() {
+            self.idle_on();
+        }
+    }
+
+    fn begin(&mut self, beat: &Beat) {
+        match self.run(beat, None) {
+            Ok(take) => self.take = take,
+            Err(problems) => self.problem = problems.into_iter().next(),
+        }
+    }
+
+    /// A new run with the changes of the beat, of the knobs and of `last`.
+    fn run(&self, beat: &Beat, last: Option<&Tree>) -> Result<Take, Vec<Problem>> {
+        let settings = || self.settings_now().filter(|_| !beat.plain);
+        let changes = settings().filter_map(|setting| setting.change.as_ref());
+        let given = settings().flat_map(|setting| &setting.actions).chain(&beat.given);
+        let wear = settings().find_map(|setting| setting.wear);
+        let mut scene = Scene { wear: wear.or(self.scene.wear), ..(*self.scene).clone() };
+        scene.run.leave_out(&beat.without.iter().map(String::as_str).collect::<Vec<_>>());
+        Take::begin(&scene, self.repertoire, changes.chain(&beat.change).chain(last), given)
+    }
+
+    fn settings_now(&self) -> impl Iterator<Item = &Setting> {
+        self.scene.knobs.iter().zip(&self.set).map(|(knob, set)| &knob.options[*set])
+    }
+
+    /// Shows at once what a spent coin changed. After the last one the beat is over.
+    fn spent(&mut self) {
+        let scene = Rc::clone(&self.scene);
+        let beat = &scene.beats[self.beat];
+        self.begin(beat);
+        self.show(&beat.act);
+        self.seconds = self.film.ends;
+        self.waits = self.coins > 0;
+    }
+
+    /// The cue was given.
+    fn play(&mut self) {
+        let scene = Rc::clone(&self.scene);
+        let beat = &scene.beats[self.beat];
+        if self.idle.take().is_some() {
+            // The background was another run.
+            self.film = Film::default();
+        }
+        self.waits = false;
+        let mut act = beat.act.clone();
+        if let Cue::Cut(a, b) = beat.cue {
+            act.actions.insert(0, StepAction::Do(Action::Cut(a, b)));
+        }
+        if let Some(setting) = self.settings_now().find(|setting| !setting.own.is_empty()) {
+            act.own.clone_from(&setting.own);
+        }
+        if let Cue::Bet(_) = beat.cue {
+            act.seat = self.picked();
+        }
+        act.later = self.settings_now().map(|setting| setting.later).fold(act.later, Span::max);
+        if scene.below == Below::Waits {
+            let waits = self
+                .run(beat, Some(&endless_patience(&scene)))
+                .and_then(|mut take| take.play(&act).map_err(|problem| vec![problem]));
+            self.calls = waits.map_or_else(|_| Vec::new(), |film| film.calls);
+        }
+        self.show(&act);
+        if self.is_kept() {
+            // Where no knob is turned, each beat has a way of its own.
+            let is_beat = scene.below.keeps_beats() && !beat.cue.tells_ways();
+            let set = if is_beat { vec![self.beat] } else { self.set.clone() };
+            self.ways.retain(|way| way.set != set);
+            self.ways.push(Way { set, film: Rc::new(self.film.clone()) });
+        }
+    }
+
+    fn show(&mut self, act: &Act) {
+        match self.take.play(act) {
+            Ok(film) => {
+                let parts = film.shots.iter().rev().find_map(|shot| shot.parts);
+                self.longest = self.longest.max(parts.map_or(0.0, |parts| parts.all().iter().sum()));
+                self.film = film;
+            }
+            Err(problem) => self.problem = Some(problem),
+        }
+        self.seconds = 0.0;
+    }
+
+    /// Shows the next act in the background; after the last it starts over.
+    fn idle_on(&mut self) {
+        let scene = Rc::clone(&self.scene);
+        let beat = &scene.beats[self.beat];
+        let running = self.idle.take().filter(|(_, done)| *done < beat.meanwhile.len());
+        let running = running
+            .or_else(|| Some((Take::begin(&scene, self.repertoire, &beat.change, &beat.given).ok()?, 0)));
+        let Some((mut take, done)) = running else { return };
+        if let Ok(film) = take.play(&beat.meanwhile[done]) {
+            self.film = film;
+            self.seconds = 0.0;
+        }
+        self.idle = Some((take, done + 1));
+    }
+}
+
+/// A change that makes the first person wait for every answer.
+fn endless_patience(scene: &Scene) -> Tree {
+    let name = ("name".to_owned(), Value::Text(scene.people[0].name.clone()).into());
+    let timeout = ("timeout_ms".to_owned(), Value::Integer(60_000).into());
+    let client = Value::Table(vec![name, timeout]).into();
+    Value::Table(vec![("clients".to_owned(), Value::List(vec![client]).into())]).into()
+}

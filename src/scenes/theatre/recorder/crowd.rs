@@ -1,0 +1,106 @@
+//! Counts the people who ask by themselves, as the run's record grows.
+
+use netsplit_scenario::model::Node;
+use netsplit_sim::activity::What;
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::OpId;
+use netsplit_sim::nodes::Nodes;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
+
+use crate::theatre::recording::Crowd;
+
+/// Who waits this many times as long as the one who was served quickest is late.
+const LATE: f64 = 5.0;
+
+/// The crowd so far.
+#[derive(Default)]
+pub(super) struct Counter {
+    crowd: Crowd,
+    /// The shortest that anybody has waited.
+    shortest_ms: f64,
+    /// How much of the record it knows, and until when.
+    events: usize,
+    until: Time,
+    /// Everybody who asked before this one was answered.
+    first: usize,
+    /// How much of the machines' work it knows.
+    steps: usize,
+    machines: Vec<Machine>,
+}
+
+struct Machine {
+    workers: u16,
+    /// When it took up what it works on.
+    began: Vec<Time>,
+}
+
+impl Counter {
+    pub(super) fn new(together: u32, nodes: &[Node]) -> Self {
+        let machine = |node: &Node| Machine { workers: node.workers, began: Vec::new() };
+        Self {
+            crowd: Crowd { together, ..Crowd::default() },
+            shortest_ms: f64::MAX,
+            machines: nodes.iter().map(machine).collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Takes in what is new in the record.
+    pub(super) fn follow(&mut self, cluster: &Cluster, is_one: impl Fn(&Operation) -> bool) -> Crowd {
+        let (trace, history, now) = (cluster.trace(), &cluster.history().operations, cluster.now());
+        for event in trace.since(self.events) {
+            match event.kind {
+                EventKind::Invoked { op } if is_one(&history[op.index()]) => {
+                    self.pass(event.at);
+                    self.crowd.waiting += 1;
+                    self.crowd.slow = Nodes::default();
+                }
+                EventKind::Hiccup { node, .. } => _ = self.crowd.slow.insert(node),
+                EventKind::Returned { op } if is_one(&history[op.index()]) => {
+                    self.answered(event.at, op, history);
+                }
+                _ => {}
+            }
+        }
+        self.events = trace.len();
+        self.pass(now);
+        let steps = &cluster.activity().nodes;
+        for step in steps.since(self.steps) {
+            let Machine { workers, began } = &mut self.machines[step.node.index()];
+            let ended = match step.what {
+                What::Began => {
+                    began.push(step.at);
+                    continue;
+                }
+                What::Served { place, .. } => usize::from(place)..usize::from(place) + 1,
+                What::Stopped | What::Crashed => 0..began.len(),
+                What::Came | What::Flushing | What::Flushed => continue,
+            };
+            let worked: f64 = began.drain(ended).map(|began| step.at.since(began).as_ms()).sum();
+            self.crowd.busy_ms += worked / f64::from(*workers);
+        }
+        self.steps = steps.end();
+        let waits = |op: &Operation| op.returned.is_none() && is_one(op);
+        self.first += history[self.first..].iter().take_while(|op| !waits(op)).count();
+        let waited = history.get(self.first).map_or(0.0, |op| now.since(op.invoked).as_ms());
+        Crowd { longest_ms: self.crowd.longest_ms.max(waited), ..self.crowd }
+    }
+
+    fn answered(&mut self, at: Time, op: OpId, history: &[Operation]) {
+        self.pass(at);
+        self.crowd.waiting -= 1;
+        self.crowd.served += 1;
+        let waited = at.since(history[op.index()].invoked).as_ms();
+        self.crowd.longest_ms = self.crowd.longest_ms.max(waited);
+        self.shortest_ms = self.shortest_ms.min(waited);
+        self.crowd.late += u32::from(waited > self.shortest_ms * LATE);
+    }
+
+    fn pass(&mut self, now: Time) {
+        let ms = now.since(self.until).as_ms();
+        self.crowd.waited_ms += ms * f64::from(self.crowd.waiting);
+        self.until = now;
+    }
+}
