@@ -4,7 +4,7 @@ use netsplit_checkers::formats::{self, Reading};
 use netsplit_scenario::Session;
 use netsplit_scenario::format::files::FileProblem;
 use netsplit_scenario::format::text;
-use netsplit_scenario::link::{Shared, decode, encode};
+use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_sim::time::{Span, Time};
 use serde_json::error::Category;
 use serde_json::json;
@@ -18,7 +18,7 @@ pub(crate) const UNTIL: Time = Time(10_000_000_000);
 /// Gives the text of a file, or `None` if there is no such file.
 pub(crate) type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<String>, String>;
 
-pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<Shared, String> {
+pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String> {
     let text = read(source)?;
     let is_history = |text: &String| {
         formats::open(text, Reading::default()).is_ok_and(|(_, history)| !history.operations.is_empty())
@@ -31,7 +31,7 @@ pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<Shared, String> {
     })
 }
 
-fn scenario(source: &str, text: Option<String>) -> Result<Shared, String> {
+fn scenario(source: &str, text: Option<String>) -> Result<SharedRun, String> {
     match text {
         Some(text) if looks_like_a_link(&text) => {
             decode(&text).map_err(|problems| sentences(source, &problems))
@@ -46,7 +46,7 @@ fn scenario(source: &str, text: Option<String>) -> Result<Shared, String> {
             })
         }
         Some(text) => match text::parse(&text) {
-            Ok(scenario) => Ok(Shared { scenario, until: UNTIL, hash: None }),
+            Ok(scenario) => Ok(SharedRun { scenario, until: UNTIL, hash: None }),
             Err(problems) => Err(sentences(source, &problems)),
         },
         None if looks_like_a_link(source) || source.contains("://") => {
@@ -57,15 +57,15 @@ fn scenario(source: &str, text: Option<String>) -> Result<Shared, String> {
 }
 
 /// A scenario as JSON: alone, or in the file of a run, as this program and the page write it.
-fn from_json(text: &str) -> Result<Shared, serde_json::Error> {
+fn from_json(text: &str) -> Result<SharedRun, serde_json::Error> {
     let mut file: serde_json::Value = serde_json::from_str(text)?;
     let Some(scenario) = file.get_mut("scenario").map(serde_json::Value::take) else {
         // Read from the text, so that an error has its line.
-        return Ok(Shared { scenario: serde_json::from_str(text)?, until: UNTIL, hash: None });
+        return Ok(SharedRun { scenario: serde_json::from_str(text)?, until: UNTIL, hash: None });
     };
     let hash = file["hash"].as_str().and_then(|digits| u64::from_str_radix(digits, 16).ok());
     let until = file["time_ns"].as_u64().map_or(UNTIL, Time);
-    Ok(Shared { scenario: serde_json::from_value(scenario)?, until, hash })
+    Ok(SharedRun { scenario: serde_json::from_value(scenario)?, until, hash })
 }
 
 /// That there is no such file, what else there is to say of it, and which one may have been meant.
@@ -104,10 +104,11 @@ fn looks_like_a_link(text: &str) -> bool {
 pub(crate) fn to_link(file: &str, until: Option<Time>, read: ReadFile<'_>) -> Result<Reply, String> {
     let shared = open(file, read)?;
     let until = until.unwrap_or(shared.until);
-    let mut session = Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?.long();
+    let mut session =
+        Session::new(shared.scenario).map_err(|problems| sentences(file, &problems))?.with_thinning();
     session.seek(until, u64::MAX);
     let shared =
-        Shared { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };
+        SharedRun { scenario: session.scenario().clone(), until: session.now(), hash: Some(session.hash()) };
     let link = encode(&shared).map_err(|problem| format!("{file}: {problem}\n"))?;
     Ok(Reply::good(format!("{link}\n")))
 }

@@ -33,7 +33,7 @@ pub(crate) fn export(options: &ExportOptions, read: ReadFile<'_>) -> Result<Repl
         }
         history => Format::find(history).expect("the arguments take no other"),
     };
-    let observations = Observations::from_history(session.machine().history());
+    let observations = Observations::from_history(session.cluster().history());
     let key = options.key.as_deref().map(|name| key(&observations, name)).transpose()?;
     let fitted = formats::fit(format, &observations, key);
     let text = formats::write(format, &fitted.observations)

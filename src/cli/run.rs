@@ -75,8 +75,9 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
     for setting in &options.set {
         sweep::set(setting, &mut shared.scenario)?;
     }
-    let mut session =
-        Session::new(shared.scenario).map_err(|problems| sentences(&options.source, &problems))?.long();
+    let mut session = Session::new(shared.scenario)
+        .map_err(|problems| sentences(&options.source, &problems))?
+        .with_thinning();
     let (leaders, full) = play(&mut session, until);
     let replay = told.map(|told| if told == session.hash() { "verified" } else { "differs" });
     let fails = options.fail_on.as_deref().is_some_and(|on| fails(&mut session, on));
@@ -93,8 +94,8 @@ pub(crate) fn run(options: &RunOptions, read: ReadFile<'_>) -> Result<Reply, Str
 
 /// Whether one of the verdicts is such as `--fail-on` says.
 fn fails(session: &mut Session, on: &str) -> bool {
-    let terms = session.terms();
-    session.verdicts().iter().any(|(name, verdict)| is_failure(on, name, verdict, terms(name).0))
+    let terms = session.guarantee_status();
+    session.check_results().iter().any(|(name, verdict)| is_failure(on, name, verdict, terms(name).0))
 }
 
 fn is_failure(on: &str, name: &str, verdict: &Verdict, is_promised: bool) -> bool {
@@ -114,8 +115,8 @@ fn play(session: &mut Session, until: Time) -> (Vec<(Time, String)>, bool) {
     // The first look is at time zero, when a first primary already leads.
     let mut progress = Progress::OutOfBudget;
     loop {
-        let news = session.machine().trace().since(seen);
-        seen = session.machine().trace().len();
+        let news = session.cluster().trace().since(seen);
+        seen = session.cluster().trace().len();
         if news.iter().any(|event| may_change_leader(&event.kind)) {
             session.frame(&mut frame);
             let leads = frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
@@ -166,13 +167,13 @@ impl Played {
             metrics.iter().map(|metric| (metric.name.clone(), metric.value.into())).collect()
         };
         let metrics = by_name(session.metrics().list());
-        let terms = session.terms();
+        let terms = session.guarantee_status();
         let with_terms = |(name, verdict): &(&str, Verdict)| {
             let mut json = verdict::json(name, verdict, verdict.sentence(), &observations);
             json["promised"] = terms(name).0.into();
             json
         };
-        let verdicts: Vec<Value> = session.verdicts().iter().map(with_terms).collect();
+        let verdicts: Vec<Value> = session.check_results().iter().map(with_terms).collect();
         let mut json = json!({
             "protocol": session.about().id,
             "revision": session.scenario().revision.0,
@@ -193,7 +194,7 @@ impl Played {
 
     /// What the clients saw, with their names.
     fn observations(&self) -> Observations {
-        let observations = Observations::from_history(self.session.machine().history());
+        let observations = Observations::from_history(self.session.cluster().history());
         Observations { sessions: Names::of(self.session.scenario()).clients, ..observations }
     }
 
@@ -205,9 +206,9 @@ impl Played {
             |(at, who): &(Time, String)| (*at, if who.is_empty() { "nobody" } else { who }.to_owned());
         out.push_str(&moments("Who led", &self.leaders.iter().map(nobody).collect::<Vec<_>>()));
         out.push_str(&heading("What clients can rely on"));
-        let terms = self.session.terms();
-        let overwritten = self.session.fates().overwritten.len() as u64;
-        for (name, verdict) in self.session.verdicts() {
+        let terms = self.session.guarantee_status();
+        let overwritten = self.session.lost_writes().overwritten.len() as u64;
+        for (name, verdict) in self.session.check_results() {
             if *name == Promise::NoLostWrites.checker() && overwritten > 0 {
                 out.push_str(&verdict::with_reservation(name, verdict, &describe::overwritten(overwritten)));
             } else {
@@ -290,7 +291,7 @@ impl Played {
 
     /// What clients did, what went wrong and what the protocol noted, each with its instant. The messages between are left out.
     fn story(&self) -> String {
-        let (session, machine) = (&self.session, self.session.machine());
+        let (session, machine) = (&self.session, self.session.cluster());
         let names = Names::of(session.scenario());
         let mut out = self.title();
         out.push('\n');
@@ -305,7 +306,7 @@ impl Played {
                     let words = step.map_or_else(String::new, |step| {
                         format!("the script {}", session.describe_step(step))
                     });
-                    describe::explained(words, id, machine)
+                    describe::with_reason(words, id, machine)
                 }
                 _ => describe::event(id, machine, session.about(), &names),
             };

@@ -137,7 +137,7 @@ pub fn forms() -> Vec<(&'static str, &'static str)> {
 
 /// A session that gets as far as this form allows: a log for ShiViz needs every message.
 pub fn session_for(form: &str, session: Session) -> Session {
-    if form == SHIVIZ { session } else { session.long() }
+    if form == SHIVIZ { session } else { session.with_thinning() }
 }
 
 pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
@@ -152,7 +152,7 @@ pub fn write(session: &mut Session, form: &str) -> Result<Written, String> {
         return Ok(Written { name: "netsplit-shiviz.log".to_owned(), text, left_out });
     }
     let format = Format::find(form).ok_or_else(|| texts::no_such_form(form))?;
-    let seen = Observations::from_history(session.machine().history());
+    let seen = Observations::from_history(session.cluster().history());
     let fitted = formats::fit(format, &seen, None);
     let text = formats::write(format, &fitted.observations).map_err(|unsayable| unsayable.to_string())?;
     let name = format!("netsplit-history.{}", format.extension());

@@ -103,7 +103,7 @@ impl Hunt {
             return Err(texts::runs_between(MOST_RUNS, quarry.runs));
         }
         let mut start = without_faults(scenario);
-        let mut session = Session::among(protocols, start.clone())
+        let mut session = Session::with_protocols(protocols, start.clone())
             .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())?;
         session.advance(Time::ZERO, u64::MAX);
         let survives_retries = (session.contract().tolerances.iter())
@@ -141,7 +141,7 @@ impl Hunt {
     }
 
     fn begin(&self, scenario: Scenario) -> Option<Session> {
-        Session::among(self.protocols, scenario).ok()
+        Session::with_protocols(self.protocols, scenario).ok()
     }
 
     /// Plays a catch from its scenario alone, as its link will.
@@ -160,10 +160,10 @@ impl Hunt {
         let names_a_node = |step: &Step| matches!(step.action, StepAction::Command { target: Some(_), .. });
         let may_differ =
             promise == Promise::Converges.checker() && session.scenario().script.iter().any(names_a_node);
-        if may_differ || self.quarry.within_contract && !session.terms()(promise).0 {
+        if may_differ || self.quarry.within_contract && !session.guarantee_status()(promise).0 {
             return None;
         }
-        session.verdicts().iter().find(|(name, _)| *name == promise).map(|(_, verdict)| verdict.clone())
+        session.check_results().iter().find(|(name, _)| *name == promise).map(|(_, verdict)| verdict.clone())
     }
 }
 
@@ -186,7 +186,7 @@ fn without_faults(mut scenario: Scenario) -> Scenario {
 fn promises(session: &Session, quarry: &Quarry) -> Result<Vec<&'static str>, String> {
     let names = LIVE.iter().map(|checker| checker.name);
     // A cluster whose clocks are wrong from the start is outside its contract, but still has guarantees to test.
-    let (in_this_run, of_settings) = (session.terms(), session.terms_of_settings());
+    let (in_this_run, of_settings) = (session.guarantee_status(), session.guarantee_status_without_faults());
     let is_promised =
         |name: &&str| if quarry.within_contract { in_this_run(name).0 } else { of_settings(name).0 };
     let promised: Vec<&str> = names.clone().filter(is_promised).collect();

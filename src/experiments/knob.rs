@@ -132,7 +132,7 @@ impl Knob {
 /// Everything that can be turned in a scenario, in the order of display.
 pub fn knobs(scenario: &Scenario) -> Vec<Knob> {
     let mut knobs = Vec::new();
-    let group = scenario.group();
+    let group = scenario.group_size();
     for parameter in protocol_parameters(scenario) {
         let value = scenario.protocol.parameters.get(parameter.id);
         knobs.push(of_parameter("", &parameter, group, value));
@@ -334,7 +334,7 @@ fn turn_parameter(scenario: &mut Scenario, id: &str, value: f64) {
         }
         scenario.clamp_counts();
     } else {
-        let group = scenario.group();
+        let group = scenario.group_size();
         let parameter = protocol_parameters(scenario).into_iter().find(|parameter| plain(id, parameter));
         if let Some(parameter) = parameter {
             scenario.protocol.set(&parameter, raw(&parameter), group);

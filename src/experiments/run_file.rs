@@ -15,12 +15,12 @@ const FORM: u32 = 1;
 pub fn write(session: &mut Session) -> String {
     let metrics: Map<String, Value> =
         session.metrics().list().iter().map(|metric| (metric.name.clone(), metric.value.into())).collect();
-    let verdicts: Vec<Value> = (session.verdicts().iter())
+    let verdicts: Vec<Value> = (session.check_results().iter())
         .map(|(name, verdict)| {
             json!({ "name": name, "state": verdict.name(), "sentence": verdict.sentence() })
         })
         .collect();
-    let history = session.machine().history();
+    let history = session.cluster().history();
     let sessions = Names::of(session.scenario()).clients;
     let seen = Observations { sessions, ..Observations::from_history(history) };
     let of_run = |one: &Operation| {
@@ -117,7 +117,7 @@ mod tests {
         let shared = link::decode(file["link"].as_str().expect("short enough")).expect("it opens");
         assert_eq!((shared.scenario, shared.hash), (scenario, Some(session.hash())));
         let operations = file["history"].as_array().expect("a list");
-        let history = session.machine().history();
+        let history = session.cluster().history();
         assert!(operations.len() > 5 && operations.len() == history.operations.len());
         let read = operations.iter().find(|one| one["outcome"] == "read").expect("some read ended");
         assert!(read.get("found").is_some() && read["kind"] == "read" && read["client"] == "c1");

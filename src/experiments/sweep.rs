@@ -194,9 +194,9 @@ impl Run {
     }
 
     fn broke(&mut self) -> Option<&'static str> {
-        let (terms, lost) = (self.session.terms(), Promise::NoLostWrites.checker());
+        let (terms, lost) = (self.session.guarantee_status(), Promise::NoLostWrites.checker());
         let broken =
-            self.session.verdicts().iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_)));
+            self.session.check_results().iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_)));
         let broken: Vec<&str> = broken.map(|(name, _)| *name).collect();
         let is_lost = broken.iter().find(|name| **name == lost);
         is_lost.or_else(|| broken.iter().find(|name| terms(name).0)).copied()
@@ -206,7 +206,7 @@ impl Run {
         let Some(checker) = name.strip_prefix("broken.") else {
             return self.session.metrics().value(name);
         };
-        let verdict = self.session.verdicts().iter().find(|(name, _)| *name == checker);
+        let verdict = self.session.check_results().iter().find(|(name, _)| *name == checker);
         match verdict {
             Some((_, Verdict::Holds)) => Some(0.0),
             Some((_, Verdict::Broken(_))) => Some(1.0),

@@ -70,7 +70,7 @@ pub fn predict(scenario: &Scenario, measure: &str) -> Option<Prediction> {
 /// One way between two places, without jitter.
 fn way_ms(scenario: &Scenario, from: Endpoint, to: Endpoint) -> f64 {
     let network = &scenario.network;
-    scenario.apart_km(from, to) * network.stretch / FIBRE_KM_PER_MS + network.base.as_ms()
+    scenario.distance_km(from, to) * network.stretch / FIBRE_KM_PER_MS + network.base.as_ms()
 }
 
 /// The least round trip of any client to the node that it asks, and no node moves.

@@ -297,7 +297,7 @@ impl Bench {
         let (link, mut session) = match known {
             Some(judged) => judged,
             None => match begin(&link) {
-                Ok(session) => (link, session.long()),
+                Ok(session) => (link, session.with_thinning()),
                 Err(problem) => return vec![Report::Failed(problem)],
             },
         };
@@ -306,7 +306,7 @@ impl Bench {
             self.task = Some(Doing::Judge { link, until });
             return Vec::new();
         }
-        let seen = netsplit_checkers::Observations::from_history(session.machine().history());
+        let seen = netsplit_checkers::Observations::from_history(session.cluster().history());
         let models = models::judge(&Input::of(&seen), STEPS);
         let models = models.iter().map(|(name, verdict)| Judgement::of(name, verdict)).collect();
         // So that the page needs none of the slow checkers for itself.
@@ -327,7 +327,7 @@ fn read_scenario(name: String, text: &str) -> Report {
             return Report::Problems { name, lines: problems.iter().map(ToString::to_string).collect() };
         }
     };
-    match link::encode(&link::Shared { scenario, until: Time::ZERO, hash: None }) {
+    match link::encode(&link::SharedRun { scenario, until: Time::ZERO, hash: None }) {
         Ok(link) => Report::Scenario { name, link },
         Err(problem) => Report::Problems { name, lines: vec![problem.to_string()] },
     }

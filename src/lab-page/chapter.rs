@@ -1,7 +1,7 @@
 //! Below the stage of a guided run: one sentence, and what can be pressed.
 
 use netsplit_scenes::Press;
-use netsplit_scenes::dialogue::{Button, Talk};
+use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
 
 use crate::chart::Chart;
@@ -17,7 +17,7 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
             <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
         };
     };
-    let talk = guide.talk(scene);
+    let talk = guide.dialogue(scene);
     let turn = |open: bool| {
         let explains = explains.clone();
         Callback::from(move |_: MouseEvent| explains.set(open))
@@ -26,10 +26,10 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
             if let Some(plot) = lab.chapter().plot() { <Chart figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
-            <div class="talk" data-step={step} data-state={state} data-id={talk.on().name.clone()}>
+            <div class="talk" data-step={step} data-state={state} data-id={talk.current_beat().name.clone()}>
                 if talk.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
                 <p class="say">{ told(&talk, talk.text()) }</p>
-                if let Some(answer) = talk.answer().filter(|_| !talk.is_told()) {
+                if let Some(answer) = talk.answer().filter(|_| !talk.is_bet_revealed()) {
                     <p class="bet">{ texts::YOUR_BET }<b>{ answer.say.clone() }</b></p>
                 }
                 <p class="row">
@@ -47,8 +47,8 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
 }
 
 /// For tools: the kind of beat, and its state.
-fn step(talk: &Talk<'_>) -> (&'static str, &'static str) {
-    match (&talk.on().cue, talk.waits) {
+fn step(talk: &Dialogue<'_>) -> (&'static str, &'static str) {
+    match (&talk.current_beat().cue, talk.waits) {
         (Cue::Bet(_), true) => ("predict", "open"),
         (_, true) => ("do", "now"),
         _ if talk.is_over() => ("meaning", "shown"),
@@ -58,15 +58,15 @@ fn step(talk: &Talk<'_>) -> (&'static str, &'static str) {
 }
 
 /// Measured numbers stand out.
-fn told(talk: &Talk<'_>, text: &str) -> Html {
+fn told(talk: &Dialogue<'_>, text: &str) -> Html {
     let part = |told: netsplit_scenario::claims::template::Phrase| match told.measures.as_str() {
         "" | "bet" => linked(&told.text),
         measures => html! { <span class="measured" data-outcome={measures.to_owned()}>{ told.text }</span> },
     };
-    talk.told(text).into_iter().map(part).collect()
+    talk.render_phrases(text).into_iter().map(part).collect()
 }
 
-fn button(Button { say, press, main, .. }: Button, live: &Live) -> Html {
+fn button(Button { label: say, press, is_primary: main, .. }: Button, live: &Live) -> Html {
     let (control, answer) = match press {
         Press::Answer(place) => ("predict", Some(place.to_string())),
         Press::Try(_) => ("try", None),
@@ -80,7 +80,7 @@ fn button(Button { say, press, main, .. }: Button, live: &Live) -> Html {
     }
 }
 
-fn why(talk: &Talk<'_>, close: Callback<MouseEvent>) -> Html {
+fn why(talk: &Dialogue<'_>, close: Callback<MouseEvent>) -> Html {
     let (section, address) = &talk.scene.section;
     html! {
         <div class="why" role="dialog" aria-label={texts::WHY}>

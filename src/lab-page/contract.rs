@@ -34,7 +34,7 @@ pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
 
 /// The chosen protocol has its settings, the others their defaults.
 fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
-    let (about, nodes) = ((entry.about)(), lab.run().session.scenario().group());
+    let (about, nodes) = ((entry.about)(), lab.run().session.scenario().group_size());
     let id = about.id;
     let is_chosen = id == lab.run().session.about().id;
     let contract = if is_chosen {
@@ -57,7 +57,7 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
 }
 
 pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
-    let (contract, nodes) = (lab.run().session.contract(), lab.run().session.scenario().group());
+    let (contract, nodes) = (lab.run().session.contract(), lab.run().session.scenario().group_size());
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>
             <h3>{ texts::WHAT_IT_PROMISES }</h3>

@@ -44,7 +44,7 @@ fn open(title: &str) -> Lab {
 
 fn open_text(scenario: &str) -> Lab {
     let scenario = text::parse(scenario).expect("a scenario");
-    let shared = link::Shared { scenario, until: Time::ZERO, hash: None };
+    let shared = link::SharedRun { scenario, until: Time::ZERO, hash: None };
     let mut lab = page(&format!("#/lab/{}", link::encode(&shared).expect("it is short")));
     lab.choose_speed(15);
     lab

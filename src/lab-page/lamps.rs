@@ -3,7 +3,7 @@
 use netsplit_lab::panels::Lamp;
 use netsplit_lab::why::Subject;
 use netsplit_scenario::Session;
-use netsplit_scenario::metrics::lost_writes::Together;
+use netsplit_scenario::metrics::lost_writes::LossGroup;
 
 use crate::fields::word;
 use crate::icons::bulb;
@@ -43,7 +43,7 @@ pub(crate) fn Lamps(LampsProps { live, brief }: &LampsProps) -> Html {
 }
 
 fn gone(
-    [thrown_away, overwritten]: &[Vec<Together>; 2],
+    [thrown_away, overwritten]: &[Vec<LossGroup>; 2],
     open: bool,
     session: &Session,
     live: &Live,
@@ -52,16 +52,16 @@ fn gone(
         return None;
     }
     let count = overwritten.iter().map(|together| together.writes.len()).sum::<usize>() as u64;
-    let row = |together: &Together| {
+    let row = |together: &LossGroup| {
         let at = together.at;
         html! {
             <li>
                 <button type="button" class="text" onclick={live.press(move |lab| lab.scrub(at))}>{ units::playhead(at) }</button>
                 // A single reason is in the sentence above already.
-                { if thrown_away.as_slice() != std::slice::from_ref(together) { format!(" {}: ", together.why) } else { ": ".to_owned() } }
+                { if thrown_away.as_slice() != std::slice::from_ref(together) { format!(" {}: ", together.explanation) } else { ": ".to_owned() } }
                 { for together.writes.iter().map(|&op| {
                     let select = live.press(move |lab| lab.select(Some(Selected::Operation(op))));
-                    let call = session.machine().history().operations[op.index()].call;
+                    let call = session.cluster().history().operations[op.index()].call;
                     let name = call.writes().map_or_else(|| describe::call_kind(call.kind()).to_owned(), describe::value);
                     html! { <><button type="button" class="text" data-gone={op.0.to_string()} onclick={select}>{ name }</button>{ " " }</> }
                 }) }

@@ -131,7 +131,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
                     <span>{ texts::EMBED_CLIENTS }</span>
                 </label>
             }
-            <p class="small">{ host.says() }</p>
+            <p class="small">{ host.instructions() }</p>
             { field("embed", texts::EMBED_HTML, snippet.to_owned()) }
             { press("copy-embed", texts::COPY_HTML, copy(live, snippet)) }
             if let Some(file) = host.file() { { field("embed-file", texts::EMBED_FILE, file) } }
@@ -163,7 +163,7 @@ fn saves(live: &Live) -> Html {
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
-                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab| lab.save_csv("figures", Series::Figures))) }
+                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab| lab.save_csv("figures", Series::Metrics))) }
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">

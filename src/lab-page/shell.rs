@@ -242,10 +242,11 @@ impl Shell {
 
     fn does(&mut self, ctx: &Context<Self>, command: &Command) {
         let pointed = self.live.read().pointed_message();
-        let before = self.live.read().run().session.goal();
+        let before = self.live.read().run().session.seek_target();
         let effects = self.live.write().does(command.to, &*command.what);
         self.perform(ctx, effects);
-        let went_back = |session: &Session| session.thinned_until().is_some() && session.goal() < before;
+        let went_back =
+            |session: &Session| session.thinned_until().is_some() && session.seek_target() < before;
         if went_back(&self.live.read().run().session) {
             self.pace.hold(platform::clock_ms());
         }

@@ -204,7 +204,7 @@ fn runs() -> Vec<(String, Lab)> {
         lab.act_by_menu(netsplit_sim::action::Action::Crash(NodeId(1)));
         play(&mut lab, 40);
         lab.look_into(Some(NodeId(0)));
-        let op = lab.run().session.machine().history().operations.len() as u32 / 2;
+        let op = lab.run().session.cluster().history().operations.len() as u32 / 2;
         lab.does(To::Shown, &|lab| {
             lab.select(Some(netsplit_lab::selection::Selected::Operation(netsplit_sim::ids::OpId(op))));
         });
@@ -275,13 +275,13 @@ fn chapter(hash: &str) -> Lab {
 #[test]
 fn a_crowd_is_drawn_without_words() {
     use netsplit_lab::selection::Selected;
-    use netsplit_scenario::link::{Shared, encode};
+    use netsplit_scenario::link::{SharedRun, encode};
 
     let mut scenario = netsplit_scenario::Scenario::default();
     scenario.protocol.name = "gossip".to_owned();
     scenario.clients[0].pace = netsplit_sim::setup::Pace::Open { per_second: 50.0 };
     scenario.resize_nodes(netsplit_scenario::model::limits::NODES);
-    let shared = Shared { scenario, until: Time(400_000_000), hash: None };
+    let shared = SharedRun { scenario, until: Time(400_000_000), hash: None };
     let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
     settle(&mut lab);
     let count = |html: &str, what: &str| html.matches(what).count();
@@ -389,7 +389,7 @@ fn settings() -> Vec<(String, Lab)> {
         if number == 1 {
             scenario.locked = Lock::ALL.into();
         }
-        let shared = link::Shared { scenario, until: Time(number as u64 * 30_000_000), hash: None };
+        let shared = link::SharedRun { scenario, until: Time(number as u64 * 30_000_000), hash: None };
         let code = link::encode(&shared).expect("it fits");
         let mut lab = page(&format!("#/lab/{code}"));
         for _ in 0..50 {
@@ -442,7 +442,7 @@ fn every_control_menu_and_selected_thing_is_drawn() {
                 lab.close_menu();
             }
         }
-        for event in 0..40.min(lab.run().session.machine().trace().len() as u32) {
+        for event in 0..40.min(lab.run().session.cluster().trace().len() as u32) {
             lab.select(Some(Selected::Event(EventId(event))));
             let html;
             (lab, html) = picture(lab, "inside");

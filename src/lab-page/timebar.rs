@@ -2,7 +2,7 @@
 
 use netsplit_lab::share::locks::{Lock, REASON};
 use netsplit_lab::units::{self, SPEEDS};
-use netsplit_scenario::describe::fault_spans::Band;
+use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_scenario::session::Stride;
 use web_sys::{Element, HtmlInputElement};
 
@@ -28,7 +28,7 @@ impl Moving {
     pub(crate) fn show(&self, lab: &Lab) {
         let session = &lab.run().session;
         // During a replay, the thumb is already where the replay will end.
-        let shown = if lab.clock().rebuilding { session.goal() } else { session.now() };
+        let shown = if lab.clock().rebuilding { session.seek_target() } else { session.now() };
         let end = session.horizon().max(shown).max(Time(1_000_000));
         let words = units::playhead(shown);
         if let Some(scrub) = self.scrub.cast::<HtmlInputElement>() {
@@ -142,9 +142,10 @@ fn stroke(class: &'static str, at: Time, from: &'static str, says: Option<&str>)
     }
 }
 
-fn band(band: &Band) -> Html {
-    let (height, row) = (3.5, f64::from(band.trouble as u8));
-    let (class, y) = (format!("band {}", band.trouble.words().0), (1.0 + height * row).to_string());
+fn band(band: &FaultSpan) -> Html {
+    let (height, row) = (3.5, f64::from(band.category as u8));
+    let (class, y) =
+        (format!("band {}", band.category.class_and_label().0), (1.0 + height * row).to_string());
     let width = format!("{:.3}", band.to.since(band.from).as_ms().min(1e8));
     html! {
         <rect {class} x={ms(band.from)} {width} {y} height={height.to_string()}><title>{ band.text.clone() }</title></rect>

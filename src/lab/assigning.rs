@@ -7,7 +7,7 @@ use netsplit_experiments::assignment::submissions::Submissions;
 use netsplit_experiments::assignment::token::Token;
 use netsplit_experiments::assignment::{Assignment, Terms};
 use netsplit_experiments::work::{Report, Task};
-use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_sim::time::Time;
 
 use crate::desk::{Desk, Pile};
@@ -31,7 +31,7 @@ impl Lab {
             let mut scenario = settled(self.run.session.scenario().clone(), false);
             // A client that never tries another machine would fail with its own, however good the cluster.
             scenario.clients.iter_mut().for_each(|client| client.retries = client.retries.max(1));
-            match encode(&Shared { scenario, until: Time::ZERO, hash: None }) {
+            match encode(&SharedRun { scenario, until: Time::ZERO, hash: None }) {
                 Ok(start) => self.go(&Route::Task(Assignment::new(start).code(), None)),
                 Err(problem) => return self.complain(&[problem]),
             }

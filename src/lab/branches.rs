@@ -43,15 +43,15 @@ impl Branches {
         }
         if self.all.is_empty() {
             let name = texts::FIRST_RUN.to_owned();
-            self.all.push(Branch { number: 0, name, from: None, kept: session.keep() });
+            self.all.push(Branch { number: 0, name, from: None, kept: session.save() });
         } else if let Some(branch) = self.find(self.current) {
-            branch.kept = session.keep();
+            branch.kept = session.save();
         }
         session.fork();
         self.touched += 1;
         let number = self.all.iter().map(|branch| branch.number + 1).max().unwrap_or(0);
         let from = Some((self.current, session.now()));
-        self.all.push(Branch { number, name: texts::branch(number), from, kept: session.keep() });
+        self.all.push(Branch { number, name: texts::branch(number), from, kept: session.save() });
         self.current = number;
         Some(number)
     }
@@ -62,10 +62,10 @@ impl Branches {
 
     pub fn switch(&mut self, number: usize, session: &mut Session) -> Result<String, Vec<Problem>> {
         if let Some(branch) = self.find(self.current) {
-            branch.kept = session.keep();
+            branch.kept = session.save();
         }
         let branch = self.find(number).ok_or_else(Vec::new)?;
-        *session = Session::take_up(&branch.kept)?;
+        *session = Session::restore(&branch.kept)?;
         let name = branch.name.clone();
         self.current = number;
         self.touched += 1;

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use netsplit_scenes::catalogue::progress;
-use netsplit_scenes::cluster::{Guide, Turn};
+use netsplit_scenes::cluster::{Guide, RunUpdate};
 use netsplit_scenes::scene::read;
 use netsplit_scenes::{Press, Scene};
 use netsplit_sim::action::Action;
@@ -43,7 +43,7 @@ impl Lab {
         let is_there = self.chapter.visit.slug.as_ref() == Some(&scene.slug) && self.chapter.open().is_some();
         // A scene that was over starts again.
         let goes_on =
-            |lab: &Self| lab.chapter.open().is_some_and(|(scene, guide)| !guide.talk(scene).is_over());
+            |lab: &Self| lab.chapter.open().is_some_and(|(scene, guide)| !guide.dialogue(scene).is_over());
         // A class sees it from its beginning.
         if self.present.on || !(is_there || self.bring_back_latest(Some(&scene.slug)) && goes_on(self)) {
             self.leave_behind();
@@ -139,13 +139,13 @@ impl Lab {
             Err(problems) => self.complain(&problems),
         }
         self.show_through_eyes();
-        let said = self.chapter.visit.guide.talk(&scene).sentence();
+        let said = self.chapter.visit.guide.dialogue(&scene).sentence();
         self.say(said);
     }
 
-    fn take_turn(&mut self, scene: &Scene, turn: Turn) {
-        if turn.goes_back {
-            let from = self.chapter.visit.guide.from();
+    fn take_turn(&mut self, scene: &Scene, turn: RunUpdate) {
+        if turn.rewinds {
+            let from = self.chapter.visit.guide.starts_at();
             self.on_each_side(|lab| {
                 lab.run.session.seek(from, u64::MAX);
                 lab.rewritten();
@@ -184,7 +184,7 @@ impl Lab {
 
     /// Shows only what the node sees that the beat names.
     fn show_through_eyes(&mut self) {
-        let beat = self.chapter.open().and_then(|(scene, guide)| guide.eyes(scene));
+        let beat = self.chapter.open().and_then(|(scene, guide)| guide.viewpoint(scene));
         let guided = self.page.route.is_chapter();
         self.on_each_side(|lab| {
             let attention = &mut lab.run.ground.attention;
@@ -202,11 +202,11 @@ impl Lab {
 
     fn follow_fetched_scene(&mut self) {
         let Some((scene, guide)) = self.chapter.open() else { return };
-        if !self.page.route.is_chapter() || guide.goes_until().is_none() || self.run.session.is_replaying() {
+        if !self.page.route.is_chapter() || guide.runs_until().is_none() || self.run.session.is_replaying() {
             return;
         }
         let (scene, now) = (Rc::clone(scene), self.run.session.now());
-        let mut ends = self.chapter.visit.guide.follow(now);
+        let mut ends = self.chapter.visit.guide.advance_to(now);
         if !ends && self.clock.clock_ms - self.chapter.looked_ms < LOOK_EVERY_MS {
             return;
         }
@@ -216,8 +216,8 @@ impl Lab {
         if self.is_comparing() {
             self.on_side(Side::B, |lab| guide.measure(&scene, &mut lab.run.session, true));
         }
-        ends |= guide.judge(&scene);
-        let talk = guide.talk(&scene);
+        ends |= guide.check_task(&scene);
+        let talk = guide.dialogue(&scene);
         let (sentence, is_over) = (talk.sentence(), talk.is_over());
         drop(talk);
         self.chapter.visit.guide = guide;
@@ -227,7 +227,7 @@ impl Lab {
         }
         if is_over && !self.chapter.played.contains(&scene.slug) {
             self.chapter.played.push(scene.slug.clone());
-            self.effects.push(Effect::Store(progress::STORED, self.chapter.played.join(" ")));
+            self.effects.push(Effect::Store(progress::STORAGE_KEY, self.chapter.played.join(" ")));
         }
     }
 
@@ -245,7 +245,7 @@ impl Lab {
     /// How far the runs may play now: to the end of the beat.
     pub(crate) fn scene_limit(&self, target: Time) -> Time {
         let open = self.chapter.open().filter(|_| self.page.route.is_chapter());
-        match open.map(|(_, guide)| guide.goes_until()) {
+        match open.map(|(_, guide)| guide.runs_until()) {
             Some(Some(until)) => target.min(until.max(self.run.session.now())),
             // It waits for a press.
             Some(None) => self.run.session.now(),
@@ -263,9 +263,9 @@ impl Lab {
         if guide.is_task(scene) {
             return true;
         }
-        if guide.waits_for(scene).iter().any(|wanted| answers(gesture, wanted)) {
+        if guide.pending_actions(scene).iter().any(|wanted| answers(gesture, wanted)) {
             self.go_on(Press::Go);
-        } else if guide.goes_until().is_none() {
+        } else if guide.runs_until().is_none() {
             self.notice(Tone::Plain, texts::FOLLOW_THE_BUTTONS);
         }
         false
@@ -331,7 +331,7 @@ mod tests {
     /// The sentence, the buttons, and whether the scene is over.
     fn offered(lab: &Lab) -> (String, Vec<Press>, bool) {
         let (scene, guide) = lab.chapter.open().expect("a scene is open");
-        let talk = guide.talk(scene);
+        let talk = guide.dialogue(scene);
         let buttons = talk.buttons(Vec::new());
         let (sentence, place) = (talk.sentence(), &scene.slug);
         let words = sentence.split_whitespace().count();
@@ -360,7 +360,7 @@ mod tests {
                     watch(&mut lab);
                 }
                 let (_, guide) = lab.chapter.open().expect("a scene is open");
-                let talk = guide.talk(&scene);
+                let talk = guide.dialogue(&scene);
                 for claim in scene.beats.iter().flat_map(|beat| &beat.claims) {
                     let mut measured = Vec::new();
                     claim.measures(&mut |measure| {
@@ -369,7 +369,7 @@ mod tests {
                     assert!(talk.holds(claim), "{}: {measured:?}", scene.slug);
                 }
                 for text in &scene.why {
-                    let told = talk.tell(text);
+                    let told = talk.render(text);
                     assert!(!told.contains(['{', '…']), "{}: {told}", scene.slug);
                 }
                 assert!(lab.chapter.played.contains(&scene.slug), "{}", scene.slug);

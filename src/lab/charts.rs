@@ -8,7 +8,7 @@ pub mod choice;
 pub mod measure;
 mod theory;
 
-use netsplit_scenario::metrics::availability::Felt;
+use netsplit_scenario::metrics::availability::Outages;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
@@ -61,8 +61,11 @@ pub fn figure(run: &mut Run, of: &'static str) -> Figure {
     let scenario = run.session.scenario();
     let mut formulas = formulas(scenario, chart, kinds);
     if chart == Chart::Distribution {
-        let measured =
-            run.session.measured().distribution(choice::quantity(of), from, Time(now.0.saturating_add(1)));
+        let measured = run.session.cached_metrics().distribution(
+            choice::quantity(of),
+            from,
+            Time(now.0.saturating_add(1)),
+        );
         formulas.retain(|_| matches!(of, "read" | "write" | "all"));
         let mut figure = spread(&[("", measured)], of);
         for formula in formulas {
@@ -78,13 +81,13 @@ pub fn figure(run: &mut Run, of: &'static str) -> Figure {
         .listed(nodes.into_iter().filter(|node| run.ground.attention.eyes.is_none_or(|eyes| eyes == *node)));
     let more = more.filter(|_| chart.is_own());
     let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
-    let is_split = run.session.is_split();
+    let is_split = run.session.is_sharded();
     let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
     let (title, titles, counts, columns) = plan(chart, &names, is_split);
-    let metrics = run.session.measured();
+    let metrics = run.session.cached_metrics();
     let felt = match chart {
-        Chart::Availability => metrics.felt(run.session.machine().history(), |kind| kinds.has(kind)),
-        _ => Felt::default(),
+        Chart::Availability => metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind)),
+        _ => Outages::default(),
     };
     let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
     let windows =

@@ -7,7 +7,7 @@
 pub mod asked;
 pub mod tinting;
 
-use netsplit_scenario::session::code_trace::{self, Function, Ran};
+use netsplit_scenario::session::code_trace::{self, CodeTrace, TracedFunction};
 use netsplit_sim::ids::EventId;
 use netsplit_sim::watch::digest;
 
@@ -18,14 +18,14 @@ pub const LONG: usize = 150_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Code {
-    pub shown: Option<(EventId, Option<Ran>)>,
+    pub shown: Option<(EventId, Option<CodeTrace>)>,
     pub looked_ms: f64,
     pub chosen: usize,
     pub expanded: bool,
 }
 
 impl Code {
-    pub fn function(&self) -> Option<&Function> {
+    pub fn function(&self) -> Option<&TracedFunction> {
         let functions = &self.shown.as_ref()?.1.as_ref()?.functions;
         functions.get(self.chosen).or(functions.first())
     }
@@ -54,14 +54,14 @@ impl File {
 }
 
 /// Whether a line of a file ran; `None` for lines without code and for functions that were not called.
-pub fn ran(functions: &[Function], path: &str, number: u32, line: &Line) -> Option<bool> {
+pub fn ran(functions: &[TracedFunction], path: &str, number: u32, line: &Line) -> Option<bool> {
     // Blank lines, comments and lone brackets don't run.
     let runs = line.iter().any(|(tint, text)| {
         *tint != Tint::Comment && text.chars().any(|sign| sign.is_alphanumeric() || sign == '_')
     });
-    let is_around = |one: &&Function| one.path == path && (one.from..=one.to).contains(&number);
+    let is_around = |one: &&TracedFunction| one.path == path && (one.from..=one.to).contains(&number);
     let around = functions.iter().find(is_around).filter(|_| runs)?;
-    around.ran.get((number - around.from) as usize).copied()
+    around.executed.get((number - around.from) as usize).copied()
 }
 
 #[cfg(test)]

@@ -243,7 +243,7 @@ impl Lab {
 
     /// Whether the next event happens in the other run.
     pub(crate) fn is_behind(&self) -> bool {
-        let next = |session: &Session| session.machine().next_at().unwrap_or(Time(u64::MAX));
+        let next = |session: &Session| session.cluster().next_at().unwrap_or(Time(u64::MAX));
         self.run.other().is_some_and(|other| next(&other.session) < next(&self.run.session))
     }
 }

@@ -35,7 +35,7 @@ pub(crate) fn is_crowd(nodes: usize) -> bool {
 
 /// All links of an endpoint.
 pub(crate) fn links_of(session: &Session, endpoint: Endpoint) -> Vec<LinkFrame> {
-    let (scenario, machine) = (session.scenario(), session.machine());
+    let (scenario, machine) = (session.scenario(), session.cluster());
     let nodes = (0..scenario.nodes.len()).map(|node| Endpoint::from(NodeId(node as u16)));
     let clients = (0..scenario.clients.len()).map(|client| ClientId(client as u16).into());
     nodes.chain(clients).filter_map(|other| machine.link(endpoint, other)).collect()

@@ -22,7 +22,7 @@ impl Lab {
     pub fn is_searching(&mut self) -> bool {
         self.is_below(Panel::EVENTS)
             && self
-                .look_at_chosen(|lab| lab.run.views.happened.known < lab.run.session.machine().trace().len())
+                .look_at_chosen(|lab| lab.run.views.happened.known < lab.run.session.cluster().trace().len())
     }
 
     /// Whether this view is below the stage. Panels beside the stage then leave out what it shows.

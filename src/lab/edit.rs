@@ -67,13 +67,14 @@ impl Lab {
         match of {
             Settings::Protocol => {
                 let (about, mut values) = (self.run.session.about(), self.run.session.parameters(NodeId(0)));
-                list(Takes::Now, |form| controls::parameters(about, &mut values, scenario.group(), form))
+                list(Takes::Now, |form| controls::parameters(about, &mut values, scenario.group_size(), form))
             }
             Settings::Split => self.split_controls(),
             Settings::Network => list(Takes::Now, |form| controls::network(&mut scenario.network, form)),
             Settings::Cluster => list(Takes::FromStart, |form| controls::cluster(&mut scenario, form)),
             Settings::Client(client) => {
-                let (is_split, client) = (self.run.session.is_split(), &mut scenario.clients[client.index()]);
+                let (is_split, client) =
+                    (self.run.session.is_sharded(), &mut scenario.clients[client.index()]);
                 let mut all = list(Takes::Now, |form| controls::pace(&mut client.pace, form));
                 all.extend(list(Takes::FromStart, |form| {
                     controls::workload(client, &self.run.names.nodes, is_split, form);
@@ -91,7 +92,7 @@ impl Lab {
 
     /// Whether a control is the share of an operation that the protocol refuses with its current parameters.
     pub fn refuses(&self, control: &Control) -> bool {
-        let calls = self.run.session.calls();
+        let calls = self.run.session.supported_calls();
         let mut refused = CallKind::ALL.into_iter().filter(|kind| !calls.contains(kind));
         refused.any(|kind| control.name.strip_prefix("mix_") == Some(kind.name()))
     }
@@ -129,7 +130,7 @@ impl Lab {
 
     /// Sets a parameter of the protocol, on one node or on all. `false` if there is none of that name.
     fn set_parameter(&mut self, of: Option<NodeId>, name: &str, entry: &Entry) -> bool {
-        let (about, nodes) = (self.run.session.about().clone(), self.run.session.scenario().group());
+        let (about, nodes) = (self.run.session.about().clone(), self.run.session.scenario().group_size());
         let old = self.run.session.parameters(of.unwrap_or(NodeId(0)));
         let mut new = old.clone();
         let known = enter(name, entry, |form| controls::parameters(&about, &mut new, nodes, form));
@@ -152,7 +153,7 @@ impl Lab {
     /// start.
     fn set_scenario(&mut self, name: &str, entry: &Entry) -> bool {
         let old = self.scenario_now();
-        let (mut new, is_split) = (old.clone(), self.run.session.is_split());
+        let (mut new, is_split) = (old.clone(), self.run.session.is_sharded());
         let clients = self.chosen_clients();
         let known = enter(name, entry, |form| {
             controls::network(&mut new.network, form);
@@ -202,7 +203,7 @@ impl Lab {
             return false;
         }
         if !self.at_start() || self.run.session.is_replaying() {
-            let to = units::playhead(self.run.session.goal());
+            let to = units::playhead(self.run.session.seek_target());
             self.say(texts::changed_from_the_start(&to));
         }
         true

@@ -83,7 +83,7 @@ pub const ALL: &[Example] = &[
         note: texts::CONTINENTS_NOTE,
         ms_per_second: 500,
         // Whichever continent is lost, a majority is left.
-        run: || templates::dealt("raft", templates::THREE_CONTINENTS, 5),
+        run: || templates::round_robin("raft", templates::THREE_CONTINENTS, 5),
     },
     Example { title: texts::SHOPPERS, note: texts::SHOPPERS_NOTE, ms_per_second: 20, run: two_shoppers },
     split::THREE_BLOCKS,
@@ -167,7 +167,7 @@ fn script(actions: impl IntoIterator<Item = (u64, Action)>) -> Vec<Step> {
 
 /// One machine on each of three continents, and a primary that waits for this many of the others.
 fn three_cities(acks: u64) -> Scenario {
-    let mut scenario = templates::dealt("primary-backup", templates::THREE_CONTINENTS, 3);
+    let mut scenario = templates::round_robin("primary-backup", templates::THREE_CONTINENTS, 3);
     scenario.protocol.parameters.insert("acks".to_owned(), Count(acks));
     scenario
 }
@@ -354,7 +354,7 @@ mod tests {
     #[test]
     fn two_primaries_lose_a_write_and_epochs_prevent_it() {
         let broken = |session: &mut Session| {
-            let verdicts = session.verdicts();
+            let verdicts = session.check_results();
             verdicts
                 .iter()
                 .any(|(id, verdict)| *id == "no-lost-writes" && matches!(verdict, Verdict::Broken(_)))
@@ -436,13 +436,13 @@ mod tests {
             session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_000), u64::MAX);
             session.act(Action::HealAll).expect("possible");
             session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_500), u64::MAX);
-            let notes = &session.machine().about().notes;
+            let notes = &session.cluster().about().notes;
             let cuts_off = |kind| {
                 matches!(kind, EventKind::Noted { node, note }
                 if node == leader && notes[usize::from(note)].name == "cut off a conflict")
             };
             assert!(
-                session.machine().trace().kept().iter().any(|event| cuts_off(event.kind)),
+                session.cluster().trace().kept().iter().any(|event| cuts_off(event.kind)),
                 "cut at {cut_ms} ms"
             );
         }
@@ -453,7 +453,7 @@ mod tests {
         let old = |r, w| {
             let mut session = played(triangle("quorum", &[("r", Count(r)), ("w", Count(w))]));
             session
-                .verdicts()
+                .check_results()
                 .iter()
                 .any(|(id, verdict)| *id == "linearizable" && matches!(verdict, Verdict::Broken(_)))
         };
@@ -464,9 +464,9 @@ mod tests {
     #[test]
     fn two_shoppers_leave_siblings() {
         let session = played(two_shoppers());
-        let made = session.machine().about().notes.iter().position(|note| note.name == "siblings made");
+        let made = session.cluster().about().notes.iter().position(|note| note.name == "siblings made");
         let made = made.map(|note| note as u8);
         let seen = |kind| matches!(kind, EventKind::Noted { note, .. } if Some(note) == made);
-        assert!(session.machine().trace().kept().iter().any(|event| seen(event.kind)));
+        assert!(session.cluster().trace().kept().iter().any(|event| seen(event.kind)));
     }
 }

@@ -80,7 +80,7 @@ fn noticed(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
     let longest = links.iter().map(|link| link.floor.0).max().unwrap_or(0) as f64 * SIGHT;
     // Messages are over in a blink, so they stay in sight a while.
     let afterglow = context.afterglow.0.max(1) as f64 / 2.0;
-    for event in context.run.session.machine().trace().kept().iter().rev().take(LOOK_BACK) {
+    for event in context.run.session.cluster().trace().kept().iter().rev().take(LOOK_BACK) {
         let age = context.run.frame.now.since(event.at).0 as f64;
         if age > longest + afterglow {
             break;
@@ -140,7 +140,7 @@ fn is_seen(run: &Run, from: Endpoint, to: Endpoint) -> bool {
 /// it was lost.
 fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
     let window = context.afterglow.0.max(1);
-    let trace = context.run.session.machine().trace();
+    let trace = context.run.session.cluster().trace();
     for event in trace.kept().iter().rev().take(LOOK_BACK) {
         let age = context.run.frame.now.since(event.at).0;
         if age > window {
@@ -234,7 +234,7 @@ mod tests {
         let mut run = run(0);
         let lost = loop {
             run.session.step();
-            let last = run.session.machine().trace().kept().last().expect("something happened");
+            let last = run.session.cluster().trace().kept().last().expect("something happened");
             if let EventKind::Dropped { .. } = last.kind {
                 break last.at;
             }

@@ -43,7 +43,7 @@ impl Chapter {
     /// What the beats measured so far, beside its formula, if the scene has such a chart and a point is known.
     pub fn plot(&self) -> Option<Plot> {
         let (scene, guide) = self.open()?;
-        let talk = guide.talk(scene);
+        let talk = guide.dialogue(scene);
         // Before the bet it would give the answer away.
         talk.is_past_bet().then_some(())?;
         let number =

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenario::Session;
-use netsplit_scenario::claims::measure::is_noticed;
+use netsplit_scenario::claims::measure::is_visible_to;
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
 use netsplit_sim::trace::{Event, EventKind, Trace};
@@ -61,11 +61,11 @@ pub fn endpoints(event: EventKind, history: &History) -> [Option<Endpoint>; 2] {
 }
 
 pub fn event_words(id: EventId, session: &Session, names: &Names) -> String {
-    let machine = session.machine();
+    let machine = session.cluster();
     if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)
     {
-        return describe::explained(texts::action(session.describe_step(step)), id, machine);
+        return describe::with_reason(texts::action(session.describe_step(step)), id, machine);
     }
     describe::event(id, machine, session.about(), names)
 }
@@ -85,10 +85,10 @@ impl Filter {
     /// `search` is in lower case.
     fn lists(&self, (id, event): (EventId, &Event), search: &str, session: &Session, names: &Names) -> bool {
         let is_there =
-            |endpoint| endpoints(event.kind, session.machine().history()).contains(&Some(endpoint));
+            |endpoint| endpoints(event.kind, session.cluster().history()).contains(&Some(endpoint));
         !self.hidden.contains(kind(event.kind))
             && self.endpoint.is_none_or(is_there)
-            && self.eyes.is_none_or(|eyes| is_noticed(event, eyes))
+            && self.eyes.is_none_or(|eyes| is_visible_to(event, eyes))
             && (search.is_empty() || event_words(id, session, names).to_lowercase().contains(search))
     }
 }
@@ -134,10 +134,10 @@ impl Happened {
             self.forget();
             self.searching = true;
         }
-        let length = session.machine().trace().len();
+        let length = session.cluster().trace().len();
         let search = self.done.search.trim().to_lowercase();
         while self.known < length {
-            let mut events = session.machine().trace().numbered(self.known);
+            let mut events = session.cluster().trace().numbered(self.known);
             let batch =
                 events.by_ref().take(BATCH).filter(|event| self.done.lists(*event, &search, session, names));
             self.matches.extend(batch.map(|(id, _)| id.0));

@@ -107,7 +107,8 @@ impl Lab {
         let scenario = self.run.session.scenario();
         let mut hints = examples::BEGINNINGS.into_iter().chain([examples::WELCOME]);
         let is_hint = hints.any(|title| examples::ALL[examples::place_of(title)].describes(scenario));
-        let has_happened = scenario.script.first().is_some_and(|step| step.at <= self.run.session.goal());
+        let has_happened =
+            scenario.script.first().is_some_and(|step| step.at <= self.run.session.seek_target());
         let is_outdated =
             examples::ALL.iter().any(|one| one.describes(scenario) && !one.is_true_of(scenario));
         if is_outdated || is_hint && has_happened { "" } else { &scenario.note }

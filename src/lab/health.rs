@@ -43,7 +43,7 @@ pub(crate) struct Health {
 
 impl Run {
     pub(crate) fn update_health(&mut self, is_playing: bool) {
-        let (now, events) = (self.session.now(), self.session.machine().trace().len());
+        let (now, events) = (self.session.now(), self.session.cluster().trace().len());
         let may_lag = is_playing && !self.is_by_hand();
         let [interval, log_interval] = [INTERVAL, LOG_INTERVAL].map(|span| self.scaled(span));
         let is_recent = |at: Time, interval| may_lag && at < now && now.since(at) < interval;
@@ -58,7 +58,7 @@ impl Run {
         if health.updated.is_some_and(|(_, seen)| events < seen) {
             health = Health::default();
         }
-        health.writes.follow(self.session.machine(), self.frame.clients.len());
+        health.writes.follow(self.session.cluster(), self.frame.clients.len());
         health.divergence.follow(self, &health.writes);
         if health.updated.is_none() || !is_recent(health.uncommitted.1, log_interval) {
             health.uncommitted = (replica::uncommitted(self, &health.writes), now);

@@ -37,7 +37,7 @@ impl Lab {
         let is_it = |(name, verdict): &(&str, Verdict)| {
             *name == self.work.hunting.promise && matches!(verdict, Verdict::Broken(_))
         };
-        (steps, session.verdicts().iter().any(is_it))
+        (steps, session.check_results().iter().any(is_it))
     }
 
     pub fn own_try(&mut self) -> String {

@@ -83,7 +83,7 @@ impl Run {
     pub(crate) fn shows_shard_letters(&self) -> bool {
         let is_directory =
             self.session.scenario().partitioning.as_ref().is_some_and(|chosen| chosen.scheme == "directory");
-        self.session.is_split() && (is_directory || self.shown_owners().is_none())
+        self.session.is_sharded() && (is_directory || self.shown_owners().is_none())
     }
 
     /// Leaves room above the cluster for the count of moved keys, and below it for the ring and the buttons.

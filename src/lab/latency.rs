@@ -1,7 +1,7 @@
 //! Latency over time: a dot for every operation where it ended, as high as it took. For one run, with the limit that
 //! light sets, or for two that are compared.
 
-use netsplit_scenario::metrics::{Ended, Point, Quantity};
+use netsplit_scenario::metrics::{Point, PointOutcome, Quantity};
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::setup::light;
@@ -31,7 +31,7 @@ pub fn past(run: &Run, from: Time, to: Time) -> Plot {
     let bands = run.bands().into_iter().filter(|band| band.from <= now && band.to >= from && band.from <= to);
     plot.bands = bands
         .map(|band| {
-            let (ink, name) = band.trouble.words();
+            let (ink, name) = band.category.class_and_label();
             Band { from: band.from.as_ms(), to: band.to.min(now).as_ms(), ink, name, text: band.text }
         })
         .collect();
@@ -43,17 +43,17 @@ pub fn past(run: &Run, from: Time, to: Time) -> Plot {
 
 /// Where an operation is drawn: above the axis if it got no result.
 fn at(point: &Point) -> (f64, Option<f64>) {
-    let height = if point.outcome == Ended::Success { point.latency_ms } else { f64::INFINITY };
+    let height = if point.outcome == PointOutcome::Success { point.latency_ms } else { f64::INFINITY };
     (point.ended.as_ms(), Some(height))
 }
 
 fn is_stale(point: &Point) -> bool {
-    point.outcome == Ended::Success && point.versions_behind.is_some_and(|behind| behind > 0)
+    point.outcome == PointOutcome::Success && point.versions_behind.is_some_and(|behind| behind > 0)
 }
 
 /// Operations as marks, with rings around the highlighted ones.
 pub fn dots(points: &[Point], lit: &[OpId]) -> Vec<Series> {
-    let ended = |point: &&Point| point.outcome == Ended::Success;
+    let ended = |point: &&Point| point.outcome == PointOutcome::Success;
     let is_read = |point: &&Point| point.kind == CallKind::Read;
     let of = |name, form, ink, wanted: &dyn Fn(&&Point) -> bool| {
         Series::new(name, form, ink, points.iter().filter(wanted).map(at).collect())
@@ -83,14 +83,14 @@ pub fn places(points: &[Point], names: &Names) -> impl Iterator<Item = Place> {
 fn told(point: &Point, names: &Names) -> String {
     let (client, kind) = (names.client(point.client), describe::call_kind(point.kind));
     let (took, ended) = (units::ms(point.latency_ms), units::playhead(point.ended));
-    if point.outcome != Ended::Success {
+    if point.outcome != PointOutcome::Success {
         return texts::without_result(client, kind, &took, &ended);
     }
     texts::ended(client, kind, &took, if is_stale(point) { texts::AND_STALE } else { "" }, &ended)
 }
 
 fn latest(run: &Run) -> &[Point] {
-    let points = run.session.measured().points();
+    let points = run.session.cached_metrics().points();
     &points[points.len().saturating_sub(LATEST)..]
 }
 
@@ -103,7 +103,7 @@ fn begin(latest: &[&[Point]]) -> Time {
 /// How long light takes from each client to its node and back. Clients with similar times share a line.
 fn floors(run: &Run) -> Vec<(String, f64)> {
     let floor = |client: &netsplit_sim::frame::ClientFrame| {
-        let link = run.session.machine().link(client.home.into(), client.id.into());
+        let link = run.session.cluster().link(client.home.into(), client.id.into());
         let there = light(link.map_or(0.0, |link| link.distance_km));
         (run.names.client(client.id).to_owned(), 2.0 * there.as_ms())
     };
@@ -136,8 +136,8 @@ pub fn latency(run: &Run, lit: &[OpId]) -> Figure {
     plot.series.splice(0..0, floors);
     let row = |point: &Point| {
         let took = match point.outcome {
-            Ended::Success if is_stale(point) => texts::stale(units::ms(point.latency_ms)),
-            Ended::Success => units::ms(point.latency_ms),
+            PointOutcome::Success if is_stale(point) => texts::stale(units::ms(point.latency_ms)),
+            PointOutcome::Success => units::ms(point.latency_ms),
             _ => texts::NO_RESULT.to_owned(),
         };
         let client = run.names.client(point.client).to_owned();
@@ -179,7 +179,7 @@ pub fn compared(runs: [&Run; 2]) -> Figure {
     for (side, points) in points.iter().enumerate() {
         let ink = ["other-0", "other-1"][side];
         let (ended, failed): (Vec<_>, Vec<_>) =
-            points.iter().partition(|point| point.outcome == Ended::Success);
+            points.iter().partition(|point| point.outcome == PointOutcome::Success);
         let of = |points: Vec<&Point>| points.into_iter().map(at).collect::<Vec<_>>();
         places.extend(points.iter().map(|point| {
             let ((x, y), words) = (at(point), format!("{}, {}", names[side], told(point, &runs[side].names)));
@@ -195,7 +195,7 @@ pub fn compared(runs: [&Run; 2]) -> Figure {
     let row = |place: u64| {
         let (from, to) = (part(place), part(place + 1));
         let median = |run: &Run| {
-            run.session.measured().distribution(Quantity::Latency(None), from, to).quantile_ms(0.5)
+            run.session.cached_metrics().distribution(Quantity::Latency(None), from, to).quantile_ms(0.5)
         };
         let head = texts::from_to(units::playhead(from), units::playhead(to));
         Row::new(Cell::Text(head), runs.map(median))

@@ -110,7 +110,7 @@ fn is_structural(place: usize, parameter: &Parameter) -> bool {
 pub(crate) fn change_scheme(scenario: &mut Scenario, to: Option<&'static Partitioner>) {
     let Some(to) = to else {
         scenario.partitioning = None;
-        scenario.forget_sharding();
+        scenario.remove_sharding();
         scenario.clamp_counts();
         return;
     };

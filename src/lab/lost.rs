@@ -31,7 +31,7 @@ impl Run {
     /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other node
     /// will take its log for its own.
     pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
-        let leader = self.leader().filter(|_| !self.session.is_split())?;
+        let leader = self.leader().filter(|_| !self.session.is_sharded())?;
         let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
         let others = self.frame.nodes.iter().filter(|node| node.id != leader);
         if others
@@ -40,7 +40,7 @@ impl Run {
         {
             return None;
         }
-        let machine = self.session.machine();
+        let machine = self.session.cluster();
         let mut gone: Vec<OpId> = machine.losses().iter().map(|loss| loss.op).collect();
         gone.put_in_order();
         let mut writes = machine.lacks(leader);
@@ -68,8 +68,8 @@ impl Lab {
     /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
     pub fn lost_count(&mut self) -> usize {
         let doomed = self.run.doomed().map_or(0, |(_, writes)| writes.len());
-        let fates = self.run.session.fates();
-        Some(fates.thrown_away.len() + doomed).filter(|lost| *lost > 0).unwrap_or(fates.overwritten.len())
+        let fates = self.run.session.lost_writes();
+        Some(fates.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(fates.overwritten.len())
     }
 
     /// The overwritten writes, or else the lost ones.
@@ -77,8 +77,10 @@ impl Lab {
         let doomed = self.tells_aftermath().then(|| self.run.doomed())?.filter(|_| !is_overwritten);
         let [thrown_away, overwritten] = self.gone();
         let gone = if is_overwritten { overwritten } else { thrown_away };
-        let mut losses: Vec<Loss> =
-            gone.into_iter().map(|one| Loss { at: Some(one.at), why: one.why, writes: one.writes }).collect();
+        let mut losses: Vec<Loss> = gone
+            .into_iter()
+            .map(|one| Loss { at: Some(one.at), why: one.explanation, writes: one.writes })
+            .collect();
         let gone: usize = losses.iter().map(|loss| loss.writes.len()).sum();
         let coming = doomed.as_ref().map_or(0, |(_, writes)| writes.len());
         losses.extend(doomed.map(|(leader, writes)| Loss {
@@ -104,7 +106,7 @@ impl Lab {
 impl Lost {
     /// The latest first: each reason, and under it what each client lost.
     pub fn list(&self, run: &Run) -> Vec<(String, Vec<(String, String)>)> {
-        let operations = &run.session.machine().history().operations;
+        let operations = &run.session.cluster().history().operations;
         let told = |loss: &Loss| {
             let of_client = |(client, name): (usize, &String)| {
                 let own = loss

@@ -246,7 +246,7 @@ impl Lab {
                 && run.sides.of_node(other.id) == run.sides.of_node(node.id)
         };
         if node.status != Status::Up
-            || run.session.is_split()
+            || run.session.is_sharded()
             || run.ground.attention.eyes.is_some()
             || run.frame.nodes.iter().any(is_its_primary)
         {
@@ -301,7 +301,7 @@ impl Lab {
         for lie in Lie::ALL.into_iter().filter(|lie| node.lie != Some(*lie)) {
             lies.item(lie.id(), lie_title(lie), lie.summary(), Action::Lie(id, Some(lie)));
         }
-        let (about, values, nodes) = (self.run.session.about(), &node.parameters, scenario.group());
+        let (about, values, nodes) = (self.run.session.about(), &node.parameters, scenario.group_size());
         let own = now(&|form| controls::parameters(about, &mut values.clone(), nodes, form));
         menu.group("settings", texts::SETTINGS, own);
         if let Some(node) = scenario.nodes.get(id.index()) {
@@ -417,7 +417,7 @@ impl Lab {
         self.add_client_facts(id, &mut menu);
         menu.fact(texts::TALKS_TO, self.run.names.node(client.home));
         menu.fact(texts::WAITS_FOR, units::count(client.pending as u64, texts::OPERATION));
-        let history = self.run.session.machine().history();
+        let history = self.run.session.cluster().history();
         if let Some(last) = client.last.and_then(|last| history.operations.get(last.index())) {
             menu.fact(texts::LAST, describe::outcome(last, history, &self.run.names));
         }
@@ -431,10 +431,10 @@ impl Lab {
         let ask = |call| Action::Operate(id, call);
         menu.item("write", texts::write(&k), texts::WRITE_HINT, ask(Call::Write { key, value }));
         menu.item("read", texts::read(&k), texts::READ_HINT, ask(Call::Read { key }));
-        let history = self.run.session.machine().history();
+        let history = self.run.session.cluster().history();
         let (from, hint) = match last_seen(history, id, key) {
             Seen::Read(value) | Seen::Wrote(value) => {
-                (Some(value), texts::only_if_still(describe::held(history, key, value)))
+                (Some(value), texts::only_if_still(describe::stored_value(history, key, value)))
             }
             _ => (None, texts::ONLY_IF_NEVER_WRITTEN.to_owned()),
         };
@@ -451,7 +451,7 @@ impl Lab {
         let remove = |value| (describe::value(value), ask(Call::Remove { key, value }));
         let elements = held.take(ELEMENTS).map(|held| remove(held.value)).collect();
         menu.item("remove", texts::remove(&k), texts::REMOVE_ELEMENT_HINT, Does::OneOf(elements));
-        let calls = self.run.session.calls();
+        let calls = self.run.session.supported_calls();
         menu.items.retain(|item| calls.iter().any(|kind| kind.name() == item.name));
     }
 

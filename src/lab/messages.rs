@@ -46,7 +46,7 @@ impl Lab {
     }
 
     pub fn carried(&self, flight: &FlightFrame) -> String {
-        let history = self.run.session.machine().history();
+        let history = self.run.session.cluster().history();
         let operation = flight.op.and_then(|op| history.operations.get(op.index()));
         match (operation, flight.version) {
             (Some(op), _) => texts::operation(self.run.names.client(op.client), describe::call(op.call)),

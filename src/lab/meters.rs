@@ -50,7 +50,7 @@ pub struct Meters {
 struct PreviousProtocol {
     requests: Vec<Request>,
     until: Time,
-    /// [`Session::changes_touched`] after the switch. Any further change ends the comparison.
+    /// [`Session::edit_revision`] after the switch. Any further change ends the comparison.
     touched: u64,
 }
 
@@ -88,7 +88,7 @@ impl Meters {
     /// Runs at every frame, so it looks only at the latest operations.
     pub(crate) fn follow(&mut self, session: &Session) {
         let (windows, clients) = (Windows::of(session, self.span), session.scenario().clients.len());
-        let operations = &session.machine().history().operations;
+        let operations = &session.cluster().history().operations;
         let first = operations.partition_point(|operation| operation.invoked < windows.trailing.from);
         let single = operations[first..].iter().filter(|operation| operation.query.is_none());
         let requests: Vec<Request> = single.map(Request::of).collect();
@@ -128,10 +128,10 @@ impl Run {
         let from =
             self.meters.span.map_or(Time::ZERO, |span| Time(until.0.saturating_sub(span.0 * KEPT_SPANS)));
         let requests = is_switch.then(|| self.session.requests(Window { from, to: until }));
-        let touched = self.session.changes_touched();
+        let touched = self.session.edit_revision();
         let result = edit(&mut self.session, scenario);
-        if self.session.changes_touched() != touched {
-            let touched = self.session.changes_touched();
+        if self.session.edit_revision() != touched {
+            let touched = self.session.edit_revision();
             self.meters.previous = requests.map(|requests| PreviousProtocol { requests, until, touched });
         }
         result
@@ -142,12 +142,12 @@ impl Run {
         let lead = Span(axis.to.since(axis.from).0 / 2);
         let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
         let requests = self.session.requests(Window { from, to: self.session.now() });
-        let fates = self.session.fates();
-        let lost = fates.thrown_away.iter().map(|lost| Subject::LostWrite(lost.op));
+        let fates = self.session.lost_writes();
+        let lost = fates.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
         let overwritten = fates.overwritten.iter().map(|one| Subject::OverwrittenWrite(one.op));
         let gone: Vec<Subject> = lost.chain(overwritten).collect();
         let counts = numbers::counts(side, &gone);
-        let operations = &self.session.machine().history().operations;
+        let operations = &self.session.cluster().history().operations;
         let in_view = |subject: Subject| {
             let request = Request::of(operations.get(operation_of(subject)?.index())?);
             request.overlaps(axis).then_some((request, subject))
@@ -205,7 +205,7 @@ impl Lab {
         timeline::fit_labels(&mut flags);
 
         let run = &mut *self.run;
-        let touched = run.session.changes_touched();
+        let touched = run.session.edit_revision();
         run.meters.previous.take_if(|previous| previous.touched != touched || is_comparing);
         let clients = run.names.clients.len();
         let before = match (&run.meters.previous, windows.before) {

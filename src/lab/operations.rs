@@ -47,10 +47,10 @@ impl Operations {
     }
 
     pub(crate) fn follow(&mut self, session: &mut Session, clients: usize) {
-        self.stack(session.machine().history(), clients);
+        self.stack(session.cluster().history(), clients);
         self.broken.clear();
         self.linearizable = None;
-        for (name, verdict) in session.verdicts() {
+        for (name, verdict) in session.check_results() {
             if *name == linearizable::CHECKER.name && !matches!(verdict, Verdict::Unknown(_)) {
                 self.linearizable = Some(*verdict == Verdict::Holds);
             }
@@ -58,12 +58,12 @@ impl Operations {
                 self.broken.push((netsplit_checkers::title(name).unwrap_or_default(), witness.clone()));
             }
         }
-        let machine = session.machine();
+        let machine = session.cluster();
         let is_judged = self.linearizable == Some(true) && machine.history().operations.len() <= JUDGED;
         let length = is_judged.then_some(machine.trace().len());
         if length != self.points_of {
             self.points_of = length;
-            let points = if is_judged { session.points() } else { Vec::new() };
+            let points = if is_judged { session.linearization_points() } else { Vec::new() };
             self.points = points.iter().map(|point| (point.operation, point.event)).collect();
             self.points.put_in_order();
         }

@@ -40,8 +40,8 @@ impl Lamp {
 
 /// All verdicts. `open` is the one whose witness is shown.
 pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<Lamp> {
-    let terms = session.terms();
-    let has_overwritten = !session.fates().overwritten.is_empty();
+    let terms = session.guarantee_status();
+    let has_overwritten = !session.lost_writes().overwritten.is_empty();
     let lamp = |(name, verdict): &(&'static str, Verdict)| {
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == *name)?;
         let (promised, terms) = terms(name);
@@ -60,7 +60,7 @@ pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<La
             open: open == Some(name),
         })
     };
-    session.verdicts().iter().filter_map(lamp).collect()
+    session.check_results().iter().filter_map(lamp).collect()
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -157,7 +157,7 @@ pub enum Trend {
 
 /// The metrics of the whole run, beside those since its last change.
 pub fn changed(run: &Run) -> Vec<Figure> {
-    let (now, metrics) = (run.session.now(), run.session.measured());
+    let (now, metrics) = (run.session.now(), run.session.cached_metrics());
     let changed = run.marks().iter().map(|mark| mark.at).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
     // A window excludes its end, but what happens now counts.
     figures(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
@@ -198,7 +198,7 @@ mod tests {
     #[test]
     fn every_checker_has_a_lamp() {
         let mut session = Session::new(crate::examples::ALL[1].scenario()).expect("a scenario");
-        let promises = session.promises();
+        let promises = session.guarantees();
         let lamps = lamps(&mut session, Some("converges"));
         assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
         let promised = lamps.iter().filter(|lamp| lamp.promised).count();

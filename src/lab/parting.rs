@@ -42,7 +42,7 @@ impl Lab {
         let parted = found.map(|(_, id, index)| (now, id, index)).or(run.parted);
         let (_, other, index) = parted.filter(|(seen, other, _)| *seen <= now && *other != leader)?;
         let (logs, from) = (logs(other), (index as usize).saturating_sub(2));
-        let operations = &run.session.machine().history().operations;
+        let operations = &run.session.cluster().history().operations;
         let mut rows = [other, leader].map(|id| (run.place_name(id.into()).to_owned(), Vec::new()));
         for (_, cells) in logs.rows(Page { from, listed: from + ENTRIES, follows: false }) {
             for ((_, row), cell) in rows.iter_mut().zip(cells) {

@@ -73,7 +73,7 @@ impl Lab {
         let speed = self.clock.easing.ease(SPEEDS[self.clock.speed].0 as f64, self.clock.clock_ms);
         let (replay_speed, replay_end) = self.replay_pace();
         let ahead = wall_ms / 1_000.0 * speed.max(replay_speed) + self.clock.remainder;
-        let known = self.run.session.machine().trace().len();
+        let known = self.run.session.cluster().trace().len();
         let target =
             self.scene_limit(Time(self.run.session.now().0.saturating_add(ahead as u64)).min(replay_end));
         let target =
@@ -92,7 +92,7 @@ impl Lab {
                 }
             }
         }
-        let (trace, history) = (self.run.session.machine().trace(), self.run.session.machine().history());
+        let (trace, history) = (self.run.session.cluster().trace(), self.run.session.cluster().history());
         if trace.since(known).iter().any(|event| is_remarkable(event.kind, history)) {
             self.clock.easing.notice(self.clock.clock_ms);
         }
@@ -133,7 +133,7 @@ impl Lab {
     /// A new cluster on the map is met at work: it has a leader, and has given its first answers.
     pub(crate) fn warm_up(&mut self) {
         if self.run.has_sites() {
-            let until = Time::ZERO + templates::longest_way(self.run.session.scenario()) * WARM_UP;
+            let until = Time::ZERO + templates::longest_delay(self.run.session.scenario()) * WARM_UP;
             self.run.session.seek(until, SEEK);
             self.rewritten();
         }
@@ -273,7 +273,7 @@ impl Lab {
             };
             return texts::runs::message(self.message_words(flight), &carried, self.arrival(flight));
         }
-        let machine = self.run.session.machine();
+        let machine = self.run.session.cluster();
         if self.clock.playing && SPEEDS[self.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
             let succeeded =
                 machine.history().operations.iter().filter(|operation| operation.outcome.is_success());

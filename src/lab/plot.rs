@@ -9,7 +9,7 @@ use netsplit_sim::sorting::InOrder;
 use std::rc::Rc;
 
 use netsplit_experiments::sweep::{Results, Sweep};
-use netsplit_scenario::claims::condition::Sum;
+use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenes::cluster::curves::{self, Curves};
 
 use crate::figure::axis::Axis;
@@ -52,7 +52,7 @@ struct Point {
 }
 
 /// The chart of a guided run. `value` is the measured value of a point, once it is known.
-pub fn curves(chart: &Curves, value: &dyn Fn(&Sum) -> Option<f64>) -> Plot {
+pub fn curves(chart: &Curves, value: &dyn Fn(&Expression) -> Option<f64>) -> Plot {
     let places = chart.series.iter().flat_map(|series| &series.points).map(|point| point.x);
     let across = places_of(places.map(|x| (x, units::tick(x))).collect(), chart.x_is_log, &chart.x);
     let (first, last) = (across.share(across.ticks[0].0), 1.0);
@@ -243,7 +243,7 @@ mod tests {
     fn a_point_that_fits_the_formula_lies_on_its_curve() {
         for x_is_log in [false, true] {
             // Nothing is measured at 4 yet.
-            let point = |x| Point { x, y: Sum::Number(x) };
+            let point = |x| Point { x, y: Expression::Number(x) };
             let series = Series {
                 name: "all".to_owned(),
                 points: [1.0, 2.0, 4.0].map(point).to_vec(),
@@ -257,7 +257,7 @@ mod tests {
                 y: text("ms"),
                 series: vec![series],
             };
-            let value = |sum: &Sum| sum.value(&|_| None).filter(|x| *x < 4.0).map(|x| 10.0 * x);
+            let value = |sum: &Expression| sum.value(&|_| None).filter(|x| *x < 4.0).map(|x| 10.0 * x);
             let before = super::curves(&chart, &|_| None).figure;
             let plot = super::curves(&chart, &value);
             assert_eq!((plot.taken, plot.of), (2, 3));

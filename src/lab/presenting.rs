@@ -166,7 +166,7 @@ impl Lab {
     }
 
     fn begin_showing(&mut self) {
-        let (begins, scenario) = (self.run.session.goal(), self.run.session.scenario().clone());
+        let (begins, scenario) = (self.run.session.seek_target(), self.run.session.scenario().clone());
         let stops = |mark: &&Bookmark| mark.at > begins && self.present.kind() == Kind::Runs;
         self.present.showing = Showing {
             view: self.present.entry().map(|slide| slide.view).unwrap_or_default(),
@@ -196,7 +196,7 @@ impl Lab {
         let Some((place, rest)) = stored.split_once(' ').filter(|_| is_wall) else { return };
         if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
             self.page.opening = None;
-            self.stand_at(Time(begins).min(self.run.session.goal()));
+            self.stand_at(Time(begins).min(self.run.session.seek_target()));
             self.present.question = list::shortened(rest);
             self.present_run();
         } else if let Ok(at) = place.parse() {
@@ -250,7 +250,7 @@ impl Lab {
 
     /// What the lesson heals later would undo what is tried live.
     fn call_off_repairs(&mut self) {
-        let (mut scenario, now) = (self.run.session.scenario().clone(), self.run.session.goal());
+        let (mut scenario, now) = (self.run.session.scenario().clone(), self.run.session.seek_target());
         scenario.script.retain(|step| {
             step.at <= now
                 || !matches!(
@@ -277,7 +277,7 @@ impl Lab {
     pub fn wall_caption(&self) -> Option<&str> {
         self.present
             .stop()
-            .filter(|stop| stop.at <= self.run.session.goal())
+            .filter(|stop| stop.at <= self.run.session.seek_target())
             .map(|stop| stop.caption.as_str())
     }
 
@@ -295,7 +295,9 @@ impl Lab {
         (self.present.step, self.present.showing.stop) = (Step::Revealed, stop);
         self.clock.playing = self.present.kind() == Kind::Runs;
         if let Some(stop) = self.present.stop() {
-            self.play_at(stop.at.since(self.run.session.goal().min(stop.at)).as_ms() / 1_000.0 / WATCH_S);
+            self.play_at(
+                stop.at.since(self.run.session.seek_target().min(stop.at)).as_ms() / 1_000.0 / WATCH_S,
+            );
         }
         self.play_as_listed();
     }

@@ -78,7 +78,7 @@ impl Lab {
         if self.is_comparing() || self.is_locked(Lock::Protocol) || !self.tells_aftermath() {
             return None;
         }
-        let (mut until, mut was_playing) = (self.run.session.goal(), self.clock.playing);
+        let (mut until, mut was_playing) = (self.run.session.seek_target(), self.clock.playing);
         if let Some(visit) = self.drop_why() {
             (until, was_playing) = (visit.came_from, visit.was_playing);
         }
@@ -126,7 +126,7 @@ impl Lab {
     /// `wall_ms` have passed since the last call.
     pub(crate) fn follow_replay(&mut self, wall_ms: f64) {
         let Some(mut replay) = self.replay.take() else { return };
-        let now = self.run.session.goal();
+        let now = self.run.session.seek_target();
         if replay.changes != self.touched() || self.is_comparing() {
             return;
         }
@@ -198,10 +198,10 @@ impl Run {
         let window = Window { from: Time::ZERO, to: self.session.now() };
         let requests = self.session.requests(window);
         let stale = requests.iter().filter(|read| read.versions_behind > Some(0)).count();
-        let fates = self.session.fates();
-        let (lost, overwritten) = (fates.thrown_away.len(), fates.overwritten.len());
+        let fates = self.session.lost_writes();
+        let (lost, overwritten) = (fates.discarded.len(), fates.overwritten.len());
         let doomed = self.doomed().filter(|_| self.is_doom_certain()).map_or(0, |(_, writes)| writes.len());
-        let operations = &self.session.machine().history().operations;
+        let operations = &self.session.cluster().history().operations;
         // Raft's first election has nothing to do with the faults, so it counts for neither of these.
         let unserved = operations.iter().filter(|request| is_unserved(request, window.to));
         let unserved = unserved.filter(|request| !self.is_before_first_leader(request.invoked)).count();

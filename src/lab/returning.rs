@@ -42,7 +42,7 @@ impl Lab {
     }
 
     pub(crate) fn touched(&self) -> u64 {
-        self.run.all().map(|run| run.session.changes_touched()).sum()
+        self.run.all().map(|run| run.session.edit_revision()).sum()
     }
 
     /// Saves the open run, if it has anything that its address does not tell.
@@ -63,9 +63,9 @@ impl Lab {
         let kept = self.on_side(Side::A, |lab| {
             let session = &lab.run.session;
             let is_changed = session.can_undo() || session.can_redo();
-            let told = if is_told { session.goal() } else { Time::ZERO };
+            let told = if is_told { session.seek_target() } else { Time::ZERO };
             let is_own = !is_lent && (is_changed || session.horizon() > told);
-            (is_more || is_own).then(|| session.keep())
+            (is_more || is_own).then(|| session.save())
         });
         if let Some(kept) = kept {
             let branches = self.branches.clone();
@@ -82,7 +82,7 @@ impl Lab {
             return true;
         }
         let Some(saved_run) = self.saved.take(number) else { return false };
-        let Ok(session) = Session::take_up(&saved_run.kept) else { return false };
+        let Ok(session) = Session::restore(&saved_run.kept) else { return false };
         self.save_open_run();
         self.saved.reopen(number);
         self.tell_number();
@@ -119,7 +119,7 @@ impl Lab {
     /// has to reach.
     pub(crate) fn catch_up(&mut self, code: &str, stored: &SavedSession) -> Option<(Time, Option<u64>)> {
         let shared = link::decode(code).ok()?;
-        let is_younger = stored.scenario() != &shared.scenario && stored.leads_to(&shared.scenario);
+        let is_younger = stored.scenario() != &shared.scenario && stored.can_reach(&shared.scenario);
         if is_younger || self.run.session.edit(shared.scenario).is_err() {
             return None;
         }
@@ -134,7 +134,7 @@ impl Lab {
         if self.is_framed() {
             return None;
         }
-        let mut touched = self.run.all().map(|run| run.session.changes_touched() + 1);
+        let mut touched = self.run.all().map(|run| run.session.edit_revision() + 1);
         let [a, b] = [(); 2].map(|()| touched.next().unwrap_or_default());
         drop(touched);
         let state = ([self.saved.open(), a, b, self.branches.touched], self.chapter.visit.clone());
@@ -142,7 +142,7 @@ impl Lab {
             return None;
         }
         let open = SavedRun {
-            kept: self.on_side(Side::A, |lab| lab.run.session.keep()),
+            kept: self.on_side(Side::A, |lab| lab.run.session.save()),
             branches: std::mem::take(&mut self.branches),
             compared: self.keep_other(),
             visit: state.1.clone(),

@@ -135,7 +135,7 @@ impl Distances<'_> {
         (replicas, leader): &(Vec<NodeId>, Option<NodeId>),
     ) -> Option<Write> {
         let (run, origin) = (self.run, Endpoint::from(client.id));
-        let is_elsewhere = run.session.is_split() && !replicas.contains(&client.home);
+        let is_elsewhere = run.session.is_sharded() && !replicas.contains(&client.home);
         let member = if is_elsewhere { *replicas.first()? } else { client.home };
         let coordinator = match run.session.about().id {
             "masking" => {
@@ -205,7 +205,7 @@ impl Run {
 
     /// The round trip that limits the slowest client's writes, now or before a drag. With sharding, every shard has its own.
     pub(crate) fn limiting_trip(&self, before: Option<Drag>) -> Option<RoundTrip> {
-        if self.session.is_split() {
+        if self.session.is_sharded() {
             return None;
         }
         let mut slowest: Option<Write> = None;

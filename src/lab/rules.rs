@@ -187,7 +187,7 @@ fn replicas(scenario: &Scenario, n: Option<u64>) -> u64 {
     let at_sites: u64 = scenario.site_ids().map(at_site).sum();
     // Within a shard, the sites' numbers have already decided the size of the group.
     let asked = if at_sites > 0 && scenario.partitioning.is_none() { Some(at_sites) } else { n };
-    asked.unwrap_or(u64::MAX).min(scenario.group().into())
+    asked.unwrap_or(u64::MAX).min(scenario.group_size().into())
 }
 
 impl Rule {
@@ -218,7 +218,7 @@ impl Rule {
 
     /// Raises the replication factor of sharded data to what the rule needs, as far as there are nodes.
     pub(crate) fn ensure_replicas(&self, scenario: &mut Scenario) {
-        let (has, needs) = (scenario.group(), self.least_replicas.min(initial_nodes(scenario) as u16));
+        let (has, needs) = (scenario.group_size(), self.least_replicas.min(initial_nodes(scenario) as u16));
         if let Some(partitioning) = scenario.partitioning.as_mut().filter(|_| has < needs) {
             partitioning.parameters.insert("replicas".to_owned(), ParameterValue::Count(needs.into()));
         }
@@ -230,7 +230,7 @@ impl Rule {
             Some(ParameterValue::Count(n)) => Some(*n),
             _ => None,
         };
-        let (nodes, replicas) = (scenario.group(), replicas(scenario, n));
+        let (nodes, replicas) = (scenario.group_size(), replicas(scenario, n));
         for parameter in (entry.about)().parameters {
             if let Some((_, to)) = self.settings.iter().find(|(id, _)| *id == parameter.id) {
                 scenario.protocol.set(&parameter, value(*to, &parameter, nodes, replicas), nodes);
@@ -263,12 +263,12 @@ pub(crate) fn setting(session: &Session, id: &str) -> Option<u64> {
 pub(crate) fn replication_factor(session: &Session) -> u64 {
     match setting(session, "n") {
         Some(n) => replicas(session.scenario(), Some(n)),
-        None => session.group().into(),
+        None => session.group_size().into(),
     }
 }
 
 pub(crate) fn current(session: &Session) -> Option<&'static Rule> {
-    let (about, nodes, replicas) = (session.about(), session.group(), replication_factor(session));
+    let (about, nodes, replicas) = (session.about(), session.group_size(), replication_factor(session));
     let is_set = |(id, to): &(&str, To)| {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)
@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn quorum_is_a_majority_of_the_replicas_and_not_of_the_nodes() {
-        let seven = templates::over("quorum", &[("oslo", 4), ("paris", 3)]);
+        let seven = templates::with_sites("quorum", &[("oslo", 4), ("paris", 3)]);
         assert_eq!(quorums(seven.clone()), [4, 4]);
         let mut three_replicas = seven.clone();
         three_replicas.protocol.parameters.insert("n".to_owned(), ParameterValue::Count(3));

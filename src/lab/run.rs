@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use netsplit_protocols::partitioning;
-use netsplit_scenario::claims::measure::is_noticed;
-use netsplit_scenario::describe::fault_spans::{Band, Mark, bands};
+use netsplit_scenario::claims::measure::is_visible_to;
+use netsplit_scenario::describe::fault_spans::{FaultSpan, StepMarker, fault_spans};
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::frame::{Frame, LinkFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, EventId, Key, MessageId, NodeId, OpId, SiteId};
@@ -111,7 +111,7 @@ impl Run {
             names: Names::of(session.scenario()),
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             meters: Meters::new(session.scenario()),
-            session: session.long(),
+            session: session.with_thinning(),
             versions: Versions::default(),
             sides: Sides::default(),
             health: Health::default(),
@@ -159,7 +159,7 @@ impl Run {
         self.put_on_the_map();
         self.follow_owners();
         self.sides = Sides::of(&self.frame);
-        let machine = self.session.machine();
+        let machine = self.session.cluster();
         let cast = self.cast();
         self.versions.follow(machine.history(), &cast);
         // People keep their colours.
@@ -167,7 +167,7 @@ impl Run {
             let shown = held_writes(&self.frame, watched);
             self.versions.tell_apart(&shown);
         }
-        let machine = self.session.machine();
+        let machine = self.session.cluster();
         self.moments.follow(machine.trace());
         self.meters.follow(&self.session);
         self.views.spacetime.index.saw(machine.trace().len());
@@ -334,19 +334,19 @@ impl Run {
 
     /// Whether an event may be shown. Through the eyes of a node, only what that node notices.
     pub fn is_in_sight(&self, event: &Event) -> bool {
-        self.ground.attention.eyes.is_none_or(|eyes| is_noticed(event, eyes))
+        self.ground.attention.eyes.is_none_or(|eyes| is_visible_to(event, eyes))
     }
 
     pub fn event_words(&self, id: EventId) -> String {
         happened::event_words(id, &self.session, &self.names)
     }
 
-    pub fn marks(&self) -> Vec<Mark> {
+    pub fn marks(&self) -> Vec<StepMarker> {
         self.of_script(Session::marks)
     }
 
-    pub fn bands(&self) -> Vec<Band> {
-        self.of_script(|session| bands(session.scenario()))
+    pub fn bands(&self) -> Vec<FaultSpan> {
+        self.of_script(|session| fault_spans(session.scenario()))
     }
 
     /// Empty through the eyes of a node.
@@ -354,10 +354,10 @@ impl Run {
         if self.ground.attention.eyes.is_some() { Vec::new() } else { read(&self.session) }
     }
 
-    pub fn noted(&self) -> Vec<Mark> {
-        let machine = self.session.machine();
+    pub fn noted(&self) -> Vec<StepMarker> {
+        let machine = self.session.cluster();
         let latest = self.moments.latest(machine.trace()).filter(|(_, event)| self.is_in_sight(event));
-        let mark = |(id, event): (EventId, &Event)| Mark {
+        let mark = |(id, event): (EventId, &Event)| StepMarker {
             at: event.at,
             text: match event.kind {
                 // Without their sending, which would take too long to find for every mark.
@@ -381,7 +381,7 @@ impl Run {
 impl Run {
     /// The link between two endpoints, whether it is drawn or not.
     pub(crate) fn link(&self, a: Endpoint, b: Endpoint) -> Option<LinkFrame> {
-        self.session.machine().link(a, b)
+        self.session.cluster().link(a, b)
     }
 
     /// All links of an endpoint.

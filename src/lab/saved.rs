@@ -260,12 +260,12 @@ mod tests {
         branches.rename(1, " A name, with ~ and\n run 3 4 é ");
         branches.switch(1, &mut session).expect("valid");
         let compared = SavedPair {
-            kept: changed(seed, 1, 0).keep(),
+            kept: changed(seed, 1, 0).save(),
             done: vec![[9, 0], [1, 1], [0, 1]],
             undone: Vec::new(),
         };
         let visit = Visit { slug: Some("floor".to_owned()), ..Visit::default() };
-        SavedRun { kept: session.keep(), branches, compared: Some(compared), visit, stored: false }
+        SavedRun { kept: session.save(), branches, compared: Some(compared), visit, stored: false }
     }
 
     fn seed(saved_run: Option<SavedRun>) -> Option<u64> {
@@ -323,7 +323,7 @@ mod tests {
     fn there_is_an_end_to_what_is_stored_and_the_oldest_go_first() {
         let mut saved = SavedRuns::new(&StoredRuns::default());
         let long = |seed| SavedRun {
-            kept: changed(seed, 6, 500).keep(),
+            kept: changed(seed, 6, 500).save(),
             branches: Branches::default(),
             compared: None,
             visit: Visit::default(),

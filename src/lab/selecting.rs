@@ -12,7 +12,7 @@ use crate::units;
 impl Lab {
     /// A short name of what is selected, for the button that shows it.
     pub fn selected_words(&self) -> Option<String> {
-        let machine = self.run.session.machine();
+        let machine = self.run.session.cluster();
         Some(match self.run.selected? {
             Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),
             Selected::Target(Target::Site(site)) => self.run.names.site(site).to_owned(),
@@ -41,6 +41,6 @@ impl Lab {
 
     pub fn selected_event(&self) -> Option<(EventId, Event)> {
         let Some(Selected::Event(id)) = self.run.selected else { return None };
-        self.run.session.machine().trace().get(id.index()).map(|event| (id, *event))
+        self.run.session.cluster().trace().get(id.index()).map(|event| (id, *event))
     }
 }

@@ -68,7 +68,7 @@ impl SpaceTime {
         eyes: Option<NodeId>,
     ) {
         let (scenario, trace, history) =
-            (session.scenario(), session.machine().trace(), session.machine().history());
+            (session.scenario(), session.cluster().trace(), session.cluster().history());
         if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
             self.causality.clear();
         }
@@ -108,7 +108,7 @@ impl SpaceTime {
             return;
         }
         self.revealed = selected;
-        let machine = session.machine();
+        let machine = session.cluster();
         let at = match selected {
             Some(Selected::Event(event)) => machine.trace().get(event.index()).map(|event| event.at),
             Some(Selected::Operation(op)) => {

@@ -59,7 +59,7 @@ impl Lab {
             return self.notice(Tone::Bad, texts::shard_map_is_down(self.run.names.node(NodeId(0))));
         }
         let why = self.layout_now().and_then(|mut layout| layout.reshape(&change).err());
-        let seen = self.run.session.machine().trace().len();
+        let seen = self.run.session.cluster().trace().len();
         self.run.split.asked = None;
         if self.act(Action::Reshape(change)) {
             self.run.split.asked = Some(PendingChange { seen, why, refused: false });
@@ -91,7 +91,7 @@ impl Lab {
             }
             _ => false,
         };
-        let trace = session.machine().trace();
+        let trace = session.cluster().trace();
         // After a step back in time it may happen again.
         asked.refused = trace.since(asked.seen).iter().any(is_refusal);
         asked.seen = trace.len();
@@ -231,7 +231,7 @@ impl Lab {
 
     /// What a client can ask about several keys. By default, the first client of the workload controls.
     pub fn asks(&self, client: Option<ClientId>) -> Vec<Item> {
-        let is_split = self.run.session.is_split() && self.run.ground.attention.eyes.is_none();
+        let is_split = self.run.session.is_sharded() && self.run.ground.attention.eyes.is_none();
         if !is_split || self.run.names.clients.is_empty() {
             return Vec::new();
         }

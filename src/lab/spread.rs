@@ -22,7 +22,7 @@ const BESIDES: [(f64, &str); 6] =
 pub fn of_runs(runs: &[(&str, &Run)], id: &str) -> Figure {
     let measured = |(name, run): &(_, &Run)| {
         let end = Time(run.session.now().0.saturating_add(1));
-        (*name, run.session.measured().distribution(quantity(id), Time::ZERO, end))
+        (*name, run.session.cached_metrics().distribution(quantity(id), Time::ZERO, end))
     };
     spread(&runs.iter().map(measured).collect::<Vec<_>>(), id)
 }
@@ -93,7 +93,7 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Figure {
 
 /// Availability in nines and as downtime a year, and the share of operations.
 pub(crate) fn availability(run: &Run) -> String {
-    let metrics = run.session.measured();
+    let metrics = run.session.cached_metrics();
     let [time, nines, lost, operations] =
         ["availability_by_time", "nines", "downtime_per_year_s", "availability"]
             .map(|name| metrics.value(name));

@@ -153,7 +153,7 @@ pub fn stage(run: &Run, watched: Key, conceals: bool) -> Stage {
         inside: run.ground.inside.map(|site| run.names.site(site).to_owned()),
         map: run.map(),
         has_shops: run.has_shops(),
-        is_sharded: run.session.is_split(),
+        is_sharded: run.session.is_sharded(),
         leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &run.names)),
         scale: (scale_pixels, units::km(scale_km)),
         swipe: attention.swipe,

@@ -274,7 +274,7 @@ impl Lab {
     /// Takes in what the browser has stored and other tabs may have added to.
     pub fn take_stored(&mut self, stored: fn(&str) -> Option<String>) {
         let [played, once] =
-            [progress::STORED, progress::STORED_ONCE].map(|key| stored(key).unwrap_or_default());
+            [progress::STORAGE_KEY, progress::LEGACY_STORAGE_KEY].map(|key| stored(key).unwrap_or_default());
         self.take_played(&played, &once);
         if let Some(list) = stored(present::STORED) {
             self.present.remember(&list);
@@ -345,7 +345,7 @@ impl Lab {
         let there = self.in_other_words(&action);
         let there = |session: &mut Session| match there.clone() {
             Some(action) => session.act_grouped(group, action?),
-            None => Err(Problem::whole(texts::MESSAGES_DIFFER)),
+            None => Err(Problem::general(texts::MESSAGES_DIFFER)),
         };
         self.do_on_both(&|session| session.act_grouped(group, action.clone()), &there)
     }

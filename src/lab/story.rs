@@ -30,7 +30,7 @@ impl Lab {
         if !self.allows(Lock::Time) {
             return;
         }
-        let now = self.run.session.goal();
+        let now = self.run.session.seek_target();
         let mut bookmarks = self.run.session.scenario().bookmarks.iter();
         let next = if forward {
             bookmarks.find(|bookmark| bookmark.at > now)
@@ -46,7 +46,7 @@ impl Lab {
     }
 
     pub fn bookmark_here(&self) -> Option<&str> {
-        let now = self.run.session.goal();
+        let now = self.run.session.seek_target();
         let bookmarks = &self.run.session.scenario().bookmarks;
         bookmarks.iter().find(|bookmark| bookmark.at == now).map(|bookmark| bookmark.caption.as_str())
     }

@@ -1,7 +1,7 @@
 //! Time to visible: a row for each of the latest writes, with the acknowledgement and the moments when each replica
 //! showed it.
 
-use netsplit_scenario::WriteStrip;
+use netsplit_scenario::WriteVisibility;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
@@ -20,13 +20,13 @@ const INKS: [&str; HUES as usize] =
     ["version-0", "version-1", "version-2", "version-3", "version-4", "version-5", "version-6"];
 
 /// Whether a replica shows the write, or it was acknowledged.
-fn is_seen(write: &&WriteStrip) -> bool {
+fn is_seen(write: &&WriteVisibility) -> bool {
     write.acknowledged.is_some() || write.visible.iter().any(Option::is_some)
 }
 
 pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
-    let writes = run.session.measured().writes();
-    let latest: Vec<&WriteStrip> = writes.iter().rev().filter(is_seen).take(STRIPS).collect();
+    let writes = run.session.cached_metrics().writes();
+    let latest: Vec<&WriteVisibility> = writes.iter().rev().filter(is_seen).take(STRIPS).collect();
     let names = &run.names;
     let (mut series, mut rows) = (Vec::new(), Vec::new());
     for (row, write) in latest.iter().enumerate() {
@@ -68,7 +68,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
     let says = texts::LATEST_WRITES;
     let mut table = Table::new(says, &[("write", ""), (texts::ACKNOWLEDGED, "ms")], rows);
     table.columns.extend(names.nodes.iter().map(|node| (node.clone(), "ms")));
-    let place = |(row, write): (usize, &&WriteStrip)| Place {
+    let place = |(row, write): (usize, &&WriteVisibility)| Place {
         id: u64::from(write.op.0),
         x: None,
         y: Some(row as f64),
@@ -95,7 +95,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
 }
 
 fn value(run: &Run, op: OpId) -> String {
-    match run.session.machine().history().operations.get(op.index()).map(|op| op.call) {
+    match run.session.cluster().history().operations.get(op.index()).map(|op| op.call) {
         Some(Call::Add { amount, .. }) => format!("{amount:+}"),
         Some(Call::Remove { value, .. }) => format!("−{}", describe::value(value)),
         call => call.and_then(Call::writes).map_or_else(|| "?".to_owned(), describe::value),

@@ -68,7 +68,7 @@ impl Announcer {
         plays: bool,
         clock_ms: f64,
     ) -> Option<String> {
-        let (level, machine) = (self.level, session.machine());
+        let (level, machine) = (self.level, session.cluster());
         let trace = machine.trace();
         let from = self.seen.max(trace.len().saturating_sub(LOOK));
         self.seen = trace.len();
@@ -80,7 +80,7 @@ impl Announcer {
             let worth = level == Telling::Everything
                 || (level == Telling::Operations && returned)
                 || is_remarkable(event.kind, machine.history());
-            if !worth || !eyes.is_none_or(|eyes| measure::is_noticed(event, eyes)) {
+            if !worth || !eyes.is_none_or(|eyes| measure::is_visible_to(event, eyes)) {
                 continue;
             }
             if self.sentences.len() < SENTENCES {
@@ -106,7 +106,9 @@ impl Announcer {
 
     fn tell_verdicts(&mut self, session: &mut Session) {
         let before = std::mem::take(&mut self.broken);
-        for (name, verdict) in session.verdicts().iter().filter(|(_, verdict)| verdict.name() == "broken") {
+        for (name, verdict) in
+            session.check_results().iter().filter(|(_, verdict)| verdict.name() == "broken")
+        {
             if !before.contains(name) {
                 let title = netsplit_checkers::title(name).unwrap_or(name);
                 self.sentences.insert(0, texts::runs::is_broken(title, verdict.sentence()));

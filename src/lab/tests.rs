@@ -1,6 +1,6 @@
 //! The lab without a browser: gestures go in, and effects and pictures come out.
 
-use netsplit_scenario::build::builds;
+use netsplit_scenario::build::build_count;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
@@ -362,9 +362,9 @@ fn scrubbing_goes_back_and_forth_on_the_same_run() {
 #[test]
 fn a_step_is_one_event_and_says_what_it_was() {
     let mut lab = lab();
-    let before = lab.run.session.machine().trace().len();
+    let before = lab.run.session.cluster().trace().len();
     let effects = lab.does(To::Page, &|lab| lab.step());
-    assert!(lab.run.session.machine().trace().len() > before);
+    assert!(lab.run.session.cluster().trace().len() > before);
     assert!(matches!(&effects[..], [Effect::Announce(text)] if text.ends_with('.')), "{effects:?}");
 }
 
@@ -401,16 +401,16 @@ fn a_link_is_built_once_and_a_gesture_never() {
     sender.clock.playing = true;
     frames(&mut sender, 1_000);
     let link = sender.run.session.link().expect("short enough");
-    let before = builds();
+    let before = build_count();
     let mut lab = Lab::new(BASE, &format!("#/lab/{link}"), &Preferences::default());
-    assert_eq!(builds() - before, 1);
+    assert_eq!(build_count() - before, 1);
     lab.clock.playing = true;
     for x_km in 0..5 {
         let moved = Action::Move(NodeId(0).into(), Position { x_km, y_km: 0 });
         assert!(lab.act_in_group(moved));
         frames(&mut lab, 300);
     }
-    assert_eq!(builds() - before, 1);
+    assert_eq!(build_count() - before, 1);
 }
 
 #[test]
@@ -531,7 +531,7 @@ fn a_client_writes_when_it_is_asked_to() {
     lab.open_menu(Target::Endpoint(c(1)));
     press_item(&mut lab, "write", 0);
     frames(&mut lab, 4_000);
-    let last = lab.run.session.machine().history().operations.last().copied().expect("operations");
+    let last = lab.run.session.cluster().history().operations.last().copied().expect("operations");
     assert_eq!((last.client, last.outcome), (ClientId(0), netsplit_sim::history::Outcome::Written));
     let value = crate::describe::value(last.call.writes().expect("it is a write"));
     assert!(

@@ -63,10 +63,10 @@ impl Run {
 
     /// Who has a seat that this write sold.
     pub(crate) fn holder(&self, op: Option<OpId>) -> String {
-        let client = op.map(|op| self.session.machine().history().operations[op.index()].client);
+        let client = op.map(|op| self.session.cluster().history().operations[op.index()].client);
         match client {
             // Where the data is split, another machine has the seat.
-            None if self.session.is_split() => units::NO_SAMPLE.to_owned(),
+            None if self.session.is_sharded() => units::NO_SAMPLE.to_owned(),
             None => texts::FREE.to_owned(),
             Some(client) if self.is_on_stage(client) => self.names.client(client).to_owned(),
             Some(_) => texts::SOLD.to_owned(),

@@ -1,7 +1,7 @@
 //! What a person does in the views of the run: the two diagrams, the code, the events, the data and the charts.
 
 use netsplit_scenario::metrics::Series;
-use netsplit_scenario::metrics::lost_writes::Together;
+use netsplit_scenario::metrics::lost_writes::LossGroup;
 use netsplit_scenario::session::code_trace::handler;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{EventId, OpId};
@@ -103,14 +103,14 @@ impl Lab {
 
     pub fn selected_operation(&self) -> Option<&Operation> {
         let Some(Selected::Operation(op)) = self.run.selected else { return None };
-        self.run.session.machine().history().operations.get(op.index())
+        self.run.session.cluster().history().operations.get(op.index())
     }
 
     /// Selects the next operation to the right or below, or to the left or above. Without a selection, the latest.
     pub fn walk_operations(&mut self, on: isize, down: isize) {
         let run = &mut *self.run;
         run.views.operations.follow(&mut run.session, run.names.clients.len());
-        let history = self.run.session.machine().history();
+        let history = self.run.session.cluster().history();
         let next = match self.selected_operation() {
             None => history.operations.last().map(|operation| operation.id),
             Some(from) => self.run.views.operations.beside(from, on, down, history),
@@ -130,7 +130,7 @@ impl Lab {
 
     /// Looks up which code ran, if another event is shown.
     pub fn look_at_code(&mut self) {
-        let is_late = self.run.session.machine().trace().len() > LONG
+        let is_late = self.run.session.cluster().trace().len() > LONG
             || self.clock.clock_ms < self.run.views.code.looked_ms + EVERY_MS;
         if self.clock.rebuilding || (self.clock.playing && is_late) {
             return;
@@ -144,7 +144,7 @@ impl Lab {
         code.looked_ms = self.clock.clock_ms;
         // While the run plays, the view stays with the same function if that ran again.
         let before = code.function().filter(|_| self.clock.playing).map(|function| function.name);
-        code.shown = asked.map(|id| (id, session.ran_at(id)));
+        code.shown = asked.map(|id| (id, session.code_trace(id)));
         let ran = code.shown.as_ref().and_then(|(_, ran)| ran.as_ref());
         let again =
             ran.and_then(|ran| ran.functions.iter().position(|function| Some(function.name) == before));
@@ -155,13 +155,13 @@ impl Lab {
     pub fn go_to_handled(&mut self, forward: bool) {
         let Some((id, ran)) = &self.run.views.code.shown else { return };
         let from = ran.as_ref().map_or(*id, |ran| ran.handled).index();
-        let trace = self.run.session.machine().trace();
+        let trace = self.run.session.cluster().trace();
         let Some(node) = trace.get(from).and_then(|event| handler(event.kind)) else { return };
         if !self.allows(Lock::Time) {
             return;
         }
         self.pause();
-        let trace = self.run.session.machine().trace();
+        let trace = self.run.session.cluster().trace();
         let is_its = |(_, event): &(EventId, &Event)| handler(event.kind) == Some(node);
         let is_next = |one: &(EventId, &Event)| is_its(one) && self.run.is_in_sight(one.1);
         let found =
@@ -170,7 +170,7 @@ impl Lab {
         let mut known = trace.len();
         let end = if forward { known + FAR } else { 0 };
         while found.is_none() && known < end && self.run.session.step() {
-            let trace = self.run.session.machine().trace();
+            let trace = self.run.session.cluster().trace();
             found = trace.numbered(known).find(is_its).map(|(id, _)| id);
             known = trace.len();
         }
@@ -238,8 +238,8 @@ impl Lab {
     }
 
     /// The acknowledged writes that were thrown away, and those that were overwritten unseen.
-    pub fn gone(&mut self) -> [Vec<Together>; 2] {
-        self.run.session.gone()
+    pub fn gone(&mut self) -> [Vec<LossGroup>; 2] {
+        self.run.session.loss_groups()
     }
 
     pub fn unfold_verdict(&mut self, name: &'static str) {

@@ -120,7 +120,7 @@ impl Lab {
         let voter = |node: &NodeFrame| {
             let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
             let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
-                let due = run.session.machine().timer_due_at(timer)?;
+                let due = run.session.cluster().timer_due_at(timer)?;
                 // The timer of a paused node is overdue.
                 let left = due.since(run.session.now().min(due));
                 Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))

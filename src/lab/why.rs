@@ -65,14 +65,14 @@ impl Lab {
         if !self.tells_aftermath() {
             return;
         }
-        let now = self.run.session.goal();
+        let now = self.run.session.seek_target();
         let (came_from, was_playing) =
             self.why_visit.map_or((now, self.clock.playing), |visit| (visit.came_from, visit.was_playing));
         self.pause();
         if let Some(moment) = moment.filter(|moment| *moment < now) {
             self.stand_at(moment);
         }
-        let (side, moment, changes) = (self.run.meant, self.run.session.goal(), self.touched());
+        let (side, moment, changes) = (self.run.meant, self.run.session.seek_target(), self.touched());
         self.why_visit = Some(Visit { side, moment, changes, came_from, was_playing });
         self.shown.why = Some(subject);
         self.effects.push(Effect::Show("why"));
@@ -80,7 +80,7 @@ impl Lab {
 
     pub fn close_why(&mut self) {
         let Some(visit) = self.drop_why() else { return };
-        if visit.came_from != self.run.session.goal() {
+        if visit.came_from != self.run.session.seek_target() {
             self.stand_at(visit.came_from);
         }
         self.clock.playing = visit.was_playing;
@@ -100,7 +100,7 @@ impl Lab {
     /// The panel explains one moment of one run, so it closes when the user plays, scrubs or changes anything.
     pub(crate) fn follow_why(&mut self) {
         let Some(visit) = self.why_visit else { return };
-        let has_moved = self.clock.playing || self.run.session.goal() != visit.moment;
+        let has_moved = self.clock.playing || self.run.session.seek_target() != visit.moment;
         let is_gone = visit.side == Side::B && !self.is_comparing();
         if has_moved || is_gone || self.touched() != visit.changes || !self.tells_aftermath() {
             self.drop_why();
@@ -110,20 +110,21 @@ impl Lab {
     /// `None` while a request is still waiting, or while a write is only at risk.
     fn moment_of(&mut self, subject: Subject) -> Option<Time> {
         let returned = |lab: &Self, op: OpId| {
-            lab.run.session.machine().history().operations.get(op.index()).and_then(|one| one.returned)
+            lab.run.session.cluster().history().operations.get(op.index()).and_then(|one| one.returned)
         };
         match subject {
             Subject::StaleRead(op) | Subject::Unserved(op) => returned(self, op),
             Subject::LostWrite(op) => self
                 .run
                 .session
-                .fates()
-                .thrown_away
+                .lost_writes()
+                .discarded
                 .iter()
                 .find(|lost| lost.op == op)
                 .map(|lost| lost.certain),
             Subject::OverwrittenWrite(op) => {
-                let overwrite = *self.run.session.fates().overwritten.iter().find(|one| one.op == op)?;
+                let overwrite =
+                    *self.run.session.lost_writes().overwritten.iter().find(|one| one.op == op)?;
                 let acknowledged = returned(self, op).max(returned(self, overwrite.by));
                 acknowledged.max(Some(self.run.time_of(overwrite.event)))
             }
@@ -134,7 +135,7 @@ impl Lab {
     }
 
     fn witness(&mut self, checker: &str) -> Option<&Witness> {
-        self.run.session.verdicts().iter().find_map(|(name, verdict)| match verdict {
+        self.run.session.check_results().iter().find_map(|(name, verdict)| match verdict {
             Verdict::Broken(witness) if *name == checker => Some(witness),
             _ => None,
         })

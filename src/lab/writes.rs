@@ -71,7 +71,7 @@ impl Lab {
     }
 
     fn operation(&self, op: OpId) -> Option<&Operation> {
-        self.run.session.machine().history().operations.get(op.index())
+        self.run.session.cluster().history().operations.get(op.index())
     }
 
     fn written_by(&self, operation: &Operation) -> String {

@@ -23,7 +23,7 @@ impl Problem {
         Self { line: None, field: field.into(), message: message.into() }
     }
 
-    pub fn whole(message: impl Into<String>) -> Self {
+    pub fn general(message: impl Into<String>) -> Self {
         Self::at("", message)
     }
 }

@@ -183,7 +183,7 @@ impl Component for App {
                     buttons={self.buttons(scenes)}
                     is_first={scene.slug == scenes[0].slug}
                     card={if player.is_over() { scene.card.clone() } else { String::new() }}
-                    is_through={player.is_through()}
+                    is_through={player.is_finished()}
                     press={link.callback(Msg::Press)}
                     why={(player.is_over() && !scene.why.is_empty()).then(|| link.callback(|()| Msg::Why))}
                     after={if player.is_over() { scene.after.clone() } else { String::new() }}
@@ -258,15 +258,15 @@ impl App {
         // A frame shows the one scene that its page is about.
         if browser::is_embed() {
             let next = buttons.iter_mut().filter(|button| button.press == Press::Next);
-            next.for_each(|button| texts::START_OVER.clone_into(&mut button.say));
+            next.for_each(|button| texts::START_OVER.clone_into(&mut button.label));
             return buttons;
         }
         let comes_back = self.player.cable_to_cut().is_some() && self.played.len() > 1;
         if let Some(next) = self.next(scenes).filter(|_| comes_back) {
             buttons.push(Button {
-                say: texts::go_on(&next.title),
+                label: texts::go_on(&next.title),
                 press: Press::Next,
-                main: false,
+                is_primary: false,
                 knob: None,
             });
         }
@@ -297,7 +297,7 @@ impl App {
         let is_free = browser::let_go_of_focus(matches!(name.as_str(), "PageDown" | "ArrowRight"));
         let goes_on = matches!(name.as_str(), "PageDown" | "ArrowRight")
             || is_free && matches!(name.as_str(), "Enter" | " ");
-        let main = self.player.onward().filter(|_| goes_on);
+        let main = self.player.next_press().filter(|_| goes_on);
         if let Some(press) = number.map(|button| button.press).or(main) {
             key.prevent_default();
             link.send_message(Msg::Press(press));

@@ -124,13 +124,13 @@ fn storage() -> Option<web_sys::Storage> {
 /// Scenes that were played to their end.
 pub(crate) fn played() -> Vec<String> {
     let kept = |key| storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default();
-    progress::read(&kept(progress::STORED), &kept(progress::STORED_ONCE))
+    progress::read(&kept(progress::STORAGE_KEY), &kept(progress::LEGACY_STORAGE_KEY))
 }
 
 pub(crate) fn keep_played(names: &[String]) {
     if let Some(storage) = storage() {
         // Storage may be full or switched off; then nothing is remembered.
-        let _ = storage.set_item(progress::STORED, &names.join(" "));
+        let _ = storage.set_item(progress::STORAGE_KEY, &names.join(" "));
     }
 }
 

@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 use netsplit_scenes::scene::read::unpack;
 use netsplit_scenes::theatre::bundle;
-use netsplit_scenes::{Repertoire, Scene};
+use netsplit_scenes::{Bundle, Scene};
 use yew::Html;
 
 #[cfg(test)]
@@ -30,12 +30,12 @@ mod tests;
 pub struct Door {
     /// The file beside the page with its scenes.
     scenes: &'static str,
-    repertoire: &'static Repertoire,
+    repertoire: &'static Bundle,
     /// What stands at addresses that name no scene.
     view: fn(&str, &app::Props, &[String]) -> Option<Html>,
 }
 
-pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &bundle::FIRST, view: |_, _, _| None };
+pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &bundle::START_PAGE, view: |_, _, _| None };
 pub static THEATRE: Door = Door { scenes: "theatre.txt", repertoire: &bundle::ALL, view: list_or_index };
 
 fn list_or_index(hash: &str, app: &app::Props, played: &[String]) -> Option<Html> {

@@ -1,6 +1,6 @@
 //! The snippets that put a scene into somebody else's page.
 
-use netsplit_scenes::catalogue::embed::{ALONE, Host};
+use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
 use yew::prelude::*;
 
 use crate::{app, browser, texts};
@@ -9,12 +9,12 @@ use crate::{app, browser, texts};
 pub(crate) fn view(hash: &str, app: &app::Props) -> Option<Html> {
     let slug = hash.strip_prefix(browser::SNIPPETS)?;
     let scene = app.scenes.iter().find(|scene| scene.slug == slug)?;
-    let address = format!("{}theatre.html{ALONE}{}{slug}", browser::address(), browser::SCENE);
+    let address = format!("{}theatre.html{EMBED_QUERY}{}{slug}", browser::address(), browser::SCENE);
     let host = |host: Host| {
         html! {
             <details name="host" open={host == Host::Html}>
                 <summary>{ host.name() }</summary>
-                <p>{ host.says() }</p>
+                <p>{ host.instructions() }</p>
                 <Snippet text={host.snippet(&address, &scene.title)} />
                 if let Some(text) = host.file() { <Snippet {text} /> }
             </details>

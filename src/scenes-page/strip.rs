@@ -40,8 +40,8 @@ pub(crate) fn Strip(props: &Props) -> Html {
     let button = |button: &Button| {
         let (press, what) = (props.press.clone(), button.press);
         html! {
-            <button key={button.say.clone()} class={classes!(button.main.then_some("main"))} onclick={move |_| press.emit(what)}>
-                { button.say.clone() }
+            <button key={button.label.clone()} class={classes!(button.is_primary.then_some("main"))} onclick={move |_| press.emit(what)}>
+                { button.label.clone() }
                 // A dot for each setting.
                 if let Some((set, count)) = button.knob {
                     <span class="turns" aria-hidden="true">{ for (0..count).map(|one| html! { <i class={classes!((one == set).then_some("on"))}></i> }) }</span>

@@ -44,7 +44,7 @@ struct First {
 /// The start page before anything moves, for both stages: the style sheet shows one.
 #[component]
 fn FirstPicture(props: &First) -> Html {
-    let player = Player::new(Rc::clone(&props.scene), &bundle::FIRST);
+    let player = Player::new(Rc::clone(&props.scene), &bundle::START_PAGE);
     html! {
         <>
             <Top />
@@ -120,9 +120,9 @@ fn names_have_their_colours_and_buttons_their_words() {
         sentence: "Both, Ada and Chie.".to_owned(),
         people: scene.people.iter().map(|person| person.name.clone()).collect(),
         buttons: vec![netsplit_scenes::Button {
-            say: "Go on".to_owned(),
+            label: "Go on".to_owned(),
             press: netsplit_scenes::Press::Go,
-            main: true,
+            is_primary: true,
             knob: None,
         }],
         is_first: false,

@@ -2,11 +2,11 @@
 //! ([`crate::cluster`]).
 
 use netsplit_scenario::claims::condition::{Condition, Measure};
-use netsplit_scenario::claims::template::{Measured, Phrase, Value, tell};
+use netsplit_scenario::claims::template::{Measured, Phrase, Value, render};
 
 use netsplit_sim::time::Span;
 
-use crate::scene::{Answer, BET, Beat, Cue, Saying, Scene, Setting, Stage};
+use crate::scene::{Answer, BET, Beat, Caption, Cue, Scene, Setting, Stage};
 use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,22 +31,22 @@ pub enum Press {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Button {
-    pub say: String,
+    pub label: String,
     pub press: Press,
     /// Whether most people will want it.
-    pub main: bool,
+    pub is_primary: bool,
     /// For a knob: its setting, from 0, and how many there are.
     pub knob: Option<(usize, usize)>,
 }
 
 impl Button {
     pub fn new(say: &str, press: Press, main: bool) -> Self {
-        Self { say: say.to_owned(), press, main, knob: None }
+        Self { label: say.to_owned(), press, is_primary: main, knob: None }
     }
 }
 
 /// Where somebody is in a guided run, and what was measured so far.
-pub struct Talk<'a> {
+pub struct Dialogue<'a> {
     pub scene: &'a Scene,
     pub beat: usize,
     /// Whether the beat still waits for its cue.
@@ -59,8 +59,8 @@ pub struct Talk<'a> {
     pub measured: Box<Measured<'a>>,
 }
 
-impl<'a> Talk<'a> {
-    pub fn on(&self) -> &'a Beat {
+impl<'a> Dialogue<'a> {
+    pub fn current_beat(&self) -> &'a Beat {
         &self.scene.beats[self.beat]
     }
 
@@ -84,7 +84,7 @@ impl<'a> Talk<'a> {
     }
 
     /// Whether the scene has said how the bet went.
-    pub fn is_told(&self) -> bool {
+    pub fn is_bet_revealed(&self) -> bool {
         self.bet_won().is_some() || self.scene.has_told_bet(self.beat)
     }
 
@@ -96,14 +96,14 @@ impl<'a> Talk<'a> {
 
     /// `None` until that is told.
     pub fn bet_won(&self) -> Option<bool> {
-        let tells = self.ended && self.on().tells_bet();
+        let tells = self.ended && self.current_beat().reveals_bet();
         self.answer().filter(|_| tells).map(|answer| self.holds(&answer.right))
     }
 
     /// What is said now that the beat is over.
-    fn result(&self) -> Option<&'a Saying> {
-        let is_true = |saying: &&Saying| saying.when.as_ref().is_none_or(|when| self.holds(when));
-        self.on().say.iter().rev().find(is_true)
+    fn result(&self) -> Option<&'a Caption> {
+        let is_true = |saying: &&Caption| saying.when.as_ref().is_none_or(|when| self.holds(when));
+        self.current_beat().say.iter().rev().find(is_true)
     }
 
     /// Whether the game's goal is reached.
@@ -112,12 +112,12 @@ impl<'a> Talk<'a> {
     }
 
     pub fn sentence(&self) -> String {
-        self.tell(self.text())
+        self.render(self.text())
     }
 
     /// As it stands in the scene, with its braces.
     pub fn text(&self) -> &'a str {
-        let beat = self.on();
+        let beat = self.current_beat();
         if self.waits && !beat.ask.is_empty() {
             return &beat.ask;
         }
@@ -130,19 +130,19 @@ impl<'a> Talk<'a> {
     }
 
     /// Fills in what was measured, and how the bet went.
-    pub fn tell(&self, text: &str) -> String {
-        self.told(text).into_iter().map(|told| told.text).collect::<String>().trim().to_owned()
+    pub fn render(&self, text: &str) -> String {
+        self.render_phrases(text).into_iter().map(|told| told.text).collect::<String>().trim().to_owned()
     }
 
     /// In pieces, each with its measures.
-    pub fn told(&self, text: &str) -> Vec<Phrase> {
+    pub fn render_phrases(&self, text: &str) -> Vec<Phrase> {
         let value = |measure: &Measure| match (&*measure.name, self.answer()) {
-            ("bet", Some(answer)) if self.holds(&answer.right) => Some(Value::Words(answer.praise.clone())),
-            ("bet", Some(answer)) => Some(Value::Words(texts::you_said(&answer.say))),
-            ("bet", None) => Some(Value::Words(String::new())),
+            ("bet", Some(answer)) if self.holds(&answer.right) => Some(Value::Text(answer.praise.clone())),
+            ("bet", Some(answer)) => Some(Value::Text(texts::you_said(&answer.say))),
+            ("bet", None) => Some(Value::Text(String::new())),
             _ => (self.measured)(measure),
         };
-        tell(text, &value)
+        render(text, &value)
     }
 
     /// The last sentence before this beat.
@@ -155,7 +155,7 @@ impl<'a> Talk<'a> {
 
     /// `own` are the buttons for what can be turned on this stage.
     pub fn buttons(&self, mut own: Vec<Button>) -> Vec<Button> {
-        let beat = self.on();
+        let beat = self.current_beat();
         if self.waits {
             return match &beat.cue {
                 Cue::Press(say) | Cue::Turn(say) => {
@@ -183,10 +183,10 @@ impl<'a> Talk<'a> {
         // A beat that only tells has nothing to show again.
         let is_task = self.scene.stage == Stage::Cluster && beat.act.until.is_some();
         let shows = self.scene.stage == Stage::Theatre || beat.act.lasts > Span::ZERO;
-        if (beat.tells_bet() || is_task) && shows && !self.is_over() {
+        if (beat.reveals_bet() || is_task) && shows && !self.is_over() {
             buttons.push(Button::new(texts::AGAIN, Press::Again, false));
         }
-        let is_first = !buttons.iter().any(|button| button.main);
+        let is_first = !buttons.iter().any(|button| button.is_primary);
         // People try settings until the question is answered.
         let next = self.scene.beats.get(self.beat + 1);
         let is_open = beat.cue == Cue::Try
@@ -199,7 +199,7 @@ impl<'a> Talk<'a> {
                 buttons.push(Button::new(say, Press::Go, is_first));
             }
             // The drawn stage goes on by itself, unless it has told how a bet went.
-            Some(_) if beat.tells_bet() || self.scene.stage == Stage::Cluster => {
+            Some(_) if beat.reveals_bet() || self.scene.stage == Stage::Cluster => {
                 buttons.push(Button::new(texts::GO_ON, Press::Go, true));
             }
             None if next.is_none() && !self.scene.next.is_empty() => {
@@ -211,12 +211,12 @@ impl<'a> Talk<'a> {
     }
 
     /// What a clicker presses, of these buttons or on the stage. It skips a bet, since a class bets with its hands.
-    pub fn onward(&self, buttons: &[Button]) -> Option<Press> {
-        let main = buttons.iter().rev().find(|button| button.main);
+    pub fn next_press(&self, buttons: &[Button]) -> Option<Press> {
+        let main = buttons.iter().rev().find(|button| button.is_primary);
         let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));
         // It tries every setting before it leaves the scene.
         let button = main.filter(|main| main.press != Press::Next).or(untried).or(main);
-        let cue = match &self.on().cue {
+        let cue = match &self.current_beat().cue {
             Cue::Spend(_) => Press::Spend,
             // Nothing happens unless a seat is picked.
             Cue::Bet(answers) if answers.iter().all(|answer| answer.seat.is_some()) => Press::Answer(0),
@@ -226,8 +226,8 @@ impl<'a> Talk<'a> {
     }
 
     /// Whether a clicker has nothing more to show here.
-    pub fn is_through(&self, buttons: &[Button]) -> bool {
-        self.is_over() && self.onward(buttons).is_none_or(|press| press == Press::Next)
+    pub fn is_finished(&self, buttons: &[Button]) -> bool {
+        self.is_over() && self.next_press(buttons).is_none_or(|press| press == Press::Next)
     }
 
     /// Whether the time to bet is over, with or without an answer.

@@ -24,7 +24,7 @@ pub mod theatre;
 
 pub use dialogue::{Button, Press};
 pub use scene::Scene;
-pub use theatre::bundle::Repertoire;
+pub use theatre::bundle::Bundle;
 pub use theatre::player::Player;
 
 #[cfg(test)]

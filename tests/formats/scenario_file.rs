@@ -7,7 +7,7 @@ use std::path::Path;
 
 use netsplit_protocols::partitioning;
 use netsplit_scenario::describe::units;
-use netsplit_scenario::format::fields::Asked;
+use netsplit_scenario::format::fields::ExpectedField;
 use netsplit_scenario::format::{read, text, toml_tree};
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
@@ -135,13 +135,13 @@ fn declared(scenario: &mut Scenario) -> Declared {
 }
 
 struct Manual {
-    asked: Vec<Asked>,
+    asked: Vec<ExpectedField>,
     declared: Declared,
     missing: Vec<String>,
 }
 
 impl Manual {
-    fn words(&mut self, field: &Asked) -> (String, String) {
+    fn words(&mut self, field: &ExpectedField) -> (String, String) {
         let table = field.table.rsplit_once('.').map_or("", |(_, table)| table);
         let known = self.declared.known.get(&format!("{table}.{}", field.name));
         if let Some((help, default)) = known.filter(|(help, _)| !help.is_empty()) {
@@ -166,7 +166,7 @@ impl Manual {
             }
             done.push(field.name);
             let (help, default) = self.words(&field);
-            let without = if field.needed { "**needed**" } else { &default };
+            let without = if field.required { "**needed**" } else { &default };
             let expected = field.expected.replace('|', "\\|");
             let _ = writeln!(rows, "| `{}` | {help} | {expected} | {without} |", field.name);
         }
@@ -183,7 +183,7 @@ impl Manual {
             if done.contains(&kind) {
                 continue;
             }
-            let fields: Vec<Asked> = self
+            let fields: Vec<ExpectedField> = self
                 .asked
                 .iter()
                 .filter(|field| field.table == *place && field.name != "kind")
@@ -193,7 +193,7 @@ impl Manual {
                 .iter()
                 .map(|field| {
                     let (help, _) = self.words(field);
-                    let needed = if field.needed { "" } else { "; may be left out" };
+                    let needed = if field.required { "" } else { "; may be left out" };
                     format!("`{}`: {} ({}{needed})", field.name, help.trim_end_matches('.'), field.expected)
                 })
                 .collect();
@@ -211,13 +211,14 @@ impl Manual {
         let mut rows = String::from("| `action` | its fields | what a run says of it |\n|---|---|---|\n");
         for (place, step) in scenario.script.iter().enumerate() {
             let table = format!("script[{}]", place + 1);
-            let own = |field: &&Asked| field.table == table && !["at_ms", "action"].contains(&field.name);
+            let own =
+                |field: &&ExpectedField| field.table == table && !["at_ms", "action"].contains(&field.name);
             let fields = self.asked.iter().filter(own).map(|field| {
                 let known =
                     WORDS.iter().find(|(name, ..)| *name == field.name).map_or("", |(_, help, _)| help);
                 let expected =
                     if field.expected.is_empty() { known.trim_end_matches('.') } else { &field.expected };
-                let optional = if field.needed { "" } else { "; may be left out" };
+                let optional = if field.required { "" } else { "; may be left out" };
                 format!("`{}`: {expected}{optional}", field.name)
             });
             let fields: Vec<String> = fields.collect();
@@ -290,8 +291,11 @@ fn the_manual_tells_what_the_parser_asks_for() {
         read::ACTIONS.split_whitespace().count(),
         "one step for each action, in their order"
     );
-    let mut manual =
-        Manual { asked: read::asked(&tree), declared: declared(&mut scenario), missing: Vec::new() };
+    let mut manual = Manual {
+        asked: read::expected_fields(&tree),
+        declared: declared(&mut scenario),
+        missing: Vec::new(),
+    };
 
     let tables =
         ["protocol", "partitioning", "network", "sites", "nodes", "links", "clients", "script", "bookmarks"];

@@ -34,9 +34,9 @@ fn play(path: &Path) -> String {
     let scenario = text::parse(&scenario).unwrap_or_else(|problems| panic!("{problems:?}"));
     let mut session = Session::new(scenario).unwrap_or_else(|problems| panic!("{problems:?}"));
     while session.advance(until, 10_000) == Progress::OutOfBudget {}
-    let mut out = transcript(session.machine(), &|endpoint| session.name_of(endpoint).to_owned());
+    let mut out = transcript(session.cluster(), &|endpoint| session.name_of(endpoint).to_owned());
     out.push('\n');
-    for (name, verdict) in session.verdicts().iter() {
+    for (name, verdict) in session.check_results().iter() {
         out.push_str(format!("{name}: {} {}", verdict.name(), verdict.sentence()).trim_end());
         out.push('\n');
     }

@@ -27,7 +27,7 @@ fn lied_to(protocol: &str, nodes: u16, liars: u16, lie: Lie) -> Session {
 }
 
 fn is_linearizable(session: &mut Session) -> bool {
-    let verdicts = session.verdicts();
+    let verdicts = session.check_results();
     verdicts
         .iter()
         .any(|(name, verdict)| *name == Promise::Linearizable.checker() && verdict.name() == "holds")
@@ -38,7 +38,7 @@ fn one_liar_fools_everybody_but_masking_quorums() {
     for lie in Lie::ALL {
         for protocol in ["abd", "quorum", "masking"] {
             let mut session = lied_to(protocol, 5, 1, lie);
-            let operations = &session.machine().history().operations;
+            let operations = &session.cluster().history().operations;
             let is_lie = |read: Outcome| matches!(read, Outcome::Read(Some(value)) if value.is_forged());
             let lies = operations.iter().filter(|operation| is_lie(operation.outcome)).count();
             assert!(operations.len() > 100, "{protocol}: {}", operations.len());

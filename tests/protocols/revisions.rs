@@ -2,7 +2,7 @@
 
 use netsplit_protocols::primary_backup::note;
 use netsplit_scenario::format::text;
-use netsplit_scenario::link::{self, Shared};
+use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::Revision;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::history::Outcome;
@@ -21,7 +21,7 @@ fn before_and_after(scenario: &str, seconds: u64) -> [Session; 2] {
 }
 
 fn leader_and_epoch(session: &Session) -> (&str, u64) {
-    let (node, epoch) = leader(session.machine()).expect("a leader");
+    let (node, epoch) = leader(session.cluster()).expect("a leader");
     (session.name_of(node.into()), epoch.expect("an epoch"))
 }
 
@@ -36,9 +36,9 @@ fn an_old_primary_that_returns_from_far_away_deposes_nobody() {
         8,
     );
     assert_eq!(leader_and_epoch(&before).0, "east");
-    assert!(!before.fates().thrown_away.is_empty());
+    assert!(!before.lost_writes().discarded.is_empty());
     assert_eq!(leader_and_epoch(&after), ("west", 1));
-    assert_eq!(after.fates().thrown_away, []);
+    assert_eq!(after.lost_writes().discarded, []);
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn one_cut_link_starts_no_election() {
         5,
     );
     let written = |session: &Session| {
-        session.machine().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
+        session.cluster().history().operations.iter().filter(|one| one.outcome == Outcome::Written).count()
     };
     assert_eq!(written(&before), 0);
     assert_eq!(leader_and_epoch(&after), ("a", 0));
@@ -71,7 +71,7 @@ fn a_client_keeps_the_leader_until_a_request_times_out() {
         4,
     );
     let redirects = |session: &Session| {
-        let events = session.machine().trace().kept().iter();
+        let events = session.cluster().trace().kept().iter();
         events.filter(|event| matches!(event.kind, EventKind::Retried { .. })).count()
     };
     assert!(redirects(&before) > 30, "{}", redirects(&before));
@@ -87,7 +87,7 @@ fn phi_accrual_trusts_healthy_nodes_after_a_long_pause() {
         12,
     );
     let late_alarms = |session: &Session| {
-        let late = session.machine().trace().kept().iter().filter(|event| event.at.0 > Span::from_s(9).0);
+        let late = session.cluster().trace().kept().iter().filter(|event| event.at.0 > Span::from_s(9).0);
         late.filter(|event| matches!(event.kind, EventKind::Noted { note: note::SUSPECTS, .. })).count()
     };
     assert!(late_alarms(&before) > 20, "{}", late_alarms(&before));
@@ -111,7 +111,7 @@ fn every_writer_keeps_the_revision() {
         assert_eq!(text::parse(&written).as_ref(), Ok(&scenario));
         let json = serde_json::to_string(&scenario).expect("JSON");
         assert_eq!(serde_json::from_str::<Scenario>(&json).expect("a scenario"), scenario);
-        let shared = Shared { scenario, until: Time::ZERO, hash: None };
+        let shared = SharedRun { scenario, until: Time::ZERO, hash: None };
         assert_eq!(link::decode(&link::encode(&shared).expect("short")), Ok(shared));
     }
 }

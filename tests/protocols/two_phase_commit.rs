@@ -247,8 +247,9 @@ fn read_atomic(split: &str) -> (Verdict, usize) {
     let scenario = text::parse(&scenario).unwrap_or_else(|problems| panic!("{problems:?}"));
     let mut session = Session::new(scenario).unwrap_or_else(|problems| panic!("{problems:?}"));
     session.seek(Time::ZERO + Span::from_s(2), u64::MAX);
-    let exact = session.machine().history().queries.iter().filter(|query| query.is_exact()).count();
-    let verdict = session.verdicts().iter().find(|(name, _)| *name == "read-atomic").expect("it is judged");
+    let exact = session.cluster().history().queries.iter().filter(|query| query.is_exact()).count();
+    let verdict =
+        session.check_results().iter().find(|(name, _)| *name == "read-atomic").expect("it is judged");
     (verdict.1.clone(), exact)
 }
 

@@ -42,7 +42,7 @@ fn scenario(subject: &Subject, seed: u64) -> Scenario {
             .for_each(|(id, node)| node.spare = !layout.nodes.contains(&NodeId(id)));
         scenario.partitioning = Some(split);
     }
-    let group = scenario.group();
+    let group = scenario.group_size();
     about
         .parameters
         .iter()

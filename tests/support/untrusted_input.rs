@@ -7,7 +7,7 @@ use netsplit_checkers::formats::{self, Format, Reading};
 use netsplit_checkers::{ALL, Input};
 use netsplit_scenario::Session;
 use netsplit_scenario::format::{plain, text, tree};
-use netsplit_scenario::link::{Shared, decode, encode};
+use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_sim::time::Time;
 
 /// Steps of a checker and events of a run: enough to begin, and little enough for many texts a second.
@@ -66,7 +66,7 @@ fn scenario(given: &str) {
     let Ok(scenario) = text::parse(given) else { return };
     let written = text::write(&scenario);
     assert_eq!(text::parse(&written).as_ref(), Ok(&scenario), "{written}");
-    let shared = Shared { scenario, until: Time::ZERO, hash: None };
+    let shared = SharedRun { scenario, until: Time::ZERO, hash: None };
     if let Ok(link) = encode(&shared) {
         assert_eq!(decode(&link).as_ref(), Ok(&shared), "{link}");
     }

@@ -19,7 +19,7 @@ pub(crate) fn guess(terms: &Terms, start: &Scenario, best: &Scenario, number: u1
     let mut below = |bound: usize| random.below(bound.max(1) as u64) as usize;
     let (mut own, steps) = if number < GUESSES { (start.clone(), 4) } else { (best.clone(), 1 + number % 2) };
     for _ in 0..steps {
-        let (node, group) = (below(own.nodes.len()), own.group());
+        let (node, group) = (below(own.nodes.len()), own.group_size());
         match (below(4), terms.free.contains(&Part::Protocol), terms.free.contains(&Part::Nodes)) {
             (0, true, _) => {
                 own = own

@@ -146,7 +146,7 @@ pub(super) fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
 
 fn measure(condition: &Condition, session: &mut Session) -> Reached {
     // A cluster that does nothing loses nothing.
-    if !session.machine().history().operations.iter().any(|one| one.outcome.is_success()) {
+    if !session.cluster().history().operations.iter().any(|one| one.outcome.is_success()) {
         return Reached { holds: false, measured: texts::NO_ANSWER_AT_ALL.to_owned() };
     }
     let (mut window, mut values) = (Window::since(session, MEASURED[0]), Vec::new());
@@ -184,7 +184,7 @@ pub fn judge(terms: &Terms, cluster: &Scenario) -> Result<Vec<Reached>, String> 
             if session.advance(MEASURED[1], budget) != Progress::Reached {
                 return Err(texts::TOO_BUSY.to_owned());
             }
-            budget = budget.saturating_sub(session.machine().trace().len() as u64);
+            budget = budget.saturating_sub(session.cluster().trace().len() as u64);
             for (_, condition, so_far) in open {
                 *so_far = measure(condition, &mut session);
                 if !name.is_empty() {

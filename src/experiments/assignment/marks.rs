@@ -83,7 +83,7 @@ impl Marker {
 }
 
 fn link_of(scenario: Scenario) -> String {
-    link::encode(&link::Shared { scenario, until: Time::ZERO, hash: None }).unwrap_or_default()
+    link::encode(&link::SharedRun { scenario, until: Time::ZERO, hash: None }).unwrap_or_default()
 }
 
 /// The protocol of a solution, and its choices. Times are tuning.

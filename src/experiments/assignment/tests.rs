@@ -1,7 +1,7 @@
 //! A task is solved in several ways, and by no trick.
 
-use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
-use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::{ParameterValue, Revision, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId, SiteId};
@@ -14,11 +14,11 @@ use super::token::Token;
 use super::*;
 
 fn code(scenario: Scenario) -> String {
-    encode(&Shared { scenario, until: Time::ZERO, hash: None }).expect("short")
+    encode(&SharedRun { scenario, until: Time::ZERO, hash: None }).expect("short")
 }
 
 fn cluster(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
-    let mut scenario = dealt(protocol, THREE_CONTINENTS, 3);
+    let mut scenario = round_robin(protocol, THREE_CONTINENTS, 3);
     // The goals below are tuned to this workload.
     scenario.keys = 1;
     for client in &mut scenario.clients {

@@ -55,12 +55,12 @@ impl Hunt {
             bookmarks.push(Bookmark { at, caption: short(&caption, limits::CAPTION) });
         }
         let scenario = Scenario { note: short(&says, limits::NOTE), bookmarks, ..catch.scenario() };
-        let shared = link::Shared { scenario, until: catch.until, hash: Some(session.hash()) };
+        let shared = link::SharedRun { scenario, until: catch.until, hash: Some(session.hash()) };
         let mut details = vec![witness.sentence];
         details.push(
             match self.quarry.within_contract {
                 true => texts::A_BUG,
-                false => session.terms()(catch.promise).1,
+                false => session.guarantee_status()(catch.promise).1,
             }
             .to_owned(),
         );
@@ -101,7 +101,7 @@ impl Hunt {
 /// A message's number says nothing, so its kind and its way are named.
 fn words(session: &Session, step: &StepAction) -> String {
     let (names, about) = (session.names(), session.about());
-    let message = |id| netsplit_scenario::describe::message(session.machine().trace(), id, about, names);
+    let message = |id| netsplit_scenario::describe::message(session.cluster().trace(), id, about, names);
     match *step {
         StepAction::Do(Action::DropMessage(id)) => texts::dropped(message(id)),
         StepAction::Do(Action::DuplicateMessage(id)) => texts::duplicated(message(id)),

@@ -189,7 +189,7 @@ impl Hunt {
     /// The first of these promises that is broken.
     fn judge(&self, session: &mut Session, promises: &[&'static str]) -> Result<&'static str, Outcome> {
         // A cluster that does nothing breaks nothing.
-        let is_alive = session.machine().history().operations.iter().any(|one| one.outcome.is_success());
+        let is_alive = session.cluster().history().operations.iter().any(|one| one.outcome.is_success());
         let (mut holds, mut is_open) = (false, false);
         for promise in promises {
             match self.verdict(session, promise) {

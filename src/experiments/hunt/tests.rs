@@ -28,7 +28,10 @@ fn answer(hunt: &Hunt) -> Answer {
 fn is_broken(scenario: Scenario, until: Time, promise: &str) -> bool {
     let mut session = Session::new(scenario).expect("it is valid");
     session.advance(until, u64::MAX);
-    session.verdicts().iter().any(|(name, verdict)| *name == promise && matches!(verdict, Verdict::Broken(_)))
+    session
+        .check_results()
+        .iter()
+        .any(|(name, verdict)| *name == promise && matches!(verdict, Verdict::Broken(_)))
 }
 
 #[test]

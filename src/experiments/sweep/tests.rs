@@ -1,6 +1,6 @@
 //! Sweeps against single runs, in any order and in pieces.
 
-use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::{Client, Node, ProtocolChoice, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
@@ -52,7 +52,7 @@ fn the_order_of_jobs_and_the_size_of_slices_change_nothing() {
     let plan = plan(&[("loss", &[0.0, 0.2])], 3, &["read.mean_ms", "broken.linearizable", "no.such"]);
     let sweep = Sweep::new(Scenario::default(), plan.clone()).expect("the plan is sound");
     let whole = all(&sweep);
-    let link = encode(&Shared { scenario: Scenario::default(), until: Time::ZERO, hash: None })
+    let link = encode(&SharedRun { scenario: Scenario::default(), until: Time::ZERO, hash: None })
         .expect("it is short");
     // Two workers, the second one first, and everything through bytes.
     let mut results = Results::new(&sweep);

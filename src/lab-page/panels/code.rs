@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_lab::code::tinting::Tint;
 use netsplit_lab::code::{File, LONG, asked, ran};
-use netsplit_scenario::session::code_trace::{Function, Ran, handler};
+use netsplit_scenario::session::code_trace::{CodeTrace, TracedFunction, handler};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -27,7 +27,7 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
     live.write().look_at_code();
     let lab = &*live.read();
     let code = &lab.run().views.code;
-    let trace = lab.run().session.machine().trace();
+    let trace = lab.run().session.cluster().trace();
     let shown = code.shown.as_ref().and_then(|(id, ran)| Some((*id, trace.get(id.index())?, ran.as_ref())));
     let function = shown.and_then(|_| code.function());
     let files = use_mut_ref(Files::new);
@@ -121,7 +121,7 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
 
 /// `None` if the event is out of sight.
 fn told(lab: &Lab, id: EventId) -> Option<String> {
-    let event = lab.run().session.machine().trace().get(id.index())?;
+    let event = lab.run().session.cluster().trace().get(id.index())?;
     let is_in_sight = lab.run().is_in_sight(event);
     is_in_sight.then(|| texts::event_at(lab.run().event_words(id), units::playhead(event.at)))
 }
@@ -133,14 +133,14 @@ fn link(lab: &Lab, before: &str, id: EventId, live: &Live) -> Option<Html> {
 }
 
 fn nothing(lab: &Lab) -> &'static str {
-    if lab.clock().playing && lab.run().session.machine().trace().len() > LONG {
+    if lab.clock().playing && lab.run().session.cluster().trace().len() > LONG {
         texts::PAUSE_FOR_CODE
     } else {
         texts::NO_CODE_YET
     }
 }
 
-fn lines(file: &File, function: &Function, all: &Ran, expanded: bool) -> Vec<Html> {
+fn lines(file: &File, function: &TracedFunction, all: &CodeTrace, expanded: bool) -> Vec<Html> {
     let (from, to) = (file.documented(function.from), function.to);
     let numbered = file.lines.iter().zip(1..).filter(|(_, number)| expanded || (from..=to).contains(number));
     let line = numbered.map(|(line, number)| {

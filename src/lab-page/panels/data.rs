@@ -105,7 +105,7 @@ fn selected(lab: &Lab) -> Option<OpId> {
 fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     let (run, only_differing) = (lab.run(), lab.run().views.data.differing && nodes.len() > 1);
     let keys = keys(nodes, logs, &run.views.data);
-    let trace = run.session.machine().trace().kept();
+    let trace = run.session.cluster().trace().kept();
     let (since, moment) = if lab.clock().playing {
         let moment = Span((units::SPEEDS[lab.clock().speed].0 as f64 * MOMENT) as u64);
         let since = Time(run.session.now().0.saturating_sub(moment.0));
@@ -196,7 +196,7 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, li
     let sign = sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.run().doom() } else { says }));
     let chip = |view: &KeyView| {
         let class = format!("chip version-{}", lab.run().versions.hue(view.op));
-        let value = describe::held(lab.run().session.machine().history(), view.key, view.value);
+        let value = describe::stored_value(lab.run().session.cluster().history(), view.key, view.value);
         written(lab, view.op, class, value.into(), live)
     };
     html! {

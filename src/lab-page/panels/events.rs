@@ -124,7 +124,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
         ("Enter", Some(id)) => act(move |lab| lab.go_to(id)),
         _ => steps(key, room).and_then(|by| act(move |lab| lab.walk_events(by))),
     });
-    let of = lab.run().session.machine().trace().len();
+    let of = lab.run().session.cluster().trace().len();
     let active = place.filter(|row| rows.contains(row)).and(selected);
     html! {
         <div class="happened">
@@ -190,7 +190,7 @@ fn filters(lab: &Lab, live: &Live) -> Html {
 fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
     let listed = lab.run().views.happened.listed();
     let id = EventId(*listed.get(place)?);
-    let machine = lab.run().session.machine();
+    let machine = lab.run().session.cluster();
     let event = machine.trace().get(id.index())?;
     let [endpoint, _] = endpoints(event.kind, machine.history());
     let is_selected = selected(lab) == Some(id);

@@ -110,7 +110,7 @@ fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
 fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
     let name = describe::key(values[0].key);
     let chip = |held: &KeyView| {
-        let value = describe::held(lab.run().session.machine().history(), held.key, held.value);
+        let value = describe::stored_value(lab.run().session.cluster().history(), held.key, held.value);
         let op = held.op;
         let chosen = lab.run().pointed_write == Some(op);
         html! {
@@ -250,7 +250,7 @@ fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
 }
 
 fn happened(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
-    let machine = lab.run().session.machine();
+    let machine = lab.run().session.cluster();
     let mine = |kind: EventKind| match (kind, of) {
         (EventKind::Noted { node, .. }, Some(of)) => node == of,
         _ => true,

@@ -63,7 +63,7 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
         | EventKind::Released { message: of } => of == message,
         _ => false,
     };
-    let trace = lab.run().session.machine().trace().numbered(0);
+    let trace = lab.run().session.cluster().trace().numbered(0);
     let mut menu = Menu::new(texts::A_MESSAGE);
     for (id, event) in trace.filter(|(_, event)| is_of(event)).take(STAGES) {
         let at = units::playhead(event.at);
@@ -85,7 +85,7 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
 }
 
 fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
-    let (history, names) = (lab.run().session.machine().history(), &lab.run().names);
+    let (history, names) = (lab.run().session.cluster().history(), &lab.run().names);
     let operation = history.operations.get(op.index())?;
     let call = describe::call(operation.call);
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
@@ -108,7 +108,7 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
 
 fn event(lab: &Lab) -> Option<Menu> {
     let (id, event) = lab.selected_event().filter(|(_, event)| lab.run().is_in_sight(event))?;
-    let trace = lab.run().session.machine().trace();
+    let trace = lab.run().session.cluster().trace();
     let mut menu = Menu::new(lab.run().event_words(id));
     menu.fact(texts::WHEN, units::playhead(event.at));
     menu.fact(texts::NUMBER, (id.0 + 1).to_string());
@@ -137,7 +137,7 @@ mod tests {
         let mut lab = fresh();
         play(&mut lab, 75);
         assert_eq!(inspected(&lab), None);
-        for (index, event) in lab.run().session.machine().trace().kept().to_vec().into_iter().enumerate() {
+        for (index, event) in lab.run().session.cluster().trace().kept().to_vec().into_iter().enumerate() {
             lab.select(Some(Selected::Event(EventId(index as u32))));
             let shown = inspected(&lab).expect("every event can be inspected");
             assert!(!shown.title.is_empty() && !shown.facts.is_empty());
@@ -146,7 +146,7 @@ mod tests {
                 assert!(inspected(&lab).is_some(), "a message on its way, or long gone");
             }
         }
-        let operations = lab.run().session.machine().history().operations.clone();
+        let operations = lab.run().session.cluster().history().operations.clone();
         let returned = operations.iter().find(|operation| operation.returned.is_some()).expect("one ended");
         lab.select(Some(Selected::Operation(returned.id)));
         let shown = inspected(&lab).expect("an operation");

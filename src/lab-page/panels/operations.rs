@@ -6,7 +6,7 @@ use netsplit_lab::operations::bars::{Bar, Bars, ROW, bars};
 use netsplit_lab::operations::card::explained;
 use netsplit_lab::queries;
 use netsplit_lab::spacetime::MARGIN;
-use netsplit_scenario::describe::fault_spans::Band;
+use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use crate::fields::link;
@@ -39,7 +39,7 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
     live.write().lay_out_operations(*width);
     let lab = &*live.read();
     let window = &lab.run().views.spacetime.window;
-    let history = lab.run().session.machine().history();
+    let history = lab.run().session.cluster().history();
     let selected = lab.selected_operation();
     let drawn = match lab.run().ground.attention.eyes {
         None => bars(lab.run(), selected.map(|operation| operation.id)),
@@ -107,7 +107,7 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
 fn notes(lab: &Lab, left_out: usize) -> String {
     let (verdict, note) = if let Some(eyes) = lab.run().ground.attention.eyes {
         ("", texts::sees_no_operations(lab.run().names.node(eyes)))
-    } else if lab.run().session.machine().history().operations.is_empty() {
+    } else if lab.run().session.cluster().history().operations.is_empty() {
         ("", texts::NO_REQUESTS.to_owned())
     } else {
         let operations = &lab.run().views.operations;
@@ -128,12 +128,12 @@ fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
     let (window, now) = (&lab.run().views.spacetime.window, lab.run().session.now());
     let (left, right, axis) = (window.left, window.right(), drawn.axis);
     let (width, height) = (right + MARGIN, axis + AXIS);
-    let in_view = |band: &Band| band.from <= now && band.to >= window.from() && band.from <= window.to();
+    let in_view = |band: &FaultSpan| band.from <= now && band.to >= window.from() && band.from <= window.to();
     html! {
         <svg class="op-plot" width={px(width)} height={px(height)} viewBox={format!("0 0 {width:.1} {height:.1}")} aria-hidden="true">
             { for lab.run().bands().iter().filter(|band| in_view(band)).map(|band| {
                 let (from, to) = (window.x_inside(band.from), window.x_inside(band.to.min(now)));
-                let class = format!("op-band {}", band.trouble.words().0);
+                let class = format!("op-band {}", band.category.class_and_label().0);
                 html! {
                     <rect {class} x={px(from)} y="0" width={px((to - from).max(1.0))} height={px(axis)}><title>{ band.text.clone() }</title></rect>
                 }
@@ -158,7 +158,7 @@ fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
 }
 
 fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
-    let (op, history) = (bar.op, lab.run().session.machine().history());
+    let (op, history) = (bar.op, lab.run().session.cluster().history());
     let operation = &history.operations[op.index()];
     let state = match operation.outcome {
         Outcome::Pending => "pending",
@@ -194,12 +194,12 @@ fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
 
 /// For a query, its first operation speaks for all.
 fn sentence(lab: &Lab, operation: &Operation) -> String {
-    let (history, names) = (lab.run().session.machine().history(), &lab.run().names);
+    let (history, names) = (lab.run().session.cluster().history(), &lab.run().names);
     let about = lab.run().session.about();
     let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
     let words = match query {
-        Some(query) if query.returned.is_some() => queries::told(query, history, about, names),
-        Some(query) => queries::asked(query, names),
+        Some(query) if query.returned.is_some() => queries::outcome_event(query, history, about, names),
+        Some(query) => queries::request_event(query, names),
         None => describe::outcome(operation, history, names),
     };
     format!("{}: {words}", units::playhead(operation.invoked))
@@ -208,13 +208,13 @@ fn sentence(lab: &Lab, operation: &Operation) -> String {
 /// Such as `w k1=v3` or `r k1→v2`.
 fn short(operation: &Operation, history: &History) -> String {
     if let Some(query) = operation.query.and_then(|query| history.queries.get(query.0 as usize)) {
-        return queries::wanted(query.many);
+        return queries::request(query.many);
     }
     let key = describe::key(operation.call.key());
     match operation.call {
         Call::Read { .. } => match operation.outcome {
             Outcome::Read(Some(value)) => {
-                format!("r {key}→{}", describe::held(history, operation.call.key(), value))
+                format!("r {key}→{}", describe::stored_value(history, operation.call.key(), value))
             }
             Outcome::Read(None) => texts::read_nothing(key),
             Outcome::Values(id) => format!("r {key}→{}", describe::values(history.values(id))),

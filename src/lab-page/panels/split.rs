@@ -52,7 +52,7 @@ fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
     };
     let lab = &*live.read();
     let (Some(split), Some(about)) = (lab.split(), lab.run().scheme()) else { return html! {} };
-    let load = Load::of(lab.run().session.machine().history(), split.map, lab.run().frame.now);
+    let load = Load::of(lab.run().session.cluster().history(), split.map, lab.run().frame.now);
     let space = Space::of(split.map, about.ordered, &load);
     let shown = SplitView { live, lab, split, load, space };
     let (shape, caption) = match shown.space.shape {
@@ -570,14 +570,14 @@ fn figures(lab: &Lab) -> Html {
 }
 
 fn asks(lab: &Lab, live: &Live) -> Html {
-    let history = lab.run().session.machine().history();
+    let history = lab.run().session.cluster().history();
     let (latest, about) = (queries::latest(history), lab.run().session.about());
     let row = |query: &&Query| {
         html! {
             <li key={query.id.0} data-query={query.id.0.to_string()} data-kind={query.many.name()} data-state={queries::state(query)}
                 data-shards={query.shards.to_string()} data-done={query.done.to_string()} data-parts={query.parts.to_string()}>
-                <span>{ format!("{}: {}", lab.run().names.client(query.client), queries::wanted(query.many)) }</span>
-                <i>{ queries::came(query, history, about) }</i>
+                <span>{ format!("{}: {}", lab.run().names.client(query.client), queries::request(query.many)) }</span>
+                <i>{ queries::outcome(query, history, about) }</i>
             </li>
         }
     };

@@ -16,7 +16,7 @@ fn Story(LiveProps { live }: &LiveProps) -> Html {
     // In a comparison they belong to run A.
     let live = &live.to(To::Page);
     let lab = &*live.read();
-    let now = lab.run().session.goal();
+    let now = lab.run().session.seek_target();
     let bookmarks = &lab.run().session.scenario().bookmarks;
     let branches = lab.branches().tree();
     let keep = {

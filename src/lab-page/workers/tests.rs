@@ -67,5 +67,5 @@ fn the_run_is_written_for_other_tools() {
     workers.take(lab.does(To::Page, &|lab| lab.export("jsonl")));
     workers.all(&mut lab);
     let seen = netsplit_checkers::jsonl::read(&workers.saved[1].1).expect("it is a history");
-    assert_eq!(seen.operations.len(), lab.run().session.machine().history().operations.len());
+    assert_eq!(seen.operations.len(), lab.run().session.cluster().history().operations.len());
 }

@@ -97,7 +97,7 @@ pub(crate) fn quantity(id: &str) -> Quantity {
         "visible" => Quantity::VisibleCopies,
         "visible-after-ack" => Quantity::VisibleCopiesAfterAck,
         "everywhere" => Quantity::VisibleEverywhere,
-        "out-of-date" => Quantity::OutOfDate,
+        "out-of-date" => Quantity::Staleness,
         _ => Quantity::Latency(Some(CallKind::Read)),
     }
 }

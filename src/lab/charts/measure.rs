@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenario::Metrics;
-use netsplit_scenario::metrics::availability::Felt;
-use netsplit_scenario::metrics::{Ended, Point};
+use netsplit_scenario::metrics::availability::Outages;
+use netsplit_scenario::metrics::{Point, PointOutcome};
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
@@ -57,7 +57,7 @@ pub(crate) struct Ask<'a> {
     /// With sharding, no write is ever on all nodes.
     pub(crate) is_split: bool,
     pub(crate) metrics: &'a Metrics,
-    pub(crate) felt: Felt,
+    pub(crate) felt: Outages,
     pub(crate) now: Time,
 }
 
@@ -111,7 +111,7 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
     let points = ask.metrics.points_between(from, to).iter().filter(|point| ask.kinds.has(point.kind));
     let points: Vec<&Point> = points.collect();
     let ended = points.len() as f64;
-    let succeeded = points.iter().filter(|point| point.outcome == Ended::Success).count() as f64;
+    let succeeded = points.iter().filter(|point| point.outcome == PointOutcome::Success).count() as f64;
     measured.count = points.len() as u64;
     let rate = |amount: f64| is_over.then_some(amount / seconds);
     match ask.chart {
@@ -131,8 +131,8 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
             for node in ask.nodes.iter().copied() {
                 let work = ask.metrics.node_work(node, from, to).filter(|_| is_over);
                 if ask.chart == Chart::Queue {
-                    measured.values.push(work.and_then(|work| work.line_mean));
-                    measured.values.push(work.map(|work| f64::from(work.line_max)));
+                    measured.values.push(work.and_then(|work| work.queue_mean));
+                    measured.values.push(work.map(|work| f64::from(work.queue_max)));
                 } else {
                     measured.values.push(work.and_then(|work| work.utilisation).map(|share| share * 100.0));
                 }
@@ -149,7 +149,7 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
 }
 
 fn latencies(points: &[&Point], measured: &mut Measured) {
-    let succeeded = points.iter().filter(|point| point.outcome == Ended::Success);
+    let succeeded = points.iter().filter(|point| point.outcome == PointOutcome::Success);
     let slowest = succeeded.clone().max_by(|a, b| a.latency_ms.total_cmp(&b.latency_ms));
     measured.slowest = slowest.map(|point| point.op);
     let mut took: Vec<u64> = succeeded.map(|point| Span::from_ms_f64(point.latency_ms).0).collect();

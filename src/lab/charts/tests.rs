@@ -88,10 +88,11 @@ fn the_windows_add_up_to_the_run() {
     let points = lab.run.session.metrics().points();
     assert_eq!(sum(&figure, "operations"), points.len() as f64);
     let most = column(&figure, "p99").into_iter().flatten().fold(0.0, f64::max);
-    let exact = points.iter().filter(|point| point.outcome == netsplit_scenario::metrics::Ended::Success);
+    let exact =
+        points.iter().filter(|point| point.outcome == netsplit_scenario::metrics::PointOutcome::Success);
     assert!((most - exact.map(|point| point.latency_ms).fold(0.0, f64::max)).abs() < 1e-6);
     let figure = show(&mut lab, Chart::Traffic);
-    let totals = lab.run.session.machine().totals();
+    let totals = lab.run.session.cluster().totals();
     // A rate and a count have the same name.
     let count = |row: &Row| if let Cell::Number(Some(count)) = row.cells[2] { count } else { 0.0 };
     assert_eq!(figure.table.rows.iter().map(count).sum::<f64>(), totals.messages as f64);

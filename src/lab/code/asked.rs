@@ -13,7 +13,7 @@ const FAR: usize = 50_000;
 /// The event whose code is shown: the selected one, or the one where the selected thing was handled, or the latest that
 /// a node handled.
 pub fn event(run: &Run) -> Option<EventId> {
-    let trace = run.session.machine().trace();
+    let trace = run.session.cluster().trace();
     let latest = |wanted: &dyn Fn(EventKind) -> bool| {
         let mut events = trace.before(trace.len()).take(FAR);
         events.find(|(_, event)| wanted(event.kind) && run.is_in_sight(event)).map(|(id, _)| id)
@@ -27,7 +27,7 @@ pub fn event(run: &Run) -> Option<EventId> {
         }),
         // Where its first request was handled; failing that, where it was called.
         Some(Selected::Operation(op)) => {
-            let operation = run.session.machine().history().operations.get(op.index());
+            let operation = run.session.cluster().history().operations.get(op.index());
             operation.map(|operation| operation.invoked_event).and_then(|invoked| {
                 let caused = |by: EventId| {
                     let after = trace.numbered(invoked.index()).take(FAR);

@@ -8,7 +8,7 @@ use crate::selection::Selected;
 use crate::state::Lab;
 use crate::tests::played;
 
-fn shown(lab: &mut Lab) -> (EventId, Option<Ran>) {
+fn shown(lab: &mut Lab) -> (EventId, Option<CodeTrace>) {
     lab.look_at_code();
     lab.run.views.code.shown.clone().expect("something was handled")
 }
@@ -22,7 +22,7 @@ fn text(path: &str) -> String {
 fn the_latest_handled_event_is_shown_with_its_handler() {
     let mut lab = played(800);
     let (id, found) = shown(&mut lab);
-    let event = lab.run.session.machine().trace()[id.index()];
+    let event = lab.run.session.cluster().trace()[id.index()];
     assert!(handler(event.kind).is_some());
     let functions = found.expect("code ran").functions;
     let function = lab.run.views.code.function().expect("a function");
@@ -40,7 +40,7 @@ fn the_latest_handled_event_is_shown_with_its_handler() {
 #[test]
 fn every_kind_of_event_has_its_code_or_says_why_not() {
     let mut lab = played(2_500);
-    let trace = lab.run.session.machine().trace().kept().to_vec();
+    let trace = lab.run.session.cluster().trace().kept().to_vec();
     let (mut with, mut without) = (0, 0);
     for (index, event) in trace.iter().enumerate().step_by(7) {
         let id = EventId(index as u32);
@@ -49,7 +49,7 @@ fn every_kind_of_event_has_its_code_or_says_why_not() {
         assert_eq!(shown, id);
         if let Some(found) = found {
             with += 1;
-            assert!(found.functions[0].ran.contains(&true), "{event:?}");
+            assert!(found.functions[0].executed.contains(&true), "{event:?}");
             assert!(handler(event.kind).is_some() || found.handled != id);
             continue;
         }
@@ -66,7 +66,7 @@ fn every_kind_of_event_has_its_code_or_says_why_not() {
 #[test]
 fn steps_go_to_what_the_same_node_handled() {
     let mut lab = played(800);
-    let of = |lab: &Lab, id: EventId| handler(lab.run.session.machine().trace()[id.index()].kind);
+    let of = |lab: &Lab, id: EventId| handler(lab.run.session.cluster().trace()[id.index()].kind);
     let (now, _) = shown(&mut lab);
     let node = of(&lab, now);
     lab.go_to_handled(false);

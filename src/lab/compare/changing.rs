@@ -43,7 +43,7 @@ impl Lab {
                     .position(|command| command.id == known.id && command.target == known.target);
                 Some(match same {
                     Some(place) => Ok(Action::Command(*node, place as u8, *target)),
-                    None => Err(Problem::whole(texts::no_such_command(there.title, known.title))),
+                    None => Err(Problem::general(texts::no_such_command(there.title, known.title))),
                 })
             }
             action => Some(Ok(action.clone())),
@@ -73,7 +73,7 @@ impl Lab {
     }
 
     fn changes_made(&self) -> Option<[u64; 2]> {
-        Some(self.run.both()?.map(|run| run.session.changes_made()))
+        Some(self.run.both()?.map(|run| run.session.change_count()))
     }
 
     /// Undoes or redoes a change; in a comparison, in both runs. `false` if there is none.

@@ -18,13 +18,13 @@ impl Lab {
         let mut most = 0;
         let (mut full, mut unfinished) = (None, false);
         for (side, Run { session, .. }) in Side::BOTH.into_iter().zip(runs) {
-            let before = session.machine().totals().events;
+            let before = session.cluster().totals().events;
             match session.advance(next, TOGETHER) {
                 Progress::Reached => {}
                 Progress::OutOfBudget => unfinished = true,
                 Progress::TraceFull => full = full.or(Some(side)),
             }
-            most = most.max(session.machine().totals().events - before);
+            most = most.max(session.cluster().totals().events - before);
         }
         let chunk = &mut self.compare.chunk;
         if most > 2 * budget {
@@ -49,7 +49,7 @@ impl Lab {
     }
 
     pub(crate) fn replayed(&self) -> f64 {
-        let share = |session: &Session| session.now().0 as f64 / session.goal().0.max(1) as f64;
+        let share = |session: &Session| session.now().0 as f64 / session.seek_target().0.max(1) as f64;
         let there = self.run.other().map_or(1.0, |other| share(&other.session));
         share(&self.run.session).min(there)
     }
@@ -81,9 +81,9 @@ impl Lab {
                 moved = true;
             }
         }
-        if other.session.goal() != this.session.goal() {
+        if other.session.seek_target() != this.session.seek_target() {
             moved = true;
-            other.session.seek(this.session.goal(), SEEK);
+            other.session.seek(this.session.seek_target(), SEEK);
             let both_stand = !other.session.is_replaying() && !this.session.is_replaying();
             // Its record is full, so neither gets any further.
             if both_stand && other.session.now() < this.session.now() {

@@ -43,7 +43,7 @@ impl Lab {
         }
         let about = self.run.session.about();
         let values = self.run.session.parameters(NodeId(0));
-        let nodes = self.run.session.group();
+        let nodes = self.run.session.group_size();
         let mut with_values: Vec<(&Parameter, u64)> = about.parameters.iter().zip(values).collect();
         // Choices and numbers of replicas first: those are what the book is about. The others are tuning.
         with_values.put_in_order_by_key(|(parameter, _)| match parameter.range {
@@ -68,7 +68,7 @@ impl Lab {
     fn other_protocol(&self) -> Option<Preset> {
         let here = self.run.session.contract();
         let strong = here.consistency == Consistency::Linearizable;
-        let nodes = self.run.session.group();
+        let nodes = self.run.session.group_size();
         let found = self.run.protocols().find_map(|entry| {
             let about = (entry.about)();
             let parameters: Vec<u64> =

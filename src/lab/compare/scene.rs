@@ -115,7 +115,7 @@ impl Lab {
         let asked = self
             .run
             .both()
-            .map(|runs| runs.map(|run| (run.session.changes_touched(), run.session.parameters(NodeId(0)))));
+            .map(|runs| runs.map(|run| (run.session.edit_revision(), run.session.parameters(NodeId(0)))));
         if self.compare.titled != asked {
             (self.compare.titles, self.compare.titled) = (self.titles(), asked);
         }

@@ -73,7 +73,7 @@ fn what_changed_at_the_latest_event_is_new() {
     let mut lab = page(1, 0);
     for _ in 0..4_000 {
         lab.step();
-        let trace = lab.run.session.machine().trace().kept();
+        let trace = lab.run.session.cluster().trace().kept();
         let latest = trace.last().expect("something happened");
         if let EventKind::Visible { node, key, .. } = latest.kind {
             assert_eq!(changed(trace, latest.at), [(node, key)].into());

@@ -43,19 +43,19 @@ fn closed_it_costs_nothing() {
 #[test]
 fn the_list_is_as_long_as_the_record() {
     let mut lab = open(2_000);
-    let length = lab.run.session.machine().trace().len();
+    let length = lab.run.session.cluster().trace().len();
     assert!(length > 500, "{length}");
     assert_eq!(lab.run.views.happened.listed().len(), length);
     lab.go_to(EventId(100));
     let shorter = settle(&mut lab);
-    assert_eq!(shorter, lab.run.session.machine().trace().len());
+    assert_eq!(shorter, lab.run.session.cluster().trace().len());
     assert!(shorter <= 130 && lab.run.views.happened.listed().contains(&100));
 }
 
 #[test]
 fn filters_and_search_find_what_is_there_and_nothing_else() {
     let mut lab = open(1_500);
-    let trace = lab.run.session.machine().trace().kept().to_vec();
+    let trace = lab.run.session.cluster().trace().kept().to_vec();
     for (name, _) in KINDS {
         lab.run.views.happened.filter.hidden = [name].into();
         let left = trace.iter().filter(|event| kind(event.kind) != name).count();
@@ -63,7 +63,7 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
     }
     let endpoint = Some(Endpoint::from(NodeId(0)));
     lab.run.views.happened.filter = Filter { endpoint, ..Filter::default() };
-    let history = lab.run.session.machine().history();
+    let history = lab.run.session.cluster().history();
     let there = trace.iter().filter(|event| endpoints(event.kind, history).contains(&endpoint)).count();
     assert_eq!(settle(&mut lab), there);
     lab.run.views.happened.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
@@ -80,7 +80,7 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
 #[test]
 fn a_search_is_done_in_slices_and_says_how_far_it_is() {
     let mut lab = open(3_000);
-    let length = lab.run.session.machine().trace().len();
+    let length = lab.run.session.cluster().trace().len();
     lab.run.views.happened.filter.search = "sent".to_owned();
     lab.tick(1.0, &mut || false);
     assert!(lab.is_searching());
@@ -102,7 +102,7 @@ fn what_changed_while_the_list_was_closed_is_looked_through_again() {
     lab.refresh();
     lab.shown.dock = Some(Panel::EVENTS);
     settle(&mut lab);
-    let trace = lab.run.session.machine().trace().kept().iter().enumerate();
+    let trace = lab.run.session.cluster().trace().kept().iter().enumerate();
     let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);
     assert!(lab.run.views.happened.listed().iter().copied().eq(left));
 }
@@ -114,7 +114,7 @@ fn another_run_is_another_list() {
     for _ in 0..2_000 {
         lab.tick(16.0, &mut || true);
     }
-    assert_eq!(settle(&mut lab), lab.run.session.machine().trace().len());
+    assert_eq!(settle(&mut lab), lab.run.session.cluster().trace().len());
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn nothing_is_listed_that_the_eyes_cannot_see() {
     lab.tick(1.0, &mut || true);
     let seen = settle(&mut lab);
     assert!(seen < all && seen > 0);
-    let trace = lab.run.session.machine().trace().kept();
+    let trace = lab.run.session.cluster().trace().kept();
     assert!(lab.run.views.happened.listed().iter().all(|id| lab.run.is_in_sight(&trace[*id as usize])));
 }
 

@@ -125,7 +125,7 @@ impl Lab {
         let mut new = Scenario {
             protocol: old.protocol.clone(),
             locked: old.locked.clone(),
-            ..templates::dealt(&old.protocol.name, cities, nodes)
+            ..templates::round_robin(&old.protocol.name, cities, nodes)
         };
         if let Some(partitioning) = &old.partitioning {
             new.keys = old.keys;

@@ -37,7 +37,7 @@ fn opened(scenario: Scenario) -> Lab {
 }
 
 fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
-    let mut scenario = templates::dealt(protocol, templates::THREE_CONTINENTS, 5);
+    let mut scenario = templates::round_robin(protocol, templates::THREE_CONTINENTS, 5);
     for (id, count) in counts {
         scenario.protocol.parameters.insert((*id).to_owned(), ParameterValue::Count(*count));
     }
@@ -152,14 +152,14 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
         assert_eq!(lab.sentence(), sentence);
         assert_eq!(lab.run.session.scenario().script, faults);
     }
-    assert_eq!(lab.run.session.group(), 3, "Raft needs three replicas to survive a failure");
+    assert_eq!(lab.run.session.group_size(), 3, "Raft needs three replicas to survive a failure");
     choose(&mut lab, Word::Places, "europe");
     assert_eq!(lab.sentence(), "5 nodes across Europe, Raft consensus, range sharding.");
 }
 
 #[test]
 fn the_placement_follows_the_nodes() {
-    let mut scenario = templates::dealt("raft", templates::THREE_CONTINENTS, 3);
+    let mut scenario = templates::round_robin("raft", templates::THREE_CONTINENTS, 3);
     scenario.relocate(NodeId(0).into(), SiteId(1));
     assert_eq!(scenario.sites.len(), 3, "a client stays in Ashburn");
     assert!(opened(scenario).sentence().starts_with("3 nodes in London and Tokyo,"));

@@ -56,7 +56,7 @@ impl Trouble {
     /// Such as `reads timed out`, if the client's other requests still succeed.
     pub(crate) fn label_in(self, run: &Run) -> String {
         let Subject::Unserved(op) = self.subject() else { return self.label() };
-        let (operations, now) = (&run.session.machine().history().operations, run.session.now());
+        let (operations, now) = (&run.session.cluster().history().operations, run.session.now());
         let unserved = &operations[op.index()];
         let mut recent =
             operations.iter().rev().take_while(|one| now.since(one.invoked) <= run.scaled(LINGERS * 2));
@@ -87,13 +87,13 @@ impl Trouble {
 pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let [lingers, failure_lasts, loss_lasts, overwrite_lasts] =
         [LINGERS, FAILURE_LASTS, LOSS_LASTS, OVERWRITE_LASTS].map(|span| run.scaled(span));
-    let (now, fates) = (run.session.now(), run.session.fates());
+    let (now, fates) = (run.session.now(), run.session.lost_writes());
     let is_within = |at: Time, span: Span| now.since(at) <= span;
-    let lost = fates.thrown_away.iter().filter(|lost| is_within(lost.certain, loss_lasts));
+    let lost = fates.discarded.iter().filter(|lost| is_within(lost.certain, loss_lasts));
     let lost: Vec<OpId> = lost.map(|lost| lost.op).collect();
     let overwrites: Vec<_> =
         fates.overwritten.iter().rev().take(2_000).map(|one| (one.op, one.event)).collect();
-    let machine = run.session.machine();
+    let machine = run.session.cluster();
     let is_recent =
         |event| machine.trace().get(event).is_some_and(|event| is_within(event.at, overwrite_lasts));
     let overwritten = overwrites.iter().rev().filter(|(_, event)| is_recent(event.index()));

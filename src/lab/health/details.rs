@@ -63,12 +63,12 @@ impl Run {
     }
 
     fn value_at(&self, node: &NodeFrame, key: Key) -> String {
-        let history = self.session.machine().history();
+        let history = self.session.cluster().history();
         let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == key).collect();
         match held[..] {
             [] => texts::NO_VALUE.to_owned(),
             [one] => {
-                let value = describe::held(history, key, one.value);
+                let value = describe::stored_value(history, key, one.value);
                 let write = history.operations.get(one.op.index());
                 let is_acknowledged = write.is_some_and(|write| write.outcome.is_success());
                 if is_acknowledged { value } else { texts::not_acknowledged(value) }
@@ -88,14 +88,14 @@ impl Run {
     /// The stale read that the client shows, with the value that it missed; otherwise its latest read.
     fn last_read(&self, client: ClientId) -> Option<String> {
         let (history, latest) =
-            (self.session.machine().history(), self.health.writes.clients.get(client.index())?);
+            (self.session.cluster().history(), self.health.writes.clients.get(client.index())?);
         let stale = latest.stale.filter(|op| {
             latest.read == Some(*op) || self.client_trouble(client) == Some(Trouble::Stale(*op))
         });
         let read = history.operations.get(stale.or(latest.read)?.index())?;
         let key = read.call.key();
         let got = match read.outcome {
-            Outcome::Read(Some(value)) => describe::held(history, key, value),
+            Outcome::Read(Some(value)) => describe::stored_value(history, key, value),
             Outcome::Values(values) => describe::values(history.values(values)),
             _ => texts::NO_VALUE.to_owned(),
         };

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::quorum::Quorum;
 use netsplit_protocols::raft::Raft;
-use netsplit_scenario::describe::fault_spans::{Trouble, bands};
+use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Version};
@@ -125,7 +125,7 @@ impl Divergence {
         if std::mem::replace(&mut self.inputs, inputs) == inputs {
             return;
         }
-        let machine = run.session.machine();
+        let machine = run.session.cluster();
         self.writes = machine.lacks(leader);
         self.writes.retain(|op| !writes.is_lost(*op));
         let held =
@@ -149,9 +149,10 @@ pub(super) struct Lag<'a> {
 impl<'a> Lag<'a> {
     pub(super) fn new(run: &'a Run, writes: &'a Writes, divergence: &'a Divergence) -> Self {
         let (now, protocol) = (run.session.now(), run.session.about().id);
-        let is_leaderless = matches!(protocol, "quorum" | "gossip") && !run.session.is_split();
-        let cuts = (is_leaderless && run.cut_links().next().is_some()).then(|| bands(run.session.scenario()));
-        let cuts = cuts.iter().flatten().filter(|band| band.trouble == Trouble::Cut && now <= band.to);
+        let is_leaderless = matches!(protocol, "quorum" | "gossip") && !run.session.is_sharded();
+        let cuts =
+            (is_leaderless && run.cut_links().next().is_some()).then(|| fault_spans(run.session.scenario()));
+        let cuts = cuts.iter().flatten().filter(|band| band.category == FaultCategory::Cut && now <= band.to);
         Self {
             run,
             writes,
@@ -191,8 +192,8 @@ impl<'a> Lag<'a> {
         let written =
             Written { op: write.op, key: write.call.key(), version: write.version, names: Vec::new() };
         session.about().id == "raft"
-            && !session.is_split()
-            && session.machine().replica::<Raft>(node.id).is_some_and(|replica| replica.keeps(&written))
+            && !session.is_sharded()
+            && session.cluster().replica::<Raft>(node.id).is_some_and(|replica| replica.keeps(&written))
     }
 
     /// Without a leader, a replica's own writes can have newer versions than the writes that never reached it. So for each
@@ -281,7 +282,7 @@ pub(super) fn states(
 /// By node: the overdue writes in its part of a leader's log.
 pub(super) fn uncommitted(run: &Run, writes: &Writes) -> Vec<usize> {
     let mut counts = vec![0; run.frame.nodes.len()];
-    let (operations, due) = (&run.session.machine().history().operations, before(run, UNCOMMITTED_AFTER));
+    let (operations, due) = (&run.session.cluster().history().operations, before(run, UNCOMMITTED_AFTER));
     let is_overdue =
         |op: OpId| operations.get(op.index()).is_some_and(|one| is_write(one) && one.invoked <= due);
     // Reading a log is slow, so that happens only while some write is stuck.
@@ -317,8 +318,8 @@ impl Run {
             let is_proxy = sharding.copies.iter().any(|copy| copy.id == shard.id && copy.role == "proxy");
             return is_everywhere && !is_proxy || held_version(node, key).is_some();
         }
-        let is_quorum = self.session.about().id == "quorum" && !self.session.is_split();
-        let quorum = is_quorum.then(|| self.session.machine().replica::<Quorum>(node.id)).flatten();
+        let is_quorum = self.session.about().id == "quorum" && !self.session.is_sharded();
+        let quorum = is_quorum.then(|| self.session.cluster().replica::<Quorum>(node.id)).flatten();
         stores_data(node)
             && replica.part.is_none_or(|part| part.has(key))
             && quorum.is_none_or(|replica| replica.keeps_key(key))

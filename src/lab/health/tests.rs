@@ -1,7 +1,7 @@
 //! The states of replicas and clients in real runs.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::model::{ParameterValue, Partitioning};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, SiteId, Value};
@@ -15,7 +15,7 @@ use crate::tests::{page, play_on, settle};
 
 /// One node and one client each in Ashburn, London and Tokyo, and a single key.
 pub(crate) fn world(protocol: &str, settings: &[(&str, &str)]) -> Scenario {
-    Scenario { keys: 1, ..with(dealt(protocol, THREE_CONTINENTS, 3), settings) }
+    Scenario { keys: 1, ..with(round_robin(protocol, THREE_CONTINENTS, 3), settings) }
 }
 
 pub(crate) fn with(mut scenario: Scenario, settings: &[(&str, &str)]) -> Scenario {
@@ -53,7 +53,7 @@ fn isolate(lab: &mut Lab, site: u16) {
 fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
     for entry in netsplit_protocols::ALL {
         let id = (entry.about)().id;
-        let plain = Scenario { keys: 12, ..dealt(id, THREE_CONTINENTS, 5) };
+        let plain = Scenario { keys: 12, ..round_robin(id, THREE_CONTINENTS, 5) };
         let sharded = Scenario { partitioning: Some(Partitioning::new("ring")), ..plain.clone() };
         let partial = (id == "quorum").then(|| with(plain.clone(), &[("n", "3")]));
         for scenario in [Some(plain), entry.sharded.map(|_| sharded), partial].into_iter().flatten() {
@@ -126,8 +126,8 @@ fn an_old_primary_diverges_and_its_client_loses_those_writes() {
     lab.act(Action::HealAll);
     play_on(&mut lab, 4_000);
     assert_eq!(replicas(&lab), ["up-to-date"; 3]);
-    let operations = lab.run.session.machine().history().operations.clone();
-    let lost = lab.run.session.fates().thrown_away.iter();
+    let operations = lab.run.session.cluster().history().operations.clone();
+    let lost = lab.run.session.lost_writes().discarded.iter();
     let of_ada = lost.filter(|lost| operations[lost.op.index()].client == ClientId(0)).count();
     assert_eq!(
         lab.run.client_trouble(ClientId(0)).map(Trouble::label),
@@ -227,7 +227,7 @@ fn a_request_lost_in_a_failover_is_not_shown_while_later_ones_succeed() {
 
 #[test]
 fn with_sharding_a_replica_is_behind_only_on_its_own_keys() {
-    let plain = with(dealt("primary-backup", THREE_CONTINENTS, 6), &[("acks", "0")]);
+    let plain = with(round_robin("primary-backup", THREE_CONTINENTS, 6), &[("acks", "0")]);
     let mut lab = running(Scenario { keys: 24, partitioning: Some(Partitioning::new("ring")), ..plain });
     lab.act(Action::Isolate(NodeId(5).into()));
     play_on(&mut lab, 6_000);
@@ -248,7 +248,7 @@ fn with_sharding_a_replica_is_behind_only_on_its_own_keys() {
 fn a_run_in_slow_motion_shows_its_trouble_sooner_but_not_its_usual_lag() {
     for protocol in ["raft", "primary-backup", "quorum"] {
         let mut lab = page("#/lab");
-        assert!(lab.load(dealt(protocol, netsplit_scenario::edit::templates::ONE_REGION, 3)));
+        assert!(lab.load(round_robin(protocol, netsplit_scenario::edit::templates::ONE_REGION, 3)));
         settle(&mut lab);
         play_on(&mut lab, 300);
         for _ in 0..40 {
@@ -265,7 +265,7 @@ fn a_run_in_slow_motion_shows_its_trouble_sooner_but_not_its_usual_lag() {
 #[test]
 fn a_majority_never_seems_to_lack_a_write_that_raft_has_committed() {
     for delay in (0..400).step_by(40) {
-        let mut lab = running(dealt("raft", THREE_CONTINENTS, 5));
+        let mut lab = running(round_robin("raft", THREE_CONTINENTS, 5));
         play_on(&mut lab, delay);
         lab.act(Action::Crash(lab.run.leader().expect("it was elected")));
         play_on(&mut lab, 450);

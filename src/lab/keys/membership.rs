@@ -38,7 +38,7 @@ impl Lab {
     /// A run has a fixed set of nodes, so the new one has been on standby since the start, and joins now.
     fn add_new_node(&mut self) {
         let mut scenario = self.run.session.scenario().clone();
-        let (node, replicas) = (NodeId(scenario.nodes.len() as u16), scenario.group());
+        let (node, replicas) = (NodeId(scenario.nodes.len() as u16), scenario.group_size());
         // The default replication factor grows with the number of nodes.
         if let Some(partitioning) = &mut scenario.partitioning {
             partitioning.parameters.insert("replicas".to_owned(), ParameterValue::Count(replicas.into()));
@@ -52,7 +52,7 @@ impl Lab {
             None => scenario.spread_nodes(node.index() + 1),
         }
         scenario.nodes[node.index()].spare = true;
-        let at = self.run.session.goal();
+        let at = self.run.session.seek_target();
         let join = Step { at, action: StepAction::Do(Action::Reshape(Reshape::Join(node))) };
         scenario.script.insert(scenario.script.partition_point(|step| step.at <= at), join);
         self.group += 1;
@@ -66,7 +66,7 @@ impl Lab {
         if !self.is_split() {
             return;
         }
-        let (members, replicas) = (self.run.members(), self.run.session.group());
+        let (members, replicas) = (self.run.members(), self.run.session.group_size());
         let selected = self.run.selected_endpoint().and_then(|endpoint| endpoint.node());
         match selected.filter(|node| members.contains(node)).or(members.last().copied()) {
             _ if members.len() == 1 => self.notice(Tone::Plain, texts::LAST_NODE),

@@ -85,17 +85,17 @@ fn every_replication_survives_a_join() {
             format!("4 nodes on three continents, {}, hash ring sharding.", rule.says)
         );
         play_on(&mut lab, 2_000);
-        let (since, machine) = (lab.run.session.now(), lab.run.session.machine());
+        let (since, machine) = (lab.run.session.now(), lab.run.session.cluster());
         let earlier = machine.history().operations.len();
         play_on(&mut lab, 4_000);
         let is_due = |op: &&Operation| op.invoked.since(since).as_ms() < 3_000.0;
         let due: Vec<_> =
-            lab.run.session.machine().history().operations[earlier..].iter().filter(is_due).collect();
+            lab.run.session.cluster().history().operations[earlier..].iter().filter(is_due).collect();
         assert!(due.len() > 10 && due.iter().all(|op| op.returned.is_some()), "{}", rule.id);
         let is_lost = |(id, verdict): &(&str, Verdict)| {
             *id == "no-lost-writes" && matches!(verdict, Verdict::Broken(_))
         };
-        assert!(rule.id == "one" || !lab.run.session.verdicts().iter().any(is_lost), "{}", rule.id);
+        assert!(rule.id == "one" || !lab.run.session.check_results().iter().any(is_lost), "{}", rule.id);
     }
 }
 
@@ -117,7 +117,7 @@ fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
     let past = |lab: &Lab| {
         lab.run
             .session
-            .machine()
+            .cluster()
             .history()
             .operations
             .iter()

@@ -15,7 +15,7 @@ const ASHBURN: SiteId = SiteId(0);
 const TOKYO: SiteId = SiteId(2);
 
 fn three_cities(protocol: &str, settings: &[(&str, u64)]) -> Scenario {
-    let mut scenario = templates::dealt(protocol, templates::THREE_CONTINENTS, 3);
+    let mut scenario = templates::round_robin(protocol, templates::THREE_CONTINENTS, 3);
     scenario
         .protocol
         .parameters
@@ -59,7 +59,7 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
     for entry in netsplit_protocols::ALL {
         for cities in [templates::THREE_CONTINENTS, &templates::THE_WORLD[..5]] {
             let id = (entry.about)().id;
-            let mut lab = playing(templates::dealt(id, cities, 5));
+            let mut lab = playing(templates::round_robin(id, cities, 5));
             for action in [Action::Site(ASHBURN, Together::CutOff), Action::HealAll] {
                 let view = after(&mut lab, action, 4_000);
                 // A separate session, as on the command line.

@@ -53,7 +53,7 @@ pub(super) fn span(scenario: &Scenario) -> Option<Span> {
 /// From a client to the farthest node and back, at the start of the run.
 pub(super) fn round_trip_ms(scenario: &Scenario, client: ClientId) -> f64 {
     let nodes = (0..).map(NodeId).take(scenario.nodes.len());
-    let farthest = nodes.map(|node| scenario.apart_km(client.into(), node.into())).fold(0.0, f64::max);
+    let farthest = nodes.map(|node| scenario.distance_km(client.into(), node.into())).fold(0.0, f64::max);
     2.0 * scenario.network.floor(farthest).as_ms()
 }
 

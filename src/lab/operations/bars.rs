@@ -64,7 +64,7 @@ pub fn bars(run: &Run, selected: Option<OpId>) -> Bars {
 
 fn in_view<'a>(run: &'a Run, row: &'a [OpId]) -> impl Iterator<Item = &'a Operation> {
     let (from, to) = (run.views.spacetime.window.from(), run.views.spacetime.window.to());
-    let find = |op: &OpId| &run.session.machine().history().operations[op.index()];
+    let find = |op: &OpId| &run.session.cluster().history().operations[op.index()];
     let first = row.partition_point(|op| find(op).invoked < from).saturating_sub(1);
     let called = row[first..].iter().map(find).take_while(move |operation| operation.invoked <= to);
     called.filter(move |operation| operation.returned.is_none_or(|at| at >= from))
@@ -74,6 +74,6 @@ fn in_view<'a>(run: &'a Run, row: &'a [OpId]) -> impl Iterator<Item = &'a Operat
 fn point(run: &Run, op: OpId) -> Option<f64> {
     let (points, window) = (&run.views.operations.points, &run.views.spacetime.window);
     let place = points.binary_search_by_key(&op, |(op, _)| *op).ok()?;
-    let x = window.x(run.session.machine().trace().get(points[place].1 as usize)?.at) + 2.0;
+    let x = window.x(run.session.cluster().trace().get(points[place].1 as usize)?.at) + 2.0;
     (window.left..=window.right()).contains(&x).then_some(x)
 }

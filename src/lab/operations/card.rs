@@ -19,7 +19,7 @@ const NAMED: usize = 4;
 
 /// The explanation, and the write whose value was returned.
 pub fn explained<'a>(run: &'a Run, operation: &Operation) -> (Vec<String>, Option<&'a Operation>) {
-    let history = run.session.machine().history();
+    let history = run.session.cluster().history();
     let found = match operation.outcome {
         Outcome::Read(found) => found,
         Outcome::Values(id) => history.values(id).last().copied(),
@@ -41,7 +41,7 @@ pub fn explained<'a>(run: &'a Run, operation: &Operation) -> (Vec<String>, Optio
 /// When it was called and answered, and by which node.
 fn course(run: &Run, operation: &Operation) -> String {
     let called = units::playhead(operation.invoked);
-    let trace = run.session.machine().trace();
+    let trace = run.session.cluster().trace();
     let end = trace.get(operation.returned_event.index()).and_then(|end| trace.get(end.cause.index()));
     let Some(asked) = operation.node else {
         let age = end.map_or(Span::ZERO, |told| operation.invoked.since(told.at));
@@ -59,7 +59,7 @@ fn course(run: &Run, operation: &Operation) -> String {
         _ => None,
     });
     match answered_by {
-        Some(_) if run.session.machine().asks_all() => texts::runs::had_enough(&called, &at, &took),
+        Some(_) if run.session.cluster().asks_all() => texts::runs::had_enough(&called, &at, &took),
         Some(endpoint) if endpoint == asked => texts::runs::was_answered(&called, asked, &at, &took),
         Some(endpoint) => texts::runs::was_answered_by(&called, asked, endpoint, &at, &took),
         None => texts::runs::gave_up(&called, asked, &at, &took),
@@ -78,7 +78,7 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
         Outcome::Written | Outcome::Swapped => texts::runs::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::runs::NOT_SWAPPED.to_owned(),
         Outcome::Values(id) => {
-            texts::runs::returned(describe::values(run.session.machine().history().values(id)))
+            texts::runs::returned(describe::values(run.session.cluster().history().values(id)))
         }
         Outcome::Read(None) => texts::runs::RETURNED_NOTHING.to_owned(),
     })
@@ -86,7 +86,7 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
 
 /// The write that a returned value came from.
 fn origin(run: &Run, read: &Operation, value: Value, source: Option<&Operation>) -> String {
-    let told = describe::held(run.session.machine().history(), read.call.key(), value);
+    let told = describe::stored_value(run.session.cluster().history(), read.call.key(), value);
     if value.is_forged() {
         return texts::runs::MADE_UP.to_owned();
     }
@@ -109,7 +109,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
     if source.is_some_and(|source| source.returned.is_none()) {
         return None;
     }
-    let history = run.session.machine().history();
+    let history = run.session.cluster().history();
     let before = history.operations[..read.id.index()].iter().rev().take(LOOK_BACK);
     let write = before
         .filter(|write| write.call.key() == read.call.key() && write.call.kind() == CallKind::Write)
@@ -123,7 +123,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
 }
 
 fn meanwhile(run: &Run, operation: &Operation) -> String {
-    let history = run.session.machine().history();
+    let history = run.session.cluster().history();
     let end = operation.returned.map_or(EventId::NONE, |_| operation.returned_event);
     let near = &history.operations[operation.id.index().saturating_sub(LOOK_BACK)..];
     let others =

@@ -26,7 +26,7 @@ fn play(lab: &mut Lab, ms: u64) {
 }
 
 fn history(lab: &Lab) -> &[Operation] {
-    &lab.run.session.machine().history().operations
+    &lab.run.session.cluster().history().operations
 }
 
 fn is_called_stale(lab: &Lab, read: &Operation) -> bool {
@@ -107,7 +107,7 @@ fn a_fresh_read_is_not_called_out_of_date() {
 #[test]
 fn keys_lead_to_the_operations_of_a_client_and_to_the_next() {
     let lab = opened(800);
-    let history = lab.run.session.machine().history();
+    let history = lab.run.session.cluster().history();
     let beside = |from: &Operation, on, down| {
         lab.run.views.operations.beside(from, on, down, history).map(|op| &history.operations[op.index()])
     };

@@ -19,8 +19,8 @@ impl Lab {
         match (self.present.kind(), self.chapter.open()) {
             (Kind::Scene(_), _) => self.present.showing.is_scene_through,
             (_, Some((scene, guide))) => {
-                let talk = guide.talk(scene);
-                talk.is_through(&talk.buttons(Vec::new()))
+                let talk = guide.dialogue(scene);
+                talk.is_finished(&talk.buttons(Vec::new()))
             }
             // If it could not be loaded, the lesson goes on without it.
             (_, None) => !self.chapter.fetching,
@@ -40,9 +40,9 @@ impl Lab {
         }
         let Some((scene, guide)) = self.chapter.open() else { return };
         let press = {
-            let talk = guide.talk(scene);
+            let talk = guide.dialogue(scene);
             let buttons = talk.buttons(Vec::new());
-            button.map_or(talk.onward(&buttons), |place| buttons.get(place).map(|button| button.press))
+            button.map_or(talk.next_press(&buttons), |place| buttons.get(place).map(|button| button.press))
         };
         match press {
             // The list leads on, and not the chapter.
@@ -53,7 +53,7 @@ impl Lab {
             None => {}
         }
         let asks = self.chapter.open().is_some_and(|(scene, guide)| {
-            let buttons = guide.talk(scene).buttons(Vec::new());
+            let buttons = guide.dialogue(scene).buttons(Vec::new());
             buttons.iter().any(|button| matches!(button.press, Press::Answer(_)))
         });
         self.present.showing.bets_until_ms = asks.then_some(self.clock.clock_ms + BOUNCE_MS);

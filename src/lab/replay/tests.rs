@@ -39,7 +39,7 @@ fn a_switch_plays_from_just_before_the_first_fault_and_ends_on_the_comparison() 
     let (mut lab, lost, now) = after_a_loss();
     switch(&mut lab, "raft");
     assert!(said(&mut lab).starts_with("Replaying the same faults with"), "{}", said(&mut lab));
-    assert!((2_000.0..3_000.0).contains(&lab.run.session.goal().as_ms()));
+    assert!((2_000.0..3_000.0).contains(&lab.run.session.seek_target().as_ms()));
     let frames = frames_to_the_end(&mut lab);
     assert!((200..=310).contains(&frames), "about six seconds: {frames}");
     assert_eq!(lab.run.session.now(), now);

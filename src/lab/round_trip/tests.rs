@@ -1,7 +1,7 @@
 //! Predictions against real runs.
 
 use netsplit_scenario::Scenario;
-use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::model::Partitioning;
 use netsplit_scenario::model::cities::City;
 use netsplit_sim::history::CallKind;
@@ -38,7 +38,7 @@ fn measured_write_ms(lab: &mut Lab) -> f64 {
 
 #[test]
 fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
-    let many = |protocol, nodes, settings| with(dealt(protocol, THREE_CONTINENTS, nodes), settings);
+    let many = |protocol, nodes, settings| with(round_robin(protocol, THREE_CONTINENTS, nodes), settings);
     let mut scenarios: Vec<Scenario> =
         netsplit_protocols::ALL.iter().map(|entry| world((entry.about)().id, &[])).collect();
     scenarios.extend([

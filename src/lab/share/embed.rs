@@ -1,6 +1,6 @@
 //! The run or the guided run in the frame of another page: its snippet, and its way back to Netsplit.
 
-use netsplit_scenes::catalogue::embed::ALONE;
+use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 pub use netsplit_scenes::catalogue::embed::Host;
 
 use crate::route::Route;
@@ -28,7 +28,7 @@ impl Lab {
             Some((scene, _)) => {
                 let page = base.split('?').next().unwrap_or_default();
                 let route = Route::Chapter { number: 1, slug: Some(scene.slug.clone()) };
-                (format!("{page}{ALONE}{}", route.print()), &scene.title)
+                (format!("{page}{EMBED_QUERY}{}", route.print()), &scene.title)
             }
             None => {
                 let route = Route::Embed(card.run.clone()?, card.embed.shows_clients);
@@ -40,7 +40,7 @@ impl Lab {
 
     /// Whether the page is an embed: a run, or a guided run.
     pub fn is_framed(&self) -> bool {
-        self.page.route.is_embed() || self.page.base.ends_with(ALONE)
+        self.page.route.is_embed() || self.page.base.ends_with(EMBED_QUERY)
     }
 
     /// The address of the whole page, if this is an embed.
@@ -49,6 +49,6 @@ impl Lab {
             Route::Embed(code, _) => &Route::Run(code.clone()),
             route => route,
         };
-        self.is_framed().then(|| format!("{}{}", self.page.base.trim_end_matches(ALONE), route.print()))
+        self.is_framed().then(|| format!("{}{}", self.page.base.trim_end_matches(EMBED_QUERY), route.print()))
     }
 }

@@ -1,7 +1,7 @@
 //! The trouble on each line of the space-time diagram: when a node was down or paused, and when a link of an endpoint was
 //! cut. The time bar tells when something was wrong, and these tell where.
 
-use netsplit_scenario::describe::fault_spans::{self, Fault, Trouble};
+use netsplit_scenario::describe::fault_spans::{self, Fault, FaultCategory};
 use netsplit_scenario::model::Scenario;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::time::Time;
@@ -13,7 +13,7 @@ pub(super) struct EndpointTrouble {
     pub(super) from: Time,
     /// [`Time::MAX`] if the script does not end it.
     pub(super) to: Time,
-    pub(super) kind: Trouble,
+    pub(super) kind: FaultCategory,
 }
 
 pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
@@ -21,21 +21,28 @@ pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
     let mut troubles: Vec<EndpointTrouble> = Vec::new();
     let mut cuts = fault_spans::Cuts::new();
     for step in &scenario.script {
-        for action in scenario.one_by_one(&step.action) {
-            fault_spans::follow_cuts(&mut cuts, &endpoints, &action);
+        for action in scenario.expand_sites(&step.action) {
+            fault_spans::update_cuts(&mut cuts, &endpoints, &action);
         }
         for (line, endpoint) in endpoints.iter().enumerate() {
             let open = troubles.iter_mut().find(|trouble| trouble.line == line && trouble.to == Time::MAX);
             match (open, cuts.iter().any(|(a, b)| a == endpoint || b == endpoint)) {
                 (Some(trouble), false) => trouble.to = step.at,
                 (None, true) => {
-                    troubles.push(EndpointTrouble { line, from: step.at, to: Time::MAX, kind: Trouble::Cut });
+                    troubles.push(EndpointTrouble {
+                        line,
+                        from: step.at,
+                        to: Time::MAX,
+                        kind: FaultCategory::Cut,
+                    });
                 }
                 _ => {}
             }
         }
     }
-    for fault_spans::Band { from, to, trouble, fault, endpoint, .. } in fault_spans::bands(scenario) {
+    for fault_spans::FaultSpan { from, to, category: trouble, fault, endpoint, .. } in
+        fault_spans::fault_spans(scenario)
+    {
         let line = endpoints.iter().position(|known| Some(*known) == endpoint);
         if let (Fault::Down | Fault::Paused, Some(line)) = (fault, line) {
             troubles.push(EndpointTrouble { line, from, to, kind: trouble });
@@ -76,12 +83,12 @@ mod tests {
         assert_eq!(
             found,
             [
-                (0, 30, 50, Trouble::Cut),
-                (3, 30, 40, Trouble::Cut),
-                (1, 35, 50, Trouble::Cut),
-                (2, 35, 50, Trouble::Cut),
-                (1, 10, 20, Trouble::Down),
-                (1, 5, 10, Trouble::Paused),
+                (0, 30, 50, FaultCategory::Cut),
+                (3, 30, 40, FaultCategory::Cut),
+                (1, 35, 50, FaultCategory::Cut),
+                (2, 35, 50, FaultCategory::Cut),
+                (1, 10, 20, FaultCategory::Down),
+                (1, 5, 10, FaultCategory::Paused),
             ]
         );
     }

@@ -37,7 +37,7 @@ pub(crate) fn next(run: &mut Run, key: &str) -> Option<EventId> {
     run.views.spacetime.follow(&run.session, &run.frame, run.selected, run.ground.attention.eyes);
     let run = &*run;
     let index = &run.views.spacetime.index;
-    let trace = run.session.machine().trace();
+    let trace = run.session.cluster().trace();
     let shown = |event: &&u32| !is_hidden(run, **event);
     let selected = match run.selected {
         Some(Selected::Event(event)) if trace.get(event.index()).is_some() => Some(event.0),

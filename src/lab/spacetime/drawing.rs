@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use super::picture::{Arrow, Picture, Role, Shape, Tip};
-use netsplit_scenario::describe::fault_spans::Trouble;
+use netsplit_scenario::describe::fault_spans::FaultCategory;
 
 use crate::geometry::{Point, Size};
 use crate::markup::escaped;
@@ -85,10 +85,10 @@ pub fn draw(picture: &Picture, pen: &mut dyn Pen) {
     pen.dash(false);
     for band in &picture.bands {
         let looks: &[(Colour, f64)] = match band.trouble {
-            Trouble::Cut => &[(BAD, 0.12)],
+            FaultCategory::Cut => &[(BAD, 0.12)],
             // The line is broken while a node is down.
-            Trouble::Down => &[(PAPER, 1.0), (BAD, 0.28)],
-            Trouble::Paused | Trouble::Odd => &[(FAINT, 0.3)],
+            FaultCategory::Down => &[(PAPER, 1.0), (BAD, 0.28)],
+            FaultCategory::Paused | FaultCategory::Other => &[(FAINT, 0.3)],
         };
         for (colour, strength) in looks {
             pen.rect(band.from, band.y - band.height / 2.0, band.to - band.from, band.height);

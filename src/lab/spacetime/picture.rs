@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use netsplit_scenario::describe::fault_spans::Trouble;
+use netsplit_scenario::describe::fault_spans::FaultCategory;
 use netsplit_sim::ids::{EventId, MessageId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
@@ -58,7 +58,7 @@ pub struct Band {
     pub to: f64,
     pub y: f64,
     pub height: f64,
-    pub trouble: Trouble,
+    pub trouble: FaultCategory,
 }
 
 /// How an event or a message relates to the selection. Later ones are drawn on top.
@@ -114,7 +114,7 @@ pub struct Dot {
 
 pub fn picture(run: &mut Run) -> Picture {
     run.views.spacetime.follow(&run.session, &run.frame, run.selected, run.ground.attention.eyes);
-    let (trace, state) = (run.session.machine().trace(), &run.views.spacetime);
+    let (trace, state) = (run.session.cluster().trace(), &run.views.spacetime);
     let (index, window, now) = (&state.index, &state.window, run.session.now());
     let count = index.of_line.len();
     let size = state.size.unwrap_or(USUAL);
@@ -152,7 +152,7 @@ pub fn picture(run: &mut Run) -> Picture {
 /// Whether an event is not drawn: it is routine, of a hidden kind, or out of sight.
 pub(super) fn is_hidden(run: &Run, event: u32) -> bool {
     let state = &run.views.spacetime;
-    let Some(of) = run.session.machine().trace().get(event as usize) else { return true };
+    let Some(of) = run.session.cluster().trace().get(event as usize) else { return true };
     let is_unwanted = match of.kind {
         EventKind::Sent { label, .. } | EventKind::Delivered { label, .. } => state.hidden.contains(&label),
         _ => false,
@@ -183,7 +183,7 @@ impl Plan<'_> {
             from: self.window.x_inside(trouble.from),
             to: self.window.x_inside(trouble.to.min(self.now)),
             y: self.y(trouble.line),
-            height: if trouble.kind == Trouble::Cut {
+            height: if trouble.kind == FaultCategory::Cut {
                 self.pitch - 2.0
             } else {
                 (self.pitch - 2.0).min(14.0)

@@ -30,7 +30,7 @@ pub fn note(run: &Run, picture: &Picture) -> String {
         let node = run.names.node(eyes);
         return texts::through_the_eyes(node);
     }
-    if run.session.machine().trace().is_empty() {
+    if run.session.cluster().trace().is_empty() {
         return texts::PLAY_THE_RUN.to_owned();
     }
     if picture.left_out > 0 {
@@ -42,7 +42,7 @@ pub fn note(run: &Run, picture: &Picture) -> String {
 
 /// The selected event, message or operation; empty if there is none.
 pub fn selected(run: &Run) -> String {
-    let machine = run.session.machine();
+    let machine = run.session.cluster();
     let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_in_sight(event));
     let told = match run.selected {
         Some(Selected::Event(id)) if id.index() >= machine.trace().len() => {
@@ -69,7 +69,7 @@ pub fn selected(run: &Run) -> String {
 }
 
 fn event(run: &Run, id: EventId) -> String {
-    let machine = run.session.machine();
+    let machine = run.session.cluster();
     let at = machine.trace().get(id.index()).map(|event| playhead(event.at)).unwrap_or_default();
     texts::at(&at, describe::event(id, machine, run.session.about(), &run.names))
 }

@@ -1,6 +1,6 @@
 //! The space-time diagram, checked against runs.
 
-use netsplit_scenario::describe::fault_spans::Trouble;
+use netsplit_scenario::describe::fault_spans::FaultCategory;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -21,7 +21,7 @@ fn whole(lab: &mut Lab) -> Picture {
 }
 
 fn count(lab: &Lab, wanted: impl Fn(EventKind) -> bool) -> usize {
-    lab.run.session.machine().trace().kept().iter().filter(|event| wanted(event.kind)).count()
+    lab.run.session.cluster().trace().kept().iter().filter(|event| wanted(event.kind)).count()
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
     let after = whole(&mut lab);
     lab.run.views.spacetime.forget();
     assert_eq!(after, whole(&mut lab));
-    assert!(after.bands.iter().any(|band| band.trouble == Trouble::Down));
+    assert!(after.bands.iter().any(|band| band.trouble == FaultCategory::Down));
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
     // With clients that ask, every answer stays.
     let mut lab = played(600);
     let _ = picture(&mut lab.run);
-    for (id, event) in lab.run.session.machine().trace().kept().iter().enumerate() {
+    for (id, event) in lab.run.session.cluster().trace().kept().iter().enumerate() {
         if let EventKind::Returned { .. } | EventKind::Visible { .. } | EventKind::Noted { .. } = event.kind {
             assert!(!lab.run.views.spacetime.index.is_routine(id as u32), "{event:?}");
         }
@@ -84,7 +84,7 @@ fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
 #[test]
 fn a_long_run_is_thinned_and_says_so() {
     let mut lab = played(0);
-    while lab.run.session.machine().trace().len() < 30_000 {
+    while lab.run.session.cluster().trace().len() < 30_000 {
         play_on(&mut lab, 2_000);
     }
     lab.run.views.spacetime.unfolded = true;
@@ -135,7 +135,7 @@ fn a_crash_is_a_band_on_its_line() {
     let picture = whole(&mut lab);
     let [band] = picture.bands.as_slice() else { panic!("{:?}", picture.bands) };
     let span = [100, 200].map(|ms| lab.run.views.spacetime.window.x(Time(ms * 1_000_000)));
-    assert_eq!((band.trouble, band.y, [band.from, band.to]), (Trouble::Down, picture.lines[1].y, span));
+    assert_eq!((band.trouble, band.y, [band.from, band.to]), (FaultCategory::Down, picture.lines[1].y, span));
 }
 
 #[test]

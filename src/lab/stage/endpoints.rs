@@ -96,7 +96,7 @@ impl<'a> Marks<'a> {
             run,
             watched,
             conceals,
-            shows_values: run.is_theatre() || follows_writes && !run.session.is_split(),
+            shows_values: run.is_theatre() || follows_writes && !run.session.is_sharded(),
             leader_term: run.leader().and_then(|leader| run.frame.nodes[leader.index()].replica.term),
         }
     }
@@ -205,7 +205,7 @@ impl<'a> Marks<'a> {
         let (spoken, value) = match values[..] {
             _ if run.is_theatre() => single(run.holder(held.last().map(|held| held.op))),
             [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
-            [one] => single(describe::held(run.session.machine().history(), watched, one)),
+            [one] => single(describe::stored_value(run.session.cluster().history(), watched, one)),
             _ => {
                 let count = values.len();
                 (texts::has_values(&key, count, describe::values(&values)), texts::several_values(count))
@@ -242,12 +242,12 @@ impl<'a> Marks<'a> {
 
     /// The outcome of the client's last operation on the watched key.
     fn saw(&self, client: ClientId) -> String {
-        let (run, history) = (self.run, self.run.session.machine().history());
+        let (run, history) = (self.run, self.run.session.cluster().history());
         match last_seen(history, client, self.watched) {
             Seen::Nothing => String::new(),
             seen if run.is_theatre() && seen.is_certain() => run.told(seen).to_owned(),
             Seen::Empty => texts::READ_NOTHING.to_owned(),
-            Seen::Read(value) => texts::read(describe::held(history, self.watched, value)),
+            Seen::Read(value) => texts::read(describe::stored_value(history, self.watched, value)),
             Seen::Several(found) => match history.values(found) {
                 few if few.len() <= 2 => texts::read(describe::values(few)),
                 many => texts::read_values(many.len()),

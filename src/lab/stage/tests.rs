@@ -108,17 +108,19 @@ fn a_one_way_cut_says_its_direction() {
 
 #[test]
 fn each_protocol_has_its_own_word_for_a_term() {
-    use netsplit_scenario::edit::templates::{THREE_CONTINENTS, dealt};
+    use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
     for (protocol, word) in [("raft", "term"), ("primary-backup", "epoch")] {
         let mut lab = crate::tests::page("");
-        assert!(lab.load(dealt(protocol, THREE_CONTINENTS, 3)));
+        assert!(lab.load(round_robin(protocol, THREE_CONTINENTS, 3)));
         assert_eq!(lab.run.term_word(), word);
     }
 }
 
 #[test]
 fn nothing_covers_anything_up_to_32_nodes() {
-    use netsplit_scenario::edit::templates::{ONE_CITY, ONE_REGION, THE_WORLD, THREE_CONTINENTS, dealt};
+    use netsplit_scenario::edit::templates::{
+        ONE_CITY, ONE_REGION, THE_WORLD, THREE_CONTINENTS, round_robin,
+    };
     let mut problems = Vec::new();
     // A laptop, and a phone's 390 by 330 and 390 by 250 pixels at their scales.
     for size in [(800.0, 525.0), (500.0, 423.0), (557.0, 357.0)].map(|(width, height)| Size { width, height })
@@ -135,7 +137,7 @@ fn nothing_covers_anything_up_to_32_nodes() {
                         ..Scenario::empty("raft")
                     }
                 } else {
-                    dealt("raft", cities, nodes)
+                    round_robin("raft", cities, nodes)
                 };
                 let mut lab = crate::tests::page("#/lab");
                 lab.resize(size);
@@ -175,8 +177,8 @@ fn nothing_covers_anything_up_to_32_nodes() {
 
 #[test]
 fn a_cable_bends_around_a_site_in_its_way() {
-    use netsplit_scenario::edit::templates::dealt;
-    let lab = crate::health::tests::running(dealt("raft", &["ashburn", "london", "singapore"], 3));
+    use netsplit_scenario::edit::templates::round_robin;
+    let lab = crate::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
     let stage = lab.stage();
     let (curve, london) = (stage.links[1].curve, stage.plates[1].ground);
     assert!(london.meets(stage.plates[0].ground.centre, stage.plates[2].ground.centre));

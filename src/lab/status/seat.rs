@@ -12,10 +12,10 @@ use crate::units;
 
 /// `None` if the run is about more than one seat.
 pub(super) fn told(run: &Run, key: Key) -> Option<String> {
-    let operations = &run.session.machine().history().operations;
+    let operations = &run.session.cluster().history().operations;
     let own = || operations.iter().filter(|one| run.is_on_stage(one.client));
     let is_quiet = run.session.scenario().clients.iter().all(|client| client.pace == Pace::Silent);
-    if !run.has_shops() || !is_quiet || run.session.is_split() || own().any(|one| one.call.key() != key) {
+    if !run.has_shops() || !is_quiet || run.session.is_sharded() || own().any(|one| one.call.key() != key) {
         return None;
     }
     let (seat, mut buyers, mut all) = (run.shown_key(key), Vec::new(), Vec::new());

@@ -23,7 +23,7 @@ impl Run {
 
     fn why_stale(&self, op: OpId) -> &'static str {
         let Some(read) = self.operation(op) else { return texts::STALE_FROM_LAG };
-        let mut lost = self.session.machine().losses().iter().filter_map(|loss| self.operation(loss.op));
+        let mut lost = self.session.cluster().losses().iter().filter_map(|loss| self.operation(loss.op));
         if read.is_from_cache() {
             texts::STALE_FROM_CACHE
         } else if lost.any(|write| write.call.key() == read.call.key() && write.version > read.version) {
@@ -50,7 +50,7 @@ impl Run {
 
     fn write_path(&self) -> &'static str {
         match (self.session.contract().writes, self.leader_word()) {
-            _ if self.session.is_split() || self.session.about().transactions => texts::SHARDED,
+            _ if self.session.is_sharded() || self.session.about().transactions => texts::SHARDED,
             _ if self.frame.nodes.len() == 1 || self.session.about().id == "single" => texts::ONE_REPLICA,
             (Needs::Any(1), None) => texts::ANY_REPLICA,
             (_, None) => texts::QUORUM,

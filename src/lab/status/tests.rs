@@ -68,7 +68,7 @@ fn lost_writes_are_counted_by_their_cause() {
     let text = said(&mut lab);
     let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
     assert!(text.contains("to replication lag") && text.contains("to the old primary"), "{text}");
-    assert_eq!([numbers[0], numbers[1] + numbers[2]], [lab.run.session.fates().thrown_away.len(); 2]);
+    assert_eq!([numbers[0], numbers[1] + numbers[2]], [lab.run.session.lost_writes().discarded.len(); 2]);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
                     (plain(&status.text), format!("{:?}, {fault:?}: {status:?}", scenario.protocol));
                 let short = pieces(&status.text).into_iter().filter(|piece| piece.screens != Screens::Wide);
                 assert!(short.map(|piece| piece.text.chars().count()).sum::<usize>() <= TWO_LINES, "{about}");
-                let operations = &lab.run.session.machine().history().operations;
+                let operations = &lab.run.session.cluster().history().operations;
                 let recent = || operations.iter().filter(|one| now.since(one.invoked).as_ms() < 2_000.0);
                 let commits = recent().any(|one| one.call.writes().is_some() && one.outcome.is_success());
                 let fails = recent().any(|one| one.returned.is_some() && !one.outcome.is_success());

@@ -89,7 +89,7 @@ impl Run {
     /// alternating between clients.
     fn latest_unserved(&self) -> Option<&Operation> {
         let (now, since, served) = (self.session.now(), self.since(JUST_NOW), self.served_clients());
-        let requests = self.session.machine().history().operations.iter().rev();
+        let requests = self.session.cluster().history().operations.iter().rev();
         let recent = requests.filter(|request| request.returned.is_none_or(|ended| ended >= since));
         let rank =
             |one: &&Operation| (served[one.client.index()], one.call.kind() == CallKind::Read, one.client);
@@ -102,7 +102,7 @@ impl Run {
     /// By client: whether a request that it sent just now has succeeded.
     fn served_clients(&self) -> Vec<bool> {
         let (mut served, since) = (vec![false; self.names.clients.len()], self.since(JUST_NOW));
-        let requests = self.session.machine().history().operations.iter().rev();
+        let requests = self.session.cluster().history().operations.iter().rev();
         for request in requests.take_while(|request| request.invoked > since) {
             served[request.client.index()] |= request.outcome.is_success();
         }
@@ -111,7 +111,7 @@ impl Run {
 
     /// Writes that will be lost, or that were lost since the last change.
     fn losses(&mut self) -> Option<Status> {
-        let lost = self.session.fates().thrown_away.clone();
+        let lost = self.session.lost_writes().discarded.clone();
         let name = |node: NodeId| self.place_name(node.into());
         let role = self.leader_word().unwrap_or(texts::PRIMARY);
         if let Some((leader, writes)) = self.doomed() {
@@ -140,7 +140,7 @@ impl Run {
 
     /// Writes that were overwritten since the last change, if the first of them is recent.
     pub(super) fn overwritten(&mut self) -> Option<Status> {
-        let all = self.session.fates().overwritten.clone();
+        let all = self.session.lost_writes().overwritten.clone();
         let changed = self.last_change();
         let mut since_change = all.iter().filter(|one| self.time_of(one.event) >= changed);
         let first = since_change.next().filter(|first| self.time_of(first.event) >= self.since(RECENT))?;

@@ -32,7 +32,8 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
     {
         for seed in 0..25 {
             let mut lab = lab();
-            let cluster = templates::dealt("single-copy", templates::THREE_CONTINENTS, 3 + seed as usize % 3);
+            let cluster =
+                templates::round_robin("single-copy", templates::THREE_CONTINENTS, 3 + seed as usize % 3);
             assert!(lab.load(Scenario { seed, ..rule.over(&cluster).0 }));
             play_on(&mut lab, 2_000 + 37 * seed);
             isolate_the_leader(&mut lab);
@@ -54,7 +55,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
             if !lab.run.is_doom_certain() {
                 continue;
             }
-            let machine = lab.run.session.machine();
+            let machine = lab.run.session.cluster();
             let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);
             assert!(doomed.iter().all(is_lost), "{}, seed {seed}", rule.system);
             // What is confirmed and lost between two looks can't have been foreseen.

@@ -285,7 +285,7 @@ fn a_client_offers_what_the_protocol_carries_out() {
     let mut lab = lab();
     for id in protocols() {
         lab.choose_protocol(id);
-        let calls = lab.run.session.calls();
+        let calls = lab.run.session.supported_calls();
         lab.open_menu(Target::Endpoint(c(1)));
         let menu = menu(&lab).expect("open");
         for kind in CallKind::ALL {
@@ -306,13 +306,13 @@ fn a_number_is_added_to_by_hand() {
     let mut lab = lab();
     let adds = protocols().find(|id| {
         lab.choose_protocol(id);
-        lab.run.session.calls().contains(&CallKind::Add)
+        lab.run.session.supported_calls().contains(&CallKind::Add)
     });
     assert!(adds.is_some(), "some protocol adds");
     (0..3).for_each(|client| lab.act_by_menu(Action::SetPace(ClientId(client), Pace::Silent)));
     lab.open_menu(Target::Endpoint(c(2)));
     press_item(&mut lab, "add", 1);
-    let last = lab.run.session.machine().history().operations.last().expect("an operation").call;
+    let last = lab.run.session.cluster().history().operations.last().expect("an operation").call;
     assert_eq!(last, Call::Add { key: Key(0), amount: 10 });
     assert!(matches!(
         script(&lab).last(),
@@ -424,7 +424,7 @@ fn find_siblings(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)
 }
 
 fn write_on_both_sides(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)> {
-    if !lab.run.session.calls().contains(&CallKind::Write) {
+    if !lab.run.session.supported_calls().contains(&CallKind::Write) {
         return None;
     }
     let mut act = |action| lab.act_by_menu(action);

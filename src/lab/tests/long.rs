@@ -23,7 +23,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let mut lab = page(&format!("#/lab/{}", session.link().expect("short")));
     play_on(&mut lab, 2_000);
     let (early, arrows) = (lab.run.session.hash(), lab.diagram().arrows);
-    let card = |lab: &Lab| explained(&lab.run, &lab.run.session.machine().history().operations[0]).0;
+    let card = |lab: &Lab| explained(&lab.run, &lab.run.session.cluster().history().operations[0]).0;
     let told = card(&lab);
 
     play_on(&mut lab, 220_000);
@@ -36,7 +36,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     assert!(lab.chart().notes.iter().any(|note| note.contains("cleared")));
     lab.show_view(Some(Panel::EVENTS));
     lab.tick(20.0, &mut || true);
-    assert_eq!(lab.run.views.happened.matches.len(), lab.run.session.machine().trace().kept().len());
+    assert_eq!(lab.run.views.happened.matches.len(), lab.run.session.cluster().trace().kept().len());
     lab.select(Some(Selected::Operation(OpId(0))));
     let picture = lab.diagram();
     assert!(picture.arrows.is_empty() && telling::note(&lab.run, &picture).contains("cleared"));

@@ -160,7 +160,7 @@ fn strides_are_chosen() {
     let mut lab = lab();
     lab.clock.stride = Stride::Operation;
     lab.step();
-    let operations = lab.run.session.machine().history().operations.len();
+    let operations = lab.run.session.cluster().history().operations.len();
     assert!(operations > 0);
     let here = lab.run.session.hash();
     lab.step();

@@ -103,7 +103,7 @@ impl Tab {
     fn walk(&mut self, times: usize) {
         for _ in 0..times {
             let (scene, guide) = self.lab.chapter.open().expect("a scene is open");
-            let press = guide.talk(scene).buttons(Vec::new())[0].press;
+            let press = guide.dialogue(scene).buttons(Vec::new())[0].press;
             self.does(|lab| lab.go_on(press));
             while self.lab.clock.playing {
                 frames(&mut self.lab, 20);

@@ -1,6 +1,6 @@
 //! An old link replays as it did, and can be rerun with the fixes.
 
-use netsplit_scenario::link::{self, Shared};
+use netsplit_scenario::link::{self, SharedRun};
 use netsplit_scenario::model::Revision;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::{Span, Time};
@@ -18,7 +18,7 @@ fn shared(revision: Revision) -> (String, u64) {
     let mut session = Session::new(scenario.clone()).expect("valid");
     session.advance(UNTIL, u64::MAX);
     let hash = session.hash();
-    (link::encode(&Shared { scenario, until: UNTIL, hash: Some(hash) }).expect("short"), hash)
+    (link::encode(&SharedRun { scenario, until: UNTIL, hash: Some(hash) }).expect("short"), hash)
 }
 
 #[test]

@@ -76,7 +76,7 @@ fn a_replay_that_differs_is_accounted_for() {
     let payload = lab.run.session.link().expect("short");
     let shared = link::decode(&payload).expect("it opens");
     let open = |hash: Option<u64>| {
-        let code = link::encode(&link::Shared { hash, ..shared.clone() }).expect("short");
+        let code = link::encode(&link::SharedRun { hash, ..shared.clone() }).expect("short");
         let lab = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
         lab.page.notices.last().map(|notice| notice.text.clone()).unwrap_or_default()
     };

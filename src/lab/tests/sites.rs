@@ -1,7 +1,7 @@
 //! Sites on the stage: what is done to one is done to everybody there.
 
 use netsplit_scenario::edit::templates;
-use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::cities::CITIES;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Status;
@@ -22,7 +22,7 @@ fn lab() -> Lab {
 }
 
 fn over(cities: &[(&str, usize)]) -> Lab {
-    let shared = Shared { scenario: templates::over("raft", cities), until: Time::ZERO, hash: None };
+    let shared = SharedRun { scenario: templates::with_sites("raft", cities), until: Time::ZERO, hash: None };
     let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
     lab.resize(Size { width: 880.0, height: 560.0 });
     lab.fit();

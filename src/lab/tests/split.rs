@@ -249,14 +249,14 @@ fn a_query_is_asked_and_told_in_words() {
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Ask(_, Many::All))]));
     play(&mut lab, 900);
     let last = |lab: &Lab, kind: &str| {
-        let history = lab.run.session.machine().history();
+        let history = lab.run.session.cluster().history();
         let latest = queries::latest(history);
         let query = latest.into_iter().find(|query| query.many.name() == kind).expect("it is listed");
         (
             queries::state(query),
             query.parts,
             query.done,
-            queries::came(query, history, lab.run.session.about()),
+            queries::outcome(query, history, lab.run.session.about()),
         )
     };
     let (state, parts, done, came) = last(&lab, "query-all");

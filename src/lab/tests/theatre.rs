@@ -53,7 +53,7 @@ fn people_from_the_theatre_find_whom_they_know() {
             }
             opened += 1;
             let place = format!("{} at {:?}", scene.slug, player.sentence());
-            let told = player.film().shots.last().into_iter().flat_map(|shot| &shot.people);
+            let told = player.recording().snapshots.last().into_iter().flat_map(|shot| &shot.people);
             let sold: Vec<Key> = told
                 .filter_map(|one| if let Reply::Yours(seat) = one.told { Some(Key(seat)) } else { None })
                 .collect();

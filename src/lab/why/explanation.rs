@@ -1,6 +1,6 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
-use netsplit_scenario::metrics::lost_writes::Why;
+use netsplit_scenario::metrics::lost_writes::LossCause;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
@@ -47,8 +47,14 @@ impl Lab {
             Subject::StaleRead(op) => self.run.explain_stale_read(op),
             Subject::LostWrite(op) => self.explain_loss(op),
             Subject::OverwrittenWrite(op) => {
-                let by =
-                    self.run.session.fates().overwritten.iter().find(|one| one.op == op).map(|one| one.by);
+                let by = self
+                    .run
+                    .session
+                    .lost_writes()
+                    .overwritten
+                    .iter()
+                    .find(|one| one.op == op)
+                    .map(|one| one.by);
                 self.run.explain_overwrite(op, by?)
             }
             Subject::Unserved(op) => self.run.explain_unserved(op),
@@ -59,7 +65,7 @@ impl Lab {
     }
 
     fn explain_loss(&mut self, op: OpId) -> Option<Explanation> {
-        let lost = self.run.session.fates().thrown_away.iter().find(|lost| lost.op == op).copied();
+        let lost = self.run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).copied();
         let run = &*self.run;
         let write = run.operation(op)?;
         let (client, name) = (run.names.client(write.client), |node: NodeId| run.place_name(node.into()));
@@ -88,8 +94,11 @@ impl Lab {
         }
         let title = match lost {
             Some(lost) => {
-                let what =
-                    if lost.why == Why::Outdated { texts::KEEPS_OLDER_VALUE } else { texts::LOSES_THE_WRITE };
+                let what = if lost.cause == LossCause::Outdated {
+                    texts::KEEPS_OLDER_VALUE
+                } else {
+                    texts::LOSES_THE_WRITE
+                };
                 bars.push(Bar::of_node(run, lost.node, Look::Lost, end, what.to_owned()));
                 texts::write_is_lost(client)
             }
@@ -104,7 +113,7 @@ impl Lab {
 
     fn explain_violation(&mut self, checker: &str) -> Option<Explanation> {
         let &(guarantee, title, _) = GUARANTEES.iter().find(|(promise, ..)| promise.checker() == checker)?;
-        let first_loss = self.run.session.fates().thrown_away.first().map(|lost| lost.op);
+        let first_loss = self.run.session.lost_writes().discarded.first().map(|lost| lost.op);
         if let Some(op) = first_loss.filter(|_| guarantee == Promise::NoLostWrites) {
             return self.explain_loss(op);
         }
@@ -139,7 +148,7 @@ impl Run {
     fn violation_of(&self, guarantee: Promise) -> Explanation {
         let name =
             GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
-        let terms = self.session.terms();
+        let terms = self.session.guarantee_status();
         let terms = match terms(guarantee.checker()) {
             (true, _) => texts::is_a_bug(name),
             // The contract has a particular reason, such as a wiped disk.
@@ -151,7 +160,7 @@ impl Run {
 
     /// The newer writes of its key that were acknowledged before a read began, in the order of their calls.
     fn missed_writes(&self, read: &Operation) -> Vec<&Operation> {
-        let operations = &self.session.machine().history().operations[..read.id.index()];
+        let operations = &self.session.cluster().history().operations[..read.id.index()];
         let is_missed = |write: &&Operation| {
             is_acknowledged(write)
                 && write.call.key() == read.call.key()
@@ -166,7 +175,7 @@ impl Run {
         let (missed, client) = (self.missed_writes(read), self.names.client(read.client));
         // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
         // that began after the write of its own value had ended.
-        let operations = &self.session.machine().history().operations;
+        let operations = &self.session.cluster().history().operations;
         let is_proof = |write: &&&Operation| match read.outcome {
             Outcome::Read(None) => true,
             Outcome::Read(value) => {
@@ -208,7 +217,7 @@ impl Run {
         // The node that was asked may have passed the request on to another replica.
         let has_it = self.applied(write, later.invoked).any(|(_, node)| node == asked);
         let faults = Faults::during(self, write.invoked, end);
-        if has_it || self.session.is_split() {
+        if has_it || self.session.is_sharded() {
             return faults.latest().map(Bar::of_fault).or_else(|| lag(texts::LAG.to_owned(), None));
         }
         let (ends, name) = ([origin, asked].map(Endpoint::from), self.place_name(asked.into()));
@@ -280,14 +289,14 @@ impl Run {
     }
 
     fn bar(&self, operation: &Operation, look: Look) -> Bar {
-        let (history, key) = (self.session.machine().history(), self.shown_key(operation.call.key()));
+        let (history, key) = (self.session.cluster().history(), self.shown_key(operation.call.key()));
         let text = match (operation.call, operation.outcome) {
             (Call::Write { value, .. }, Outcome::Written) => {
                 texts::writes_acknowledged(key, describe::value(value))
             }
             (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
             (_, Outcome::Read(Some(value))) => {
-                texts::reads(key, describe::held(history, operation.call.key(), value))
+                texts::reads(key, describe::stored_value(history, operation.call.key(), value))
             }
             (_, Outcome::Read(None)) => texts::reads_nothing(key),
             (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),

@@ -1,6 +1,6 @@
 //! Looks up what was broken while an operation ran, who the leader was, and where a write was first applied.
 
-use netsplit_scenario::describe::fault_spans::{self, Band, bands};
+use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Operation;
@@ -35,12 +35,12 @@ pub(crate) struct Faults<'a> {
     run: &'a Run,
     from: Time,
     to: Time,
-    bands: Vec<Band>,
+    bands: Vec<FaultSpan>,
 }
 
 impl<'a> Faults<'a> {
     pub(crate) fn during(run: &'a Run, from: Time, to: Time) -> Self {
-        let mut bands = bands(run.session.scenario());
+        let mut bands = fault_spans(run.session.scenario());
         bands.retain(|band| band.from <= to && band.to > from);
         Self { run, from, to, bands }
     }
@@ -65,7 +65,7 @@ impl<'a> Faults<'a> {
         self.bands.iter().max_by_key(|band| band.from).map(|band| self.of_band(band))
     }
 
-    fn of_band(&self, band: &Band) -> Fault {
+    fn of_band(&self, band: &FaultSpan) -> Fault {
         let node = band.endpoint.map_or("", |node| self.run.place_name(node));
         let text = match band.fault {
             fault_spans::Fault::Cut => texts::LINKS_ARE_CUT.to_owned(),
@@ -127,11 +127,11 @@ impl<'a> Faults<'a> {
 
 impl Run {
     pub(crate) fn operation(&self, op: OpId) -> Option<&Operation> {
-        self.session.machine().history().operations.get(op.index())
+        self.session.cluster().history().operations.get(op.index())
     }
 
     pub(crate) fn time_of(&self, event: EventId) -> Time {
-        let mut events = self.session.machine().trace().numbered(event.index());
+        let mut events = self.session.cluster().trace().numbered(event.index());
         events.next().map_or(self.session.now(), |(_, event)| event.at)
     }
 
@@ -160,7 +160,7 @@ impl Run {
     /// The protocol's name for the node that orders writes. `None` if it has no such node, or one for each shard.
     pub(crate) fn leader_word(&self) -> Option<&'static str> {
         match self.session.about().id {
-            _ if self.session.is_split() => None,
+            _ if self.session.is_sharded() => None,
             "raft" => Some(texts::LEADER),
             "primary-backup" => Some(texts::PRIMARY),
             "single" => Some(texts::ONLY_REPLICA),
@@ -172,7 +172,7 @@ impl Run {
     pub(crate) fn takeovers(&self) -> Vec<(Time, NodeId)> {
         let notes = &self.session.about().notes;
         let took_over = notes.iter().position(|note| matches!(note.name, "became leader" | "became primary"));
-        let events = self.moments.latest(self.session.machine().trace());
+        let events = self.moments.latest(self.session.cluster().trace());
         let takeovers = events.filter_map(|(_, event)| match event.kind {
             EventKind::Noted { node, note } if Some(note.into()) == took_over => Some((event.at, node)),
             _ => None,
@@ -192,7 +192,7 @@ impl Run {
 
     /// When and where a write was applied, in order, until a moment.
     pub(crate) fn applied(&self, write: &Operation, until: Time) -> impl Iterator<Item = (Time, NodeId)> {
-        let events = self.session.machine().trace().since(write.invoked_event.index()).iter();
+        let events = self.session.cluster().trace().since(write.invoked_event.index()).iter();
         events.take_while(move |event| event.at <= until).filter_map(|event| match event.kind {
             EventKind::Visible { node, op, .. } if op == write.id => Some((event.at, node)),
             _ => None,

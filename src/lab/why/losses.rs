@@ -1,6 +1,6 @@
 //! Finds out why an acknowledged write was lost, or is about to be.
 
-use netsplit_scenario::metrics::lost_writes::{Lost, Why};
+use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::ledger::How;
@@ -24,10 +24,12 @@ impl Run {
     pub(crate) fn failover(
         &self,
         write: &Operation,
-        lost: Option<&Lost>,
+        lost: Option<&LostWrite>,
         takeovers: &[(Time, NodeId)],
     ) -> Option<Failover> {
-        if lost.is_some_and(|lost| lost.why != Why::Gone(How::Replaced) || self.wiped_node(lost).is_some()) {
+        if lost.is_some_and(|lost| {
+            lost.cause != LossCause::Gone(How::Replaced) || self.wiped_node(lost).is_some()
+        }) {
             return None;
         }
         let (applied, old) = self.origin(write)?;
@@ -38,26 +40,26 @@ impl Run {
     }
 
     /// A node whose disk was wiped between a write and its loss.
-    fn wiped_node(&self, lost: &Lost) -> Option<NodeId> {
+    fn wiped_node(&self, lost: &LostWrite) -> Option<NodeId> {
         let period = self.operation(lost.op)?.invoked_event..=lost.event;
-        self.session.machine().wipes().iter().find(|(_, at)| period.contains(at)).map(|(node, _)| *node)
+        self.session.cluster().wipes().iter().find(|(_, at)| period.contains(at)).map(|(node, _)| *node)
     }
 
     /// The event that destroyed the last replica of a write, as a clause.
-    pub(crate) fn loss_reason(&self, lost: &Lost) -> String {
+    pub(crate) fn loss_reason(&self, lost: &LostWrite) -> String {
         let node = self.place_name(lost.node.into());
-        match (lost.why, self.wiped_node(lost)) {
-            (Why::Gone(How::Wiped), _) => texts::disk_was_wiped(node),
-            (Why::Gone(How::Replaced), Some(wiped)) => {
+        match (lost.cause, self.wiped_node(lost)) {
+            (LossCause::Gone(How::Wiped), _) => texts::disk_was_wiped(node),
+            (LossCause::Gone(How::Replaced), Some(wiped)) => {
                 texts::resynced_after_wipe(self.place_name(wiped.into()), node)
             }
-            (Why::Gone(How::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
+            (LossCause::Gone(How::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
                 texts::gave_way(node)
             }
-            (Why::Gone(How::Replaced), None) => texts::resynced(node),
-            (Why::Gone(How::Unsynced), _) => texts::crashed_before_flush(node),
-            (Why::Gone(How::NeverKept), _) => texts::never_stored(node),
-            (Why::Outdated, _) => texts::kept_older_value(node),
+            (LossCause::Gone(How::Replaced), None) => texts::resynced(node),
+            (LossCause::Gone(How::Unsynced), _) => texts::crashed_before_flush(node),
+            (LossCause::Gone(How::NeverKept), _) => texts::never_stored(node),
+            (LossCause::Outdated, _) => texts::kept_older_value(node),
         }
     }
 }

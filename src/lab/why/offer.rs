@@ -38,7 +38,7 @@ impl Lab {
             let other = run.after_same_faults(rule)?;
             let contract = other.contract();
             let price = match (guarantee, contract.writes) {
-                (Some(guarantee), _) if !other.terms()(guarantee.checker()).0 => return None,
+                (Some(guarantee), _) if !other.guarantee_status()(guarantee.checker()).0 => return None,
                 (Some(_), Needs::Any(1)) => texts::PRICE_STALE_READS,
                 (Some(_), Needs::Any(_)) => texts::PRICE_MAJORITY,
                 (Some(_), Needs::Primary(_)) => texts::PRICE_BACKUPS,
@@ -67,14 +67,14 @@ impl Run {
         scenario.script.iter_mut().for_each(|step| step.at = Time::ZERO);
         let mut session = Session::new(scenario).ok()?;
         session.advance(Time::ZERO, u64::MAX);
-        let (calls, operations) = (session.calls(), &self.session.machine().history().operations);
+        let (calls, operations) = (session.supported_calls(), &self.session.cluster().history().operations);
         operations.iter().all(|one| calls.contains(&one.call.kind())).then_some(session)
     }
 
     /// Whether another protocol can serve a request with the nodes that were within reach.
     fn would_serve(&self, request: &Operation, other: &Session) -> bool {
         let is_between_nodes = self.obstacle(request).is_some_and(|obstacle| obstacle.is_between_nodes);
-        let Some(asked) = request.node.filter(|_| is_between_nodes && !other.is_split()) else {
+        let Some(asked) = request.node.filter(|_| is_between_nodes && !other.is_sharded()) else {
             return false;
         };
         let (contract, faults) = (other.contract(), self.faults_during(request));

@@ -31,7 +31,8 @@ pub(crate) fn three_cities(protocol: &str) -> Lab {
         "protocol = {{ {protocol} }}\nnodes = [{{ name = \"a\" }}, {{ name = \"b\" }}, {{ name = \"c\" }}]"
     );
     let protocol = netsplit_scenario::format::text::parse(&text).expect("a scenario").protocol;
-    let mut scenario = Scenario { protocol, ..templates::dealt("raft", templates::THREE_CONTINENTS, 3) };
+    let mut scenario =
+        Scenario { protocol, ..templates::round_robin("raft", templates::THREE_CONTINENTS, 3) };
     templates::fit_to_distances(&mut scenario);
     let mut lab = lab();
     assert!(lab.load(scenario));
@@ -62,7 +63,7 @@ pub(crate) fn failed_over() -> Lab {
 
 /// The default settings of every protocol, and every entry of the menu.
 pub(crate) fn all_protocols() -> Vec<Scenario> {
-    let cluster = |id| templates::dealt(id, templates::THREE_CONTINENTS, 3);
+    let cluster = |id| templates::round_robin(id, templates::THREE_CONTINENTS, 3);
     let defaults = netsplit_protocols::ALL.iter().map(|entry| cluster((entry.about)().id));
     defaults.chain(rules::RULES.iter().map(|rule| rule.over(&cluster("single")).0)).collect()
 }
@@ -103,7 +104,7 @@ fn stale_reads(lab: &mut Lab) -> Vec<(OpId, u32)> {
 }
 
 fn latest_unserved(lab: &Lab, client: &str) -> OpId {
-    let mut operations = lab.run.session.machine().history().operations.iter();
+    let mut operations = lab.run.session.cluster().history().operations.iter();
     let is_it = |one: &&netsplit_sim::history::Operation| {
         lab.run.names.client(one.client) == client
             && one.call.writes().is_some()
@@ -115,10 +116,10 @@ fn latest_unserved(lab: &Lab, client: &str) -> OpId {
 fn subjects(lab: &mut Lab) -> Vec<Subject> {
     let mut all: Vec<Subject> =
         stale_reads(lab).last().map(|(op, _)| Subject::StaleRead(*op)).into_iter().collect();
-    let fates = lab.run.session.fates();
-    all.extend(fates.thrown_away.last().map(|lost| Subject::LostWrite(lost.op)));
+    let fates = lab.run.session.lost_writes();
+    all.extend(fates.discarded.last().map(|lost| Subject::LostWrite(lost.op)));
     all.extend(fates.overwritten.last().map(|one| Subject::OverwrittenWrite(one.op)));
-    let mut operations = lab.run.session.machine().history().operations.iter();
+    let mut operations = lab.run.session.cluster().history().operations.iter();
     all.extend(
         operations.rfind(|one| is_unserved(one, lab.run.session.now())).map(|one| Subject::Unserved(one.id)),
     );
@@ -188,7 +189,7 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
     );
     lab.close_why();
     heal(&mut lab, 2_000);
-    let lost = lab.run.session.fates().thrown_away.clone();
+    let lost = lab.run.session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
     assert!(first.says.starts_with("The cause is replication lag"), "{}", first.says);
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
@@ -259,7 +260,7 @@ fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
                 settle(&mut lab);
                 assert_eq!(lab.run.session.now(), Time(6_000_000_000), "{about}");
                 assert!(lab.witness(guarantee.checker()).is_none(), "{about}");
-                assert!(lab.run.session.fates().overwritten.is_empty(), "{about}");
+                assert!(lab.run.session.lost_writes().overwritten.is_empty(), "{about}");
                 offers += 1;
             }
         }
@@ -278,7 +279,7 @@ fn the_panel_goes_to_the_moment_and_closing_it_returns() {
         (lab.run.operation(op).and_then(|read| read.returned), false)
     );
     lab.close_why();
-    assert_eq!((lab.run.session.goal(), lab.is_playing(), lab.shown.why), (now, true, None));
+    assert_eq!((lab.run.session.seek_target(), lab.is_playing(), lab.shown.why), (now, true, None));
 }
 
 #[test]

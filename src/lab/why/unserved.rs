@@ -94,7 +94,7 @@ impl Run {
 
     /// The responses that a request needs and can't get while this many nodes are out of reach.
     fn lacking(&self, request: &Operation, missing: usize) -> Option<&'static str> {
-        if self.session.is_split() || self.session.about().transactions {
+        if self.session.is_sharded() || self.session.about().transactions {
             return Some(texts::NODES_WITH_KEY);
         }
         let (contract, nodes) = (self.session.contract(), self.frame.nodes.len());

@@ -18,7 +18,7 @@ use netsplit_sim::protocol::{About, Parameter, Range};
 use netsplit_sim::setup::{LinkSetup, Mix, Setup};
 use netsplit_sim::time::Time;
 
-use crate::build::script::{Standing, check_values};
+use crate::build::script::{ScriptState, check_values};
 use crate::build::validate::Check;
 use crate::model::limits;
 use crate::model::names::Names;
@@ -37,9 +37,9 @@ pub struct Built {
     /// How the data is sharded at the start; `None`: every node holds all of it.
     pub layout: Option<Layout>,
     /// How many nodes replicate a shard; without sharding, all of them.
-    pub group: u16,
+    pub group_size: u16,
     /// The script. A step can be more than one action.
-    pub script: Vec<Timed>,
+    pub script: Vec<TimedAction>,
     pub entry: &'static Entry,
     pub about: About,
     pub names: Names,
@@ -47,23 +47,23 @@ pub struct Built {
 
 impl Built {
     /// Whether each node has only some of the keys, and clients may ask for several keys at once.
-    pub fn is_split(&self) -> bool {
+    pub fn is_sharded(&self) -> bool {
         self.layout.is_some() || self.about.transactions
     }
 
     /// What the cluster is told at its start: the sharding, if there is one, and the protocol's parameters.
-    pub fn words(&self) -> Vec<u64> {
+    pub fn startup_parameters(&self) -> Vec<u64> {
         sharding::words(self.layout.as_ref(), &self.parameters, &self.regions)
     }
 
-    pub fn machine(&self) -> Cluster {
+    pub fn new_cluster(&self) -> Cluster {
         let sharded = self.entry.sharded.filter(|_| self.layout.is_some());
-        sharded.unwrap_or(self.entry.build)(&self.setup, &self.words())
+        sharded.unwrap_or(self.entry.build)(&self.setup, &self.startup_parameters())
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Timed {
+pub struct TimedAction {
     pub at: Time,
     pub step: usize,
     pub action: Action,
@@ -74,7 +74,7 @@ thread_local! {
 }
 
 /// How many scenarios this thread has built. Tests allow the page one for a link, and none for a gesture.
-pub fn builds() -> u64 {
+pub fn build_count() -> u64 {
     BUILDS.get()
 }
 
@@ -132,12 +132,22 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     for (index, value) in given_values(&mut check, "protocol", about.id, &about.parameters, group, given) {
         parameters[index] = value;
     }
-    let mut standing = Standing::new(scenario, &setup, layout.as_ref(), &parameters);
+    let mut standing = ScriptState::new(scenario, &setup, layout.as_ref(), &parameters);
     let script = standing.script(&mut check, &about, scenario, 0);
     check_values(&mut check, scenario);
     if check.problems.is_empty() {
         let regions = sharding::region_words(scenario);
-        Ok(Built { setup, parameters, regions, layout, group, script, entry, about, names: check.names })
+        Ok(Built {
+            setup,
+            parameters,
+            regions,
+            layout,
+            group_size: group,
+            script,
+            entry,
+            about,
+            names: check.names,
+        })
     } else {
         Err(check.problems)
     }

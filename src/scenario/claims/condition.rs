@@ -22,7 +22,7 @@ pub struct Measure {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Sum {
+pub enum Expression {
     Number(f64),
     Measure(Measure),
     Join(Box<Self>, Join, Box<Self>),
@@ -30,7 +30,7 @@ pub enum Sum {
 
 /// A sum of numbers and `x`, such as `1000 + 100 / x`: a curve.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Formula(Sum);
+pub struct Formula(Expression);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Join {
@@ -58,9 +58,9 @@ pub struct Condition(Vec<Comparison>);
 
 #[derive(Clone, Debug, PartialEq)]
 struct Comparison {
-    left: Sum,
+    left: Expression,
     relation: Relation,
-    right: Sum,
+    right: Expression,
     /// False behind `not`.
     holds: bool,
 }
@@ -76,7 +76,7 @@ impl fmt::Display for Measure {
     }
 }
 
-impl Sum {
+impl Expression {
     pub fn parse(text: &str) -> Result<Self, String> {
         let mut reader = Reader::new(text)?;
         let sum = reader.sum(0)?;
@@ -153,7 +153,12 @@ impl Condition {
                 return Err(texts::ONE_BEHIND_NOT.to_owned());
             }
             if compared == 0 {
-                all.push(Comparison { left, relation: Relation::More, right: Sum::Number(0.0), holds });
+                all.push(Comparison {
+                    left,
+                    relation: Relation::More,
+                    right: Expression::Number(0.0),
+                    holds,
+                });
             }
             if !reader.takes(&Token::And) {
                 break;
@@ -256,7 +261,7 @@ impl Reader {
         if self.next == self.tokens.len() { Ok(()) } else { Err(self.expected(texts::THE_END)) }
     }
 
-    fn sum(&mut self, depth: usize) -> Result<Sum, String> {
+    fn sum(&mut self, depth: usize) -> Result<Expression, String> {
         self.chain(&[Join::Plus, Join::Minus], |reader| {
             reader.chain(&[Join::Times, Join::Over], |reader| {
                 reader.chain(&[Join::Power], |reader| reader.factor(depth))
@@ -267,23 +272,23 @@ impl Reader {
     fn chain(
         &mut self,
         joins: &[Join],
-        part: impl Fn(&mut Self) -> Result<Sum, String>,
-    ) -> Result<Sum, String> {
+        part: impl Fn(&mut Self) -> Result<Expression, String>,
+    ) -> Result<Expression, String> {
         let mut sum = part(self)?;
         while let Some(&Token::Join(join)) = self.peek() {
             if !joins.contains(&join) {
                 break;
             }
             self.next += 1;
-            sum = Sum::Join(Box::new(sum), join, Box::new(part(self)?));
+            sum = Expression::Join(Box::new(sum), join, Box::new(part(self)?));
         }
         Ok(sum)
     }
 
-    fn factor(&mut self, depth: usize) -> Result<Sum, String> {
+    fn factor(&mut self, depth: usize) -> Result<Expression, String> {
         let factor = match self.peek() {
-            Some(Token::Number(number)) => Sum::Number(*number),
-            Some(Token::Measure(measure)) => Sum::Measure(measure.clone()),
+            Some(Token::Number(number)) => Expression::Number(*number),
+            Some(Token::Measure(measure)) => Expression::Measure(measure.clone()),
             Some(Token::Open) if depth < DEPTH => {
                 self.next += 1;
                 let sum = self.sum(depth + 1)?;
@@ -370,7 +375,7 @@ mod tests {
     }
 
     fn value(text: &str) -> Option<f64> {
-        Sum::parse(text).expect(text).value(&measured)
+        Expression::parse(text).expect(text).value(&measured)
     }
 
     fn holds(text: &str) -> Option<bool> {
@@ -432,6 +437,6 @@ mod tests {
         }
         assert!(problem("1.2.3 < 1").contains("not a number"));
         assert!(problem("a@b ? c").contains("'?'"));
-        assert!(Sum::parse(&"(".repeat(10_000)).is_err());
+        assert!(Expression::parse(&"(".repeat(10_000)).is_err());
     }
 }

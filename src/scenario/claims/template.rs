@@ -3,7 +3,7 @@
 //! A value is written in the unit that its name ends in. A sum says its own: `{a / b as times}`; there are `ms`, `percent`,
 //! `count`, `times`, `km` and `plain`. `{a <= 60 as kept}` is “kept” or “broken”.
 
-use crate::claims::condition::{Condition, Measure, Sum};
+use crate::claims::condition::{Condition, Expression, Measure};
 use crate::describe::units::{grouped, km, ms, percent, price, three_digits};
 use crate::texts::{self, problems};
 
@@ -14,7 +14,7 @@ const NOTHING: &str = "…";
 pub enum Value {
     Number(f64),
     /// Such as a verdict.
-    Words(String),
+    Text(String),
 }
 
 impl Value {
@@ -29,7 +29,7 @@ pub type Measured<'a> = dyn Fn(&Measure) -> Option<Value> + 'a;
 enum Piece<'a> {
     Text(&'a str),
     Value(Measure),
-    Sum(Sum, fn(f64) -> String),
+    Sum(Expression, fn(f64) -> String),
     Kept(Condition),
 }
 
@@ -42,13 +42,13 @@ pub struct Phrase {
 }
 
 /// Fills in what was measured.
-pub fn tell(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
+pub fn render(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
     let number = |measure: &Measure| measured(measure)?.number();
     let value = |piece: &Piece<'_>| match piece {
         Piece::Text(text) => Some((*text).to_owned()),
         Piece::Value(measure) => measured(measure).map(|value| match value {
             Value::Number(number) => unit_of(&measure.name)(number),
-            Value::Words(words) => words,
+            Value::Text(words) => words,
         }),
         Piece::Sum(sum, unit) => sum.value(&number).map(*unit),
         Piece::Kept(condition) => {
@@ -98,8 +98,8 @@ fn pieces(mut text: &str) -> Result<Vec<Piece<'_>>, String> {
 
 fn value(text: &str) -> Result<Piece<'_>, String> {
     let Some((value, unit)) = text.split_once(" as ") else {
-        return match Sum::parse(text)? {
-            Sum::Measure(measure) => Ok(Piece::Value(measure)),
+        return match Expression::parse(text)? {
+            Expression::Measure(measure) => Ok(Piece::Value(measure)),
             _ => Err(problems::UNIT_OF_SUM.to_owned()),
         };
     };
@@ -115,7 +115,7 @@ fn value(text: &str) -> Result<Piece<'_>, String> {
             return Err(problems::expected(problems::A_UNIT, format_args!("{other:?}")));
         }
     };
-    Ok(Piece::Sum(Sum::parse(value)?, unit))
+    Ok(Piece::Sum(Expression::parse(value)?, unit))
 }
 
 fn unit_of(name: &str) -> fn(f64) -> String {
@@ -139,7 +139,7 @@ mod tests {
             "read.p50_ms" => Value::Number(55.904),
             "read.stale_share" => Value::Number(0.9999),
             "read.count" => Value::Number(1_234.0),
-            "verdict.linearizable" => Value::Words("broken".to_owned()),
+            "verdict.linearizable" => Value::Text("broken".to_owned()),
             _ => return None,
         })
     }
@@ -147,7 +147,7 @@ mod tests {
     #[test]
     fn values_stand_in_the_sentence_in_their_units() {
         let told = |text| {
-            let all: String = tell(text, &measured).into_iter().map(|told| told.text).collect();
+            let all: String = render(text, &measured).into_iter().map(|told| told.text).collect();
             all.replace('\u{a0}', " ")
         };
         assert_eq!(

@@ -14,23 +14,23 @@ use crate::model::{Scenario, Step, StepAction};
 use crate::{describe, texts};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Trouble {
+pub enum FaultCategory {
     Cut,
     Down,
     /// A node is paused, or slow.
     Paused,
     /// Loss, a wrong clock, lies.
-    Odd,
+    Other,
 }
 
-impl Trouble {
+impl FaultCategory {
     /// Its class in style sheets, and its name.
-    pub fn words(self) -> (&'static str, &'static str) {
+    pub fn class_and_label(self) -> (&'static str, &'static str) {
         match self {
             Self::Cut => ("cut", texts::LINKS_CUT),
             Self::Down => ("down", texts::NODE_DOWN),
             Self::Paused => ("paused", texts::NODE_PAUSED),
-            Self::Odd => ("odd", texts::SOMETHING_ODD),
+            Self::Other => ("odd", texts::SOMETHING_ODD),
         }
     }
 }
@@ -50,28 +50,28 @@ pub enum Fault {
 
 impl Fault {
     /// Its kind, and what follows the name of its endpoint.
-    fn words(self) -> (Trouble, &'static str) {
+    fn words(self) -> (FaultCategory, &'static str) {
         match self {
-            Self::Cut => (Trouble::Cut, texts::LINKS_CUT),
-            Self::Down => (Trouble::Down, texts::DOWN),
-            Self::Paused => (Trouble::Paused, texts::PAUSED),
-            Self::Slow => (Trouble::Paused, texts::SLOW),
-            Self::Clock => (Trouble::Odd, texts::CLOCK_WRONG),
-            Self::Lies => (Trouble::Odd, texts::LIES),
-            Self::Loss => (Trouble::Odd, texts::MESSAGES_LOST),
-            Self::Duplicate => (Trouble::Odd, texts::MESSAGES_DUPLICATED),
-            Self::Reorder => (Trouble::Odd, texts::MESSAGES_REORDERED),
+            Self::Cut => (FaultCategory::Cut, texts::LINKS_CUT),
+            Self::Down => (FaultCategory::Down, texts::DOWN),
+            Self::Paused => (FaultCategory::Paused, texts::PAUSED),
+            Self::Slow => (FaultCategory::Paused, texts::SLOW),
+            Self::Clock => (FaultCategory::Other, texts::CLOCK_WRONG),
+            Self::Lies => (FaultCategory::Other, texts::LIES),
+            Self::Loss => (FaultCategory::Other, texts::MESSAGES_LOST),
+            Self::Duplicate => (FaultCategory::Other, texts::MESSAGES_DUPLICATED),
+            Self::Reorder => (FaultCategory::Other, texts::MESSAGES_REORDERED),
         }
     }
 }
 
 /// A span of time in which something was broken.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Band {
+pub struct FaultSpan {
     pub from: Time,
     /// [`Time::MAX`] if it never ends.
     pub to: Time,
-    pub trouble: Trouble,
+    pub category: FaultCategory,
     /// The band lasts until exactly this is repaired.
     pub fault: Fault,
     /// `None`: the network's.
@@ -80,19 +80,19 @@ pub struct Band {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct StepMarker {
     pub at: Time,
     pub text: String,
 }
 
 /// `idle` are the steps that found nothing to do. Moves of one drag within a second are one mark.
-pub fn marks(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<Mark> {
+pub fn step_markers(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<StepMarker> {
     let names = Names::of(scenario);
-    let mut marks: Vec<Mark> = Vec::new();
+    let mut marks: Vec<StepMarker> = Vec::new();
     let mut before: Option<&Step> = None;
     for (index, step) in scenario.script.iter().enumerate() {
         let words = if idle.contains(&index) { describe::idle } else { describe::step };
-        let mark = Mark { at: step.at, text: words(&names, about, &step.action) };
+        let mark = StepMarker { at: step.at, text: words(&names, about, &step.action) };
         let goes_on = |before: &Step| {
             step.at.since(before.at).0 < 1_000_000_000 && is_one_gesture(&before.action, &step.action)
         };
@@ -118,7 +118,7 @@ fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
     }
 }
 
-pub fn bands(scenario: &Scenario) -> Vec<Band> {
+pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let names = Names::of(scenario);
     let endpoints = names.endpoints();
     let mut bands = Vec::new();
@@ -126,8 +126,8 @@ pub fn bands(scenario: &Scenario) -> Vec<Band> {
     let mut began = Time::ZERO;
     for step in &scenario.script {
         let was_cut = !cut.is_empty();
-        let each = scenario.one_by_one(&step.action);
-        each.iter().for_each(|action| follow_cuts(&mut cut, &endpoints, action));
+        let each = scenario.expand_sites(&step.action);
+        each.iter().for_each(|action| update_cuts(&mut cut, &endpoints, action));
         match (was_cut, !cut.is_empty()) {
             (false, true) => began = step.at,
             (true, false) => bands.push(cut_band(began, step.at)),
@@ -139,20 +139,20 @@ pub fn bands(scenario: &Scenario) -> Vec<Band> {
     if !cut.is_empty() {
         bands.push(cut_band(began, Time::MAX));
     }
-    bands.put_in_order_by_key(|band| (band.trouble, band.from));
+    bands.put_in_order_by_key(|band| (band.category, band.from));
     bands
 }
 
-fn cut_band(from: Time, to: Time) -> Band {
+fn cut_band(from: Time, to: Time) -> FaultSpan {
     let (trouble, what) = Fault::Cut.words();
-    Band { from, to, trouble, fault: Fault::Cut, endpoint: None, text: what.to_owned() }
+    FaultSpan { from, to, category: trouble, fault: Fault::Cut, endpoint: None, text: what.to_owned() }
 }
 
 /// Links that are cut in at least one direction, with their ends in order.
 pub type Cuts = BTreeSet<(Endpoint, Endpoint)>;
 
-/// Brings the cuts among these endpoints up to date with an action: see [`Scenario::one_by_one`].
-pub fn follow_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
+/// Brings the cuts among these endpoints up to date with an action: see [`Scenario::expand_sites`].
+pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let pair = |a: &Endpoint, b: &Endpoint| (*a.min(b), *a.max(b));
     match action {
@@ -180,7 +180,7 @@ pub fn follow_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction)
     }
 }
 
-fn follow_node(bands: &mut Vec<Band>, names: &Names, at: Time, action: &StepAction) {
+fn follow_node(bands: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let (node, fault, begins) = match action {
         Action::Crash(node) | Action::CrashUnsynced(node) | Action::Wipe(node) => {
@@ -204,7 +204,7 @@ fn follow_node(bands: &mut Vec<Band>, names: &Names, at: Time, action: &StepActi
 }
 
 /// A band for every part of the network's quality that is worse than at the start.
-fn follow_network(bands: &mut Vec<Band>, names: &Names, scenario: &Scenario, step: &Step) {
+fn follow_network(bands: &mut Vec<FaultSpan>, names: &Names, scenario: &Scenario, step: &Step) {
     let StepAction::SetNetwork { quality } = &step.action else { return };
     let parts = [
         (Fault::Loss, quality.loss, scenario.network.loss),
@@ -218,12 +218,12 @@ fn follow_network(bands: &mut Vec<Band>, names: &Names, scenario: &Scenario, ste
     }
 }
 
-fn open_band(bands: &mut [Band], of: (Fault, Option<Endpoint>)) -> Option<&mut Band> {
+fn open_band(bands: &mut [FaultSpan], of: (Fault, Option<Endpoint>)) -> Option<&mut FaultSpan> {
     bands.iter_mut().find(|band| band.to == Time::MAX && (band.fault, band.endpoint) == of)
 }
 
 fn open_or_close(
-    bands: &mut Vec<Band>,
+    bands: &mut Vec<FaultSpan>,
     names: &Names,
     of: (Fault, Option<Endpoint>),
     at: Time,
@@ -236,7 +236,7 @@ fn open_or_close(
             let (trouble, what) = fault.words();
             let text = endpoint
                 .map_or_else(|| what.to_owned(), |endpoint| texts::of_node(names.endpoint(endpoint), what));
-            bands.push(Band { from: at, to: Time::MAX, trouble, fault, endpoint, text });
+            bands.push(FaultSpan { from: at, to: Time::MAX, category: trouble, fault, endpoint, text });
         }
         _ => {}
     }
@@ -264,7 +264,7 @@ mod tests {
             (40, StepAction::Do(Action::HealAll)),
             (50, StepAction::Do(Action::Isolate(NodeId(1).into()))),
         ]);
-        let spans: Vec<_> = bands(&scenario).iter().map(|band| (band.from.0, band.to.0)).collect();
+        let spans: Vec<_> = fault_spans(&scenario).iter().map(|band| (band.from.0, band.to.0)).collect();
         assert_eq!(spans, [(10, 40), (50, u64::MAX)]);
     }
 
@@ -276,7 +276,7 @@ mod tests {
             (10, StepAction::Do(Action::Crash(n2()))),
             (20, StepAction::Do(Action::Restart(n2()))),
         ]);
-        let bands = bands(&scenario);
+        let bands = fault_spans(&scenario);
         let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
         assert_eq!(spans, [("n2 down", 10, 20), ("n2 paused", 5, 10)]);
     }
@@ -301,7 +301,7 @@ mod tests {
             (9, StepAction::Do(Action::Wipe(n2()))),
             (10, StepAction::Do(Action::Restart(n2()))),
         ]);
-        let bands = bands(&scenario);
+        let bands = fault_spans(&scenario);
         let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
         let for_ever = u64::MAX;
         assert_eq!(
@@ -323,8 +323,8 @@ mod tests {
         let scenario = scripted(vec![(0, moved(1)), (250_000_000, moved(2)), (500_000_000, moved(3))]);
         let about = (netsplit_protocols::ALL[0].about)();
         assert_eq!(
-            marks(&scenario, &about, &[]),
-            [Mark { at: Time(500_000_000), text: "moved n3".to_owned() }]
+            step_markers(&scenario, &about, &[]),
+            [StepMarker { at: Time(500_000_000), text: "moved n3".to_owned() }]
         );
     }
 }

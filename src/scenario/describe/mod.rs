@@ -35,7 +35,7 @@ pub fn value(value: Value) -> String {
 }
 
 /// What a key holds: a written value, such as `v7`, or the number of a counter.
-pub fn held(history: &History, key: Key, held: Value) -> String {
+pub fn stored_value(history: &History, key: Key, held: Value) -> String {
     let text = value(held);
     if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
 }
@@ -157,7 +157,7 @@ fn done(names: &Names, action: &Action) -> String {
             };
             texts::asked(client(one), what)
         }
-        Action::Ask(one, many) => texts::asked(client(one), queries::wanted(*many)),
+        Action::Ask(one, many) => texts::asked(client(one), queries::request(*many)),
         Action::SetPace(one, Pace::Silent) => texts::silenced(client(one)),
         Action::SetPace(one, _) => texts::changed_pace(client(one)),
         Action::Reshape(change) => match change {
@@ -289,7 +289,7 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
     match operation.outcome {
         Outcome::Pending => texts::waits(client, asked),
         Outcome::Read(Some(read)) => {
-            texts::has_read(client, k, held(history, operation.call.key(), read), took)
+            texts::has_read(client, k, stored_value(history, operation.call.key(), read), took)
         }
         Outcome::Read(None) => texts::never_written(client, k, took),
         Outcome::Values(found) => texts::has_read_several(client, k, values(history.values(found)), took),
@@ -328,11 +328,11 @@ fn query_of(history: &History, id: QueryId) -> Option<&Query> {
 pub fn event(id: EventId, machine: &Cluster, about: &About, names: &Names) -> String {
     let (trace, history) = (machine.trace(), machine.history());
     let event = trace.get(id.index()).map(|event| bare_event(event, trace, history, about, names));
-    event.map_or_else(String::new, |event| explained(event, id, machine))
+    event.map_or_else(String::new, |event| with_reason(event, id, machine))
 }
 
 /// Adds the reason that the protocol gave for an event, if it gave one.
-pub fn explained(mut event: String, id: EventId, machine: &Cluster) -> String {
+pub fn with_reason(mut event: String, id: EventId, machine: &Cluster) -> String {
     for reason in machine.reasons(id) {
         event.push_str(": ");
         event.push_str(reason);
@@ -426,10 +426,10 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
         }
         EventKind::Hiccup { node, .. } => texts::hiccup(names.node(node)),
         EventKind::Asked { query } => {
-            query_of(history, query).map_or_else(String::new, |query| queries::asked(query, names))
+            query_of(history, query).map_or_else(String::new, |query| queries::request_event(query, names))
         }
         EventKind::Told { query } => query_of(history, query)
-            .map_or_else(String::new, |query| queries::told(query, history, about, names)),
+            .map_or_else(String::new, |query| queries::outcome_event(query, history, about, names)),
         EventKind::Visible { node, op, key: k } => {
             let shown = match operation(op).map(|op| op.call) {
                 Some(Call::Write { value: v, .. } | Call::Cas { to: v, .. }) => {

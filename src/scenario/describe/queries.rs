@@ -16,7 +16,7 @@ const LOOK_BACK: usize = 5_000;
 const KINDS: [&str; 3] = ["scan", "query-all", "pair"];
 
 /// What a query asks for, such as `scan k3 to k12`.
-pub fn wanted(many: Many) -> String {
+pub fn request(many: Many) -> String {
     match many {
         Many::Scan { from, count } => {
             let last = Key(from.0.saturating_add(count.saturating_sub(1)));
@@ -42,7 +42,7 @@ fn parts<'a>(query: &Query, history: &'a History) -> &'a [Operation] {
 }
 
 /// What came of a query, as one or two sentences without the last full stop.
-pub fn came(query: &Query, history: &History, about: &About) -> String {
+pub fn outcome(query: &Query, history: &History, about: &About) -> String {
     let Some(returned) = query.returned else { return texts::NO_ANSWER_YET.to_owned() };
     let took = units::span(returned.since(query.invoked));
     if about.transactions {
@@ -77,13 +77,13 @@ pub fn came(query: &Query, history: &History, about: &About) -> String {
 }
 
 /// For the trace.
-pub fn asked(query: &Query, names: &Names) -> String {
-    texts::query_asked(names.client(query.client), names.node(query.node), wanted(query.many))
+pub fn request_event(query: &Query, names: &Names) -> String {
+    texts::query_asked(names.client(query.client), names.node(query.node), request(query.many))
 }
 
 /// For the trace.
-pub fn told(query: &Query, history: &History, about: &About, names: &Names) -> String {
-    texts::query_answered(names.client(query.client), wanted(query.many), came(query, history, about))
+pub fn outcome_event(query: &Query, history: &History, about: &About, names: &Names) -> String {
+    texts::query_answered(names.client(query.client), request(query.many), outcome(query, history, about))
 }
 
 /// The latest queries, newest first. The last one of each kind is always there, so that one asked by hand isn't
@@ -160,18 +160,18 @@ mod tests {
         let history = history(many, outcomes);
         let query = latest(&history)[0];
         let about = (netsplit_protocols::find(protocol).expect("registered").about)();
-        (state(query), came(query, &history, &about))
+        (state(query), outcome(query, &history, &about))
     }
 
     const LATE: Outcome = Outcome::Unknown("its shard did not answer in time");
 
     #[test]
     fn an_answer_says_whether_it_is_exact_or_partial() {
-        assert_eq!(wanted(Many::All), "read every key");
+        assert_eq!(request(Many::All), "read every key");
         let exact = told(Many::All, &[Outcome::Read(None), Outcome::Read(None)]);
         assert_eq!(exact, ("exact", "exact: all 2 keys from 2 shards, after 4.20 ms".to_owned()));
         let scan = Many::Scan { from: Key(0), count: 3 };
-        assert_eq!(wanted(scan), "scan k1 to k3");
+        assert_eq!(request(scan), "scan k1 to k3");
         let (state, came) = told(scan, &[Outcome::Read(None), LATE, LATE]);
         assert_eq!(state, "partial");
         assert_eq!(

@@ -5,8 +5,8 @@ use netsplit_sim::fault_plan::FaultPlan;
 use netsplit_sim::fault_plan::wear::Wear;
 use netsplit_sim::time::{Span, Time};
 
-use crate::build::script::Standing;
-use crate::build::{Built, Timed, build};
+use crate::build::script::ScriptState;
+use crate::build::{Built, TimedAction, build};
 use crate::model::limits;
 use crate::model::{Scenario, Step};
 use crate::problem::Problem;
@@ -60,7 +60,7 @@ fn placed(
     actions: impl Fn(&Built) -> Vec<(Time, Action)>,
 ) -> Result<Vec<(usize, Step)>, Problem> {
     let first = |problems: Vec<Problem>| {
-        problems.into_iter().next().unwrap_or_else(|| Problem::whole(texts::CANT_RUN))
+        problems.into_iter().next().unwrap_or_else(|| Problem::general(texts::CANT_RUN))
     };
     let built = build(scenario).map_err(first)?;
     let actions = actions(&built);
@@ -68,8 +68,8 @@ fn placed(
     if present + more > most {
         return Err(Problem::at("script", texts::too_many_faults(most, present, more)));
     }
-    let mut standing = Standing::of(scenario, &built);
-    let mut rest: &[Timed] = &built.script;
+    let mut standing = ScriptState::of(scenario, &built);
+    let mut rest: &[TimedAction] = &built.script;
     let mut steps = Vec::new();
     for (at, action) in actions {
         let (before, after) = rest.split_at(rest.partition_point(|timed| timed.at <= at));

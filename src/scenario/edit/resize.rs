@@ -72,7 +72,7 @@ impl Scenario {
                 clamp(&mut partitioning.parameters, &parameter, self.nodes.len() as u16);
             }
         }
-        let group = self.group();
+        let group = self.group_size();
         for parameter in (entry.about)().parameters {
             clamp(&mut self.protocol.parameters, &parameter, group);
             for step in &mut self.script {
@@ -85,7 +85,7 @@ impl Scenario {
 
     /// Removes everything that needs sharded data. A protocol with transactions needs none for operations on several
     /// keys.
-    pub fn forget_sharding(&mut self) {
+    pub fn remove_sharding(&mut self) {
         let entry = netsplit_protocols::find(&self.protocol.name);
         let has_transactions = entry.is_some_and(|entry| (entry.about)().transactions);
         self.nodes.iter_mut().for_each(|node| node.spare = false);

@@ -32,7 +32,7 @@ impl Scenario {
             dropped.extend(drop.map(with));
         }
         if !is_sharded {
-            other.forget_sharding();
+            other.remove_sharding();
         }
         (other, dropped)
     }

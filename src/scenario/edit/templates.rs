@@ -21,14 +21,14 @@ const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "H
 
 /// A cluster that is ready to be watched: machines dealt out to these cities in turn, and in each city somebody who reads and
 /// writes at a pace that fits the distances.
-pub fn dealt(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
-    let mut scenario = over(protocol, &cities.iter().map(|city| (*city, 1)).collect::<Vec<_>>());
+pub fn round_robin(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
+    let mut scenario = with_sites(protocol, &cities.iter().map(|city| (*city, 1)).collect::<Vec<_>>());
     scenario.spread_nodes(machines);
     (scenario.seed, scenario.network.jitter) = (7, Jitter::Exponential { mean_ms: 0.3 });
     // With a single key, writes would conflict even without a fault.
     scenario.keys = 6;
     scenario.nodes.iter_mut().for_each(|node| node.service = Span::from_us(150));
-    let way = longest_way(&scenario);
+    let way = longest_delay(&scenario);
     for (client, name) in scenario.clients.iter_mut().zip(PEOPLE) {
         client.name = name.to_owned();
         client.mix = Mix { read: 1, write: 1, ..Mix::default() };
@@ -42,7 +42,7 @@ pub fn dealt(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
 
 /// Machines in each of these cities ([`City::find`]; unknown ones are left out), named n1, n2 and so on, and one client in
 /// each, named c1, c2 and so on.
-pub fn over(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
+pub fn with_sites(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
     let mut scenario = Scenario::empty(protocol);
     for (city, machines) in cities.iter().filter_map(|(name, machines)| Some((City::find(name)?, machines))) {
         let region = scenario.sites.len() as u16;
@@ -71,15 +71,15 @@ const WAITS: [(&str, &str, u64); 7] = [
 const SHORTEST: Span = Span::from_ms(3);
 
 /// The longest way between two sites, in whole milliseconds.
-pub fn longest_way(scenario: &Scenario) -> Span {
-    let from = |one| scenario.site_ids().map(move |other| scenario.sites_apart(one, other));
+pub fn longest_delay(scenario: &Scenario) -> Span {
+    let from = |one| scenario.site_ids().map(move |other| scenario.site_delay(one, other));
     let longest = scenario.site_ids().flat_map(from).max().unwrap_or_default();
     Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
 }
 
 /// Fits the protocol to the distances.
 pub fn fit_to_distances(scenario: &mut Scenario) {
-    let (way, nodes) = (longest_way(scenario), scenario.group());
+    let (way, nodes) = (longest_delay(scenario), scenario.group_size());
     if scenario.protocol.name == "raft" {
         // A redirect would send a client across the ocean twice.
         scenario
@@ -112,7 +112,7 @@ mod tests {
                 (THREE_CONTINENTS, vec![1; 3]),
                 (THE_WORLD, vec![1; 9]),
             ] {
-                let layout = dealt(id, cities, machines.iter().sum());
+                let layout = round_robin(id, cities, machines.iter().sum());
                 crate::build(&layout).unwrap_or_else(|problems| panic!("{id}: {problems:?}"));
                 let found: Vec<usize> = layout.site_ids().map(|site| layout.nodes_at(site).count()).collect();
                 assert_eq!(found, machines);

@@ -23,7 +23,7 @@ const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 pub fn log(session: &Session) -> String {
     let name = |endpoint: Endpoint| session.name_of(endpoint).to_owned();
-    let machine = session.machine();
+    let machine = session.cluster();
     let about = session.about();
     let mut hosts = Hosts::default();
     let mut sent: BTreeMap<MessageId, Vec<u32>> = BTreeMap::new();

@@ -14,17 +14,17 @@ use crate::texts::problems as texts;
 pub struct Reader {
     problems: RefCell<Vec<Problem>>,
     /// What was asked for, where somebody wants to know: the manual is written from it.
-    asked: Option<RefCell<Vec<Asked>>>,
+    asked: Option<RefCell<Vec<ExpectedField>>>,
 }
 
 /// A field that was looked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct ExpectedField {
     /// The table, such as `clients[1].pace`.
     pub table: String,
     pub name: &'static str,
     pub expected: String,
-    pub needed: bool,
+    pub required: bool,
 }
 
 /// The fields of a table that are still unread.
@@ -43,7 +43,7 @@ impl Reader {
         Self { asked: Some(RefCell::default()), ..Self::default() }
     }
 
-    pub(crate) fn asked(self) -> Vec<Asked> {
+    pub(crate) fn asked(self) -> Vec<ExpectedField> {
         self.asked.map(RefCell::into_inner).unwrap_or_default()
     }
 
@@ -110,13 +110,18 @@ impl<'a> Fields<'a> {
         let mut asked = asked.borrow_mut();
         match asked.iter_mut().find(|asked| asked.name == name && asked.table == self.path) {
             Some(known) => {
-                known.needed |= needed;
+                known.required |= needed;
                 if known.expected.is_empty() {
                     expected.clone_into(&mut known.expected);
                 }
             }
             None => {
-                asked.push(Asked { table: self.path.clone(), name, expected: expected.to_owned(), needed });
+                asked.push(ExpectedField {
+                    table: self.path.clone(),
+                    name,
+                    expected: expected.to_owned(),
+                    required: needed,
+                });
             }
         }
     }
@@ -144,7 +149,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Reports the field if it is missing.
-    pub fn need(&mut self, name: &'static str, what: &str) -> Option<&'a Tree> {
+    pub fn require(&mut self, name: &'static str, what: &str) -> Option<&'a Tree> {
         self.expects(name, what, true);
         let found = self.get(name);
         if let (None, Some(table)) = (found, self.table) {
@@ -189,7 +194,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    pub fn wrong(&self, tree: &Tree, name: &str, what: &str) {
+    pub fn report_wrong(&self, tree: &Tree, name: &str, what: &str) {
         let is_no_time =
             name.ends_with("ms") && matches!(tree.value, Value::Text(_)) && ms(&tree.value).is_none();
         let what = if is_no_time { texts::A_TIME } else { what };
@@ -206,8 +211,8 @@ impl<'a> Fields<'a> {
         tree.and_then(|tree| self.reader.text(&self.path(name), tree)).unwrap_or_default()
     }
 
-    pub fn need_text(&mut self, name: &'static str, what: &str) -> String {
-        let tree = self.need(name, what);
+    pub fn require_text(&mut self, name: &'static str, what: &str) -> String {
+        let tree = self.require(name, what);
         tree.and_then(|tree| self.reader.text(&self.path(name), tree)).unwrap_or_default()
     }
 
@@ -222,19 +227,19 @@ impl<'a> Fields<'a> {
         let tree = self.get(name)?;
         let value = read(&tree.value);
         if value.is_none() {
-            self.wrong(tree, name, what);
+            self.report_wrong(tree, name, what);
         }
         value
     }
 
     /// Like [`Fields::value`], but the field must be there.
-    pub fn need_value<T>(
+    pub fn require_value<T>(
         &mut self,
         name: &'static str,
         what: &str,
         read: impl FnOnce(&Value) -> Option<T>,
     ) -> Option<T> {
-        self.need(name, what)?;
+        self.require(name, what)?;
         self.value(name, what, read)
     }
 
@@ -242,23 +247,27 @@ impl<'a> Fields<'a> {
         self.value(name, texts::A_NUMBER, number)
     }
 
-    pub fn need_number(&mut self, name: &'static str) -> f64 {
-        self.need_value(name, texts::A_NUMBER, number).unwrap_or_default()
+    pub fn require_number(&mut self, name: &'static str) -> f64 {
+        self.require_value(name, texts::A_NUMBER, number).unwrap_or_default()
     }
 
     /// The bounds only appear in the message.
-    pub fn whole<T: TryFrom<i128>>(&mut self, name: &'static str, bounds: RangeInclusive<i64>) -> Option<T> {
+    pub fn integer<T: TryFrom<i128>>(
+        &mut self,
+        name: &'static str,
+        bounds: RangeInclusive<i64>,
+    ) -> Option<T> {
         let (least, most) = bounds.into_inner();
         self.value(name, &texts::whole_between(least, most), whole)
     }
 
-    pub fn need_whole<T: TryFrom<i128> + Default>(&mut self, name: &'static str, what: &str) -> T {
-        self.need_value(name, what, whole).unwrap_or_default()
+    pub fn require_integer<T: TryFrom<i128> + Default>(&mut self, name: &'static str, what: &str) -> T {
+        self.require_value(name, what, whole).unwrap_or_default()
     }
 
-    pub fn truth(&mut self, name: &'static str) -> Option<bool> {
+    pub fn boolean(&mut self, name: &'static str) -> Option<bool> {
         self.value(name, texts::TRUE_OR_FALSE, |value| match value {
-            Value::Truth(truth) => Some(*truth),
+            Value::Boolean(truth) => Some(*truth),
             _ => None,
         })
     }
@@ -268,8 +277,8 @@ impl<'a> Fields<'a> {
         self.value(name, texts::MILLISECONDS_OR_NONE, span)
     }
 
-    pub fn need_time(&mut self, name: &'static str) -> Time {
-        let found = self.need_value(name, texts::SINCE_START, span);
+    pub fn require_time(&mut self, name: &'static str) -> Time {
+        let found = self.require_value(name, texts::SINCE_START, span);
         Time(found.unwrap_or_default().0)
     }
 }

@@ -22,7 +22,7 @@ impl fmt::Display for FileProblem {
 impl std::error::Error for FileProblem {}
 
 /// Adds the file's name to the problems.
-pub fn named<T>(file: &str, read: Result<T, Vec<Problem>>) -> Result<T, Vec<FileProblem>> {
+pub fn with_file_name<T>(file: &str, read: Result<T, Vec<Problem>>) -> Result<T, Vec<FileProblem>> {
     read.map_err(|problems| {
         problems.into_iter().map(|problem| FileProblem { file: file.to_owned(), problem }).collect()
     })
@@ -34,8 +34,9 @@ pub fn read_folder<T>(
     ending: &str,
     read: impl Fn(&str, &str) -> Result<T, Vec<Problem>>,
 ) -> Result<Vec<T>, Vec<FileProblem>> {
-    let unreadable = |error: std::io::Error| vec![Problem::whole(error.to_string())];
-    let entries = named(&folder.display().to_string(), std::fs::read_dir(folder).map_err(unreadable))?;
+    let unreadable = |error: std::io::Error| vec![Problem::general(error.to_string())];
+    let entries =
+        with_file_name(&folder.display().to_string(), std::fs::read_dir(folder).map_err(unreadable))?;
     let mut paths: Vec<_> = entries.filter_map(|entry| Some(entry.ok()?.path())).collect();
     paths.retain(|path| path.extension().is_some_and(|extension| extension == ending));
     paths.put_in_order();
@@ -43,7 +44,7 @@ pub fn read_folder<T>(
     for path in &paths {
         let file = path.file_name().unwrap_or_default().to_string_lossy();
         let text = std::fs::read_to_string(path).map_err(unreadable);
-        match named(&file, text.and_then(|text| read(&file, &text))) {
+        match with_file_name(&file, text.and_then(|text| read(&file, &text))) {
             Ok(read) => files.push(read),
             Err(mut found) => problems.append(&mut found),
         }

@@ -36,7 +36,7 @@ impl Serialize for Value {
                 Err(_) => serializer.serialize_i128(*number),
             },
             Self::Float(number) => serializer.serialize_f64(*number),
-            Self::Truth(truth) => serializer.serialize_bool(*truth),
+            Self::Boolean(truth) => serializer.serialize_bool(*truth),
             Self::Text(text) => serializer.serialize_str(text),
             Self::List(list) => serializer.collect_seq(list.iter().map(|tree| &tree.value)),
             Self::Table(table) => {
@@ -64,7 +64,7 @@ impl<'de> Visitor<'de> for AnyValue {
     }
 
     fn visit_bool<E>(self, truth: bool) -> Result<Value, E> {
-        Ok(Value::Truth(truth))
+        Ok(Value::Boolean(truth))
     }
 
     fn visit_unit<E>(self) -> Result<Value, E> {

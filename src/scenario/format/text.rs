@@ -109,12 +109,12 @@ use crate::{Built, Problem, Scenario};
 pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
     if text.len() > limits::TEXT_BYTES {
         let expected = texts::at_most_bytes(limits::TEXT_BYTES);
-        return Err(vec![Problem::whole(texts::expected(expected, text.len()))]);
+        return Err(vec![Problem::general(texts::expected(expected, text.len()))]);
     }
     let tree = crate::format::toml_tree::read(text)?;
     if matches!(&tree.value, Value::Table(fields) if fields.is_empty()) {
         let message = if text.contains('#') { texts::ONLY_COMMENTS } else { texts::EMPTY_FILE };
-        return Err(vec![Problem::whole(message)]);
+        return Err(vec![Problem::general(message)]);
     }
     read(&tree).map(|(scenario, _)| scenario)
 }

@@ -115,7 +115,7 @@ fn toml_tree(value: &Spanned<DeValue<'_>>, lines: &Lines) -> Tree {
             Ok(number) => Value::Float(number),
             Err(_) => Value::Other(texts::TOO_MANY_DIGITS),
         },
-        DeValue::Boolean(truth) => Value::Truth(*truth),
+        DeValue::Boolean(truth) => Value::Boolean(*truth),
         DeValue::Datetime(_) => Value::Other(texts::A_DATE),
         DeValue::Array(list) => Value::List(list.iter().map(|value| toml_tree(value, lines)).collect()),
         DeValue::Table(table) => Value::Table(toml_table(table, lines)),

@@ -14,7 +14,7 @@ pub struct Tree {
 pub enum Value {
     Integer(i128),
     Float(f64),
-    Truth(bool),
+    Boolean(bool),
     Text(String),
     List(Vec<Tree>),
     Table(Table),
@@ -37,7 +37,7 @@ impl Value {
         match self {
             Self::Integer(number) => number.to_string(),
             Self::Float(number) => number.to_string(),
-            Self::Truth(truth) => truth.to_string(),
+            Self::Boolean(truth) => truth.to_string(),
             Self::Text(text) if text.chars().count() <= 40 => format!("{text:?}"),
             Self::Text(_) => texts::A_LONG_TEXT.to_owned(),
             Self::List(_) => texts::A_LIST.to_owned(),
@@ -74,7 +74,7 @@ impl Tree {
     }
 
     /// Removes nodes and clients by name, with every link and step that names one.
-    pub fn leave_out(&mut self, names: &[&str]) {
+    pub fn remove_endpoints(&mut self, names: &[&str]) {
         let Value::Table(table) = &mut self.value else { return };
         for (field, tree) in table {
             let Value::List(list) = &mut tree.value else { continue };

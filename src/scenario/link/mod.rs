@@ -19,7 +19,7 @@ use crate::texts::problems as texts;
 use crate::{Built, Problem, Scenario};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shared {
+pub struct SharedRun {
     pub scenario: Scenario,
     /// The instant to show.
     pub until: Time,
@@ -28,8 +28,8 @@ pub struct Shared {
 }
 
 /// Writes the payload of a link: version, point and base64url, without `#` or address. Fails if it would be too long.
-pub fn encode(shared: &Shared) -> Result<String, Problem> {
-    let too_long = |what: &str| Err(Problem::whole(texts::run_is_too_long(what)));
+pub fn encode(shared: &SharedRun) -> Result<String, Problem> {
+    let too_long = |what: &str| Err(Problem::general(texts::run_is_too_long(what)));
     let fields = Value::Table(crate::format::write::scenario(&shared.scenario));
     let Some(packed) = pack((shared.until.0, shared.hash), fields, limits::TEXT_BYTES) else {
         return too_long(texts::MORE_THAN_1_MIB);
@@ -42,12 +42,12 @@ pub fn encode(shared: &Shared) -> Result<String, Problem> {
 }
 
 /// Reads a link: a whole address, its fragment or its payload, also if a mail or a chat has wrapped it.
-pub fn decode(link: &str) -> Result<Shared, Vec<Problem>> {
+pub fn decode(link: &str) -> Result<SharedRun, Vec<Problem>> {
     open(link).map(|(shared, _)| shared)
 }
 
 /// Like [`decode`], with the scenario built.
-pub(crate) fn open(link: &str) -> Result<(Shared, Built), Vec<Problem>> {
+pub(crate) fn open(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
     let payload = payload(link);
     let ((until, hash), tree) = unwrap(&payload)?;
     if until > limits::TIME.0 {
@@ -59,7 +59,7 @@ pub(crate) fn open(link: &str) -> Result<(Shared, Built), Vec<Problem>> {
     if payload.starts_with(if scenario.sites.is_empty() { "2." } else { "1." }) {
         return Err(whole(texts::DAMAGED));
     }
-    Ok((Shared { scenario, until: Time(until), hash }, built))
+    Ok((SharedRun { scenario, until: Time(until), hash }, built))
 }
 
 /// In versions 1 and 2, the moment is two fields in front of the scenario's.
@@ -67,7 +67,7 @@ fn take_moment(tree: &mut Tree) -> Result<Moment, Vec<Problem>> {
     let own = take_own_fields(tree);
     let reader = Reader::default();
     let mut fields = reader.table("", &own);
-    let until: Option<Span> = fields.need_value("until_ms", texts::SINCE_START, span);
+    let until: Option<Span> = fields.require_value("until_ms", texts::SINCE_START, span);
     let hash = fields.value("hash", texts::HASH, |value| match value {
         Value::Text(text) if text.len() == 16 => u64::from_str_radix(text, 16).ok(),
         _ => None,
@@ -131,7 +131,7 @@ pub fn percent_decoded(text: &str) -> String {
 }
 
 fn whole(message: impl Into<String>) -> Vec<Problem> {
-    vec![Problem::whole(message.into())]
+    vec![Problem::general(message.into())]
 }
 
 /// What a payload holds, or what is wrong with it.

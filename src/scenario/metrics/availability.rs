@@ -25,11 +25,11 @@ pub const YEAR_S: f64 = 365.25 * 24.0 * 3_600.0;
 pub const LATE: Span = Span::from_ms(250);
 
 /// A client's median latency, by kind in the order of [`CallKind::ALL`].
-pub type Usual = [Span; CallKind::ALL.len()];
+pub type MedianLatencies = [Span; CallKind::ALL.len()];
 
 /// When each client was served, and when it was not.
 #[derive(Clone, Debug, Default)]
-pub struct Felt(Vec<Client>);
+pub struct Outages(Vec<Client>);
 
 #[derive(Clone, Debug, Default)]
 struct Client {
@@ -61,9 +61,14 @@ impl Client {
     }
 }
 
-impl Felt {
+impl Outages {
     /// What clients felt up to now, in operations of some kinds. `usual` has an entry for each client.
-    pub fn new(history: &History, now: Time, usual: &[Usual], has: impl Fn(CallKind) -> bool) -> Self {
+    pub fn new(
+        history: &History,
+        now: Time,
+        usual: &[MedianLatencies],
+        has: impl Fn(CallKind) -> bool,
+    ) -> Self {
         let mut clients = vec![Client::default(); usual.len()];
         for operation in history.operations.iter().filter(|operation| operation.query.is_none()) {
             let (kind, place) = (operation.call.kind(), operation.client.index());
@@ -90,8 +95,8 @@ impl Felt {
         Self(clients)
     }
 
-    pub fn between(&self, from: Time, to: Time) -> ByTime {
-        let mut sum = ByTime::default();
+    pub fn between(&self, from: Time, to: Time) -> Uptime {
+        let mut sum = Uptime::default();
         for client in &self.0 {
             let from = client.from.map_or(Time::MAX, |first| first.max(from));
             let to = client.to.min(to);
@@ -108,7 +113,7 @@ impl Felt {
 
 /// What clients felt in some time, added up over all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ByTime {
+pub struct Uptime {
     /// How long clients asked.
     pub asked: Span,
     /// How long they were not served.
@@ -116,7 +121,7 @@ pub struct ByTime {
     pub failures: u32,
 }
 
-impl ByTime {
+impl Uptime {
     /// The share of time in which a client that asked would have been served; `None` if nobody asked.
     pub fn availability(&self) -> Option<f64> {
         (self.asked > Span::ZERO).then(|| (self.asked.0 - self.down.0) as f64 / self.asked.0 as f64)
@@ -175,7 +180,7 @@ mod tests {
     }
 
     /// Operations by kind, call and end in milliseconds, and whether they succeeded; without an end the client waits.
-    fn felt(operations: &[(char, u64, u64, bool)], now_ms: u64) -> ByTime {
+    fn felt(operations: &[(char, u64, u64, bool)], now_ms: u64) -> Uptime {
         let ms = |ms: u64| Time(ms * 1_000_000);
         let mut history = History::default();
         for &(kind, called, ended, success) in operations {
@@ -204,7 +209,7 @@ mod tests {
             });
         }
         let usual = [[Span::from_ms(10); CallKind::ALL.len()]];
-        Felt::new(&history, ms(now_ms), &usual, |_| true).between(Time::ZERO, Time::MAX)
+        Outages::new(&history, ms(now_ms), &usual, |_| true).between(Time::ZERO, Time::MAX)
     }
 
     fn told(operations: &[(char, u64, u64, bool)], now_ms: u64) -> (f64, f64, u32) {

@@ -6,7 +6,7 @@ use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use super::{Ended, Metrics, Point, Traffic};
+use super::{Metrics, Point, PointOutcome, Traffic};
 use crate::metrics::distribution::Distribution;
 
 /// A time that is measured again and again.
@@ -23,7 +23,7 @@ pub enum Quantity {
     /// From its acknowledgement; 0 if all copies showed it before.
     VisibleEverywhereAfterAck,
     /// Of stale reads: how long the value had been out of date when the read began.
-    OutOfDate,
+    Staleness,
 }
 
 /// A node's work in a window.
@@ -32,8 +32,8 @@ pub struct NodeWork {
     /// The share of time at work, on average over its workers.
     pub utilisation: Option<f64>,
     /// Waiting messages on average, without those it works on.
-    pub line_mean: Option<f64>,
-    pub line_max: u32,
+    pub queue_mean: Option<f64>,
+    pub queue_max: u32,
 }
 
 impl Metrics {
@@ -45,7 +45,7 @@ impl Metrics {
     /// `None` if the node's work takes no time, if it had none yet, or as for [`Metrics::traffic`].
     pub fn node_work(&self, node: NodeId, from: Time, to: Time) -> Option<NodeWork> {
         let work = self.work_of(node, from, to)?;
-        Some(NodeWork { utilisation: work.utilisation, line_mean: work.line_mean, line_max: work.line_max })
+        Some(NodeWork { utilisation: work.utilisation, queue_mean: work.line_mean, queue_max: work.line_max })
     }
 
     /// For each read that ended in the window, as far as it can be told: versions behind, and how long the value had
@@ -75,7 +75,7 @@ impl Metrics {
             Quantity::Latency(kind) => {
                 let points = self.points_between(from, to).iter();
                 let succeeded = points.filter(|point| {
-                    point.outcome == Ended::Success && kind.is_none_or(|kind| kind == point.kind)
+                    point.outcome == PointOutcome::Success && kind.is_none_or(|kind| kind == point.kind)
                 });
                 succeeded.for_each(|point| spread.add(Span::from_ms_f64(point.latency_ms)));
             }
@@ -98,7 +98,7 @@ impl Metrics {
                     }
                 }
             }
-            Quantity::OutOfDate => {
+            Quantity::Staleness => {
                 let places = self.places(from, to);
                 let stale = self.points[places.clone()].iter().zip(&self.behind[places]);
                 let stale = stale.filter(|(point, _)| point.versions_behind.is_some_and(|behind| behind > 0));

@@ -4,11 +4,11 @@ use std::fmt::Write;
 
 use netsplit_sim::time::Time;
 
-use crate::metrics::{Ended, Metrics};
+use crate::metrics::{Metrics, PointOutcome};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Series {
-    Figures,
+    Metrics,
     /// Finished operations.
     Operations,
     /// Writes, with the time from the call until each node's copy showed it.
@@ -20,7 +20,7 @@ impl Metrics {
     pub fn csv(&self, series: Series, from: Time, to: Time) -> String {
         let mut table = Table::default();
         match series {
-            Series::Figures => {
+            Series::Metrics => {
                 table.row(["name", "title", "unit", "value", "meaning"]);
                 for metric in self.window(from, to) {
                     let value = metric.value.map(|value| value.to_string()).unwrap_or_default();
@@ -48,9 +48,9 @@ impl Metrics {
                         ms(point.ended),
                         point.latency_ms.to_string(),
                         match point.outcome {
-                            Ended::Success => "success",
-                            Ended::Refused => "refused",
-                            Ended::Unknown => "unknown",
+                            PointOutcome::Success => "success",
+                            PointOutcome::Refused => "refused",
+                            PointOutcome::Unknown => "unknown",
                         }
                         .to_owned(),
                         point.versions_behind.map(|behind| behind.to_string()).unwrap_or_default(),

@@ -190,12 +190,12 @@ pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Resu
     }
     let scenario = scenario(entry, nodes, parameters);
     let first = |problems: Vec<Problem>| {
-        problems.into_iter().next().unwrap_or_else(|| Problem::whole(problems::CANT_RUN))
+        problems.into_iter().next().unwrap_or_else(|| Problem::general(problems::CANT_RUN))
     };
     let mut session = Session::new(scenario).map_err(first)?;
     let end = BEGIN + GAP * WRITES;
     session.seek(end, u64::MAX);
-    let history = session.machine().history();
+    let history = session.cluster().history();
     // The first part of a query speaks for all.
     let speaks = |operation: &Operation| {
         let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
@@ -206,7 +206,7 @@ pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Resu
         operation.is_some_and(|operation| operation.invoked >= BEGIN && operation.outcome == Outcome::Written)
     };
     let writes = history.operations.iter().filter(|operation| counts(operation.id)).count();
-    let sent = sent(session.machine().trace(), &history.queries);
+    let sent = sent(session.cluster().trace(), &history.queries);
     let of_writes = |what: What| {
         let those = sent.iter().filter(|sent| sent.what == what && sent.owner.is_some_and(counts));
         those.count() as f64 / writes.max(1) as f64

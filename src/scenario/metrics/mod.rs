@@ -30,10 +30,10 @@ use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::build::Timed;
-use crate::metrics::availability::{Felt, Usual};
+use crate::build::TimedAction;
+use crate::metrics::availability::{MedianLatencies, Outages};
 use crate::metrics::load::Load;
-use crate::metrics::lost_writes::Fates;
+use crate::metrics::lost_writes::LostWrites;
 use crate::metrics::queueing::{Gathering, Queueing, Work};
 use crate::metrics::sharding::Sharding;
 use crate::metrics::tally::{Instant, Tally};
@@ -46,7 +46,7 @@ pub use charts::{NodeWork, Quantity};
 pub use csv::Series;
 pub use load::Traffic;
 pub use queries::QueryPoint;
-pub use visibility::WriteStrip;
+pub use visibility::WriteVisibility;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Metric {
@@ -61,7 +61,7 @@ pub struct Metric {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ended {
+pub enum PointOutcome {
     /// The client got what it asked for.
     Success,
     Refused,
@@ -80,7 +80,7 @@ pub struct Point {
     pub ended: Time,
     /// From call to end.
     pub latency_ms: f64,
-    pub outcome: Ended,
+    pub outcome: PointOutcome,
     /// For a successful read: how many acknowledged versions it was behind when it began. Not for counters and sets,
     /// where new versions don't replace old ones.
     pub versions_behind: Option<u32>,
@@ -114,8 +114,8 @@ pub struct Metrics {
     queries: Option<Queries>,
     pub(crate) load: Load,
     /// By client.
-    usual: Vec<Usual>,
-    felt: Felt,
+    usual: Vec<MedianLatencies>,
+    felt: Outages,
     jobs: Jobs,
     /// Of all nodes for an hour.
     price: f64,
@@ -176,7 +176,7 @@ impl Metrics {
     }
 
     /// Takes in what is new since the last call. After a rewind start from [`Metrics::of`].
-    pub fn observe(&mut self, machine: &Cluster, script: &[Timed]) {
+    pub fn observe(&mut self, machine: &Cluster, script: &[TimedAction]) {
         let history = machine.history();
         self.load.observe(machine, machine.extent());
         for (id, event) in machine.trace().numbered(self.seen) {
@@ -189,7 +189,13 @@ impl Metrics {
         self.seen = machine.trace().len();
     }
 
-    pub fn refresh(&mut self, frame: &Frame, machine: &Cluster, sharding: Option<Sharding>, fates: &Fates) {
+    pub fn refresh(
+        &mut self,
+        frame: &Frame,
+        machine: &Cluster,
+        sharding: Option<Sharding>,
+        fates: &LostWrites,
+    ) {
         let (history, totals) = (machine.history(), machine.totals());
         self.now = frame.now;
         let instant = Instant {
@@ -197,7 +203,7 @@ impl Metrics {
             diverged: diverged_keys(frame),
             siblings: self.siblings(frame),
             unseen: self.unseen_writes(frame),
-            thrown_away: fates.thrown_away.len(),
+            thrown_away: fates.discarded.len(),
             overwritten: fates.overwritten.len(),
             bytes: totals.bytes,
             dropped: totals.dropped,
@@ -207,7 +213,7 @@ impl Metrics {
         self.tally.messages = Some(totals.messages);
         (self.tally.elapsed, self.tally.price) = (Span(self.now.0), self.price);
         self.usual = self.tally.usual();
-        self.felt = self.felt(history, |_| true);
+        self.felt = self.outages(history, |_| true);
         self.tally.by_time = self.felt.between(Time::ZERO, Time::MAX);
         (self.tally.works, self.tally.gathered) = self.work(Time::ZERO, Time::MAX);
         self.list = self.tally.list(&self.nodes, &self.clients, Some(&instant));
@@ -267,8 +273,8 @@ impl Metrics {
     }
 
     /// When clients were served, judging by operations of some kinds.
-    pub fn felt(&self, history: &History, has: impl Fn(CallKind) -> bool) -> Felt {
-        Felt::new(history, self.now, &self.usual, has)
+    pub fn outages(&self, history: &History, has: impl Fn(CallKind) -> bool) -> Outages {
+        Outages::new(history, self.now, &self.usual, has)
     }
 
     /// Finished operations, in the order of their ends.
@@ -277,7 +283,7 @@ impl Metrics {
     }
 
     /// Every write, compare-and-set, addition and insertion, in the order of the calls. No copy can show a removal.
-    pub fn writes(&self) -> &[WriteStrip] {
+    pub fn writes(&self) -> &[WriteVisibility] {
         &self.visibility.writes
     }
 
@@ -366,9 +372,9 @@ impl Metrics {
             ended: at,
             latency_ms: at.since(operation.invoked).as_ms(),
             outcome: match operation.outcome {
-                outcome if outcome.is_success() => Ended::Success,
-                Outcome::Refused(_) => Ended::Refused,
-                _ => Ended::Unknown,
+                outcome if outcome.is_success() => PointOutcome::Success,
+                Outcome::Refused(_) => PointOutcome::Refused,
+                _ => PointOutcome::Unknown,
             },
             versions_behind: staleness.map(|staleness| staleness.versions),
         };

@@ -7,7 +7,7 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::build::Timed;
+use crate::build::TimedAction;
 use crate::metrics::attribution::{Owner, Owners};
 
 /// As metrics call them.
@@ -139,7 +139,7 @@ impl Jobs {
         !self.done.is_empty() || self.paces.iter().any(|pace| matches!(pace, Pace::Job { .. }))
     }
 
-    pub(crate) fn event(&mut self, event: &Event, history: &History, script: &[Timed]) {
+    pub(crate) fn event(&mut self, event: &Event, history: &History, script: &[TimedAction]) {
         let client_of = |waits: Waits| match waits {
             Waits::Operation(op) => history.operations.get(op.index()).map(|operation| operation.client),
             Waits::Query(query) => history.queries.get(query.0 as usize).map(|query| query.client),

@@ -19,9 +19,9 @@ use netsplit_sim::trace::{Event, EventKind};
 pub struct Sharding {
     pub map: Rc<ShardMap>,
     /// In the order of [`ShardMap::shards`].
-    pub shards: Vec<ShardFigures>,
+    pub shards: Vec<ShardMetrics>,
     /// By [`NodeId`], including those outside the cluster.
-    pub nodes: Vec<NodeFigures>,
+    pub nodes: Vec<NodeMetrics>,
     pub balance: Balance,
     pub moved: Moved,
     /// The share of keys that can be read now: those whose shard has enough running members. Cuts between nodes don't
@@ -32,7 +32,7 @@ pub struct Sharding {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct ShardFigures {
+pub struct ShardMetrics {
     pub id: ShardId,
     /// Operations that its copies carried out since their nodes started.
     pub load: u64,
@@ -46,10 +46,10 @@ pub struct ShardFigures {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct NodeFigures {
+pub struct NodeMetrics {
     pub node: NodeId,
     /// Whether it is in the cluster.
-    pub inside: bool,
+    pub is_member: bool,
     pub up: bool,
     /// Operations that its copies carried out since it started.
     pub load: u64,
@@ -60,7 +60,7 @@ pub struct NodeFigures {
     /// Of its copies, estimated.
     pub bytes: u64,
     /// Including copies that come and go.
-    pub copies: u32,
+    pub replicas: u32,
 }
 
 /// How evenly the nodes of the cluster are loaded.
@@ -124,9 +124,10 @@ impl Sources<'_> {
         let second = Span(self.frame.now.0).min(Span::from_s(1));
         let since = Time(self.frame.now.0 - second.0);
         let shards = self.shards(&map, since, self.frame.now);
-        let nodes: Vec<NodeFigures> =
+        let nodes: Vec<NodeMetrics> =
             self.frame.nodes.iter().map(|node| self.node(&map, &shards, node.id)).collect();
-        let loads: Vec<f64> = nodes.iter().filter(|node| node.inside).map(|node| node.load as f64).collect();
+        let loads: Vec<f64> =
+            nodes.iter().filter(|node| node.is_member).map(|node| node.load as f64).collect();
         Some(Sharding {
             balance: Balance::of(&loads),
             moved: self.moved(&map),
@@ -141,7 +142,7 @@ impl Sources<'_> {
     }
 
     /// The shards, with the operations between two instants as `recent`.
-    fn shards(&self, map: &ShardMap, from: Time, to: Time) -> Vec<ShardFigures> {
+    fn shards(&self, map: &ShardMap, from: Time, to: Time) -> Vec<ShardMetrics> {
         let mut ended = vec![0u64; map.shards.len()];
         for op in self.ended(from, to) {
             let key = self.history.operations.get(op.index()).map(|operation| operation.call.key());
@@ -178,12 +179,12 @@ impl Sources<'_> {
         ops.map(OpId)
     }
 
-    fn shard(&self, shard: &Shard, recent: f64) -> ShardFigures {
+    fn shard(&self, shard: &Shard, recent: f64) -> ShardMetrics {
         let copies: Vec<(NodeId, &ShardView)> = copies(self.frame, shard.id).collect();
         let serving = || copies.iter().filter(|(_, copy)| copy.state == ShardState::Serving);
         let runs = |node: NodeId| self.is_up(node);
         let leader = serving().filter(|(node, copy)| copy.leads && runs(*node));
-        ShardFigures {
+        ShardMetrics {
             id: shard.id,
             load: copies.iter().map(|(_, copy)| copy.served).sum(),
             recent,
@@ -194,21 +195,21 @@ impl Sources<'_> {
         }
     }
 
-    fn node(&self, map: &ShardMap, shards: &[ShardFigures], node: NodeId) -> NodeFigures {
+    fn node(&self, map: &ShardMap, shards: &[ShardMetrics], node: NodeId) -> NodeMetrics {
         let copies = view(self.frame, node).map_or(&[][..], |view| &view.copies);
         let part = |copy: &ShardView| {
             let shard = shards.iter().find(|shard| shard.id == copy.id)?;
             (shard.load > 0).then(|| shard.recent * copy.served as f64 / shard.load as f64)
         };
-        NodeFigures {
+        NodeMetrics {
             node,
-            inside: map.nodes.contains(&node),
+            is_member: map.nodes.contains(&node),
             up: self.is_up(node),
             load: copies.iter().map(|copy| copy.served).sum(),
             recent: copies.iter().filter_map(part).sum(),
             keys: copies.iter().map(|copy| copy.keys).sum(),
             bytes: copies.iter().map(|copy| copy.bytes).sum(),
-            copies: copies.len() as u32,
+            replicas: copies.len() as u32,
         }
     }
 

@@ -15,7 +15,7 @@ use netsplit_sim::time::Time;
 
 /// One write, addition or insertion, and when each replica showed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WriteStrip {
+pub struct WriteVisibility {
     pub op: OpId,
     pub key: Key,
     pub invoked: Time,
@@ -24,7 +24,7 @@ pub struct WriteStrip {
     pub visible: Vec<Option<Time>>,
 }
 
-impl WriteStrip {
+impl WriteVisibility {
     /// When the last node showed it, if all have.
     pub fn everywhere(&self) -> Option<Time> {
         let all: Option<Vec<Time>> = self.visible.iter().copied().collect();
@@ -44,7 +44,7 @@ pub(crate) struct Found {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Visibility {
     nodes: usize,
-    pub(crate) writes: Vec<WriteStrip>,
+    pub(crate) writes: Vec<WriteVisibility>,
     facts: Vec<Facts>,
     /// The index in `writes` of each operation that writes.
     by_op: BTreeMap<OpId, usize>,
@@ -114,7 +114,7 @@ impl Visibility {
     pub(crate) fn invoked(&mut self, op: OpId, key: Key, value: Option<Value>, at: Time) {
         let index = self.writes.len();
         let visible = vec![None; self.nodes];
-        self.writes.push(WriteStrip { op, key, invoked: at, acknowledged: None, visible });
+        self.writes.push(WriteVisibility { op, key, invoked: at, acknowledged: None, visible });
         self.facts.push(Facts { value, version: None, newer_than: None, shown: Vec::new() });
         self.by_op.insert(op, index);
         if let Some(value) = value {
@@ -224,7 +224,7 @@ impl Visibility {
     }
 }
 
-fn see(writes: &mut [WriteStrip], write: usize, node: NodeId, at: Time, found: &mut Vec<Found>) {
+fn see(writes: &mut [WriteVisibility], write: usize, node: NodeId, at: Time, found: &mut Vec<Found>) {
     let strip = &mut writes[write];
     if let Some(visible @ None) = strip.visible.get_mut(node.index()) {
         // A copy may have shown a newer version before this write was even called.

@@ -39,7 +39,7 @@ impl Partitioning {
 impl Scenario {
     /// How many nodes replicate a shard at the start; without sharding, all of them. The bounds of a protocol's
     /// parameters depend on it.
-    pub fn group(&self) -> u16 {
+    pub fn group_size(&self) -> u16 {
         let all = u16::try_from(self.nodes.len()).unwrap_or(u16::MAX);
         crate::build::sharding::layout(self).map_or(all, |layout| layout.copies() as u16)
     }

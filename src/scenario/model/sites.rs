@@ -40,30 +40,30 @@ impl Scenario {
     }
 
     /// How far apart two sites are at the start; 0 for one that does not exist.
-    pub fn sites_apart_km(&self, one: SiteId, other: SiteId) -> f64 {
+    pub fn site_distance_km(&self, one: SiteId, other: SiteId) -> f64 {
         let place = |site: SiteId| self.sites.get(site.index()).map(|site| site.place);
         place(one).zip(place(other)).map_or(0.0, |(one, other)| one.distance_km(other))
     }
 
     /// The least time that a message takes from one site to another at the start, one way.
-    pub fn sites_apart(&self, one: SiteId, other: SiteId) -> Span {
-        self.network.floor(self.sites_apart_km(one, other))
+    pub fn site_delay(&self, one: SiteId, other: SiteId) -> Span {
+        self.network.floor(self.site_distance_km(one, other))
     }
 
     /// How far apart two nodes or clients are at the start.
-    pub fn apart_km(&self, one: Endpoint, other: Endpoint) -> f64 {
+    pub fn distance_km(&self, one: Endpoint, other: Endpoint) -> f64 {
         let position = |endpoint: Endpoint| match (endpoint.node(), endpoint.client()) {
             (Some(node), _) => self.nodes.get(node.index()).map(|node| node.position),
             (_, client) => self.clients.get(client?.index()).map(|client| client.position),
         };
         match (self.site_of(one), self.site_of(other)) {
-            (Some(here), Some(there)) if here != there => self.sites_apart_km(here, there),
+            (Some(here), Some(there)) if here != there => self.site_distance_km(here, there),
             _ => position(one).zip(position(other)).map_or(0.0, |(one, other)| one.distance_km(other)),
         }
     }
 
     /// What a step does to single machines and links: where it is about a site as a whole, one action for each.
-    pub fn one_by_one(&self, step: &StepAction) -> Vec<StepAction> {
+    pub fn expand_sites(&self, step: &StepAction) -> Vec<StepAction> {
         match step {
             StepAction::Do(Action::Site(site, what)) if !matches!(what, Together::Move(_)) => {
                 let (here, others): (Vec<_>, Vec<_>) =

@@ -8,7 +8,7 @@ use netsplit_sim::time::Time;
 
 use crate::metrics::load::Load;
 use crate::model::limits;
-use crate::session::runner::{Moment, Play};
+use crate::session::runner::{Moment, Runner};
 
 /// Events between two checkpoints at first. A run that outgrows the limit has them half as often, so a replay is at
 /// most about a thirtieth of the run.
@@ -30,19 +30,19 @@ struct Saved {
 }
 
 impl Checkpoints {
-    pub(crate) fn new(play: &Play) -> Self {
+    pub(crate) fn new(play: &Runner) -> Self {
         let mut checkpoints = Self { list: Vec::new(), interval: INTERVAL, thinned: None };
         checkpoints.keep(play);
         checkpoints
     }
 
     /// How many events may pass before the next checkpoint is due.
-    pub(crate) fn due_in(&self, play: &Play) -> u64 {
+    pub(crate) fn due_in(&self, play: &Runner) -> u64 {
         let last = self.list.last().map_or(0, |kept| kept.events);
         (last + self.interval).saturating_sub(play.cluster.totals().events)
     }
 
-    pub(crate) fn keep(&mut self, play: &Play) {
+    pub(crate) fn keep(&mut self, play: &Runner) {
         self.list.push(Saved { moment: play.moment(), events: play.cluster.totals().events, thinned: None });
         let most = if self.thinned.is_some() { limits::CHECKPOINTS_WHEN_LONG } else { limits::CHECKPOINTS };
         while self.list.len() > 2 && (self.list.len() > most || self.bytes() > limits::CHECKPOINT_BYTES) {
@@ -57,7 +57,7 @@ impl Checkpoints {
     }
 
     /// Sums up the old part of the record, and thins it.
-    pub(crate) fn thin(&mut self, play: &mut Play, old: Extent) -> &Load {
+    pub(crate) fn thin(&mut self, play: &mut Runner, old: Extent) -> &Load {
         let load = self.thinned.get_or_insert_with(|| Load::of(&play.scenario));
         let passed =
             self.list.iter_mut().filter(|kept| kept.thinned.is_none() && kept.moment.checkpoint.at < old.at);
@@ -76,7 +76,7 @@ impl Checkpoints {
 
     /// Goes back to the last checkpoint at `at` or before with at most `cursor` actions applied, and
     /// forgets those after it.
-    pub(crate) fn rewind(&mut self, play: &mut Play, at: Time, cursor: usize) {
+    pub(crate) fn rewind(&mut self, play: &mut Runner, at: Time, cursor: usize) {
         let fits = |kept: &Saved| kept.moment.checkpoint.at <= at && kept.moment.applied <= cursor;
         // The start always fits.
         let mut keep = self.list.iter().rposition(fits).unwrap_or(0);
@@ -116,8 +116,8 @@ mod tests {
     use crate::model::StepAction;
     use netsplit_sim::action::Action;
 
-    fn play() -> Play {
-        Play::begin(Scenario::default(), netsplit_protocols::ALL).expect("valid")
+    fn play() -> Runner {
+        Runner::new(Scenario::default(), netsplit_protocols::ALL).expect("valid")
     }
 
     #[test]

@@ -16,15 +16,15 @@ use super::Session;
 const LATER: usize = 400;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ran {
+pub struct CodeTrace {
     /// The event that was asked about, or the one that caused it.
     pub handled: EventId,
     /// In the order of their first calls; the first is the handler.
-    pub functions: Vec<Function>,
+    pub functions: Vec<TracedFunction>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Function {
+pub struct TracedFunction {
     /// Within `src/protocols`.
     pub path: &'static str,
     /// With its type's.
@@ -32,7 +32,7 @@ pub struct Function {
     pub from: u32,
     pub to: u32,
     /// By line.
-    pub ran: Vec<bool>,
+    pub executed: Vec<bool>,
 }
 
 /// As it was compiled.
@@ -56,7 +56,7 @@ pub fn handler(kind: EventKind) -> Option<NodeId> {
 }
 
 /// The event whose handler caused this one, or the event itself. `None` if no protocol code was involved.
-pub fn handled(trace: &Trace, id: EventId) -> Option<EventId> {
+pub fn handled_event(trace: &Trace, id: EventId) -> Option<EventId> {
     let event = trace.get(id.index())?;
     if is_handled(event.kind) || matches!(event.kind, EventKind::Acted { .. }) {
         return Some(id);
@@ -73,16 +73,16 @@ pub fn handled(trace: &Trace, id: EventId) -> Option<EventId> {
 
 impl Session {
     /// The code that handled an event, or that caused it. `None` if no protocol code ran.
-    pub fn ran_at(&self, id: EventId) -> Option<Ran> {
+    pub fn code_trace(&self, id: EventId) -> Option<CodeTrace> {
         let trace = self.play.cluster.trace();
-        let handled = handled(trace, id)?;
+        let handled = handled_event(trace, id)?;
         let event = *trace.get(handled.index())?;
         // Nodes start before the first checkpoint.
         let mut copy = self.play.cluster.clone();
         let mut cursor = self.checkpoints.before(&mut copy, event.at, handled.index());
         let marks = if copy.trace().len() > handled.index() {
             watch::watch(handled);
-            let _anew = self.play.built.machine();
+            let _anew = self.play.built.new_cluster();
             watch::seen()
         } else {
             watch::watch(handled);
@@ -99,7 +99,7 @@ impl Session {
         };
         watch::stop();
         let functions = functions(&marks);
-        (!functions.is_empty()).then_some(Ran { handled, functions })
+        (!functions.is_empty()).then_some(CodeTrace { handled, functions })
     }
 
     /// Like [`Session::step`], on a copy.
@@ -119,7 +119,7 @@ impl Session {
 }
 
 /// The functions that the marks belong to.
-fn functions(marks: &[Mark]) -> Vec<Function> {
+fn functions(marks: &[Mark]) -> Vec<TracedFunction> {
     let seen: BTreeSet<(u16, u32)> = gathered(marks.iter().map(|mark| (mark.file(), mark.line())));
     let begins = |mark: &Mark| {
         let source = SOURCES.iter().find(|source| source.number == mark.file())?;
@@ -134,7 +134,7 @@ fn functions(marks: &[Mark]) -> Vec<Function> {
                 ran[(line - stretch.from) as usize] = did;
             }
         }
-        Some(Function { path: source.path, name, from: stretch.from, to: stretch.to, ran })
+        Some(TracedFunction { path: source.path, name, from: stretch.from, to: stretch.to, executed: ran })
     };
     marks.iter().filter_map(begins).collect()
 }

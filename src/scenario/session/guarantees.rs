@@ -54,16 +54,17 @@ impl Session {
     }
 
     /// By checker: whether it is promised in this run, given its settings and its faults so far, and on what terms.
-    pub fn terms(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
-        let (of_settings, ended) = (self.terms_of_settings(), self.ended_by_faults(&self.contract()));
+    pub fn guarantee_status(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
+        let (of_settings, ended) =
+            (self.guarantee_status_without_faults(), self.ended_by_faults(&self.contract()));
         move |checker| match (of_settings(checker), ended.iter().find(|(one, _)| one.checker() == checker)) {
             ((true, _), Some((_, why))) => (false, *why),
             (terms, _) => terms,
         }
     }
 
-    /// Like [`Session::terms`], whatever the faults.
-    pub fn terms_of_settings(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
+    /// Like [`Session::guarantee_status`], whatever the faults.
+    pub fn guarantee_status_without_faults(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
         let (contract, ended) = self.contract_and_terms();
         move |checker| {
             if contract.overwrites && checker == Promise::NoLostWrites.checker() {
@@ -78,12 +79,12 @@ impl Session {
         }
     }
 
-    pub fn promises(&self) -> Vec<Promise> {
+    pub fn guarantees(&self) -> Vec<Promise> {
         self.contract().promises
     }
 
     /// The operations that every node carries out with its present parameters.
-    pub fn calls(&self) -> Vec<CallKind> {
+    pub fn supported_calls(&self) -> Vec<CallKind> {
         let standing = &self.play.standing;
         let mut each =
             standing.each_parameters().iter().map(|parameters| (self.play.built.entry.calls)(parameters));

@@ -33,7 +33,7 @@ use netsplit_sim::trace::{EventKind, Trace};
 use crate::build::{Built, build, build_with};
 use crate::edit::random_faults;
 use crate::metrics::load::Load;
-use crate::metrics::lost_writes::{Fates, Together};
+use crate::metrics::lost_writes::{LossGroup, LostWrites};
 use crate::metrics::meters::{self, Reading, Request, Window};
 use crate::model::limits;
 use crate::model::names::Names;
@@ -41,22 +41,22 @@ use crate::model::{Step, StepAction};
 use crate::session::checkpoints::Checkpoints;
 use crate::session::quiescence::is_settled;
 use crate::session::undo::{Affects, Changes};
-use crate::{Metric, Metrics, Play, Problem, Scenario};
+use crate::{Metric, Metrics, Problem, Runner, Scenario};
 
 pub use saved::SavedSession;
 pub use stepping::Stride;
 
 /// By checker, in the order of [`netsplit_checkers::LIVE`].
-pub type Verdicts = Vec<(&'static str, Verdict)>;
+pub type CheckResults = Vec<(&'static str, Verdict)>;
 
 /// A scenario that is being played.
 ///
 /// The playhead is at [`Session::now`]: every event and scripted action up to there is done. Work that
 /// can take long has a budget of events; when it is spent the session says so and goes on at the next
 /// call. After [`Session::undo`], [`Session::redo`] and [`Session::edit`] the playhead may be before
-/// [`Session::goal`]; call [`Session::resume`] until it answers [`Progress::Reached`].
+/// [`Session::seek_target`]; call [`Session::resume`] until it answers [`Progress::Reached`].
 pub struct Session {
-    play: Play,
+    play: Runner,
     /// With sharding it says more than the protocol's own.
     about: About,
     /// Where the playhead is going, if a seek or a replay ran out of its budget.
@@ -73,8 +73,8 @@ pub struct Session {
 struct Measured {
     metrics: Metrics,
     live: Live,
-    verdicts: Verdicts,
-    fates: Fates,
+    verdicts: CheckResults,
+    fates: LostWrites,
     frame: Frame,
     /// By operation: whether some copy has shown its write.
     shown: Vec<bool>,
@@ -86,13 +86,13 @@ struct Measured {
 }
 
 impl Measured {
-    fn new(Play { scenario, built, .. }: &Play) -> Self {
+    fn new(Runner { scenario, built, .. }: &Runner) -> Self {
         let clients = scenario.clients.iter().map(|client| client.name.clone()).collect();
         Self {
             live: Live::with_names(clients, Vec::new()),
-            metrics: Metrics::of(scenario, built.is_split()),
+            metrics: Metrics::of(scenario, built.is_sharded()),
             verdicts: Vec::new(),
-            fates: Fates::default(),
+            fates: LostWrites::default(),
             frame: Frame::default(),
             shown: Vec::new(),
             shown_of: 0,
@@ -119,13 +119,13 @@ impl Session {
     }
 
     /// With other protocols than the registered ones. Its past can't be changed.
-    pub fn among(protocols: &'static [Entry], scenario: Scenario) -> Result<Self, Vec<Problem>> {
+    pub fn with_protocols(protocols: &'static [Entry], scenario: Scenario) -> Result<Self, Vec<Problem>> {
         let built = build_with(&scenario, protocols)?;
         Ok(Self::of(scenario, built))
     }
 
     fn of(scenario: Scenario, built: Built) -> Self {
-        let play = Play::of(scenario, built);
+        let play = Runner::of(scenario, built);
         Self {
             about: play.cluster.about(),
             goal: None,
@@ -139,7 +139,7 @@ impl Session {
     }
 
     /// Lets the run go on when its record is full, by thinning the older part ([`netsplit_sim::trace`]).
-    pub fn long(self) -> Self {
+    pub fn with_thinning(self) -> Self {
         Self { is_long: true, ..self }
     }
 
@@ -178,11 +178,11 @@ impl Session {
 
     /// The furthest time that the playhead reached.
     pub fn horizon(&self) -> Time {
-        self.horizon.max(self.goal())
+        self.horizon.max(self.seek_target())
     }
 
     /// Where the playhead is going: now, unless a seek or a replay ran out of its budget.
-    pub fn goal(&self) -> Time {
+    pub fn seek_target(&self) -> Time {
         self.goal.unwrap_or(self.now())
     }
 
@@ -203,7 +203,7 @@ impl Session {
         if until < self.now() && self.goal.is_none() {
             return Progress::Reached;
         }
-        self.run(until.max(self.goal()), budget)
+        self.run(until.max(self.seek_target()), budget)
     }
 
     /// Goes on with an unfinished seek or replay.
@@ -322,12 +322,12 @@ impl Session {
     }
 
     /// How many units of undo were ever made; moves of one gesture count once.
-    pub fn changes_made(&self) -> u64 {
+    pub fn change_count(&self) -> u64 {
         self.changes.made()
     }
 
     /// Grows with every change, undo and redo, so that a copy can tell whether it is old.
-    pub fn changes_touched(&self) -> u64 {
+    pub fn edit_revision(&self) -> u64 {
         self.changes.touched()
     }
 
@@ -373,7 +373,7 @@ impl Session {
         self.play.cluster.frame(frame);
     }
 
-    pub fn machine(&self) -> &Cluster {
+    pub fn cluster(&self) -> &Cluster {
         &self.play.cluster
     }
 
@@ -403,7 +403,7 @@ impl Session {
             let sharding = self.sharding_in(&frame);
             let measured = &mut self.measured;
             measured.metrics.observe(&self.play.cluster, &self.play.built.script);
-            measured.fates.follow(&self.play.cluster);
+            measured.fates.update(&self.play.cluster);
             measured.metrics.refresh(&frame, &self.play.cluster, sharding, &measured.fates);
             measured.frame = frame;
             measured.metrics_of = Some(state);
@@ -426,11 +426,11 @@ impl Session {
     }
 
     /// As of the last call of [`Session::metrics`].
-    pub fn measured(&self) -> &Metrics {
+    pub fn cached_metrics(&self) -> &Metrics {
         &self.measured.metrics
     }
 
-    pub fn verdicts(&mut self) -> &Verdicts {
+    pub fn check_results(&mut self) -> &CheckResults {
         let state = (self.play.cluster.trace().len(), self.play.cluster.now());
         let measured = &mut self.measured;
         if measured.verdicts_of != Some(state) {
@@ -446,7 +446,7 @@ impl Session {
             replicas.shown = std::mem::take(&mut measured.shown);
             measured.verdicts = measured.live.verdicts(Some(&replicas));
             measured.shown = replicas.shown;
-            measured.fates.follow(&self.play.cluster);
+            measured.fates.update(&self.play.cluster);
             judge_losses(
                 &mut measured.verdicts,
                 measured.fates.witness(&self.play.cluster, &self.play.built.names),
@@ -457,25 +457,25 @@ impl Session {
     }
 
     /// What became of the acknowledged writes.
-    pub fn fates(&mut self) -> &Fates {
-        self.measured.fates.follow(&self.play.cluster);
+    pub fn lost_writes(&mut self) -> &LostWrites {
+        self.measured.fates.update(&self.play.cluster);
         &self.measured.fates
     }
 
     /// The writes that were thrown away, and those that were overwritten unseen.
-    pub fn gone(&mut self) -> [Vec<Together>; 2] {
-        self.measured.fates.follow(&self.play.cluster);
+    pub fn loss_groups(&mut self) -> [Vec<LossGroup>; 2] {
+        self.measured.fates.update(&self.play.cluster);
         let (fates, names) = (&self.measured.fates, &self.play.built.names);
         [
-            fates.thrown_away_together(&self.play.cluster, names),
-            fates.overwritten_together(&self.play.cluster, names),
+            fates.discarded_groups(&self.play.cluster, names),
+            fates.overwritten_groups(&self.play.cluster, names),
         ]
     }
 
     /// Where each operation may have taken effect: a legal order of what the clients saw, key by key. Empty if the
     /// history is not linearizable, or that is not known.
-    pub fn points(&mut self) -> Vec<Point> {
-        let _ = self.verdicts();
+    pub fn linearization_points(&mut self) -> Vec<Point> {
+        let _ = self.check_results();
         self.measured.live.points()
     }
 
@@ -484,7 +484,7 @@ impl Session {
         let progress = loop {
             // Stopping for a checkpoint changes nothing about the run.
             let slice = left.min(self.checkpoints.due_in(&self.play).max(1));
-            let done = |play: &Play| play.cluster.totals().events + play.applied as u64;
+            let done = |play: &Runner| play.cluster.totals().events + play.applied as u64;
             let before = done(&self.play);
             let mut progress = self.play.run(until, slice);
             if self.make_room() && progress == Progress::TraceFull {
@@ -560,7 +560,7 @@ impl Session {
 
     /// Replays from where the built scenario differs.
     fn replay(&mut self, built: Built, affects: Affects) {
-        let goal = self.goal();
+        let goal = self.seek_target();
         let old = std::mem::replace(&mut self.play.built, built);
         match affects {
             Affects::Nothing => return,
@@ -582,7 +582,7 @@ impl Session {
 
 /// The kernel knows which writes are lost, so clients needn't be asked. But copies may show a wrong number that no
 /// client's event proves.
-fn judge_losses(verdicts: &mut Verdicts, lost: Option<Witness>) {
+fn judge_losses(verdicts: &mut CheckResults, lost: Option<Witness>) {
     let name = Promise::NoLostWrites.checker();
     let Some((_, verdict)) = verdicts.iter_mut().find(|(checker, _)| *checker == name) else { return };
     match (lost, &verdict) {

@@ -10,7 +10,7 @@ use netsplit_sim::cluster::{Checkpoint, Cluster, Progress};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::time::Time;
 
-use crate::build::script::{Standing, check_values, concerns_others};
+use crate::build::script::{ScriptState, check_values, concerns_others};
 use crate::build::validate::Check;
 use crate::build::{Built, build_with};
 use crate::metrics::sharding::Before;
@@ -19,42 +19,42 @@ use crate::model::{Step, StepAction};
 use crate::texts::problems as texts;
 use crate::{Problem, Scenario};
 
-pub struct Play {
+pub struct Runner {
     pub(crate) scenario: Scenario,
     pub(crate) built: Built,
     pub(crate) cluster: Cluster,
     /// How many actions of the script are applied.
     pub(crate) applied: usize,
     /// Link qualities and parameters after those actions.
-    pub(crate) standing: Standing,
+    pub(crate) standing: ScriptState,
     /// The state before each change of the sharding, and how many actions were applied by then.
     pub(crate) resharded: Vec<(usize, Before)>,
 }
 
-/// A state of a [`Play`] to go back to.
+/// A state of a [`Runner`] to go back to.
 pub(crate) struct Moment {
     pub(crate) checkpoint: Checkpoint,
     pub(crate) applied: usize,
-    standing: Standing,
+    standing: ScriptState,
 }
 
-impl Play {
+impl Runner {
     /// Begins a scenario in a program that carries only these protocols.
-    pub fn begin(scenario: Scenario, protocols: &'static [Entry]) -> Result<Self, Vec<Problem>> {
+    pub fn new(scenario: Scenario, protocols: &'static [Entry]) -> Result<Self, Vec<Problem>> {
         let built = build_with(&scenario, protocols)?;
         Ok(Self::of(scenario, built))
     }
 
     /// Begins a scenario that is already built.
     pub(crate) fn of(scenario: Scenario, built: Built) -> Self {
-        let (cluster, standing) = (built.machine(), Standing::of(&scenario, &built));
+        let (cluster, standing) = (built.new_cluster(), ScriptState::of(&scenario, &built));
         Self { scenario, built, cluster, applied: 0, standing, resharded: Vec::new() }
     }
 
     pub(crate) fn restart(&mut self) {
-        self.cluster = self.built.machine();
+        self.cluster = self.built.new_cluster();
         self.applied = 0;
-        self.standing = Standing::of(&self.scenario, &self.built);
+        self.standing = ScriptState::of(&self.scenario, &self.built);
         self.resharded.clear();
     }
 
@@ -68,7 +68,7 @@ impl Play {
     }
 
     /// Link qualities and parameters after the steps so far.
-    pub fn standing(&self) -> &Standing {
+    pub fn script_state(&self) -> &ScriptState {
         &self.standing
     }
 
@@ -120,11 +120,11 @@ impl Play {
     pub fn act(&mut self, action: StepAction) -> Result<usize, Problem> {
         let at = self.cluster.now();
         if self.run(at, u64::MAX) != Progress::Reached || self.is_full() {
-            return Err(Problem::whole(texts::RECORD_IS_FULL));
+            return Err(Problem::general(texts::RECORD_IS_FULL));
         }
         let script = &mut self.scenario.script;
         if script.len() >= limits::STEPS {
-            return Err(Problem::whole(texts::script_is_full(limits::STEPS)));
+            return Err(Problem::general(texts::script_is_full(limits::STEPS)));
         }
         let index = script.partition_point(|step| step.at <= at);
         script.insert(index, Step { at, action });
@@ -152,7 +152,7 @@ impl Play {
     }
 
     /// Does something to the cluster, and takes it back.
-    pub fn try_out<T>(&mut self, what: impl FnOnce(&mut Cluster) -> T) -> T {
+    pub fn dry_run<T>(&mut self, what: impl FnOnce(&mut Cluster) -> T) -> T {
         let now = self.cluster.checkpoint();
         let came = what(&mut self.cluster);
         self.cluster.restore(&now);

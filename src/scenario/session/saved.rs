@@ -6,7 +6,7 @@ use netsplit_sim::time::Time;
 
 use super::Session;
 use super::storage::Links;
-use crate::link::{self, Shared};
+use crate::link::{self, SharedRun};
 use crate::model::limits;
 use crate::model::{Bookmark, Locks};
 use crate::session::undo::Changes;
@@ -46,7 +46,7 @@ impl SavedSession {
 impl Session {
     /// Opens a link: a session at its start, the instant to show, and the run's hash there, if it is known.
     pub fn open(link: &str) -> Result<(Self, Time, Option<u64>), Vec<Problem>> {
-        let (Shared { scenario, until, hash }, built) = link::open(link)?;
+        let (SharedRun { scenario, until, hash }, built) = link::open(link)?;
         Ok((Self::of(scenario, built), until, hash))
     }
 
@@ -59,26 +59,26 @@ impl Session {
     pub fn link_with(&self, locked: Locks) -> Result<String, Problem> {
         // In the middle of an instant or a replay, the hash would match no other run.
         let mid = self.is_mid_instant();
-        let shared = Shared {
+        let shared = SharedRun {
             scenario: Scenario { locked, ..self.play.scenario.clone() },
-            until: self.goal(),
+            until: self.seek_target(),
             hash: (!mid).then(|| self.hash()),
         };
         link::encode(&shared)
     }
 
-    pub fn keep(&self) -> SavedSession {
+    pub fn save(&self) -> SavedSession {
         SavedSession {
             scenario: self.play.scenario.clone(),
             changes: self.changes.clone(),
-            goal: self.goal(),
+            goal: self.seek_target(),
             horizon: self.horizon(),
             links: OnceCell::new(),
         }
     }
 
     /// Takes up a session that was laid aside, and heads for its playhead: see [`Session::resume`].
-    pub fn take_up(kept: &SavedSession) -> Result<Self, Vec<Problem>> {
+    pub fn restore(kept: &SavedSession) -> Result<Self, Vec<Problem>> {
         let mut session = Self::new(kept.scenario.clone())?;
         session.changes = kept.changes.clone();
         session.horizon = kept.horizon;
@@ -91,7 +91,7 @@ impl Session {
         let caption: String = caption.trim().to_owned();
         let length = caption.chars().count();
         if length > limits::CAPTION {
-            return Err(Problem::whole(texts::long_caption(limits::CAPTION, length)));
+            return Err(Problem::general(texts::long_caption(limits::CAPTION, length)));
         }
         let mut bookmarks = self.play.scenario.bookmarks.clone();
         let place = bookmarks.partition_point(|bookmark| bookmark.at < at);
@@ -103,7 +103,7 @@ impl Session {
             (true, false) => bookmarks[place].caption = caption,
             (false, true) => return Ok(()),
             (false, false) if bookmarks.len() >= limits::BOOKMARKS => {
-                return Err(Problem::whole(texts::too_many_bookmarks(limits::BOOKMARKS)));
+                return Err(Problem::general(texts::too_many_bookmarks(limits::BOOKMARKS)));
             }
             (false, false) => bookmarks.insert(place, Bookmark { at, caption }),
         }

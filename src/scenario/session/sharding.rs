@@ -20,13 +20,13 @@ impl Session {
     }
 
     /// Whether each node has only some of the keys, and clients may ask for several keys at once.
-    pub fn is_split(&self) -> bool {
-        self.play.built.is_split()
+    pub fn is_sharded(&self) -> bool {
+        self.play.built.is_sharded()
     }
 
     /// How many nodes replicate a shard; without sharding, all of them. The bounds of the protocol's parameters
     /// depend on it.
-    pub fn group(&self) -> u16 {
+    pub fn group_size(&self) -> u16 {
         self.play.standing.group()
     }
 
@@ -48,7 +48,7 @@ impl Session {
         self.finish_instant();
         let known = self.partitioning();
         let Some((parameter, _)) = known.iter().find(|(parameter, _)| parameter.id == id) else {
-            return Err(Problem::whole(texts::no_sharding_parameter(format_args!("{id:?}"))));
+            return Err(Problem::general(texts::no_sharding_parameter(format_args!("{id:?}"))));
         };
         let value = ParameterValue::from_value(&parameter.range, value);
         let partitioning = Parameters::from([(id.to_owned(), value)]);

@@ -4,14 +4,14 @@ use netsplit_sim::trace::EventKind;
 
 use super::Session;
 use crate::Problem;
-use crate::build::Timed;
+use crate::build::TimedAction;
 use crate::describe;
-use crate::describe::fault_spans::{self, Mark};
+use crate::describe::fault_spans::{self, StepMarker};
 use crate::model::StepAction;
 
 impl Session {
     /// Including actions that are still to come.
-    pub(crate) fn script(&self) -> &[Timed] {
+    pub(crate) fn script(&self) -> &[TimedAction] {
         &self.play.built.script
     }
 
@@ -27,7 +27,7 @@ impl Session {
     }
 
     /// Steps so far that found nothing to do: the message had arrived, the node was already running.
-    pub fn idle(&self) -> impl Iterator<Item = usize> {
+    pub fn no_op_steps(&self) -> impl Iterator<Item = usize> {
         self.play.cluster.idle().iter().filter_map(|event| {
             match self.play.cluster.trace()[event.index()].kind {
                 EventKind::Acted { index } => self.step_of(index),
@@ -39,7 +39,7 @@ impl Session {
     /// What a step of the script did, such as `cut n1–n2`.
     pub fn describe_step(&self, step: usize) -> String {
         let Some(done) = self.play.scenario.script.get(step) else { return String::new() };
-        let is_idle = self.idle().any(|idle| idle == step);
+        let is_idle = self.no_op_steps().any(|idle| idle == step);
         (if is_idle { describe::idle } else { describe::step })(
             &self.play.built.names,
             &self.about,
@@ -47,7 +47,7 @@ impl Session {
         )
     }
 
-    pub fn marks(&self) -> Vec<Mark> {
-        fault_spans::marks(&self.play.scenario, &self.about, &self.idle().collect::<Vec<_>>())
+    pub fn marks(&self) -> Vec<StepMarker> {
+        fault_spans::step_markers(&self.play.scenario, &self.about, &self.no_op_steps().collect::<Vec<_>>())
     }
 }

@@ -7,7 +7,7 @@ use netsplit_sim::time::Time;
 
 use super::SavedSession;
 use crate::Scenario;
-use crate::link::{Shared, decode, encode};
+use crate::link::{SharedRun, decode, encode};
 use crate::model::limits;
 use crate::session::undo::Changes;
 
@@ -28,7 +28,7 @@ impl Links {
     /// `None` if the run is too long for a link. Undo and redo go as far as their states have links.
     fn of(kept: &SavedSession) -> Option<Self> {
         let link = |scenario: &Scenario, until| {
-            encode(&Shared { scenario: scenario.clone(), until, hash: None }).ok()
+            encode(&SharedRun { scenario: scenario.clone(), until, hash: None }).ok()
         };
         let own = link(&kept.scenario, kept.goal)?;
         let [past, future] = kept
@@ -63,7 +63,7 @@ impl SavedSession {
         if links.len() != place + 1 + after {
             return None;
         }
-        let states = links.into_iter().map(|link| decode(link).ok()).collect::<Option<Vec<Shared>>>()?;
+        let states = links.into_iter().map(|link| decode(link).ok()).collect::<Option<Vec<SharedRun>>>()?;
         let until = states.get(place)?.until;
         let mut past: Vec<Scenario> = states.into_iter().map(|state| state.scenario).collect();
         let future = past.split_off(place + 1);
@@ -74,7 +74,7 @@ impl SavedSession {
     }
 
     /// Whether it is at this scenario, or undo or redo can get there.
-    pub fn leads_to(&self, scenario: &Scenario) -> bool {
+    pub fn can_reach(&self, scenario: &Scenario) -> bool {
         self.scenario == *scenario
             || self.changes.around(&self.scenario, STEPS).iter().flatten().any(|other| other == scenario)
     }

@@ -4,7 +4,7 @@ use crate::markup::escaped;
 use crate::texts;
 
 /// Behind a page's name, it leaves only the scene or the guided run (`static/scripts/boot.js`).
-pub const ALONE: &str = "?embed";
+pub const EMBED_QUERY: &str = "?embed";
 
 /// The system that makes the other page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ impl Host {
     }
 
     /// Where the snippet goes.
-    pub fn says(self) -> &'static str {
+    pub fn instructions(self) -> &'static str {
         texts::HOSTS[self as usize].1
     }
 

@@ -1,9 +1,9 @@
 //! Which scenes were played to their end, as the browser keeps it for both pages.
 
 /// The browser's key for their names, with spaces between them.
-pub const STORED: &str = "netsplit.played";
+pub const STORAGE_KEY: &str = "netsplit.played";
 /// The lab's older key: `NAME ANSWER done`, with semicolons between them.
-pub const STORED_ONCE: &str = "netsplit.progress";
+pub const LEGACY_STORAGE_KEY: &str = "netsplit.progress";
 
 /// The names under either key.
 pub fn read(stored: &str, once: &str) -> Vec<String> {

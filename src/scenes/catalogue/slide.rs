@@ -4,7 +4,7 @@
 //! number, the view, the number of the right answer, and the answers. Form 3 adds what is hidden and the speed, and has the
 //! codes that are not one or two runs. Words are percent-encoded (RFC 3986), so that the list can end an address.
 
-use netsplit_scenario::link::{self, Shared, percent_encoded};
+use netsplit_scenario::link::{self, SharedRun, percent_encoded};
 use netsplit_sim::time::{Span, Time};
 
 use crate::terms::See;
@@ -104,7 +104,7 @@ impl Slide {
         Self::of_scene(&see.address, see.say.clone()).or_else(|| {
             let scenario = link::decode(&see.address).ok()?.scenario;
             let title = scenario.title.clone();
-            let code = link::encode(&Shared { scenario, until: Time::ZERO, hash: None }).ok()?;
+            let code = link::encode(&SharedRun { scenario, until: Time::ZERO, hash: None }).ok()?;
             Some(Self { code, title, hidden: Hidden::Nothing, ..Self::default() })
         })
     }

@@ -13,7 +13,7 @@
 //! formula = "1000 + 100 * (0.1 / x + 100 * (1 - 1 / x))"
 //! ```
 
-use netsplit_scenario::claims::condition::{Formula, Measure, Sum};
+use netsplit_scenario::claims::condition::{Expression, Formula, Measure};
 use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::tree::{Tree, Value};
 
@@ -51,14 +51,14 @@ pub struct Series {
 pub struct Point {
     pub x: f64,
     /// The point appears once all measures in it were taken.
-    pub y: Sum,
+    pub y: Expression,
 }
 
 /// Calls `note` with everything that has to be measured.
 pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Option<Curves> {
     let mut fields = reader.table("curves", tree);
-    let title = fields.need_text("title", texts::CHART_TITLE);
-    let x = fields.need_text("x", texts::CHART_X);
+    let title = fields.require_text("title", texts::CHART_TITLE);
+    let x = fields.require_text("x", texts::CHART_X);
     let place = fields.get("x_scale").and_then(|tree| tree.line);
     let x_is_log = match fields.text("x_scale").as_str() {
         "" | "linear" => false,
@@ -68,8 +68,8 @@ pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Opt
             false
         }
     };
-    let y = fields.need_text("y", texts::CHART_Y);
-    let list = fields.need("series", texts::SERIES);
+    let y = fields.require_text("y", texts::CHART_Y);
+    let list = fields.require("series", texts::SERIES);
     let items = list.map(|list| reader.list("curves.series", list, SERIES)).unwrap_or_default();
     if list.is_some_and(|list| matches!(&list.value, Value::List(list) if list.is_empty())) {
         reader.add(
@@ -82,7 +82,7 @@ pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Opt
     let mut series: Vec<Series> = Vec::new();
     for (path, item) in items {
         let mut fields = reader.table(&path, item);
-        let name = fields.need_text("name", texts::SERIES_NAME);
+        let name = fields.require_text("name", texts::SERIES_NAME);
         let points = points(&mut fields, x_is_log, note);
         let has_formula = fields.get("formula").is_some();
         let formula =
@@ -108,7 +108,7 @@ pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Opt
 
 /// Each point stands to the right of the one before.
 fn points(fields: &mut Fields<'_>, x_is_log: bool, note: &dyn Fn(&Measure)) -> Vec<Point> {
-    let Some(list) = fields.need("points", texts::POINTS) else {
+    let Some(list) = fields.require("points", texts::POINTS) else {
         return Vec::new();
     };
     let (reader, place) = (fields.reader(), fields.path("points"));
@@ -117,8 +117,8 @@ fn points(fields: &mut Fields<'_>, x_is_log: bool, note: &dyn Fn(&Measure)) -> V
     let mut points: Vec<Point> = Vec::new();
     for (path, item) in items {
         let mut fields = reader.table(&path, item);
-        let x = fields.need_number("x");
-        let y = parsed(&mut fields, "y", texts::A_MEASURE, Sum::parse);
+        let x = fields.require_number("x");
+        let y = parsed(&mut fields, "y", texts::A_MEASURE, Expression::parse);
         fields.finish();
         let least = points.last().map(|point| point.x);
         if !x.is_finite() || x_is_log && x <= 0.0 || least.is_some_and(|least| x <= least) {
@@ -149,7 +149,7 @@ fn parsed<T>(
     what: &str,
     parse: impl Fn(&str) -> Result<T, String>,
 ) -> Option<T> {
-    let (tree, text) = (fields.need(name, what)?, fields.text(name));
+    let (tree, text) = (fields.require(name, what)?, fields.text(name));
     match parse(&text) {
         Ok(value) => Some(value),
         Err(message) => {

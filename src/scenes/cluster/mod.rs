@@ -19,7 +19,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 
-use crate::dialogue::{Press, Talk};
+use crate::dialogue::{Dialogue, Press};
 use crate::scene::{Beat, Cue, Pace, Scene};
 
 /// Marks a measure of the second run.
@@ -60,13 +60,13 @@ impl Default for Guide {
 
 /// What a press does to the runs on the stage.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Turn {
+pub struct RunUpdate {
     /// New runs: one, or two side by side. Empty: the old ones go on.
     pub runs: Vec<Scenario>,
     /// What is done to each run.
     pub actions: Vec<StepAction>,
     /// Whether the runs go back to where the beat began.
-    pub goes_back: bool,
+    pub rewinds: bool,
     /// How many seconds of the run pass in a second.
     pub speed: f64,
 }
@@ -94,7 +94,7 @@ impl Guide {
         let changes = setting.and_then(|setting| setting.change.as_ref()).into_iter().chain(&beat.change);
         let without: Vec<&str> = beat.without.iter().map(String::as_str).collect();
         let mut run = scene.run.clone();
-        run.leave_out(&without);
+        run.remove_endpoints(&without);
         changes.cloned().for_each(|change| run.merge(change));
         let scenario = |tree: &Tree| {
             let mut scenario = read::scenario(tree)?;
@@ -124,7 +124,7 @@ impl Guide {
     }
 
     /// Takes a press. `None` if it changes nothing about the runs.
-    pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<Turn>, Vec<Problem>> {
+    pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<RunUpdate>, Vec<Problem>> {
         let beat = &scene.beats[self.beat];
         match press {
             Press::Go | Press::Answer(_) if self.waits && matches!(beat.cue, Cue::Bet(_)) => {
@@ -142,14 +142,14 @@ impl Guide {
             Press::Again if self.ended => {
                 self.ended = false;
                 let speed = speed(beat);
-                Ok(Some(Turn { runs: Vec::new(), actions: Vec::new(), goes_back: true, speed }))
+                Ok(Some(RunUpdate { runs: Vec::new(), actions: Vec::new(), rewinds: true, speed }))
             }
             _ => Ok(None),
         }
     }
 
     /// Turns to the next beat, which begins at once if it has nothing to ask.
-    fn next(&mut self, scene: &Scene) -> Result<Option<Turn>, Vec<Problem>> {
+    fn next(&mut self, scene: &Scene) -> Result<Option<RunUpdate>, Vec<Problem>> {
         self.beat += 1;
         (self.waits, self.ended) = (true, false);
         let beat = &scene.beats[self.beat];
@@ -158,11 +158,11 @@ impl Guide {
         if begins { self.play(scene) } else { Ok(None) }
     }
 
-    fn play(&mut self, scene: &Scene) -> Result<Option<Turn>, Vec<Problem>> {
+    fn play(&mut self, scene: &Scene) -> Result<Option<RunUpdate>, Vec<Problem>> {
         let beat = &scene.beats[self.beat];
         let runs = if self.begins(scene) { self.runs(scene)? } else { Vec::new() };
         (self.waits, self.ended) = (false, false);
-        Ok(Some(Turn { runs, actions: beat.act.actions.clone(), goes_back: false, speed: speed(beat) }))
+        Ok(Some(RunUpdate { runs, actions: beat.act.actions.clone(), rewinds: false, speed: speed(beat) }))
     }
 
     /// The beat begins at this instant of its run.
@@ -175,13 +175,13 @@ impl Guide {
     }
 
     /// The node through whose eyes the beat is seen. A beat that waits shows the one before.
-    pub fn eyes(&self, scene: &Scene) -> Option<NodeId> {
+    pub fn viewpoint(&self, scene: &Scene) -> Option<NodeId> {
         let place = if self.waits { self.beat.saturating_sub(1) } else { self.beat };
         scene.beats[place].eyes
     }
 
     /// What the waiting beat will do: people may do it by hand instead.
-    pub fn waits_for<'a>(&self, scene: &'a Scene) -> Vec<&'a Action> {
+    pub fn pending_actions<'a>(&self, scene: &'a Scene) -> Vec<&'a Action> {
         let beat = &scene.beats[self.beat];
         let next =
             if self.waits { Some(beat) } else { scene.beats.get(self.beat + 1).filter(|_| self.ended) };
@@ -199,12 +199,12 @@ impl Guide {
         self.ended || self.waits || measure.beat != self.name(scene)
     }
 
-    pub fn from(&self) -> Time {
+    pub fn starts_at(&self) -> Time {
         self.from
     }
 
     /// How far the runs may go; `None` while the scene waits for a press.
-    pub fn goes_until(&self) -> Option<Time> {
+    pub fn runs_until(&self) -> Option<Time> {
         (!self.waits && !self.ended).then_some(self.until)
     }
 
@@ -234,24 +234,24 @@ impl Guide {
     }
 
     /// Ends a task that is done, by what was measured last. Returns whether it has just ended.
-    pub fn judge(&mut self, scene: &Scene) -> bool {
+    pub fn check_task(&mut self, scene: &Scene) -> bool {
         let until = scene.beats[self.beat].act.until.as_ref();
-        let ends = self.is_task(scene) && until.is_some_and(|until| self.talk(scene).holds(until));
+        let ends = self.is_task(scene) && until.is_some_and(|until| self.dialogue(scene).holds(until));
         self.ended |= ends;
         ends
     }
 
     /// Notes how far the runs have come. Returns whether the beat has just ended.
-    pub fn follow(&mut self, now: Time) -> bool {
+    pub fn advance_to(&mut self, now: Time) -> bool {
         let ends = !self.waits && !self.ended && now >= self.until;
         self.ended |= ends;
         ends
     }
 
-    pub fn talk<'a>(&'a self, scene: &'a Scene) -> Talk<'a> {
+    pub fn dialogue<'a>(&'a self, scene: &'a Scene) -> Dialogue<'a> {
         let name = self.name(scene);
         let measured = move |measure: &Measure| self.measured.get(&key(measure, name)).cloned();
-        Talk {
+        Dialogue {
             scene,
             beat: self.beat,
             waits: self.waits,
@@ -268,7 +268,7 @@ impl Guide {
         for (name, value) in &self.measured {
             match value {
                 Value::Number(number) => numbers.push((name.clone(), *number)),
-                Value::Words(text) => words.push((name.clone(), text.clone())),
+                Value::Text(text) => words.push((name.clone(), text.clone())),
             }
         }
         let window = [self.from.0, self.until.0];
@@ -282,7 +282,7 @@ impl Guide {
         let (beat, waits, bet, tried, window, ended, numbers, words): Stored = packing::read(word)?;
         let [from, until] = window.map(|ns| Time(ns).min(limits::TIME));
         let numbers = numbers.into_iter().map(|(name, number)| (name, Value::Number(number)));
-        let words = words.into_iter().map(|(name, text)| (name, Value::Words(text)));
+        let words = words.into_iter().map(|(name, text)| (name, Value::Text(text)));
         Some(Self { beat, waits, bet, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
     }
 

@@ -46,7 +46,7 @@ fn tables<T>(
 }
 
 fn words(fields: &mut Fields<'_>, name: &'static str) -> String {
-    escaped(&fields.need_text(name, texts::SOME_WORDS))
+    escaped(&fields.require_text(name, texts::SOME_WORDS))
 }
 
 fn lesson(fields: &mut Fields<'_>, places: &Places) -> String {
@@ -85,28 +85,31 @@ fn question(fields: &mut Fields<'_>, places: &Places) -> Option<(Slide, String)>
         _ => None,
     };
     let [title, question] =
-        ["title", "ask"].map(|name| fields.need_value(name, &texts::at_most_characters(WORDS), short));
+        ["title", "ask"].map(|name| fields.require_value(name, &texts::at_most_characters(WORDS), short));
     let (listed, mut answers) =
-        (fields.need("answers", texts::TWO_OR_THREE)?, list_of_texts(fields, "answers"));
+        (fields.require("answers", texts::TWO_OR_THREE)?, list_of_texts(fields, "answers"));
     if !(2..=ANSWERS).contains(&answers.len()) {
-        fields.wrong(listed, "answers", texts::TWO_OR_THREE);
+        fields.report_wrong(listed, "answers", texts::TWO_OR_THREE);
     }
-    fields.need("right", texts::THE_RIGHT_ONE)?;
-    let right = fields.whole::<usize>("right", 1..=answers.len() as i64)? - 1;
+    fields.require("right", texts::THE_RIGHT_ONE)?;
+    let right = fields.integer::<usize>("right", 1..=answers.len() as i64)? - 1;
     let view = fields.value("view", texts::A_VIEW, |value| View::find(&short(value)?)).unwrap_or_default();
-    let runs = [("run", Some(fields.need("run", texts::A_RUN_OR_SCENE)?)), ("beside", fields.get("beside"))];
+    let runs =
+        [("run", Some(fields.require("run", texts::A_RUN_OR_SCENE)?)), ("beside", fields.get("beside"))];
     let mut sessions = Vec::new();
     for (field, tree) in runs.into_iter().filter_map(|(field, tree)| Some((field, tree?))) {
         let mut scenario = one(fields, field, tree, &places.runs, |(name, _)| name)?.1.clone();
         scenario.bookmarks.clear();
         sessions.push(RefCell::new(Session::new(scenario).ok()?));
     }
-    let begins = fields.need_time("at_ms");
-    let line = fields.need("stops", texts::WHAT_TO_SEE)?.line;
+    let begins = fields.require_time("at_ms");
+    let line = fields.require("stops", texts::WHAT_TO_SEE)?.line;
     let said = tables(fields, "stops", |fields| {
-        let (at, say) =
-            (fields.need_time("at_ms"), fields.need_value("say", &texts::at_most_characters(WORDS), short)?);
-        let line = fields.need("claims", texts::CLAIMS)?.line;
+        let (at, say) = (
+            fields.require_time("at_ms"),
+            fields.require_value("say", &texts::at_most_characters(WORDS), short)?,
+        );
+        let line = fields.require("claims", texts::CLAIMS)?.line;
         if at <= begins.max(sessions[0].borrow().now()) {
             fields.reader().add(line, &fields.path("at_ms"), texts::STOP_TOO_EARLY.to_owned());
         }

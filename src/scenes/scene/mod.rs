@@ -44,7 +44,7 @@ pub struct Scene {
     pub cables: Vec<(Endpoint, Endpoint)>,
     /// Whether the questions between shops are drawn.
     pub asks: bool,
-    pub below: Below,
+    pub below: Drawing,
     /// What can be turned before a run begins.
     pub knobs: Vec<Knob>,
     /// In order.
@@ -124,7 +124,7 @@ pub struct Person {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Below {
+pub enum Drawing {
     /// Shops and people have all of the stage.
     #[default]
     Nothing,
@@ -178,7 +178,7 @@ pub enum Below {
     Town,
 }
 
-impl Below {
+impl Drawing {
     /// Whether it is about people who come by themselves.
     #[must_use]
     pub fn is_crowd(self) -> bool {
@@ -187,14 +187,14 @@ impl Below {
 
     /// Whether what each beat showed stays, to be compared.
     #[must_use]
-    pub fn keeps_beats(self) -> bool {
+    pub fn compares_beats(self) -> bool {
         self.is_crowd()
             || matches!(self, Self::Nights | Self::Moving | Self::Pieces | Self::Curtain | Self::Promises)
     }
 
     /// Whether it takes all of the stage, so that there are no shops.
     #[must_use]
-    pub fn is_whole(self) -> bool {
+    pub fn is_full_size(self) -> bool {
         matches!(
             self,
             Self::Strips
@@ -206,12 +206,12 @@ impl Below {
                 | Self::Lightning
                 | Self::Copy
                 | Self::Photo
-        ) || self.keeps_beats()
+        ) || self.compares_beats()
     }
 
     /// Whether it shows what people who ask by themselves are told.
     #[must_use]
-    pub fn tells_answers(self) -> bool {
+    pub fn shows_answers(self) -> bool {
         matches!(self, Self::Photo | Self::Curtain)
     }
 }
@@ -268,7 +268,7 @@ pub struct Beat {
     /// Shown again and again while it waits, as a run of its own.
     pub meanwhile: Vec<Act>,
     /// The first while it happens, the last true one after it.
-    pub say: Vec<Saying>,
+    pub say: Vec<Caption>,
     pub place: Place,
     /// What must be true at its end; the tests check it.
     pub claims: Vec<Condition>,
@@ -293,7 +293,7 @@ pub enum Cue {
 }
 
 impl Beat {
-    pub fn tells_bet(&self) -> bool {
+    pub fn reveals_bet(&self) -> bool {
         self.say.iter().any(|saying| saying.text.contains(BET))
     }
 }
@@ -350,7 +350,7 @@ impl Default for Pace {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Saying {
+pub struct Caption {
     /// `None`: always.
     pub when: Option<Condition>,
     /// At most 25 words. `{bet}` is how the bet went.
@@ -359,7 +359,7 @@ pub struct Saying {
     pub goal: bool,
 }
 
-impl Saying {
+impl Caption {
     /// Whether it tells a result, and so comes at the end of the beat.
     pub fn is_result(&self) -> bool {
         self.when.is_some() || self.text.contains(BET)
@@ -368,7 +368,7 @@ impl Saying {
 
 impl Cue {
     /// Whether it plays the same beat with different settings, to be compared.
-    pub fn tells_ways(&self) -> bool {
+    pub fn compares_attempts(&self) -> bool {
         matches!(self, Self::Turn(_) | Self::Try)
     }
 }
@@ -381,7 +381,7 @@ impl Scene {
     /// Whether a beat between the last bet and this one has told how it went.
     pub(crate) fn has_told_bet(&self, beat: usize) -> bool {
         let since = self.beats[..beat].iter().rev().take_while(|beat| !matches!(beat.cue, Cue::Bet(_)));
-        since.into_iter().any(Beat::tells_bet)
+        since.into_iter().any(Beat::reveals_bet)
     }
 
     /// The texts that may lead to the index and elsewhere.

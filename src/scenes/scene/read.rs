@@ -10,7 +10,7 @@ use std::rc::Rc;
 use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::claims::template;
 use netsplit_scenario::format::fields::{Fields, Reader};
-use netsplit_scenario::format::files::{FileProblem, named, read_folder};
+use netsplit_scenario::format::files::{FileProblem, read_folder, with_file_name};
 use netsplit_scenario::format::tree::{Table, Tree, Value, field, text_field};
 use netsplit_scenario::format::{plain, read, toml_tree};
 use netsplit_scenario::model::StepAction;
@@ -25,10 +25,10 @@ use netsplit_sim::time::{Span, Time};
 use crate::cluster::curves;
 use crate::scene::validate;
 use crate::scene::{
-    Act, Answer, Beat, Below, Cue, Goods, Knob, Pace, Person, Place, Saying, Scene, Setting, Stage,
+    Act, Answer, Beat, Caption, Cue, Drawing, Goods, Knob, Pace, Person, Place, Scene, Setting, Stage,
 };
 use crate::texts;
-use crate::theatre::bundle::FIRST;
+use crate::theatre::bundle::START_PAGE;
 use crate::theatre::facts;
 use crate::theatre::recorder::DOORS_OPEN;
 
@@ -53,7 +53,11 @@ pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
         if scene.stage != Stage::Theatre {
             return None;
         }
-        Some(if scene.order <= LAST_AT_THE_DOOR && FIRST.plays(scene) { tree } else { named_only(&tree) })
+        Some(if scene.order <= LAST_AT_THE_DOOR && START_PAGE.plays(scene) {
+            tree
+        } else {
+            named_only(&tree)
+        })
     })
 }
 
@@ -111,7 +115,7 @@ fn cover(tree: &Tree) -> Tree {
 
 /// Reads what [`pack`] wrote.
 pub fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
-    let tree = named("scenes", plain::read(text))?;
+    let tree = with_file_name("scenes", plain::read(text))?;
     let Value::Table(fields) = tree.value else { return Ok(Vec::new()) };
     let mut scenes = Vec::new();
     for (_, list) in fields {
@@ -120,7 +124,7 @@ pub fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
             let file = text_field(&tree, "file").unwrap_or_default().to_owned();
             let Value::Table(fields) = tree.value else { continue };
             for (_, tree) in fields.into_iter().filter(|(name, _)| name == "scene") {
-                scenes.push(named(&file, scene(&file, &tree))?);
+                scenes.push(with_file_name(&file, scene(&file, &tree))?);
             }
         }
     }
@@ -139,7 +143,7 @@ pub fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
 fn file_name(file: &str) -> Result<(u32, String), Vec<Problem>> {
     let parts = file.strip_suffix(".toml").and_then(|stem| stem.split_once('-'));
     let parts = parts.and_then(|(order, slug)| Some((order.parse().ok()?, slug.to_owned())));
-    parts.ok_or_else(|| vec![Problem::whole(texts::only_expected(texts::FILE_NAME))])
+    parts.ok_or_else(|| vec![Problem::general(texts::only_expected(texts::FILE_NAME))])
 }
 
 /// The names that a scene's file can use, and every measure so far.
@@ -152,8 +156,8 @@ struct Cast {
 
 fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
     let mut fields = reader.table("", tree);
-    let title = fields.need_text("title", texts::TITLE);
-    let run = fields.need("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
+    let title = fields.require_text("title", texts::TITLE);
+    let run = fields.require("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
     let stage = choice(&mut fields, "stage", &[("theatre", Stage::Theatre), ("cluster", Stage::Cluster)]);
     let clients = if stage == Stage::Cluster { named_in(&run, "clients") } else { Vec::new() };
     let names = Names { nodes: named_in(&run, "nodes"), clients, sites: named_in(&run, "sites") };
@@ -161,15 +165,15 @@ fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
     let mut names = Cast { stage, names, seats, measures: RefCell::default() };
     let people = items(&mut fields, "people", |fields| {
         let km = i64::from(limits::KM);
-        let far = [fields.whole("x_km", -km..=km), fields.whole("y_km", -km..=km)];
+        let far = [fields.integer("x_km", -km..=km), fields.integer("y_km", -km..=km)];
         Person {
-            name: fields.need_text("name", texts::A_NAME),
+            name: fields.require_text("name", texts::A_NAME),
             at: names.shop(fields, "at").unwrap_or(NodeId(0)),
             position: far
                 .iter()
                 .any(Option::is_some)
                 .then(|| Position { x_km: far[0].unwrap_or_default(), y_km: far[1].unwrap_or_default() }),
-            wants: fields.whole("wants", 1..=seats.into()).map(|seat: u32| seat - 1),
+            wants: fields.integer("wants", 1..=seats.into()).map(|seat: u32| seat - 1),
         }
     });
     names.names.clients.extend(people.iter().map(|person| person.name.clone()));
@@ -184,30 +188,30 @@ fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
         &mut fields,
         "below",
         &[
-            ("ruler", Below::Ruler),
-            ("ways", Below::Ways),
-            ("parts", Below::Parts),
-            ("waits", Below::Waits),
-            ("strips", Below::Strips),
-            ("year", Below::Year),
-            ("nights", Below::Nights),
-            ("till", Below::Till),
-            ("bus", Below::Bus),
-            ("table", Below::Table),
-            ("band", Below::Band),
-            ("street", Below::Street),
-            ("houses", Below::Houses),
-            ("evening", Below::Evening),
-            ("moving", Below::Moving),
-            ("slates", Below::Slates),
-            ("lightning", Below::Lightning),
-            ("pieces", Below::Pieces),
-            ("copy", Below::Copy),
-            ("photo", Below::Photo),
-            ("curtain", Below::Curtain),
-            ("promises", Below::Promises),
-            ("seats", Below::Seats),
-            ("town", Below::Town),
+            ("ruler", Drawing::Ruler),
+            ("ways", Drawing::Ways),
+            ("parts", Drawing::Parts),
+            ("waits", Drawing::Waits),
+            ("strips", Drawing::Strips),
+            ("year", Drawing::Year),
+            ("nights", Drawing::Nights),
+            ("till", Drawing::Till),
+            ("bus", Drawing::Bus),
+            ("table", Drawing::Table),
+            ("band", Drawing::Band),
+            ("street", Drawing::Street),
+            ("houses", Drawing::Houses),
+            ("evening", Drawing::Evening),
+            ("moving", Drawing::Moving),
+            ("slates", Drawing::Slates),
+            ("lightning", Drawing::Lightning),
+            ("pieces", Drawing::Pieces),
+            ("copy", Drawing::Copy),
+            ("photo", Drawing::Photo),
+            ("curtain", Drawing::Curtain),
+            ("promises", Drawing::Promises),
+            ("seats", Drawing::Seats),
+            ("town", Drawing::Town),
         ],
     );
     let knobs = names.knobs(&mut fields, below);
@@ -226,7 +230,7 @@ fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
         seats,
         sells: choice(&mut fields, "sells", &[("seats", Goods::Seats), ("shoes", Goods::Shoes)]),
         free,
-        asks: fields.truth("asks").unwrap_or_default(),
+        asks: fields.boolean("asks").unwrap_or_default(),
         below,
         knobs,
         beats: items(&mut fields, "beats", |fields| names.beat(fields)),
@@ -270,7 +274,7 @@ fn named_in(run: &Tree, list: &str) -> Vec<String> {
 fn hall(fields: &mut Fields<'_>) -> (u32, Vec<u32>) {
     let Some(tree) = fields.get("hall") else { return (1, vec![0]) };
     let mut hall = fields.reader().table("hall", tree);
-    let seats = hall.whole("seats", 1..=limits::KEYS.into()).unwrap_or(12);
+    let seats = hall.integer("seats", 1..=limits::KEYS.into()).unwrap_or(12);
     let free = items_of(&mut hall, "free", |reader, path, tree| match tree.value {
         Value::Integer(seat) if (1..=i128::from(seats)).contains(&seat) => seat as u32 - 1,
         _ => {
@@ -288,7 +292,7 @@ impl Cast {
         let tree = fields.get("wear")?;
         let mut wear = fields.reader().table("wear", tree);
         let mut span = |name| {
-            wear.need_value(name, texts::MILLISECONDS_OR_NONE, netsplit_scenario::format::fields::span)
+            wear.require_value(name, texts::MILLISECONDS_OR_NONE, netsplit_scenario::format::fields::span)
         };
         let [mtbf, mttr, until] =
             ["mtbf_ms", "mttr_ms", "until_ms"].map(|name| span(name).unwrap_or_default());
@@ -296,7 +300,7 @@ impl Cast {
         let [mtbf, mttr] =
             ["region_mtbf_ms", "region_mttr_ms"].map(|name| wear.span(name).unwrap_or_default());
         let regions = Breakdowns { mtbf, mttr };
-        let seed = wear.whole("seed", 0..=limits::WHOLE as i64).unwrap_or(1);
+        let seed = wear.integer("seed", 0..=limits::WHOLE as i64).unwrap_or(1);
         wear.finish();
         // In the theatre everything runs until people come.
         let from = Time::ZERO + if self.stage == Stage::Theatre { DOORS_OPEN } else { Span::ZERO };
@@ -321,11 +325,11 @@ impl Cast {
                 .map(|place| NodeId(place as u16)),
             cue: self.cue(fields),
             ask: self.told(fields, "ask"),
-            again: fields.truth("again").unwrap_or_default(),
-            plain: fields.truth("plain").unwrap_or_default(),
+            again: fields.boolean("again").unwrap_or_default(),
+            plain: fields.boolean("plain").unwrap_or_default(),
             change: fields.get("change").cloned(),
             given: self.actions(fields, "given"),
-            fog: fields.truth("fog").unwrap_or_default(),
+            fog: fields.boolean("fog").unwrap_or_default(),
             act: self.act(fields),
             meanwhile: items(fields, "meanwhile", |fields| self.act(fields)),
             say: items_of(fields, "say", |reader, path, tree| self.saying(reader, path, tree)),
@@ -345,21 +349,21 @@ impl Cast {
         let (press, turn) = (fields.text("press"), fields.text("turn"));
         let cut = fields.get("cut").and_then(|tree| self.cable(fields.reader(), &fields.path("cut"), tree));
         let bet = items(fields, "bet", |fields| Answer {
-            say: fields.need_text("say", texts::ANSWER),
+            say: fields.require_text("say", texts::ANSWER),
             right: self.need_condition(fields, "right"),
             praise: Some(fields.text("praise"))
                 .filter(|praise| !praise.is_empty())
                 .unwrap_or(texts::RIGHT.to_owned()),
             on: self.persons(fields, "on"),
-            seat: fields.whole::<u32>("seat", 1..=self.seats.into()).map(|seat| seat - 1),
+            seat: fields.integer::<u32>("seat", 1..=self.seats.into()).map(|seat| seat - 1),
         });
         match cut {
             Some((a, b)) => Cue::Cut(a, b),
             None if !bet.is_empty() => Cue::Bet(bet),
             None if !press.is_empty() => Cue::Press(press),
             None if !turn.is_empty() => Cue::Turn(turn),
-            None if fields.truth("try").unwrap_or_default() => Cue::Try,
-            None => fields.whole("coins", 1..=u8::MAX.into()).map_or(Cue::Last, Cue::Spend),
+            None if fields.boolean("try").unwrap_or_default() => Cue::Try,
+            None => fields.integer("coins", 1..=u8::MAX.into()).map_or(Cue::Last, Cue::Spend),
         }
     }
 
@@ -387,21 +391,21 @@ impl Cast {
     /// The seats that each shop may sell.
     fn own(&self, fields: &mut Fields<'_>) -> Vec<(NodeId, u32)> {
         items(fields, "own", |fields| {
-            let seat = fields.need_whole::<u32>("seat", texts::A_SEAT);
+            let seat = fields.require_integer::<u32>("seat", texts::A_SEAT);
             (self.shop(fields, "shop").unwrap_or(NodeId(0)), seat.saturating_sub(1))
         })
     }
 
-    fn saying(&self, reader: &Reader, path: &str, tree: &Tree) -> Saying {
+    fn saying(&self, reader: &Reader, path: &str, tree: &Tree) -> Caption {
         if let Value::Text(text) = &tree.value {
             self.tells(reader, path, tree, text);
-            return Saying { when: None, text: text.clone(), goal: false };
+            return Caption { when: None, text: text.clone(), goal: false };
         }
         let mut fields = reader.table(path, tree);
-        let saying = Saying {
+        let saying = Caption {
             when: Some(self.need_condition(&mut fields, "when")),
             text: self.told(&mut fields, "text"),
-            goal: fields.truth("goal").unwrap_or_default(),
+            goal: fields.boolean("goal").unwrap_or_default(),
         };
         fields.finish();
         saying
@@ -440,7 +444,7 @@ impl Cast {
     }
 
     fn need_condition(&self, fields: &mut Fields<'_>, name: &'static str) -> Condition {
-        let tree = fields.need(name, texts::A_CONDITION);
+        let tree = fields.require(name, texts::A_CONDITION);
         let condition = tree.and_then(|tree| self.condition(fields.reader(), &fields.path(name), tree));
         condition.unwrap_or_default()
     }
@@ -466,7 +470,7 @@ impl Cast {
     }
 
     fn shop(&self, fields: &mut Fields<'_>, name: &'static str) -> Option<NodeId> {
-        let tree = fields.need(name, texts::A_SHOP)?;
+        let tree = fields.require(name, texts::A_SHOP)?;
         one(fields.reader(), &fields.path(name), tree, &self.names.nodes).map(|place| NodeId(place as u16))
     }
 
@@ -487,11 +491,11 @@ impl Cast {
         }
     }
 
-    fn knobs(&self, fields: &mut Fields<'_>, below: Below) -> Vec<Knob> {
+    fn knobs(&self, fields: &mut Fields<'_>, below: Drawing) -> Vec<Knob> {
         items(fields, "knobs", |fields| Knob {
             at: self.place_of_knob(fields, below),
             options: items(fields, "options", |fields| Setting {
-                say: fields.need_text("say", texts::KNOB),
+                say: fields.require_text("say", texts::KNOB),
                 name: fields.text("name"),
                 change: fields.get("change").cloned(),
                 actions: self.actions(fields, "do"),
@@ -503,10 +507,10 @@ impl Cast {
     }
 
     /// The shop, or the part of an answer, that a knob is at; `None` makes it a button.
-    fn place_of_knob(&self, fields: &mut Fields<'_>, below: Below) -> Option<usize> {
+    fn place_of_knob(&self, fields: &mut Fields<'_>, below: Drawing) -> Option<usize> {
         let names = match below {
-            Below::Parts => PARTS.map(str::to_owned).to_vec(),
-            Below::Promises => TRADES.map(str::to_owned).to_vec(),
+            Drawing::Parts => PARTS.map(str::to_owned).to_vec(),
+            Drawing::Promises => TRADES.map(str::to_owned).to_vec(),
             _ => self.names.nodes.clone(),
         };
         let tree = fields.get("at")?;

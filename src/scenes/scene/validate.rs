@@ -11,13 +11,13 @@ use crate::cluster::Guide;
 use crate::scene::{Cue, SECTIONS, Scene, Stage};
 use crate::texts;
 use crate::theatre::bundle::ALL;
-use crate::theatre::recorder::Take;
+use crate::theatre::recorder::Recorder;
 
 /// Begins every run of a scene, and reports everything that is wrong.
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     known_beats(scene)?;
     let began = match scene.stage {
-        Stage::Theatre => Take::begin(scene, &ALL, [], []).map(|_| ()),
+        Stage::Theatre => Recorder::new(scene, &ALL, [], []).map(|_| ()),
         Stage::Cluster => cluster(scene),
     };
     began.map_err(|mut problems| {

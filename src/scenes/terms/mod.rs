@@ -10,7 +10,7 @@ pub(crate) mod pack;
 mod search;
 
 use netsplit_scenario::format::fields::{Fields, Reader};
-use netsplit_scenario::format::files::{FileProblem, named};
+use netsplit_scenario::format::files::{FileProblem, with_file_name};
 use netsplit_scenario::format::plain;
 use netsplit_scenario::format::tree::{Tree, Value};
 
@@ -89,7 +89,7 @@ impl See {
 /// Reads what [`pack()`] wrote.
 pub fn unpack(text: &str) -> Result<Vec<Term>, Vec<FileProblem>> {
     let see = |fields: &mut Fields<'_>| {
-        Some(See { address: fields.need_text("address", ""), say: fields.need_text("say", "") })
+        Some(See { address: fields.require_text("address", ""), say: fields.require_text("say", "") })
     };
     let read = |text| {
         let tree = plain::read(text)?;
@@ -101,7 +101,7 @@ pub fn unpack(text: &str) -> Result<Vec<Term>, Vec<FileProblem>> {
         let problems = reader.problems();
         if problems.is_empty() { Ok(terms) } else { Err(problems) }
     };
-    named("terms", read(text))
+    with_file_name("terms", read(text))
 }
 
 /// Reads a topic. `see` reads where to see one of its terms.
@@ -112,21 +112,21 @@ fn topic(
     see: impl Fn(&mut Fields<'_>) -> Option<See>,
 ) -> Vec<Term> {
     let mut fields = reader.table(path, tree);
-    let topic = fields.need_text("topic", texts::A_TOPIC);
+    let topic = fields.require_text("topic", texts::A_TOPIC);
     let terms = items(&mut fields, "terms", |fields| {
-        let name = fields.need_text("name", texts::A_TERM);
+        let name = fields.require_text("name", texts::A_TERM);
         Term {
             slug: slug(&name),
             topic: topic.clone(),
             name,
-            says: fields.need_text("says", texts::ONE_SENTENCE),
+            says: fields.require_text("says", texts::ONE_SENTENCE),
             also: list_of_texts(fields, "also"),
             related: list_of_texts(fields, "related"),
             unlike: fields.text("unlike"),
             typed: list_of_texts(fields, "typed"),
             questions: items(fields, "questions", |fields| Question {
-                ask: fields.need_text("ask", texts::A_QUESTION),
-                say: fields.need_text("say", texts::ITS_ANSWER),
+                ask: fields.require_text("ask", texts::A_QUESTION),
+                say: fields.require_text("say", texts::ITS_ANSWER),
             }),
             see: items(fields, "see", &see).into_iter().flatten().collect(),
         }

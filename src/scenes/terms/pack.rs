@@ -64,7 +64,7 @@ fn dead_links(terms: &[Term], scenes: &[Scene]) -> Vec<FileProblem> {
     dead.map(|(slug, link)| {
         let near = did_you_mean(&link, terms.iter().map(|term| term.slug.as_str()));
         let message = texts::nothing_is_called(format_args!("[{link}]"), near);
-        FileProblem { file: slug.clone(), problem: Problem::whole(message) }
+        FileProblem { file: slug.clone(), problem: Problem::general(message) }
     })
     .collect()
 }
@@ -98,10 +98,10 @@ impl Places {
 
     /// Plays a run to its moment. What there is to see becomes the moment's caption in the lab.
     fn moment(&self, fields: &mut Fields<'_>) -> Option<See> {
-        let run = fields.need("run", texts::A_RUN_OR_SCENE);
+        let run = fields.require("run", texts::A_RUN_OR_SCENE);
         let run = run.and_then(|tree| one(fields, "run", tree, &self.runs, |(name, _)| name));
-        let (at, say) = (fields.need_time("at_ms"), fields.need_text("say", texts::WHAT_TO_SEE));
-        let line = fields.need("claims", texts::CLAIMS).and_then(|tree| tree.line);
+        let (at, say) = (fields.require_time("at_ms"), fields.require_text("say", texts::WHAT_TO_SEE));
+        let line = fields.require("claims", texts::CLAIMS).and_then(|tree| tree.line);
         let mut session = Session::new(run?.1.clone()).ok()?;
         hold_at(fields, "claims", &mut session, at);
         let link = session.bookmark(at, &say).and_then(|()| session.link());

@@ -6,7 +6,7 @@ use super::*;
 
 /// The share of the time in which enough machines ran, by the steps of the run's own script.
 fn share_by_script(player: &Player, needed: usize) -> f64 {
-    let shots = &player.film().shots;
+    let shots = &player.recording().snapshots;
     let (from, to) = (shots[0].at, shots[shots.len() - 1].at);
     let run = link::decode(&player.link().expect("short enough")).expect("a link").scenario;
     let mut down = vec![false; run.nodes.len()];
@@ -52,7 +52,7 @@ fn dark(shapes: &[Shape]) -> (Vec<f64>, f64) {
 
 #[test]
 fn strip_calendar_and_figure_say_the_same_with_every_setting() {
-    for scene in scenes().iter().filter(|scene| matches!(scene.below, Below::Strips | Below::Year)) {
+    for scene in scenes().iter().filter(|scene| matches!(scene.below, Drawing::Strips | Drawing::Year)) {
         let mut opened: Vec<(Vec<usize>, f64)> = Vec::new();
         for set in Player::new(Rc::clone(scene), &ALL).all_settings() {
             let player = play_set(scene, &set);
@@ -66,7 +66,7 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
             for tall in [false, true] {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
-                let (drawn, told) = if scene.below == Below::Strips {
+                let (drawn, told) = if scene.below == Drawing::Strips {
                     (strips[strips.len() - 1], format!("{:.0} %", open * 100.0))
                 } else {
                     (days / 365.0, format!("{:.1} days closed in all", (1.0 - open) * 365.0))
@@ -93,23 +93,23 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
 #[test]
 fn as_many_people_are_drawn_as_wait() {
     for scene in
-        scenes().iter().filter(|scene| matches!(scene.below, Below::Till | Below::Bus) && !scene.is_play)
+        scenes().iter().filter(|scene| matches!(scene.below, Drawing::Till | Drawing::Bus) && !scene.is_play)
     {
         let mut player = play(scene, 0, |_| {});
         for option in 0..scene.knobs.first().map_or(0, |knob| knob.options.len()) {
             player.press(Press::Try(option));
             while player.tick(LOOK_S).is_some() {}
         }
-        let waiting = |way: &crate::theatre::player::Way| match scene.below {
-            Below::Bus => way.end().crowd.waiting as usize,
+        let waiting = |way: &crate::theatre::player::Attempt| match scene.below {
+            Drawing::Bus => way.end().crowd.waiting as usize,
             // The clerk at a second till is drawn like the customers.
             _ => {
-                let line = facts::crowd("line", &way.film.shots[0], way.end()).expect("it is known");
+                let line = facts::crowd("line", &way.film.snapshots[0], way.end()).expect("it is known");
                 let tills: usize = way.end().shops.iter().map(|shop| usize::from(shop.workers)).sum();
                 libm::round(line) as usize + tills - 1
             }
         };
-        let expected: usize = player.ways().iter().map(waiting).sum();
+        let expected: usize = player.attempts().iter().map(waiting).sum();
         assert!(expected > 20, "{}", scene.slug);
         for tall in [false, true] {
             assert_eq!(groups(&picture(&player, tall).shapes, "folk sort"), expected, "{}", scene.slug);
@@ -122,16 +122,17 @@ fn as_many_things_are_drawn_as_there_were() {
     let mut counted = 0;
     for scene in scenes().iter().filter(|scene| !scene.is_play) {
         let (fact, drawn) = match scene.below {
-            Below::Nights => ("bo.nights", "called"),
-            Below::Band => ("crowd.late", "called"),
-            Below::Table => ("crowd.served", "present"),
+            Drawing::Nights => ("bo.nights", "called"),
+            Drawing::Band => ("crowd.late", "called"),
+            Drawing::Table => ("crowd.served", "present"),
             _ => continue,
         };
         counted += 1;
         let player = play(scene, 0, |_| {});
-        let wrong = |way: &crate::theatre::player::Way| facts::number(fact, &scene.names, &way.film.shots);
-        let expected: Option<f64> = player.ways().iter().map(wrong).sum();
-        assert!(player.ways().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
+        let wrong =
+            |way: &crate::theatre::player::Attempt| facts::number(fact, &scene.names, &way.film.snapshots);
+        let expected: Option<f64> = player.attempts().iter().map(wrong).sum();
+        assert!(player.attempts().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
         for tall in [false, true] {
             assert_eq!(
                 Some(groups(&picture(&player, tall).shapes, drawn) as f64),
@@ -148,14 +149,15 @@ fn as_many_things_are_drawn_as_there_were() {
 fn as_many_people_carry_seats_as_seats_move() {
     let scenes = scenes();
     let scene =
-        scenes.iter().find(|scene| scene.below == Below::Moving && !scene.is_play).expect("it is there");
+        scenes.iter().find(|scene| scene.below == Drawing::Moving && !scene.is_play).expect("it is there");
     let mut counted = Vec::new();
     play(scene, 0, |player| {
-        if !player.has_ended() || player.ways().is_empty() {
+        if !player.has_ended() || player.attempts().is_empty() {
             return;
         }
-        let moved = |way: &crate::theatre::player::Way| facts::number("moved", &scene.names, &way.film.shots);
-        let last = &player.ways()[player.ways().len().saturating_sub(2)..];
+        let moved =
+            |way: &crate::theatre::player::Attempt| facts::number("moved", &scene.names, &way.film.snapshots);
+        let last = &player.attempts()[player.attempts().len().saturating_sub(2)..];
         let expected: Option<f64> = last.iter().map(moved).sum();
         for tall in [false, true] {
             assert_eq!(Some(groups(&picture(player, tall).shapes, "carrier") as f64), expected);
@@ -169,7 +171,7 @@ fn as_many_people_carry_seats_as_seats_move() {
 #[test]
 fn people_on_the_slate_sit() {
     let scenes = scenes();
-    let scene = scenes.iter().find(|scene| scene.below == Below::Slates).expect("it is there");
+    let scene = scenes.iter().find(|scene| scene.below == Drawing::Slates).expect("it is there");
     let mut seen = Vec::new();
     play(scene, 0, |player| {
         let shapes = picture(player, false).shapes;
@@ -187,7 +189,7 @@ fn no_seat_is_forgotten_and_no_book() {
     let mut seen = Vec::new();
     play(find("seats"), 0, |player| {
         if player.has_ended() {
-            let there = player.film().shots[0].shops[0].seats.len();
+            let there = player.recording().snapshots[0].shops[0].seats.len();
             seen.push((there, drawn(player, "seat"), drawn(player, "seat counted")[0]));
         }
     });

@@ -352,7 +352,7 @@ fn every_idea_of_the_chapter_is_shown_and_measured() {
                     let scene = drawn.iter().find(|scene| scene.slug == *slug && !scene.is_play).expect(slug);
                     let player = play_set(scene, &[*setting]);
                     let condition = Condition::parse(outcome).expect(outcome);
-                    let holds = facts::holds(&condition, &scene.names, &player.film().shots);
+                    let holds = facts::holds(&condition, &scene.names, &player.recording().snapshots);
                     assert!(holds, "{number}, {idea}: not {outcome}");
                 }
                 Term(name, claim) => {

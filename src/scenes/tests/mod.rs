@@ -20,14 +20,14 @@ use netsplit_sim::time::Span;
 use crate::dialogue::Press;
 use crate::scene::read::{pack, pack_first, scene, unpack};
 use crate::scene::validate;
-use crate::scene::{Act, BET, Below, Cue, LAB, Pace, Place, Scene, Stage};
-use crate::theatre::bundle::{ALL, FIRST};
+use crate::scene::{Act, BET, Cue, Drawing, LAB, Pace, Place, Scene, Stage};
+use crate::theatre::bundle::{ALL, START_PAGE};
 use crate::theatre::facts;
-use crate::theatre::layout::{PERSON, Places, SHOP, TICKET};
+use crate::theatre::layout::{PERSON, SHOP, StageLayout, TICKET};
 use crate::theatre::picture::picture;
 use crate::theatre::player::Player;
-use crate::theatre::recorder::Take;
-use crate::theatre::recording::Film;
+use crate::theatre::recorder::Recorder;
+use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape};
 
 /// How long somebody may have to follow one way of a message, in seconds.
@@ -60,8 +60,8 @@ fn a_clicker_alone_leads_through_every_scene() {
         for step in 0.. {
             assert!(step < 200, "{} is stuck at {:?}", scene.slug, player.sentence());
             player.tick(30.0);
-            match player.onward() {
-                _ if player.is_through() => break,
+            match player.next_press() {
+                _ if player.is_finished() => break,
                 Some(press) => player.press(press),
                 None => {}
             }
@@ -76,10 +76,10 @@ fn a_clicker_picks_a_seat_where_the_story_needs_one() {
     let mut player =
         Player::new(scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"), &ALL);
     while !player.sentence().starts_with("Tap a free seat") {
-        player.onward().into_iter().for_each(|press| player.press(press));
+        player.next_press().into_iter().for_each(|press| player.press(press));
         player.tick(LOOK_S);
     }
-    assert_eq!(player.onward(), Some(Press::Answer(0)));
+    assert_eq!(player.next_press(), Some(Press::Answer(0)));
 }
 
 /// Plays a scene to its end. Where there is a choice, `choice` says which; `look` is called all the time.
@@ -136,12 +136,16 @@ fn everywhere(mut look: impl FnMut(&Player)) {
 #[test]
 fn what_a_beat_waits_for_happens_and_its_claims_hold() {
     everywhere(|player| {
-        let (film, beat) = (player.film(), player.beat());
+        let (film, beat) = (player.recording(), player.beat());
         let place = || format!("{} at {:?}", player.scene().slug, player.sentence());
         assert!(film.complete || player.seconds() < film.ends, "{}: it did not happen", place());
         if player.has_ended() {
             for claim in &beat.claims {
-                assert!(facts::holds(claim, &player.scene().names, &film.shots), "{}: {claim:?}", place());
+                assert!(
+                    facts::holds(claim, &player.scene().names, &film.snapshots),
+                    "{}: {claim:?}",
+                    place()
+                );
             }
         }
     });
@@ -175,7 +179,7 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
 /// Plays the beat of a scene that has knobs, with these settings.
 fn play_set(scene: &Rc<Scene>, set: &[usize]) -> Player {
     let mut player = Player::new(Rc::clone(scene), &ALL);
-    while !player.beat().cue.tells_ways() {
+    while !player.beat().cue.compares_attempts() {
         while player.tick(LOOK_S).is_some() {}
         let mut ways: Vec<Press> = player.buttons().iter().map(|button| button.press).collect();
         ways.extend(touches(&picture(&player, false).shapes));
@@ -212,30 +216,30 @@ fn there_is_little_to_read_and_little_to_press() {
 #[test]
 fn an_eye_can_follow_what_moves() {
     everywhere(|player| {
-        let (film, beat) = (player.film(), player.beat());
+        let (film, beat) = (player.recording(), player.beat());
         if player.seconds() > LOOK_S || !matches!(beat.act.pace, Pace::Flight(_)) {
             return;
         }
         for (shown, seconds) in flights(film) {
             assert!(FLIGHT_S.contains(&seconds), "{}: {shown} takes {seconds:.2} s", player.scene().slug);
         }
-        let most = film.shots.iter().map(|shot| shot.flights.len()).max().unwrap_or_default();
+        let most = film.snapshots.iter().map(|shot| shot.flights.len()).max().unwrap_or_default();
         assert!(most <= MOVERS, "{}: {most} things move at once", player.scene().slug);
     });
 }
 
 /// Every message that flies all of its way in a film, and for how many seconds.
-fn flights(film: &Film) -> Vec<(String, f64)> {
+fn flights(film: &Recording) -> Vec<(String, f64)> {
     let mut found = Vec::new();
-    for (index, shot) in film.shots.iter().enumerate() {
+    for (index, shot) in film.snapshots.iter().enumerate() {
         let began = |message| {
-            index == 0 || film.shots[index - 1].flights.iter().all(|flight| flight.message != message)
+            index == 0 || film.snapshots[index - 1].flights.iter().all(|flight| flight.message != message)
         };
         for flight in shot.flights.iter().filter(|flight| began(flight.message)) {
-            let flies = |shot: &crate::theatre::recording::Shot| {
+            let flies = |shot: &crate::theatre::recording::Snapshot| {
                 shot.flights.iter().any(|other| other.message == flight.message)
             };
-            let lands = film.shots[index..].iter().position(|shot| !flies(shot));
+            let lands = film.snapshots[index..].iter().position(|shot| !flies(shot));
             if let Some(lands) = lands.filter(|_| index > 0) {
                 found.push((format!("{:?}", flight.kind), film.starts[index + lands] - film.starts[index]));
             }
@@ -249,7 +253,8 @@ fn the_answer_is_nowhere_before_the_bet() {
     everywhere(|player| {
         let bets =
             player.scene().beats.iter().any(|beat| beat.say.iter().any(|saying| saying.text.contains(BET)));
-        if bets && player.bet_on().is_empty() && !player.was_told() && player.scene().below == Below::Ruler {
+        if bets && player.bet_on().is_empty() && !player.was_told() && player.scene().below == Drawing::Ruler
+        {
             let texts = texts(&picture(player, false).shapes);
             assert!(!texts.iter().any(|text| text.contains("milliseconds")), "{texts:?}");
         }
@@ -272,12 +277,12 @@ fn texts(shapes: &[Shape]) -> Vec<String> {
 fn nothing_covers_anything_or_leaves_the_stage() {
     everywhere(|player| {
         let (from, to, share) = player.places();
-        if player.scene().below.is_whole() || from != to && share < 1.0 {
+        if player.scene().below.is_full_size() || from != to && share < 1.0 {
             return;
         }
-        let shot = player.film().shot(player.seconds());
+        let shot = player.recording().snapshot(player.seconds());
         for tall in [false, true] {
-            let places = Places::new(player.scene(), shot, tall, player.places());
+            let places = StageLayout::new(player.scene(), shot, tall, player.places());
             let mut boxes: Vec<(String, [f64; 4])> = Vec::new();
             let mut add = |what: &str, places: &[At], around: [f64; 4]| {
                 boxes.extend(places.iter().enumerate().map(|(index, place)| {
@@ -344,7 +349,7 @@ fn is_true_to_scale(player: &Player) {
             Shape::Path { class, d } if class == "cable" => cables.push(length(d)),
             _ => {}
         });
-        let shot = player.film().shot(player.seconds());
+        let shot = player.recording().snapshot(player.seconds());
         if shot.shops.len() == cables.len() + 1 {
             let scales: Vec<f64> =
                 cables.iter().zip(&shot.shops[1..]).map(|(px, shop)| px / shop.km).collect();
@@ -401,7 +406,7 @@ fn the_front_door_has_the_first_scenes_and_the_titles_of_the_others() {
     let all: Vec<&Scene> = all.iter().filter(|scene| !scene.is_play).map(|scene| &**scene).collect();
     assert_eq!(titles(first.iter().collect()), titles(all));
     for scene in played {
-        let needs = Player::new(Rc::new(scene.clone()), &FIRST);
+        let needs = Player::new(Rc::new(scene.clone()), &START_PAGE);
         assert!(!picture(&needs, false).shapes.is_empty(), "{}", scene.slug);
     }
 }
@@ -438,7 +443,7 @@ fn two_buyers_at_once_get_the_same_seat_although_each_shop_asks_the_other() {
     session.seek(shared.until, u64::MAX);
     let round_trip = Span::from_ms(95);
     for buyer in [ClientId(0), ClientId(1)] {
-        let own = session.machine().history().operations.iter().filter(|op| op.client == buyer);
+        let own = session.cluster().history().operations.iter().filter(|op| op.client == buyer);
         let [look, sale] = own.collect::<Vec<_>>()[..] else { panic!("expected a look and a sale") };
         assert!(look.returned.is_some_and(|at| at.since(look.invoked) > round_trip), "{look:?}");
         assert_eq!((look.outcome, sale.outcome), (Outcome::Read(None), Outcome::Written));
@@ -478,7 +483,7 @@ fn the_scene_that_writers_are_shown_is_complete() {
     assert!(scene.beats[0].claims.iter().all(|claim| facts::holds(
         claim,
         &scene.names,
-        &player.film().shots
+        &player.recording().snapshots
     )));
 }
 
@@ -498,12 +503,12 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
 
 #[test]
 fn a_refused_step_leaves_nothing_behind() {
-    let mut take = Take::begin(&scenes()[0], &ALL, [], []).expect("a scene that is played");
+    let mut take = Recorder::new(&scenes()[0], &ALL, [], []).expect("a scene that is played");
     let act = |node| Act { actions: vec![StepAction::Do(Action::Crash(NodeId(node)))], ..Act::default() };
     let before = take.link("");
-    assert!(take.play(&act(99)).is_err(), "there is no such shop");
+    assert!(take.record(&act(99)).is_err(), "there is no such shop");
     assert_eq!(take.link(""), before);
-    assert!(take.play(&act(0)).is_ok());
+    assert!(take.record(&act(0)).is_ok());
 }
 
 #[test]
@@ -532,11 +537,15 @@ fn seats_move_to_a_new_shop_and_a_copy_outlives_its_twin() {
     "#;
     let read = toml_tree::read(text).and_then(|tree| scene("10-t.toml", &tree));
     let scene = read.unwrap_or_else(|problems| panic!("{problems:?}"));
-    let mut take = Take::begin(&scene, &ALL, [], []).expect("it begins");
+    let mut take = Recorder::new(&scene, &ALL, [], []).expect("it begins");
     let mut holds = |beat: usize, claim: &str| {
-        let film = take.play(&scene.beats[beat].act).expect("it can be done");
+        let film = take.record(&scene.beats[beat].act).expect("it can be done");
         let claim = Condition::parse(claim).expect("a condition");
-        assert!(facts::holds(&claim, &scene.names, &film.shots), "{claim:?}: {:?}", film.shots.last());
+        assert!(
+            facts::holds(&claim, &scene.names, &film.snapshots),
+            "{claim:?}: {:?}",
+            film.snapshots.last()
+        );
     };
     holds(0, "moved > 1 and moved < 3 and cairo.keeps < 3 and london.keeps > 1");
     holds(1, "ada.bought and cairo.shows.ada");

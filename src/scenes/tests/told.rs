@@ -15,7 +15,7 @@ fn an_hour_of_looks_is_drawn_as_it_was() {
     let scene = named("photo");
     for setting in 0..3 {
         let player = play_set(&scene, &[setting]);
-        let fact = |name| facts::number(name, &scene.names, &player.film().shots).expect(name);
+        let fact = |name| facts::number(name, &scene.names, &player.recording().snapshots).expect(name);
         for tall in [false, true] {
             let shapes = picture(&player, tall).shapes;
             let mut asked = 0.0;

@@ -7,59 +7,59 @@ use crate::drawings::chapter1::{
     band, bus, copy, curtain, evening, houses, lightning, moving, nights, photo, pieces, promises, seats,
     slates, street, strips, table, till, town, year,
 };
-use crate::scene::{Below, Scene};
+use crate::scene::{Drawing, Scene};
 use crate::theatre::picture::Stage;
-use crate::theatre::recorder::Take;
+use crate::theatre::recorder::Recorder;
 use crate::theatre::shape::Shape;
 
-pub struct Repertoire {
+pub struct Bundle {
     pub(crate) protocols: &'static [Entry],
-    drawings: &'static [(Below, Draw)],
+    drawings: &'static [(Drawing, Draw)],
 }
 
 pub(crate) type Draw = fn(&Stage<'_>) -> Vec<Shape>;
 
 /// The front door's.
-pub static FIRST: Repertoire = Repertoire {
+pub static START_PAGE: Bundle = Bundle {
     protocols: &[Entry { sharded: None, ..QUORUM }],
-    drawings: &[(Below::Strips, strips::draw), (Below::Year, year::draw)],
+    drawings: &[(Drawing::Strips, strips::draw), (Drawing::Year, year::draw)],
 };
 
 /// All that scenes may use.
-pub static ALL: Repertoire = Repertoire {
+pub static ALL: Bundle = Bundle {
     protocols: &[QUORUM, GOSSIP, SINGLE_COPY, PRIMARY_BACKUP],
     drawings: &[
-        (Below::Strips, strips::draw),
-        (Below::Year, year::draw),
-        (Below::Nights, nights::draw),
-        (Below::Till, till::draw),
-        (Below::Table, table::draw),
-        (Below::Band, band::draw),
-        (Below::Bus, bus::draw),
-        (Below::Street, street::draw),
-        (Below::Houses, houses::draw),
-        (Below::Evening, evening::draw),
-        (Below::Moving, moving::draw),
-        (Below::Slates, slates::draw),
-        (Below::Lightning, lightning::draw),
-        (Below::Pieces, pieces::draw),
-        (Below::Copy, copy::draw),
-        (Below::Photo, photo::draw),
-        (Below::Curtain, curtain::draw),
-        (Below::Promises, promises::draw),
-        (Below::Seats, seats::draw),
-        (Below::Town, town::draw),
+        (Drawing::Strips, strips::draw),
+        (Drawing::Year, year::draw),
+        (Drawing::Nights, nights::draw),
+        (Drawing::Till, till::draw),
+        (Drawing::Table, table::draw),
+        (Drawing::Band, band::draw),
+        (Drawing::Bus, bus::draw),
+        (Drawing::Street, street::draw),
+        (Drawing::Houses, houses::draw),
+        (Drawing::Evening, evening::draw),
+        (Drawing::Moving, moving::draw),
+        (Drawing::Slates, slates::draw),
+        (Drawing::Lightning, lightning::draw),
+        (Drawing::Pieces, pieces::draw),
+        (Drawing::Copy, copy::draw),
+        (Drawing::Photo, photo::draw),
+        (Drawing::Curtain, curtain::draw),
+        (Drawing::Promises, promises::draw),
+        (Drawing::Seats, seats::draw),
+        (Drawing::Town, town::draw),
     ],
 };
 
-impl Repertoire {
+impl Bundle {
     /// The drawing that takes all of the stage; without one, there are shops.
-    pub(crate) fn drawing(&self, below: Below) -> Option<Draw> {
+    pub(crate) fn drawing(&self, below: Drawing) -> Option<Draw> {
         self.drawings.iter().find(|(other, _)| *other == below).map(|(_, draw)| *draw)
     }
 
     pub(crate) fn plays(&self, scene: &Scene) -> bool {
-        let draws = !scene.below.is_whole() || self.drawing(scene.below).is_some();
-        draws && Take::begin(scene, self, [], []).is_ok()
+        let draws = !scene.below.is_full_size() || self.drawing(scene.below).is_some();
+        draws && Recorder::new(scene, self, [], []).is_ok()
     }
 }

@@ -26,7 +26,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId};
 use netsplit_sim::time::Time;
 
-use crate::theatre::recording::{Reply, Shop, Shot, bad_nights, errands, share, slip, told};
+use crate::theatre::recording::{Reply, Shop, Snapshot, bad_nights, errands, share, slip, told};
 
 /// Asks when a fact became true.
 const WHEN: &str = ".at_ms";
@@ -105,7 +105,7 @@ impl Fact {
     }
 
     /// 1 if it is true; of messages, seats, guests and coins, how many.
-    fn at(self, shot: &Shot) -> f64 {
+    fn at(self, shot: &Snapshot) -> f64 {
         let holds = match self {
             Self::Lost => return shot.lost_so_far as f64,
             Self::Keeps(shop) => {
@@ -135,13 +135,13 @@ impl Fact {
         f64::from(holds)
     }
 
-    pub(crate) fn first(self, shots: &[Shot]) -> Option<Time> {
+    pub(crate) fn first(self, shots: &[Snapshot]) -> Option<Time> {
         shots.iter().find(|shot| self.at(shot) > 0.0).map(|shot| shot.at)
     }
 }
 
 /// The value of a name at the end of what was seen so far.
-pub(crate) fn number(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
+pub(crate) fn number(name: &str, names: &Names, shots: &[Snapshot]) -> Option<f64> {
     let last = shots.last()?;
     if let Some(word) = name.strip_prefix(CROWD) {
         return crowd(word, &shots[0], last);
@@ -170,7 +170,7 @@ pub(crate) fn number(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
 }
 
 /// At the end of what was seen so far.
-pub(crate) fn holds(condition: &Condition, names: &Names, shots: &[Shot]) -> bool {
+pub(crate) fn holds(condition: &Condition, names: &Names, shots: &[Snapshot]) -> bool {
     condition.holds(&|measure| number(&measure.name, names, shots)) == Some(true)
 }
 
@@ -199,7 +199,7 @@ pub(crate) fn is_known(name: &str, names: &Names) -> bool {
 }
 
 /// The seats that have come to a shop which didn't have them before, with that shop.
-pub(crate) fn moved(before: &Shot, after: &Shot) -> Vec<(usize, NodeId)> {
+pub(crate) fn moved(before: &Snapshot, after: &Snapshot) -> Vec<(usize, NodeId)> {
     let shops = (0..).map(NodeId).zip(before.shops.iter().zip(&after.shops));
     let came = |(shop, (old, new)): (NodeId, (&Shop, &Shop))| {
         let seats = old.keeps.iter().zip(&new.keeps).enumerate();
@@ -209,7 +209,7 @@ pub(crate) fn moved(before: &Shot, after: &Shot) -> Vec<(usize, NodeId)> {
 }
 
 /// How those fared who asked by themselves, from one moment to another.
-pub(crate) fn crowd(word: &str, from: &Shot, to: &Shot) -> Option<f64> {
+pub(crate) fn crowd(word: &str, from: &Snapshot, to: &Snapshot) -> Option<f64> {
     let (before, after) = (from.crowd, to.crowd);
     let passed = to.at.since(from.at).as_ms().max(1.0);
     let waited = after.waited_ms - before.waited_ms;
@@ -228,7 +228,7 @@ pub(crate) fn crowd(word: &str, from: &Shot, to: &Shot) -> Option<f64> {
 }
 
 /// What somebody was told, and how long they waited for it; `None` if the name asks for something else.
-fn answers(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
+fn answers(name: &str, names: &Names, shots: &[Snapshot]) -> Option<f64> {
     let (who, word) = name.rsplit_once('.')?;
     let who = names.find(who)?.client()?;
     let told = told(shots).filter(|(answer, _)| answer.who == who);
@@ -251,13 +251,13 @@ fn answers(name: &str, names: &Names, shots: &[Shot]) -> Option<f64> {
 }
 
 /// The share of time in which a machine ran, or somebody was served.
-fn works(endpoint: Endpoint, shots: &[Shot]) -> f64 {
+fn works(endpoint: Endpoint, shots: &[Snapshot]) -> f64 {
     let whole = shots.last().map_or(0.0, |last| last.at.since(shots[0].at).0 as f64);
     share(shots, whole, |shot| is_well(endpoint, shot))
 }
 
 /// Whether a machine runs, or somebody is served.
-fn is_well(endpoint: Endpoint, shot: &Shot) -> bool {
+fn is_well(endpoint: Endpoint, shot: &Snapshot) -> bool {
     match endpoint.kind() {
         EndpointKind::Node(shop) => shot.shops[shop.index()].status == Status::Up,
         EndpointKind::Client(person) => shot.people[person.index()].served == Some(true),

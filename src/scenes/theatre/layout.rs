@@ -1,11 +1,11 @@
 //! Where everything stands: on a wide stage of 1280 by 500, or on a tall one of 390 by 480.
 
-use crate::scene::{Below, Place, Scene};
-use crate::theatre::recording::Shot;
+use crate::scene::{Drawing, Place, Scene};
+use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, at};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Places {
+pub struct StageLayout {
     /// Width and height.
     pub size: (f64, f64),
     /// Left, top, right, bottom.
@@ -34,9 +34,9 @@ pub const PERSON: [f64; 4] = [-34.0, -54.0, 34.0, 66.0];
 pub const SHOP: [f64; 4] = [-57.0, -49.0, 57.0, 52.0];
 pub const TICKET: [f64; 4] = [-51.0, -25.0, 51.0, 25.0];
 
-impl Places {
+impl StageLayout {
     /// People may be on their way from one place to another.
-    pub fn new(scene: &Scene, shot: &Shot, tall: bool, (from, to, share): (Place, Place, f64)) -> Self {
+    pub fn new(scene: &Scene, shot: &Snapshot, tall: bool, (from, to, share): (Place, Place, f64)) -> Self {
         let mut places = if tall { tall_stage(scene, shot) } else { wide_stage(scene, shot) };
         let share = match (from, to) {
             (Place::Hall, Place::Hall) => 1.0,
@@ -77,7 +77,7 @@ impl Places {
 }
 
 /// How many people stand at the same shop, and how many of them before this one.
-fn company(shot: &Shot, person: usize) -> (usize, usize) {
+fn company(shot: &Snapshot, person: usize) -> (usize, usize) {
     let shop = shot.people[person].at;
     let mates = || shot.people.iter().enumerate().filter(move |(_, other)| other.at == shop);
     (mates().count(), mates().filter(|(index, _)| *index < person).count())
@@ -87,7 +87,7 @@ fn company(shot: &Shot, person: usize) -> (usize, usize) {
 const FAR_KM: f64 = 9_560.0;
 
 /// Moves the shops towards the first one, until each cable is as long as its distance.
-fn bring_near(shops: &mut [At], shot: &Shot) {
+fn bring_near(shops: &mut [At], shot: &Snapshot) {
     let [left, top, right, bottom] = SHOP;
     let first = shops[0];
     for (place, shop) in shops.iter_mut().zip(&shot.shops).skip(1) {
@@ -118,7 +118,7 @@ struct Layout {
 
 impl Layout {
     /// The people, and what they hold.
-    fn people(&self, shot: &Shot, middle: f64) -> (Vec<At>, Vec<At>) {
+    fn people(&self, shot: &Snapshot, middle: f64) -> (Vec<At>, Vec<At>) {
         let place = |index: usize, from: At| {
             let shop = self.shops[shot.people[index].at.index().min(self.shops.len() - 1)];
             let (mates, before) = company(shot, index);
@@ -138,8 +138,8 @@ impl Layout {
     }
 }
 
-fn wide_stage(scene: &Scene, shot: &Shot) -> Places {
-    let low = scene.below == Below::Ways;
+fn wide_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
+    let low = scene.below == Drawing::Ways;
     let (mut shops, person, ticket, next) = match scene.names.nodes.len() {
         // A caller far away.
         _ if scene.is_far() => (
@@ -171,7 +171,7 @@ fn wide_stage(scene: &Scene, shot: &Shot) -> Places {
     bring_near(&mut shops, shot);
     let layout = Layout { is_far: scene.is_far(), shops, person, ticket, next };
     let (people, tickets) = layout.people(shot, 640.0);
-    Places {
+    StageLayout {
         size: (1280.0, 500.0),
         ground: [24.0, 4.0, 1256.0, if low { 262.0 } else { 496.0 }],
         wide: true,
@@ -185,18 +185,18 @@ fn wide_stage(scene: &Scene, shot: &Shot) -> Places {
         fog: 750.0,
         seat: at(640.0, 342.0, 7.0),
         below: match scene.below {
-            Below::Ways => [24.0, 284.0, 1256.0, 500.0],
-            Below::Parts | Below::Waits => [60.0, 312.0, 1220.0, 488.0],
+            Drawing::Ways => [24.0, 284.0, 1256.0, 500.0],
+            Drawing::Parts | Drawing::Waits => [60.0, 312.0, 1220.0, 488.0],
             _ => [413.0, 438.0, 867.0, 490.0],
         },
     }
 }
 
-fn tall_stage(scene: &Scene, shot: &Shot) -> Places {
-    let low = scene.below == Below::Ways;
+fn tall_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
+    let low = scene.below == Drawing::Ways;
     let (mut shops, person, ticket) = match scene.names.nodes.len() {
         _ if scene.is_far() => {
-            let high = if scene.below == Below::Nothing { 190.0 } else { 92.0 };
+            let high = if scene.below == Drawing::Nothing { 190.0 } else { 92.0 };
             (vec![at(300.0, high, 1.05)], at(230.0, 0.0, 1.0), at(230.0, 106.0, 0.9))
         }
         2 if low => {
@@ -217,7 +217,7 @@ fn tall_stage(scene: &Scene, shot: &Shot) -> Places {
     bring_near(&mut shops, shot);
     let layout = Layout { is_far: scene.is_far(), shops, person, ticket, next: at(0.0, 50.0, 0.5) };
     let (people, tickets) = layout.people(shot, 390.0);
-    Places {
+    StageLayout {
         size: (390.0, 480.0),
         ground: [10.0, 6.0, 380.0, if low { 256.0 } else { 474.0 }],
         wide: false,
@@ -243,8 +243,8 @@ fn tall_stage(scene: &Scene, shot: &Shot) -> Places {
         fog: 176.0,
         seat: at(195.0, 312.0, 4.2),
         below: match scene.below {
-            Below::Ways => [10.0, 270.0, 380.0, 480.0],
-            Below::Parts | Below::Waits => [20.0, 270.0, 370.0, 470.0],
+            Drawing::Ways => [10.0, 270.0, 380.0, 480.0],
+            Drawing::Parts | Drawing::Waits => [20.0, 270.0, 370.0, 470.0],
             _ => [60.0, 428.0, 326.0, 474.0],
         },
     }

@@ -3,7 +3,7 @@
 //! only ever runs forward, and what is on a cable at the same time keeps its proportions.
 
 use crate::scene::Pace;
-use crate::theatre::recording::Shot;
+use crate::theatre::recording::Snapshot;
 
 /// An order on its way from a person to their shop.
 const ORDER_S: f64 = 0.9;
@@ -17,7 +17,7 @@ const INSTANT_NS: f64 = 2e6;
 const REST_S: f64 = 0.7;
 
 /// When each moment is shown, and when all has been, in seconds.
-pub(crate) fn times(shots: &[Shot], pace: Pace) -> (Vec<f64>, f64) {
+pub(crate) fn times(shots: &[Snapshot], pace: Pace) -> (Vec<f64>, f64) {
     let flight_s = match pace {
         Pace::Flight(seconds) => seconds,
         Pace::Whole(seconds) => return evenly(shots, seconds),
@@ -52,7 +52,7 @@ pub(crate) fn times(shots: &[Shot], pace: Pace) -> (Vec<f64>, f64) {
 }
 
 /// Each moment at its own share of the seconds.
-fn evenly(shots: &[Shot], seconds: f64) -> (Vec<f64>, f64) {
+fn evenly(shots: &[Snapshot], seconds: f64) -> (Vec<f64>, f64) {
     let (Some(first), Some(last)) = (shots.first(), shots.last()) else { return (Vec::new(), 0.0) };
     let whole = last.at.since(first.at).0.max(1) as f64;
     let starts = shots.iter().map(|shot| seconds * shot.at.since(first.at).0 as f64 / whole);

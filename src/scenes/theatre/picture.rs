@@ -6,10 +6,10 @@ use crate::drawings::insets::{parts, ruler, waits, ways};
 use crate::drawings::props::{bet, cable, flight, fog, ground, hall, person, shop, ticket};
 use netsplit_sim::time::Span;
 
-use crate::scene::{Below, Place, Scene};
-use crate::theatre::layout::Places;
+use crate::scene::{Drawing, Place, Scene};
+use crate::theatre::layout::StageLayout;
 use crate::theatre::player::Player;
-use crate::theatre::recording::{Film, Person, Reply, Shot};
+use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, ease, group};
 
 /// How long the ground takes to tear, and to close again.
@@ -30,19 +30,19 @@ pub struct Picture {
 pub(crate) struct Stage<'a> {
     pub(crate) player: &'a Player,
     pub(crate) scene: &'a Scene,
-    pub(crate) film: &'a Film,
-    pub(crate) shot: &'a Shot,
+    pub(crate) film: &'a Recording,
+    pub(crate) shot: &'a Snapshot,
     pub(crate) seconds: f64,
-    pub(crate) places: Places,
+    pub(crate) places: StageLayout,
     /// How far the ground is open.
     pub(crate) gap: f64,
 }
 
 /// On a wide stage or a tall one.
 pub fn picture(player: &Player, tall: bool) -> Picture {
-    let (scene, film, seconds) = (&**player.scene(), player.film(), player.seconds());
-    let shot = film.shot(seconds);
-    let places = Places::new(scene, shot, tall, player.places());
+    let (scene, film, seconds) = (&**player.scene(), player.recording(), player.seconds());
+    let shot = film.snapshot(seconds);
+    let places = StageLayout::new(scene, shot, tall, player.places());
     let gap = if player.is_foggy() { 0.0 } else { places.gap * torn(film, seconds) };
     let stage = Stage { player, scene, film, shot, seconds, places, gap };
     let shapes = player.repertoire.drawing(scene.below).unwrap_or(shops)(&stage);
@@ -54,14 +54,14 @@ fn shops(stage: &Stage<'_>) -> Vec<Shape> {
     let is_hall = stage.player.places().1 == Place::Hall;
     let mut shops = cable::draw(stage);
     shops.extend(shop::draw(stage));
-    if stage.scene.below == Below::Ways {
+    if stage.scene.below == Drawing::Ways {
         shops.extend(shop::signs(stage));
     }
     let below = match stage.scene.below {
-        Below::Ruler => ruler::draw(stage),
-        Below::Ways => ways::draw(stage),
-        Below::Parts => parts::draw(stage),
-        Below::Waits => waits::draw(stage),
+        Drawing::Ruler => ruler::draw(stage),
+        Drawing::Ways => ways::draw(stage),
+        Drawing::Parts => parts::draw(stage),
+        Drawing::Waits => waits::draw(stage),
         _ => Vec::new(),
     };
     let layer = |shapes| group("", At::default(), shapes);
@@ -81,8 +81,8 @@ fn shops(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// 0 to 1: the ground tears where nobody can reach the other side any more.
-fn torn(film: &Film, seconds: f64) -> f64 {
-    let is_torn = |shot: &Shot| !shot.cut.is_empty() && shot.cut.iter().all(|cut| *cut);
+fn torn(film: &Recording, seconds: f64) -> f64 {
+    let is_torn = |shot: &Snapshot| !shot.cut.is_empty() && shot.cut.iter().all(|cut| *cut);
     if let Some(since) = film.since(seconds, is_torn) {
         let rest = 1.0 - (since / TEARS_S).min(1.0);
         return 1.0 - rest * rest * rest;
@@ -145,8 +145,8 @@ impl Stage<'_> {
 
     /// How long people wait before they give up, if that is being tried.
     pub(crate) fn patience(&self) -> Option<Span> {
-        let tries = !self.player.ways().is_empty() || self.player.is_trying();
-        tries.then(|| self.player.patience())
+        let tries = !self.player.attempts().is_empty() || self.player.is_trying();
+        tries.then(|| self.player.client_timeout())
     }
 
     /// What they were told; if they didn't ask, what their shop's window says.

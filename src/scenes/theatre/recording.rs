@@ -11,9 +11,9 @@ use crate::theatre::pace;
 
 /// A stretch of a run: its moments, and when each is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Film {
+pub struct Recording {
     /// The moments at which something visible changed; the first is how it was before. Never empty once played.
-    pub shots: Vec<Shot>,
+    pub snapshots: Vec<Snapshot>,
     /// In seconds since the film began.
     pub starts: Vec<f64>,
     /// When all of it has been shown.
@@ -29,7 +29,7 @@ pub struct Film {
 
 /// What can be seen at one moment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shot {
+pub struct Snapshot {
     /// In the run's own time.
     pub at: Time,
     /// By [`NodeId`].
@@ -43,7 +43,7 @@ pub struct Shot {
     /// Messages on their way, as far as they are drawn.
     pub flights: Vec<Flight>,
     /// What the last answer's time was spent on.
-    pub parts: Option<Parts>,
+    pub parts: Option<LatencyParts>,
     /// Messages lost at this moment.
     pub lost: Vec<Flight>,
     /// Since the film began.
@@ -144,7 +144,7 @@ pub enum Reply {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Flight {
     pub message: MessageId,
-    pub kind: Kind,
+    pub kind: FlightKind,
     pub from: Endpoint,
     pub to: Endpoint,
     /// Whose sale it is about.
@@ -156,7 +156,7 @@ pub struct Flight {
 
 /// What an answer's time was spent on, in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Parts {
+pub struct LatencyParts {
     pub work: f64,
     pub disk: f64,
     /// Getting the bytes into the cable, and other delays of the network.
@@ -165,7 +165,7 @@ pub struct Parts {
     pub light: f64,
 }
 
-impl Parts {
+impl LatencyParts {
     /// In the order of display.
     pub fn all(self) -> [f64; 4] {
         [self.work, self.disk, self.line, self.light]
@@ -181,7 +181,7 @@ pub struct Call {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum FlightKind {
     /// Somebody buys.
     Order,
     /// A shop tells another of a sale.
@@ -192,15 +192,15 @@ pub enum Kind {
     Answer,
 }
 
-impl Film {
-    pub fn new(shots: Vec<Shot>, calls: Vec<Call>, complete: bool, pace: Pace) -> Self {
+impl Recording {
+    pub fn new(shots: Vec<Snapshot>, calls: Vec<Call>, complete: bool, pace: Pace) -> Self {
         let (starts, ends) = pace::times(&shots, pace);
-        Self { shots, starts, ends, calls, complete, needed: 1, photo: Vec::new() }
+        Self { snapshots: shots, starts, ends, calls, complete, needed: 1, photo: Vec::new() }
     }
 
     /// What is shown after `seconds`.
-    pub fn shot(&self, seconds: f64) -> &Shot {
-        &self.shots[self.index(seconds)]
+    pub fn snapshot(&self, seconds: f64) -> &Snapshot {
+        &self.snapshots[self.index(seconds)]
     }
 
     fn index(&self, seconds: f64) -> usize {
@@ -210,8 +210,8 @@ impl Film {
     /// The run's own time after `seconds`.
     pub fn time_ns(&self, seconds: f64) -> f64 {
         let index = self.index(seconds);
-        let at = self.shots[index].at.0 as f64;
-        let Some(next) = self.shots.get(index + 1) else { return at };
+        let at = self.snapshots[index].at.0 as f64;
+        let Some(next) = self.snapshots.get(index + 1) else { return at };
         let (from, to) = (self.starts[index], self.starts[index + 1]);
         let share = if to > from { ((seconds - from) / (to - from)).clamp(0.0, 1.0) } else { 1.0 };
         at + (next.at.0 as f64 - at) * share
@@ -219,33 +219,33 @@ impl Film {
 
     /// For how many seconds something has been true without a break; infinite if from the start, `None` if it isn't
     /// true.
-    pub fn since(&self, seconds: f64, is_so: impl Fn(&Shot) -> bool) -> Option<f64> {
-        let shots = &self.shots[..=self.index(seconds)];
+    pub fn since(&self, seconds: f64, is_so: impl Fn(&Snapshot) -> bool) -> Option<f64> {
+        let shots = &self.snapshots[..=self.index(seconds)];
         let length = shots.iter().rev().take_while(|shot| is_so(shot)).count();
         let first = shots.len() - length;
         (length > 0).then(|| if first == 0 { f64::INFINITY } else { seconds - self.starts[first] })
     }
 
     /// What was told by then, each with its moment.
-    pub fn answers(&self, seconds: f64) -> impl Iterator<Item = (&Answer, &Shot)> {
-        told(&self.shots[..=self.index(seconds)])
+    pub fn answers(&self, seconds: f64) -> impl Iterator<Item = (&Answer, &Snapshot)> {
+        told(&self.snapshots[..=self.index(seconds)])
     }
 
     /// What was lost by then, and how many seconds ago.
     pub fn lost(&self, seconds: f64) -> impl Iterator<Item = (&Flight, f64)> {
-        let shots = self.shots.iter().zip(&self.starts).take_while(move |(_, start)| **start <= seconds);
+        let shots = self.snapshots.iter().zip(&self.starts).take_while(move |(_, start)| **start <= seconds);
         shots.flat_map(move |(shot, start)| shot.lost.iter().map(move |flight| (flight, seconds - start)))
     }
 }
 
 /// Everything that was told, each with its moment.
-pub(crate) fn told(shots: &[Shot]) -> impl Iterator<Item = (&Answer, &Shot)> {
+pub(crate) fn told(shots: &[Snapshot]) -> impl Iterator<Item = (&Answer, &Snapshot)> {
     shots.iter().flat_map(|shot| shot.answers.iter().map(move |answer| (answer, shot)))
 }
 
 /// A question of somebody who buys: first whether the seat is free, then for the seat.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Errand {
+pub struct Purchase {
     pub asked: Time,
     /// [`Reply::Open`]: the seat is free.
     pub told: Reply,
@@ -254,8 +254,8 @@ pub struct Errand {
 }
 
 /// Everything that somebody asked when they bought, in order.
-pub(crate) fn errands(shots: &[Shot], who: ClientId) -> Vec<Errand> {
-    let mut errands: Vec<Errand> = Vec::new();
+pub(crate) fn errands(shots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
+    let mut errands: Vec<Purchase> = Vec::new();
     for person in shots.iter().map(|shot| &shot.people[who.index()]) {
         let asks = person.told == Reply::Waits;
         let last =
@@ -266,18 +266,18 @@ pub(crate) fn errands(shots: &[Shot], who: ClientId) -> Vec<Errand> {
             last.came = Some(person.told_at);
         }
         if asks && errands.last().is_none_or(|last| last.asked != person.told_at) {
-            errands.push(Errand { asked: person.told_at, told: Reply::Waits, came: None });
+            errands.push(Purchase { asked: person.told_at, told: Reply::Waits, came: None });
         }
     }
     errands
 }
 
 /// Everything that somebody bought or tried to buy, in order: from the first question to the last answer.
-pub(crate) fn purchases(shots: &[Shot], who: ClientId) -> Vec<Errand> {
-    let mut purchases: Vec<Errand> = Vec::new();
+pub(crate) fn purchases(shots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
+    let mut purchases: Vec<Purchase> = Vec::new();
     for errand in errands(shots, who) {
         match purchases.last_mut().filter(|last| last.told == Reply::Open) {
-            Some(last) => *last = Errand { asked: last.asked, ..errand },
+            Some(last) => *last = Purchase { asked: last.asked, ..errand },
             None => purchases.push(errand),
         }
     }
@@ -285,7 +285,7 @@ pub(crate) fn purchases(shots: &[Shot], who: ClientId) -> Vec<Errand> {
 }
 
 /// Which answer to somebody no single shop could have given: it called a seat free that an earlier one had called sold. Counted from 0.
-pub(crate) fn slip(shots: &[Shot], who: ClientId) -> Option<usize> {
+pub(crate) fn slip(shots: &[Snapshot], who: ClientId) -> Option<usize> {
     let told: Vec<&Answer> =
         told(shots).map(|(answer, _)| answer).filter(|answer| answer.who == who).collect();
     let was_sold = |number: usize| {
@@ -296,23 +296,23 @@ pub(crate) fn slip(shots: &[Shot], who: ClientId) -> Option<usize> {
 
 impl Answer {
     /// Whether it called a seat free that was sold.
-    pub fn misleads(&self, shot: &Shot) -> bool {
+    pub fn misleads(&self, shot: &Snapshot) -> bool {
         let is_sold = |shop: &Shop| shop.seats[self.seat as usize].is_some();
         self.holder.is_none() && shot.shops.iter().any(is_sold)
     }
 }
 
 /// The share of time in which something was true.
-pub(crate) fn share(shots: &[Shot], until: f64, is_so: impl Fn(&Shot) -> bool) -> f64 {
+pub(crate) fn share(shots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> f64 {
     let lost: f64 = gaps(shots, until, is_so).iter().map(|(from, to)| to - from).sum();
     if until > 0.0 { 1.0 - lost / until } else { 0.0 }
 }
 
 /// When something was not true, in nanoseconds since the first moment.
-pub(crate) fn gaps(shots: &[Shot], until: f64, is_so: impl Fn(&Shot) -> bool) -> Vec<(f64, f64)> {
+pub(crate) fn gaps(shots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> Vec<(f64, f64)> {
     let mut gaps: Vec<(f64, f64)> = Vec::new();
     for (index, shot) in shots.iter().enumerate() {
-        let since = |shot: &Shot| shot.at.since(shots[0].at).0 as f64;
+        let since = |shot: &Snapshot| shot.at.since(shots[0].at).0 as f64;
         let (from, to) = (since(shot), shots.get(index + 1).map_or(until, since).min(until));
         if from >= until || is_so(shot) {
             continue;
@@ -329,7 +329,11 @@ pub(crate) fn gaps(shots: &[Shot], until: f64, is_so: impl Fn(&Shot) -> bool) ->
 pub(crate) const NIGHTS: usize = 30;
 
 /// On which nights something was not true for a while, if all of these moments are a month.
-pub(crate) fn bad_nights(shots: &[Shot], until: f64, is_so: impl Fn(&Shot) -> bool) -> [bool; NIGHTS] {
+pub(crate) fn bad_nights(
+    shots: &[Snapshot],
+    until: f64,
+    is_so: impl Fn(&Snapshot) -> bool,
+) -> [bool; NIGHTS] {
     let night = shots[shots.len() - 1].at.since(shots[0].at).0 as f64 / NIGHTS as f64;
     let gaps = gaps(shots, until, is_so);
     std::array::from_fn(|number| {

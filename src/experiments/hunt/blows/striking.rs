@@ -45,7 +45,7 @@ impl<'a> Striker<'a> {
     }
 
     fn events_left(&self) -> u64 {
-        EVENTS.saturating_sub(self.session.machine().totals().events)
+        EVENTS.saturating_sub(self.session.cluster().totals().events)
     }
 
     pub(super) fn wait(&mut self, span: Span) {
@@ -96,7 +96,7 @@ impl<'a> Striker<'a> {
     /// `start` gets a limit on each client's operations, which does the same without any steps.
     pub(super) fn stop_clients(&mut self, start: &mut Scenario) {
         for (id, client) in (0..).map(ClientId).zip(&mut start.clients) {
-            let history = self.session.machine().history();
+            let history = self.session.cluster().history();
             let alone = history.operations.iter().filter(|one| one.client == id && one.query.is_none());
             let queries = history.queries.iter().filter(|one| one.client == id);
             client.operations = Some((alone.count() + queries.count()) as u32);
@@ -128,12 +128,12 @@ impl<'a> Striker<'a> {
         let end = self.session.now() + self.hunt.tempo.longest() * 2;
         self.rare_events();
         while moment != Moment::Any && self.events_left() > 0 && self.session.now() < end {
-            let cluster = self.session.machine();
+            let cluster = self.session.cluster();
             let (events, steps) = (cluster.trace().len(), cluster.activity().nodes.end());
             if !self.session.step() {
                 break;
             }
-            let cluster = self.session.machine();
+            let cluster = self.session.cluster();
             let mut new = cluster.trace().since(events).iter().map(|event| event.kind);
             let actor = match moment {
                 Moment::Any => None,
@@ -168,7 +168,7 @@ impl<'a> Striker<'a> {
 
     /// Counts the new events. Returns those of a rare kind: that kind, and who acted.
     fn rare_events(&mut self) -> Vec<(usize, NodeId)> {
-        let (trace, (counts, known)) = (self.session.machine().trace(), &mut self.seen);
+        let (trace, (counts, known)) = (self.session.cluster().trace(), &mut self.seen);
         let few = (4 * self.session.scenario().nodes.len()).max(trace.len() / 200) as u32;
         let mut rare = Vec::new();
         for event in trace.since(*known) {

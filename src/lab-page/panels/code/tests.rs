@@ -6,7 +6,7 @@ use crate::tests::{lab_at, picture};
 #[test]
 fn an_event_has_its_code_or_says_why_not() {
     let mut lab = lab_at(300);
-    let trace = lab.run().session.machine().trace().kept().to_vec();
+    let trace = lab.run().session.cluster().trace().kept().to_vec();
     let (mut with, mut without) = (0, 0);
     for (index, event) in trace.iter().enumerate().step_by(13) {
         lab.select(Some(Selected::Event(EventId(index as u32))));

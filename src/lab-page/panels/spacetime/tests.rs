@@ -15,7 +15,7 @@ fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
     assert_eq!(lab.run().selected, Some(Selected::Event(dot.event)));
     let one = &lab.run().views.spacetime.causality[0];
     let (before, sum) = (one.before, one.before + one.after + one.concurrent);
-    assert!(before > 0 && sum < lab.run().session.machine().trace().len());
+    assert!(before > 0 && sum < lab.run().session.cluster().trace().len());
     let roles: Vec<Role> = lab.diagram().dots.iter().map(|dot| dot.role).collect();
     assert!(roles.contains(&Role::Past) && roles.contains(&Role::Selected), "{roles:?}");
     let (_, html) = tests::picture(lab, "spacetime");

@@ -27,7 +27,7 @@ fn played(scenario: Scenario, first: u64, actions: impl IntoIterator<Item = Acti
 
 fn asked(session: &Session, [from, to]: [u64; 2]) -> impl Iterator<Item = &Operation> {
     session
-        .machine()
+        .cluster()
         .history()
         .operations
         .iter()
@@ -48,7 +48,7 @@ fn leader(session: &Session) -> NodeId {
 #[test]
 fn postgres_loses_what_the_standby_missed() {
     let steps = [Action::Cut(N[0].into(), N[1].into()), Action::Command(N[1], 2, None), Action::HealAll];
-    assert!(played(postgres(), 1, steps).fates().thrown_away.len() > 3);
+    assert!(played(postgres(), 1, steps).lost_writes().discarded.len() > 3);
 }
 
 #[test]
@@ -63,13 +63,13 @@ fn cassandra_answers_everybody_and_not_alike() {
     let mut session =
         played(cassandra(), 1, [Action::Partition(vec![vec![N[0].into(), N[1].into()], vec![N[2].into()]])]);
     assert_eq!([CallKind::Read, CallKind::Write].map(|kind| share(&session, [1, 4], kind)), [1.0; 2]);
-    assert_eq!(session.verdicts()[0].1.name(), "broken");
+    assert_eq!(session.check_results()[0].1.name(), "broken");
 }
 
 #[test]
 fn redis_loses_what_the_old_master_took() {
     let steps = [Action::Partition(vec![vec![N[0].into()], vec![N[1].into(), N[2].into()]]), Action::HealAll];
-    assert!(!played(redis(), 1, steps).fates().thrown_away.is_empty());
+    assert!(!played(redis(), 1, steps).lost_writes().discarded.is_empty());
 }
 
 #[test]
@@ -106,7 +106,8 @@ fn etcd_starts_an_election_after_one_to_two_seconds() {
 fn a_rolling_restart_fails_nobody_until_two_are_down() {
     let mut session = played(rolling_restart(), 8, []);
     assert!(
-        asked(&session, [1, 8]).all(|one| one.outcome.is_success()) && session.fates().thrown_away.is_empty()
+        asked(&session, [1, 8]).all(|one| one.outcome.is_success())
+            && session.lost_writes().discarded.is_empty()
     );
     let session = played(rolling_restart(), 1, [Action::Crash(N[2])]);
     assert!(asked(&session, [1, 4]).any(|one| !one.outcome.is_success()));

@@ -5,19 +5,19 @@ use netsplit_sim::action::Action;
 use netsplit_sim::protocol::{About, Parameter};
 use netsplit_sim::sorting::gathered;
 
-use super::Standing;
+use super::ScriptState;
 use crate::build::sharding;
 use crate::model::{Overrides, ParameterValue, Parameters, StepAction};
 use crate::problem::Problem;
 use crate::texts::problems as texts;
 
-impl Standing {
+impl ScriptState {
     /// A gesture as a step, which says only what changes.
     pub(crate) fn step(&self, about: &About, action: &Action) -> Result<StepAction, Problem> {
         Ok(match action {
             Action::Command(node, command, target) => {
                 let Some(known) = about.commands.get(usize::from(*command)) else {
-                    return Err(Problem::whole(texts::no_command(about.id, command)));
+                    return Err(Problem::general(texts::no_command(about.id, command)));
                 };
                 StepAction::Command { node: *node, command: known.id.to_owned(), target: *target }
             }
@@ -33,7 +33,7 @@ impl Standing {
                 let values = &values;
                 if values.len() != about.parameters.len() {
                     let expected = texts::parameters(about.parameters.len());
-                    return Err(Problem::whole(texts::expected(expected, values.len())));
+                    return Err(Problem::general(texts::expected(expected, values.len())));
                 }
                 let differs = |index: usize| match only {
                     Some(node) => self.parameters(*node).get(index) != Some(&values[index]),
@@ -49,7 +49,7 @@ impl Standing {
     }
 }
 
-impl Standing {
+impl ScriptState {
     /// The changed parameters of the sharding, and the protocol's values. A gesture may name only the latter.
     fn sharding_change(&self, words: &[u64]) -> (Parameters, Vec<u64>) {
         let whole = self.layout.as_ref().and_then(|layout| Some((layout, Layout::from_words(words)?)));

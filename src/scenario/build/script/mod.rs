@@ -1,6 +1,6 @@
 //! The script as actions, and gestures as steps.
 //!
-//! A step may say only what changes ("loss = 0.3 on this link"). [`Standing`] knows the rest: the qualities and
+//! A step may say only what changes ("loss = 0.3 on this link"). [`ScriptState`] knows the rest: the qualities and
 //! parameters after the steps so far. It depends on nothing but the scenario.
 
 mod gesture;
@@ -19,7 +19,7 @@ use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::Time;
 
 use crate::build::validate::Check;
-use crate::build::{Built, Timed, given_values, sharding};
+use crate::build::{Built, TimedAction, given_values, sharding};
 use crate::model::limits;
 use crate::model::{Parameters, Scenario, StepAction};
 use crate::texts::problems as texts;
@@ -30,7 +30,7 @@ pub(crate) use rules::{check_values, concerns_others, parameter_value};
 
 /// Link qualities and parameters after the steps so far.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Standing {
+pub struct ScriptState {
     network: LinkQuality,
     links: BTreeMap<(Endpoint, Endpoint), LinkQuality>,
     /// The protocol's, by node.
@@ -42,7 +42,7 @@ pub struct Standing {
     layout: Option<Layout>,
 }
 
-impl Standing {
+impl ScriptState {
     pub(crate) fn new(
         scenario: &Scenario,
         setup: &Setup,
@@ -140,7 +140,7 @@ impl Standing {
         about: &About,
         scenario: &Scenario,
         from: usize,
-    ) -> Vec<Timed> {
+    ) -> Vec<TimedAction> {
         let mut script = Vec::new();
         let mut last = from.checked_sub(1).map_or(Time::ZERO, |before| scenario.script[before].at);
         for (index, step) in scenario.script.iter().enumerate().skip(from) {
@@ -155,7 +155,7 @@ impl Standing {
             last = last.max(step.at);
             let actions = self.actions(check, &field, about, scenario.keys, &step.action);
             self.follow(&actions);
-            script.extend(actions.into_iter().map(|action| Timed { at: step.at, step: index, action }));
+            script.extend(actions.into_iter().map(|action| TimedAction { at: step.at, step: index, action }));
         }
         script
     }

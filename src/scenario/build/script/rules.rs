@@ -16,9 +16,9 @@ use crate::model::{ParameterValue, Scenario, Step, StepAction};
 use crate::problem::one_of;
 use crate::texts::problems as texts;
 
-use super::Standing;
+use super::ScriptState;
 
-impl Standing {
+impl ScriptState {
     pub(super) fn check(&self, check: &mut Check, field: &str, about: &About, keys: u32, action: &Action) {
         let at = |name: &str| format!("{field}.{name}");
         if action.needs_a_split() {

@@ -6,14 +6,14 @@ use netsplit_sim::history::Many;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::About;
 
-use super::Standing;
+use super::ScriptState;
 use crate::build::validate::Check;
 use crate::build::{given_values, sharding};
 use crate::model::Parameters;
 use crate::model::limits;
 use crate::texts::problems as texts;
 
-impl Standing {
+impl ScriptState {
     /// Checks an action that needs sharded data. What can never be done is refused here; the cluster decides about
     /// the rest.
     pub(super) fn check_sharded(&self, check: &mut Check, field: &str, about: &About, action: &Action) {

@@ -48,7 +48,7 @@ impl Window<'_> {
         let answers = reads.filter(|operation| operation.outcome.is_success());
         match answers.max_by_key(|operation| operation.returned_event)?.outcome {
             Outcome::Read(value) => Some(value.into_iter().collect()),
-            Outcome::Values(values) => Some(self.session.machine().history().values(values).to_vec()),
+            Outcome::Values(values) => Some(self.session.cluster().history().values(values).to_vec()),
             _ => None,
         }
     }
@@ -56,7 +56,7 @@ impl Window<'_> {
     /// A client's operations that ended in the window.
     fn ended(&self, client: &str) -> Option<impl Iterator<Item = &Operation>> {
         let client = self.session.find(client)?.client()?;
-        let operations = self.session.machine().history().operations.iter();
+        let operations = self.session.cluster().history().operations.iter();
         Some(operations.filter(move |operation| {
             let is_inside = |at| self.from <= at && at <= self.to;
             operation.client == client && operation.returned.is_some_and(is_inside)
@@ -70,7 +70,7 @@ impl Window<'_> {
         let notes = &self.session.about().notes;
         let note = notes.iter().position(|note| note.name.replace(' ', "-") == what)?;
         let is_it = |kind| matches!(kind, EventKind::Noted { node: of, note: noted } if of == node && usize::from(noted) == note);
-        let trace = self.session.machine().trace().kept().iter();
+        let trace = self.session.cluster().trace().kept().iter();
         let inside = trace.filter(|event| self.from <= event.at && event.at <= self.to);
         Some(inside.filter(|event| is_it(event.kind)).count() as f64)
     }

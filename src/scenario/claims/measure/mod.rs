@@ -52,7 +52,7 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::claims::template::Value;
-use crate::metrics::{Metric, Point, WriteStrip};
+use crate::metrics::{Metric, Point, WriteVisibility};
 use crate::session::Session;
 use crate::{describe, texts};
 
@@ -74,14 +74,14 @@ impl<'a> Window<'a> {
 
     /// `None` if there was nothing to measure, or no measure has this name.
     pub fn value(&mut self, name: &str) -> Option<Value> {
-        self.words(name).map(Value::Words).or_else(|| self.number(name).map(Value::Number))
+        self.words(name).map(Value::Text).or_else(|| self.number(name).map(Value::Number))
     }
 
     fn number(&mut self, name: &str) -> Option<f64> {
         let parts: Vec<&str> = name.split('.').collect();
         let own = match parts.as_slice() {
             // A shard that was moved arrives with its values, and the trace does not show them one by one.
-            ["diverged_keys"] if self.session.is_split() => self.session.metrics().value(name),
+            ["diverged_keys"] if self.session.is_sharded() => self.session.metrics().value(name),
             ["diverged_keys"] => Some(self.diverged_keys()),
             ["visible", node, figure] => self.visible(node, figure),
             ["unseen_writes" | "thrown_away_writes" | "overwritten_writes"] => {
@@ -173,7 +173,7 @@ impl<'a> Window<'a> {
     fn operations(&mut self, which: &dyn Fn(&Operation, &Point) -> bool, figure: &str) -> Option<f64> {
         let (from, to) = (self.from, self.to);
         self.session.metrics();
-        let (points, history) = (self.session.measured().points(), self.session.machine().history());
+        let (points, history) = (self.session.cached_metrics().points(), self.session.cluster().history());
         // Points are in the order of their ends.
         let points = &points[points.partition_point(|point| point.ended < from)..];
         let chosen: Vec<(&Operation, &Point)> = points
@@ -204,7 +204,7 @@ impl<'a> Window<'a> {
     fn visible(&mut self, node: &str, figure: &str) -> Option<f64> {
         let node = self.session.find(node)?.node()?;
         let (from, to) = (self.from, self.to);
-        let delay = |write: &WriteStrip| {
+        let delay = |write: &WriteVisibility| {
             let visible = write.visible.get(node.index()).copied().flatten()?;
             (from <= write.invoked && visible <= to).then(|| visible.since(write.invoked).as_ms())
         };
@@ -215,7 +215,7 @@ impl<'a> Window<'a> {
     fn written_by_both(&mut self, one: &str, other: &str) -> Option<f64> {
         let keys = |name: &str| -> Option<BTreeSet<Key>> {
             let client = self.session.find(name)?.client()?;
-            let operations = self.session.machine().history().operations.iter();
+            let operations = self.session.cluster().history().operations.iter();
             let written = operations.filter(|operation| {
                 operation.client == client
                     && matches!(operation.outcome, Outcome::Written | Outcome::Swapped)
@@ -228,7 +228,7 @@ impl<'a> Window<'a> {
 
     /// Keys of which the copies show different writes at the end of the window.
     fn diverged_keys(&self) -> f64 {
-        let machine = self.session.machine();
+        let machine = self.session.cluster();
         let mut shown: BTreeMap<Key, BTreeMap<NodeId, BTreeSet<OpId>>> = BTreeMap::new();
         for event in machine.trace().kept().iter().take_while(|event| event.at <= self.to) {
             if let EventKind::Visible { node, key, op } = event.kind {
@@ -250,7 +250,7 @@ impl<'a> Window<'a> {
 
     fn link(&self, a: &str, b: &str, figure: &str) -> Option<f64> {
         let (a, b) = (self.session.find(a)?, self.session.find(b)?);
-        let link = self.session.machine().link(a, b)?;
+        let link = self.session.cluster().link(a, b)?;
         match figure {
             "distance_km" => Some(link.distance_km),
             "light_ms" => Some(2.0 * light(link.distance_km * link.quality.stretch).as_ms()),
@@ -287,7 +287,7 @@ impl<'a> Window<'a> {
 
     /// `None` if the window begins where the record is thinned.
     fn every_event(&self) -> Option<impl Iterator<Item = &Event>> {
-        let events = self.session.machine().trace().kept().iter();
+        let events = self.session.cluster().trace().kept().iter();
         let is_whole = self.session.thinned_until().is_none_or(|thinned| self.from > thinned);
         is_whole.then(|| events.filter(|event| self.from <= event.at && event.at < self.to))
     }
@@ -321,7 +321,7 @@ impl<'a> Window<'a> {
     }
 
     fn verdict(&mut self, checker: &str) -> Option<&Verdict> {
-        self.session.verdicts().iter().find(|(name, _)| *name == checker).map(|(_, verdict)| verdict)
+        self.session.check_results().iter().find(|(name, _)| *name == checker).map(|(_, verdict)| verdict)
     }
 
     /// A promise counts as broken from the instant of its witness on.
@@ -336,7 +336,7 @@ impl<'a> Window<'a> {
 }
 
 /// Whether a node itself can notice an event.
-pub fn is_noticed(event: &Event, node: NodeId) -> bool {
+pub fn is_visible_to(event: &Event, node: NodeId) -> bool {
     noticed(event, node).is_some()
 }
 

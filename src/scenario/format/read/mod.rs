@@ -7,7 +7,7 @@ use netsplit_sim::setup::{LinkQuality, Position};
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::units;
-use crate::format::fields::{Asked, Fields, Reader, ms, number, span, whole};
+use crate::format::fields::{ExpectedField, Fields, Reader, ms, number, span, whole};
 use crate::format::tree::{Tree, Value, field, text_field};
 use crate::model::limits;
 use crate::model::names::Names;
@@ -33,7 +33,7 @@ pub fn scenario(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
 
 /// Every field that reading this scenario asks for, with what is expected of it.
 #[must_use]
-pub fn asked(tree: &Tree) -> Vec<Asked> {
+pub fn expected_fields(tree: &Tree) -> Vec<ExpectedField> {
     let reader = Reader::listening();
     read(&reader, tree);
     reader.asked()
@@ -52,8 +52,8 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
         revision: revision.unwrap_or(empty.revision),
         title: fields.text("title"),
         note: fields.text("note"),
-        seed: fields.whole("seed", 0..=limits::WHOLE as i64).unwrap_or(empty.seed),
-        keys: fields.whole("keys", 1..=limits::KEYS.into()).unwrap_or(empty.keys),
+        seed: fields.integer("seed", 0..=limits::WHOLE as i64).unwrap_or(empty.seed),
+        keys: fields.integer("keys", 1..=limits::KEYS.into()).unwrap_or(empty.keys),
         protocol: protocol(&mut fields),
         partitioning: partitioning(&mut fields, &names),
         network: network(&mut fields),
@@ -64,7 +64,7 @@ fn read(reader: &Reader, tree: &Tree) -> Scenario {
         script: list(&mut fields, "script", limits::STEPS, |fields| step::step(fields, &names)),
         bookmarks: list(&mut fields, "bookmarks", limits::BOOKMARKS, bookmark),
         locked: locked(&mut fields),
-        seat: fields.whole("seat", 1..=limits::KEYS.into()).map(|seat: u32| Key(seat - 1)),
+        seat: fields.integer("seat", 1..=limits::KEYS.into()).map(|seat: u32| Key(seat - 1)),
     };
     fields.finish();
     scenario
@@ -123,7 +123,7 @@ fn need_named<T>(
     what: &str,
     pick: fn(Endpoint) -> Option<T>,
 ) -> Option<T> {
-    let tree = fields.need(name, what)?;
+    let tree = fields.require(name, what)?;
     named(fields.reader(), &fields.path(name), tree, names, pick)
 }
 
@@ -180,9 +180,9 @@ fn list<T>(
 
 fn protocol(fields: &mut Fields<'_>) -> ProtocolChoice {
     let empty = ProtocolChoice { name: String::new(), parameters: Parameters::new() };
-    let Some(tree) = fields.need("protocol", texts::PROTOCOL_TABLE) else { return empty };
+    let Some(tree) = fields.require("protocol", texts::PROTOCOL_TABLE) else { return empty };
     let mut fields = fields.reader().table("protocol", tree);
-    let name = fields.need_text("name", texts::PROTOCOL_NAME);
+    let name = fields.require_text("name", texts::PROTOCOL_NAME);
     let parameters = parameters(&mut fields);
     fields.finish();
     ProtocolChoice { name, parameters }
@@ -191,7 +191,7 @@ fn protocol(fields: &mut Fields<'_>) -> ProtocolChoice {
 fn partitioning(fields: &mut Fields<'_>, names: &Names) -> Option<Partitioning> {
     let tree = fields.get("partitioning")?;
     let mut fields = fields.reader().table("partitioning", tree);
-    let scheme = fields.need_text("scheme", texts::SCHEME_NAME);
+    let scheme = fields.require_text("scheme", texts::SCHEME_NAME);
     let blocks = list(&mut fields, "blocks", limits::KEYS as usize, |fields| block(fields, names));
     let parameters = parameters(&mut fields);
     fields.finish();
@@ -199,12 +199,12 @@ fn partitioning(fields: &mut Fields<'_>, names: &Names) -> Option<Partitioning> 
 }
 
 fn bookmark(fields: &mut Fields<'_>) -> Bookmark {
-    let at: Option<Span> = fields.need_value("at_ms", texts::SINCE_START, span);
-    Bookmark { at: Time(at.unwrap_or_default().0), caption: fields.need_text("caption", texts::CAPTION) }
+    let at: Option<Span> = fields.require_value("at_ms", texts::SINCE_START, span);
+    Bookmark { at: Time(at.unwrap_or_default().0), caption: fields.require_text("caption", texts::CAPTION) }
 }
 
 fn block(fields: &mut Fields<'_>, names: &Names) -> Block {
-    let first: u32 = fields.need_whole("first", texts::FIRST_KEY);
+    let first: u32 = fields.require_integer("first", texts::FIRST_KEY);
     Block { first: first.wrapping_sub(1), owners: owners(fields, names) }
 }
 
@@ -231,7 +231,7 @@ fn parameters(fields: &mut Fields<'_>) -> Parameters {
                     fields.reader().add(tree.line, &fields.path(name), texts::given_under_both(id));
                 }
             }
-            None => fields.wrong(tree, name, texts::A_PARAMETER),
+            None => fields.report_wrong(tree, name, texts::A_PARAMETER),
         }
     }
     parameters
@@ -270,7 +270,7 @@ impl Visitor for Reading<'_, '_> {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
         let (name, expected) = (setting.name_in(self.table), setting.expected(place.is_whole()));
         self.fields.expects(name, &expected, setting.needed);
-        let tree = if setting.needed { self.fields.need(name, &expected) } else { self.fields.get(name) };
+        let tree = if setting.needed { self.fields.require(name, &expected) } else { self.fields.get(name) };
         let read = if setting.unit == "ms" { ms } else { number };
         match tree.map(|tree| (tree, read(&tree.value))) {
             Some((_, Some(number)))
@@ -278,7 +278,7 @@ impl Visitor for Reading<'_, '_> {
             {
                 place.put(number);
             }
-            Some((tree, _)) => self.fields.wrong(tree, name, &expected),
+            Some((tree, _)) => self.fields.report_wrong(tree, name, &expected),
             None if self.table.is_empty() => {}
             None => place.put(setting.least),
         }
@@ -286,12 +286,12 @@ impl Visitor for Reading<'_, '_> {
     }
 
     fn truth(&mut self, setting: &Setting, _: [&'static str; 2], place: &mut bool) {
-        *place = self.fields.truth(setting.name_in(self.table)).unwrap_or(*place);
+        *place = self.fields.boolean(setting.name_in(self.table)).unwrap_or(*place);
     }
 
     fn choice(&mut self, _: &Setting, of: Choices<'_>, chosen: &mut usize) -> bool {
         let ids = || of.iter().map(|(id, _)| *id);
-        let kind = self.fields.need_text("kind", &one_of(ids()));
+        let kind = self.fields.require_text("kind", &one_of(ids()));
         let found = ids().position(|id| id == kind).or_else(|| unknown(self.fields, "kind", ids()));
         *chosen = found.unwrap_or(*chosen);
         found.is_some()
@@ -318,7 +318,7 @@ fn unknown<'a, T>(
         let names: Vec<&str> = of.into_iter().collect();
         let near = did_you_mean(word, names.iter().copied());
         if near.is_empty() {
-            fields.wrong(tree, name, &one_of(names));
+            fields.report_wrong(tree, name, &one_of(names));
         } else {
             fields.reader().add(
                 tree.line,
@@ -332,7 +332,7 @@ fn unknown<'a, T>(
 }
 
 fn site(fields: &mut Fields<'_>) -> Site {
-    let name = fields.need_text("name", texts::NAME_OF_A_SITE);
+    let name = fields.require_text("name", texts::NAME_OF_A_SITE);
     let mut site = Site { name, place: Coordinates::default(), replicas: 0 };
     settings::site(&mut site, &mut Reading::of(fields));
     site
@@ -375,7 +375,7 @@ fn named_site(fields: &Fields<'_>, tree: &Tree, names: &Names) -> Option<SiteId>
 }
 
 fn node(fields: &mut Fields<'_>, names: &Names) -> Node {
-    let name = fields.need_text("name", texts::NAME_OF_A_NODE);
+    let name = fields.require_text("name", texts::NAME_OF_A_NODE);
     let site = own_site(fields, names);
     let mut node = Node::new(name, position(fields));
     settings::node(&mut node, &mut Reading::of(fields));
@@ -401,9 +401,9 @@ fn link(fields: &mut Fields<'_>, names: &Names) -> Link {
 /// If something is wrong, any two ends will do.
 fn between(fields: &mut Fields<'_>, names: &Names) -> [Endpoint; 2] {
     let (what, nobody) = (texts::TWO_NAMES, [NodeId(0).into(), NodeId(1).into()]);
-    let Some(tree) = fields.need("between", what) else { return nobody };
+    let Some(tree) = fields.require("between", what) else { return nobody };
     if !matches!(&tree.value, Value::List(items) if items.len() == 2) {
-        fields.wrong(tree, "between", what);
+        fields.report_wrong(tree, "between", what);
         return nobody;
     }
     let ends = all_named(fields.reader(), &fields.path("between"), tree, names, Some);
@@ -411,7 +411,7 @@ fn between(fields: &mut Fields<'_>, names: &Names) -> [Endpoint; 2] {
 }
 
 fn client(fields: &mut Fields<'_>, names: &Names) -> Client {
-    let name = fields.need_text("name", texts::NAME_OF_A_CLIENT);
+    let name = fields.require_text("name", texts::NAME_OF_A_CLIENT);
     let site = own_site(fields, names);
     let mut client = Client::new(name, position(fields));
     client.region = site.map_or(0, |site| site.0);
@@ -428,7 +428,7 @@ fn client(fields: &mut Fields<'_>, names: &Names) -> Client {
     };
     settings::client(&mut client, &mut Reading::of(fields));
     if let (Some(tree), Some(_)) = (fields.get("keys"), fields.get("zipf")) {
-        fields.wrong(tree, "keys", texts::ZIPF_OR_KEYS);
+        fields.report_wrong(tree, "keys", texts::ZIPF_OR_KEYS);
     }
     client
 }

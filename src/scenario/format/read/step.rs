@@ -47,15 +47,15 @@ fn other_word(word: &str) -> Option<&'static str> {
 }
 
 pub(super) fn step(fields: &mut Fields<'_>, names: &Names) -> Step {
-    let at = fields.need_time("at_ms");
-    let action = fields.need_text("action", &one_of(ACTIONS.split(' ')));
+    let at = fields.require_time("at_ms");
+    let action = fields.require_text("action", &one_of(ACTIONS.split(' ')));
     let action = known_action(fields, &action, names);
     Step { at, action: action.unwrap_or(StepAction::Do(Action::HealAll)) }
 }
 
 /// An action without a time. Problems go to the table's reader.
 pub fn step_action(mut fields: Fields<'_>, names: &Names) -> Option<StepAction> {
-    let action = fields.need_text("action", &one_of(ACTIONS.split(' ')));
+    let action = fields.require_text("action", &one_of(ACTIONS.split(' ')));
     let action = known_action(&mut fields, &action, names);
     fields.finish();
     action
@@ -69,14 +69,15 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
     let endpoint = |fields: &mut Fields<'_>, name| need_named(fields, name, names, texts::AN_ENDPOINT, Some);
     // People count keys from 1. Key 0 becomes one that no scenario has, and is refused.
     let key = |fields: &mut Fields<'_>| {
-        let key = fields.whole::<u32>("key", 1..=limits::KEYS.into());
+        let key = fields.integer::<u32>("key", 1..=limits::KEYS.into());
         Key(key.map_or(0, |key| key.wrapping_sub(1)))
     };
-    let need_key =
-        |fields: &mut Fields<'_>, name| Key(fields.need_whole::<u32>(name, texts::A_KEY).wrapping_sub(1));
+    let need_key = |fields: &mut Fields<'_>, name| {
+        Key(fields.require_integer::<u32>(name, texts::A_KEY).wrapping_sub(1))
+    };
     let any = 1..=limits::VALUE as i64;
-    let value = |fields: &mut Fields<'_>, name| fields.whole(name, any.clone()).map_or(Value::FRESH, Value);
-    let message = |fields: &mut Fields<'_>| MessageId(fields.need_whole("message", texts::A_MESSAGE));
+    let value = |fields: &mut Fields<'_>, name| fields.integer(name, any.clone()).map_or(Value::FRESH, Value);
+    let message = |fields: &mut Fields<'_>| MessageId(fields.require_integer("message", texts::A_MESSAGE));
     // Every field is read, also after a wrong one, so that all problems are reported.
     let of_client = |fields: &mut Fields<'_>, call: &dyn Fn(&mut Fields<'_>) -> Call| {
         let (client, call) = (client(fields), call(fields));
@@ -114,7 +115,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "resume" => node(fields).map(Action::Resume),
         "slow" => {
             let node = node(fields);
-            let times = fields.need_whole("times", texts::SLOWNESS);
+            let times = fields.require_integer("times", texts::SLOWNESS);
             node.map(|node| Action::Slow(node, times))
         }
         "clock" => {
@@ -123,7 +124,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
                 libm::round(fields.value("ahead_ms", texts::MILLISECONDS, ms).unwrap_or_default() * 1e6)
                     as i64;
             let most = i64::from(limits::DRIFT_PPM);
-            let drift_ppm = fields.whole("drift_ppm", -most..=most).unwrap_or_default();
+            let drift_ppm = fields.integer("drift_ppm", -most..=most).unwrap_or_default();
             node.map(|node| Action::SetClock(node, ahead_ns, drift_ppm))
         }
         "lie" => {
@@ -135,7 +136,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "hold-message" => Some(Action::HoldMessage(message(fields))),
         "release-message" => Some(Action::ReleaseMessage(message(fields))),
         "command" => {
-            let (node, command) = (node(fields), fields.need_text("command", texts::COMMAND_NAME));
+            let (node, command) = (node(fields), fields.require_text("command", texts::COMMAND_NAME));
             let target = match fields.get("target") {
                 None => None,
                 Some(tree) => {
@@ -161,23 +162,23 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         }
         "cas" => of_client(fields, &|fields| Call::Cas {
             key: key(fields),
-            from: fields.whole("from", any.clone()).map(Value),
+            from: fields.integer("from", any.clone()).map(Value),
             to: value(fields, "to"),
         }),
         "add" => of_client(fields, &|fields| Call::Add {
             key: key(fields),
-            amount: fields.need_whole("amount", texts::AMOUNT),
+            amount: fields.require_integer("amount", texts::AMOUNT),
         }),
         "insert" => {
             of_client(fields, &|fields| Call::Insert { key: key(fields), value: value(fields, "value") })
         }
         "remove" => of_client(fields, &|fields| Call::Remove {
             key: key(fields),
-            value: Value(fields.need_whole("value", texts::ELEMENT)),
+            value: Value(fields.require_integer("value", texts::ELEMENT)),
         }),
         "scan" => asks(fields, &|fields| Many::Scan {
             from: key(fields),
-            count: fields.need_whole("count", texts::KEY_COUNT),
+            count: fields.require_integer("count", texts::KEY_COUNT),
         }),
         "query-all" => asks(fields, &|_| Many::All),
         "pair" => asks(fields, &|fields| Many::Pair {
@@ -193,7 +194,7 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "assign" => Some(Action::Reshape(Reshape::Assign(need_key(fields, "key"), owners(fields, names)))),
         "set-pace" => {
             let (client, mut pace) = (client(fields), Pace::Silent);
-            fields.need("pace", texts::PACE_TABLE);
+            fields.require("pace", texts::PACE_TABLE);
             settings::pace(&mut pace, true, &mut Reading::of(fields));
             client.map(|client| Action::SetPace(client, pace))
         }
@@ -221,7 +222,7 @@ enum Place {
 
 /// The field `site` of a step that takes a site, or a single node or client.
 fn somewhere(fields: &mut Fields<'_>, names: &Names) -> Place {
-    let Some(tree) = fields.need("site", texts::ANY_PLACE) else { return Place::Endpoint(None) };
+    let Some(tree) = fields.require("site", texts::ANY_PLACE) else { return Place::Endpoint(None) };
     let name = if let Written::Text(name) = &tree.value { name } else { "" };
     match (names.find_site(name), names.find(name)) {
         (Some(site), _) => Place::Site(site),
@@ -238,7 +239,7 @@ fn somewhere(fields: &mut Fields<'_>, names: &Names) -> Place {
 
 /// The field `site` of a step that takes only a site.
 fn site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
-    let tree = fields.need("site", texts::A_SITE)?;
+    let tree = fields.require("site", texts::A_SITE)?;
     named_site(fields, tree, names)
 }
 
@@ -248,7 +249,7 @@ pub(crate) const HONEST: &str = "honest";
 fn lie(fields: &mut Fields<'_>) -> Option<Option<Lie>> {
     let ways = Lie::ALL.map(Lie::id);
     let ways = || ways.into_iter().chain([HONEST]);
-    let how = fields.need_text("how", &one_of(ways()));
+    let how = fields.require_text("how", &one_of(ways()));
     match Lie::ALL.into_iter().find(|lie| lie.id() == how) {
         Some(lie) => Some(Some(lie)),
         None if how == HONEST => Some(None),
@@ -257,7 +258,7 @@ fn lie(fields: &mut Fields<'_>) -> Option<Option<Lie>> {
 }
 
 fn groups(fields: &mut Fields<'_>, names: &Names) -> Vec<Vec<Endpoint>> {
-    let Some(tree) = fields.need("groups", texts::LISTS_OF_NAMES) else { return Vec::new() };
+    let Some(tree) = fields.require("groups", texts::LISTS_OF_NAMES) else { return Vec::new() };
     let (reader, path) = (fields.reader(), fields.path("groups"));
     let groups = reader.list(&path, tree, limits::ENDPOINTS);
     groups.into_iter().map(|(_, tree)| all_named(reader, &path, tree, names, Some)).collect()
@@ -278,7 +279,7 @@ fn configure(fields: &mut Fields<'_>, names: &Names) -> Option<StepAction> {
     let partitioning = fields.get("partitioning").map(|tree| given(fields, "partitioning", tree));
     let own = match &partitioning {
         Some(_) => fields.get("parameters"),
-        None => fields.need("parameters", texts::PARAMETER_TABLE),
+        None => fields.require("parameters", texts::PARAMETER_TABLE),
     };
     let parameters = own.map(|tree| given(fields, "parameters", tree)).unwrap_or_default();
     Some(StepAction::Configure { node, parameters, partitioning: partitioning.unwrap_or_default() })

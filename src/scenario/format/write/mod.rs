@@ -175,7 +175,7 @@ impl Visitor for Writing {
     }
 
     fn truth(&mut self, setting: &Setting, _: [&'static str; 2], place: &mut bool) {
-        self.fields.put(setting.name_in(self.table), Value::Truth(*place));
+        self.fields.put(setting.name_in(self.table), Value::Boolean(*place));
     }
 
     fn choice(&mut self, _: &Setting, of: Choices<'_>, chosen: &mut usize) -> bool {

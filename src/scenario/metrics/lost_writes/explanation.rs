@@ -9,12 +9,12 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
-use super::{Fates, Lost, Why};
+use super::{LossCause, LostWrite, LostWrites};
 use crate::describe::units;
 use crate::model::names::Names;
 use crate::texts;
 
-impl Fates {
+impl LostWrites {
     /// Records which nodes had applied the writes that were lost since the last call.
     pub(super) fn find_holders(&mut self, machine: &Cluster) {
         let lost: OrderedSet<OpId> = machine.losses()[self.taken.0..].iter().map(|loss| loss.op).collect();
@@ -31,10 +31,10 @@ impl Fates {
 
     /// `None` if no write was lost.
     pub(crate) fn witness(&self, machine: &Cluster, names: &Names) -> Option<Witness> {
-        let first = self.thrown_away.first()?;
-        let mut operations: Vec<OpId> = self.thrown_away.iter().map(|lost| lost.op).collect();
+        let first = self.discarded.first()?;
+        let mut operations: Vec<OpId> = self.discarded.iter().map(|lost| lost.op).collect();
         operations.put_in_order();
-        let more = self.thrown_away.iter().any(|lost| (lost.event, lost.node) != (first.event, first.node));
+        let more = self.discarded.iter().any(|lost| (lost.event, lost.node) != (first.event, first.node));
         let all = units::count(self.acknowledged as u64, texts::ACKNOWLEDGED_WRITE);
         let sentence = texts::writes_lost(
             operations.len(),
@@ -75,21 +75,21 @@ pub(super) fn time_of(event: EventId, machine: &Cluster) -> Time {
     machine.trace().get(event.index()).map_or(Time::ZERO, |event| event.at)
 }
 
-impl Lost {
+impl LostWrite {
     pub(super) fn because(&self, machine: &Cluster, names: &Names) -> String {
         let node = names.node(self.node);
-        match self.why {
-            Why::Gone(How::Replaced) => match self.resynced_from(machine) {
+        match self.cause {
+            LossCause::Gone(How::Replaced) => match self.resynced_from(machine) {
                 Some(source) => match self.wipe_of(source, machine) {
                     Some(at) => texts::resynced_from_wiped(node, names.node(source), units::playhead(at)),
                     None => texts::resynced(node, names.node(source)),
                 },
                 None => texts::discarded(node),
             },
-            Why::Gone(How::Unsynced) => texts::crashed_before_disk(node),
-            Why::Gone(How::Wiped) => texts::disk_wiped(node),
-            Why::Gone(How::NeverKept) => texts::never_stored(node),
-            Why::Outdated => texts::older_with_newer_timestamp(node),
+            LossCause::Gone(How::Unsynced) => texts::crashed_before_disk(node),
+            LossCause::Gone(How::Wiped) => texts::disk_wiped(node),
+            LossCause::Gone(How::NeverKept) => texts::never_stored(node),
+            LossCause::Outdated => texts::older_with_newer_timestamp(node),
         }
     }
 

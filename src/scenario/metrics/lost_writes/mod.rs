@@ -23,11 +23,11 @@ use crate::model::names::Names;
 use crate::texts;
 
 #[derive(Clone, Debug, Default)]
-pub struct Fates {
+pub struct LostWrites {
     /// How many writes were acknowledged.
     pub acknowledged: usize,
     /// In the order in which they were lost.
-    pub thrown_away: Vec<Lost>,
+    pub discarded: Vec<LostWrite>,
     /// Replaced by a write that had not heard of them.
     pub overwritten: Vec<Overwrite>,
     /// The length of the trace when `acknowledged` was counted.
@@ -46,33 +46,33 @@ pub struct Fates {
 
 /// An acknowledged write that is gone for good.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lost {
+pub struct LostWrite {
     pub op: OpId,
     /// The node that gave it up.
     pub node: NodeId,
     pub event: EventId,
-    pub why: Why,
+    pub cause: LossCause,
     pub certain: Time,
 }
 
 /// Writes that went at one moment, for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Together {
+pub struct LossGroup {
     pub at: Time,
-    pub why: String,
+    pub explanation: String,
     pub writes: Vec<OpId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum LossCause {
     Gone(How),
     /// An older write has a newer timestamp, and stays.
     Outdated,
 }
 
-impl Fates {
+impl LostWrites {
     /// Takes in what is new. After a rewind start from an empty value.
-    pub fn follow(&mut self, machine: &Cluster) {
+    pub fn update(&mut self, machine: &Cluster) {
         let history = machine.history();
         // The lab calls this several times a frame, and only a new event can acknowledge a write.
         if std::mem::replace(&mut self.counted_at, machine.trace().len()) != self.counted_at {
@@ -82,7 +82,7 @@ impl Fates {
         for &Loss { op, node, event, how, certain } in &machine.losses()[self.taken.0..] {
             self.overwritten.retain(|overwrite| overwrite.op != op);
             self.known.insert(op);
-            self.thrown_away.push(Lost { op, node, event, why: Why::Gone(how), certain });
+            self.discarded.push(LostWrite { op, node, event, cause: LossCause::Gone(how), certain });
         }
         self.find_holders(machine);
         for overwrite in &machine.overwrites()[self.taken.1..] {
@@ -96,7 +96,7 @@ impl Fates {
         for overwrite in std::mem::take(&mut self.open) {
             self.judge(overwrite, history);
         }
-        self.thrown_away.put_in_order_by_key(|lost| (lost.event, lost.op));
+        self.discarded.put_in_order_by_key(|lost| (lost.event, lost.op));
     }
 
     fn judge(&mut self, overwrite: Overwrite, history: &History) {
@@ -113,7 +113,7 @@ impl Fates {
         self.known.insert(op);
         if is_acknowledged(second) && second.returned_event < first.invoked_event {
             let certain = first.returned.unwrap_or_default().max(second.returned.unwrap_or_default());
-            self.thrown_away.push(Lost { op, node, event, why: Why::Outdated, certain });
+            self.discarded.push(LostWrite { op, node, event, cause: LossCause::Outdated, certain });
         } else {
             self.overwritten.push(overwrite);
         }
@@ -138,13 +138,13 @@ impl Fates {
     }
 
     /// Thrown-away writes, grouped by moment and reason.
-    pub fn thrown_away_together(&self, machine: &Cluster, names: &Names) -> Vec<Together> {
-        let of = |lost: &Lost| (lost.event, lost.op, lost.because(machine, names));
-        together(machine, self.thrown_away.iter().map(of))
+    pub fn discarded_groups(&self, machine: &Cluster, names: &Names) -> Vec<LossGroup> {
+        let of = |lost: &LostWrite| (lost.event, lost.op, lost.because(machine, names));
+        together(machine, self.discarded.iter().map(of))
     }
 
     /// Writes that were overwritten unseen, grouped by moment and reason.
-    pub fn overwritten_together(&self, machine: &Cluster, names: &Names) -> Vec<Together> {
+    pub fn overwritten_groups(&self, machine: &Cluster, names: &Names) -> Vec<LossGroup> {
         let of = |overwrite: &Overwrite| {
             (overwrite.event, overwrite.op, texts::overwritten_unseen(names.node(overwrite.node)))
         };
@@ -152,13 +152,13 @@ impl Fates {
     }
 }
 
-fn together(machine: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<Together> {
-    let mut all: Vec<Together> = Vec::new();
+fn together(machine: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<LossGroup> {
+    let mut all: Vec<LossGroup> = Vec::new();
     for (event, op, why) in writes {
         let at = explanation::time_of(event, machine);
         match all.last_mut() {
-            Some(last) if last.at == at && last.why == why => last.writes.push(op),
-            _ => all.push(Together { at, why, writes: vec![op] }),
+            Some(last) if last.at == at && last.explanation == why => last.writes.push(op),
+            _ => all.push(LossGroup { at, explanation: why, writes: vec![op] }),
         }
     }
     all

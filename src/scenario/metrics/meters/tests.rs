@@ -64,7 +64,8 @@ fn a_late_success_has_a_latency_but_was_not_served() {
 fn a_reading_does_not_change_when_the_run_continues() {
     for entry in netsplit_protocols::ALL {
         let id = (entry.about)().id;
-        let mut session = Session::new(templates::dealt(id, templates::THREE_CONTINENTS, 3)).expect("valid");
+        let mut session =
+            Session::new(templates::round_robin(id, templates::THREE_CONTINENTS, 3)).expect("valid");
         session.advance(at(3_000), u64::MAX);
         let isolated = netsplit_sim::action::Action::Isolate(netsplit_sim::ids::NodeId(0).into());
         session.act(isolated).expect("n1 exists");
@@ -81,7 +82,7 @@ fn a_reading_does_not_change_when_the_run_continues() {
 
 #[test]
 fn fresh_reads_are_the_reads_that_are_not_stale() {
-    let mut scenario = templates::dealt("quorum", templates::THREE_CONTINENTS, 3);
+    let mut scenario = templates::round_robin("quorum", templates::THREE_CONTINENTS, 3);
     scenario.protocol.parameters.extend(["r", "w"].map(|id| (id.to_owned(), ParameterValue::Count(1))));
     let mut session = Session::new(scenario).expect("valid");
     session.advance(at(5_000), u64::MAX);

@@ -9,12 +9,12 @@ use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
-use crate::metrics::availability::{ByTime, Usual};
+use crate::metrics::availability::{MedianLatencies, Uptime};
 use crate::metrics::queueing::{Gathering, Work};
 use crate::metrics::samples::Samples;
 use crate::metrics::sharding::Sharding;
-use crate::metrics::visibility::WriteStrip;
-use crate::metrics::{Ended, Metric, Point};
+use crate::metrics::visibility::WriteVisibility;
+use crate::metrics::{Metric, Point, PointOutcome};
 use crate::texts::figures as texts;
 
 use sharding::ShardedTally;
@@ -48,7 +48,7 @@ pub(crate) struct Tally {
     pub(crate) elapsed: Span,
     /// Of all nodes for an hour.
     pub(crate) price: f64,
-    pub(crate) by_time: ByTime,
+    pub(crate) by_time: Uptime,
     /// By node; `None` if its work takes no time.
     pub(crate) works: Vec<Option<Work>>,
     /// If clients send batches.
@@ -113,7 +113,7 @@ impl Tally {
     pub(crate) fn add_point(&mut self, point: &Point, behind: Span) {
         // A latency is a whole number of nanoseconds, and comes back from milliseconds exactly.
         let latency = Span::from_ms_f64(point.latency_ms);
-        let success = point.outcome == Ended::Success;
+        let success = point.outcome == PointOutcome::Success;
         self.all.add(success);
         self.of_kind[place(point.kind)].add(success);
         self.of_client[point.client.index()].add(success);
@@ -122,8 +122,8 @@ impl Tally {
         }
         // Every other acknowledgement is counted with its write.
         self.acknowledged += usize::from(success && point.kind == CallKind::Remove);
-        self.refused += usize::from(point.outcome == Ended::Refused);
-        self.unknown += usize::from(point.outcome == Ended::Unknown);
+        self.refused += usize::from(point.outcome == PointOutcome::Refused);
+        self.unknown += usize::from(point.outcome == PointOutcome::Unknown);
         if success {
             if point.kind == CallKind::Read {
                 self.cached.add(point.node.is_none());
@@ -142,7 +142,7 @@ impl Tally {
         }
     }
 
-    pub(crate) fn add_visible(&mut self, strip: &WriteStrip, node: NodeId, at: Time) {
+    pub(crate) fn add_visible(&mut self, strip: &WriteVisibility, node: NodeId, at: Time) {
         self.visible[node.index()].add(at.since(strip.invoked));
         if let Some(told) = strip.acknowledged {
             self.add_after_acknowledgement(node, at.since(told));
@@ -153,7 +153,7 @@ impl Tally {
         self.after_acknowledgement[node.index()].add(span);
     }
 
-    pub(crate) fn add_everywhere(&mut self, strip: &WriteStrip) {
+    pub(crate) fn add_everywhere(&mut self, strip: &WriteVisibility) {
         if let Some(at) = strip.everywhere() {
             self.everywhere.add(at.since(strip.invoked));
             if let Some(told) = strip.acknowledged {
@@ -167,7 +167,7 @@ impl Tally {
     }
 
     /// The median latency of each client.
-    pub(crate) fn usual(&mut self) -> Vec<Usual> {
+    pub(crate) fn usual(&mut self) -> Vec<MedianLatencies> {
         let median = |samples: &mut Samples| samples.quantile_ms(5_000).map_or(Span::ZERO, Span::from_ms_f64);
         self.by_client.iter_mut().map(|kinds| kinds.each_mut().map(median)).collect()
     }

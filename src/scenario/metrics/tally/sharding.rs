@@ -116,13 +116,13 @@ pub(super) fn list_sharding(list: &mut List, names: &[String], sharding: &Shardi
     for (down, (share, (title, meaning))) in (1..).zip(sharding.available_down.iter().zip(readable)) {
         list.share(format!("available.down_{down}"), title, Some(*share), meaning);
     }
-    for node in sharding.nodes.iter().filter(|node| node.inside) {
+    for node in sharding.nodes.iter().filter(|node| node.is_member) {
         let Some(name) = names.get(node.node.index()) else { continue };
         let figures = [
             ("load", texts::operations_at(name), node.load as f64, "count", texts::OPERATIONS_AT_MEANS),
             ("keys", texts::keys_at(name), f64::from(node.keys), "count", texts::KEYS_AT_MEANS),
             ("bytes", texts::bytes_at(name), node.bytes as f64, "bytes", texts::BYTES_AT_MEANS),
-            ("copies", texts::shards_at(name), f64::from(node.copies), "count", texts::SHARDS_AT_MEANS),
+            ("copies", texts::shards_at(name), f64::from(node.replicas), "count", texts::SHARDS_AT_MEANS),
         ];
         for (figure, title, value, unit, meaning) in figures {
             list.add(format!("{figure}.{name}"), title, unit, Some(value), meaning);

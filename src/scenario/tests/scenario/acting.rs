@@ -1,7 +1,7 @@
 //! A step that is written into a run as it plays: only that step is checked, and the result is what a complete build gives.
 
 use netsplit_scenario::model::{ParameterValue, Parameters, Step, StepAction};
-use netsplit_scenario::{Play, Scenario, build};
+use netsplit_scenario::{Runner, Scenario, build};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 use proptest::prelude::*;
@@ -14,8 +14,8 @@ fn soon(script: &[Step]) -> Vec<Step> {
     script.iter().enumerate().map(step).collect()
 }
 
-fn begin(scenario: &Scenario) -> Option<Play> {
-    Play::begin(scenario.clone(), netsplit_protocols::ALL).ok()
+fn begin(scenario: &Scenario) -> Option<Runner> {
+    Runner::new(scenario.clone(), netsplit_protocols::ALL).ok()
 }
 
 #[test]
@@ -61,7 +61,7 @@ proptest! {
             }
             let mut fresh = begin(play.scenario()).expect("valid");
             fresh.run(step.at, u64::MAX);
-            prop_assert_eq!(play.standing(), fresh.standing());
+            prop_assert_eq!(play.script_state(), fresh.script_state());
             prop_assert_eq!(&play.built().script, &fresh.built().script);
             prop_assert_eq!(play.cluster().hash(), fresh.cluster().hash());
         }

@@ -21,7 +21,7 @@ fn played(protocol: &str, client: &str, script: &[&str]) -> Session {
 }
 
 fn loss(mut session: Session) -> String {
-    let verdicts = session.verdicts();
+    let verdicts = session.check_results();
     let (_, verdict) = verdicts.iter().find(|(name, _)| *name == "no-lost-writes").expect("it is checked");
     verdict.sentence().to_owned()
 }
@@ -58,18 +58,21 @@ fn a_write_that_was_never_replicated_is_lost_in_a_failover() {
 #[test]
 fn a_wipe_ends_rafts_guarantees_from_then_on() {
     let mut session = played(r#"name = "raft""#, "", &[r#"at = "2s", action = "wipe", node = "b""#]);
-    let (is_promised, why) = session.terms()("linearizable");
+    let (is_promised, why) = session.guarantee_status()("linearizable");
     assert!(!is_promised && why.contains("guarantees nothing after a wipe"), "{why}");
-    assert!(session.terms_of_settings()("linearizable").0);
+    assert!(session.guarantee_status_without_faults()("linearizable").0);
     session.seek(Time::ZERO + Span::from_s(1), u64::MAX);
-    assert!(session.terms()("linearizable").0);
+    assert!(session.guarantee_status()("linearizable").0);
 }
 
 #[test]
 fn a_fault_within_the_contract_ends_nothing() {
     let wipe = |node| format!(r#"at = "2s", action = "wipe", node = "{node}""#);
     let is_promised = |steps: &[&str]| {
-        played(r#"name = "quorum", r = 3, w = 2"#, "", steps).terms()(Promise::ReadYourWrites.checker()).0
+        played(r#"name = "quorum", r = 3, w = 2"#, "", steps).guarantee_status()(
+            Promise::ReadYourWrites.checker(),
+        )
+        .0
     };
     assert!(is_promised(&[&wipe("a"), &wipe("a")]), "R + W - N - 1 = 1 replica may be wiped");
     assert!(!is_promised(&[&wipe("a"), &wipe("b")]));
@@ -78,15 +81,16 @@ fn a_fault_within_the_contract_ends_nothing() {
 #[test]
 fn a_wrong_clock_ends_fresh_reads_but_not_convergence() {
     let skew = [r#"at = "2s", action = "clock", node = "b", ahead_ms = -500"#];
-    let terms = played(r#"name = "quorum", r = 2, w = 2, anti_entropy = "on""#, "", &skew).terms();
+    let terms = played(r#"name = "quorum", r = 2, w = 2, anti_entropy = "on""#, "", &skew).guarantee_status();
     assert!(terms(Promise::ReadYourWrites.checker()).1.contains("clock"));
     assert!(terms("converges").0);
-    assert!(played(r#"name = "raft""#, "", &skew).terms()("linearizable").0);
+    assert!(played(r#"name = "raft""#, "", &skew).guarantee_status()("linearizable").0);
 }
 
 #[test]
 fn a_retry_counts_only_once_it_has_happened() {
-    let is_promised = |step| played(r#"name = "abd""#, ", retries = 1", &[step]).terms()("linearizable").0;
+    let is_promised =
+        |step| played(r#"name = "abd""#, ", retries = 1", &[step]).guarantee_status()("linearizable").0;
     assert!(is_promised(r#"at = "1s", action = "crash", node = "c""#));
     assert!(!is_promised(r#"at = "1s", action = "crash", node = "a""#));
 }

@@ -41,7 +41,7 @@ pub(crate) fn scenario() -> impl Strategy<Value = Scenario> {
             .map(|(n, &spare)| Node { spare, ..Node::new(format!("n{}", n + 1), Position::default()) })
             .collect();
         sites::settle(&mut bare);
-        let group = usize::from(bare.group());
+        let group = usize::from(bare.group_size());
         let mut actions = sharding::actions(bare.partitioning.as_ref(), nodes, clients, keys);
         actions.extend(sites::actions(bare.sites.len()));
         (

@@ -58,7 +58,7 @@ fn accepted(session: &Session) -> Vec<bool> {
             true
         }
     };
-    session.machine().history().operations.iter().map(|op| is_accepted(op.outcome)).collect()
+    session.cluster().history().operations.iter().map(|op| is_accepted(op.outcome)).collect()
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn nodes_take_what_others_send_them_though_they_are_full() {
     assert_eq!(accepted(&session), [true, true, false, true, true, false, true, false]);
     let keys = |session: &Session| {
         let mut frame = Default::default();
-        session.machine().frame(&mut frame);
+        session.cluster().frame(&mut frame);
         frame.nodes.iter().map(|node| node.replica.count_keys()).collect::<Vec<_>>()
     };
     assert_eq!(keys(&session), [4, 4]);
@@ -136,9 +136,9 @@ fn what_was_refused_never_takes_effect() {
     ];
     let session = played(scenario);
     assert_eq!(accepted(&session), [true, false]);
-    assert!(session.machine().idle().is_empty(), "every step did something");
+    assert!(session.cluster().idle().is_empty(), "every step did something");
     let mut frame = Default::default();
-    session.machine().frame(&mut frame);
+    session.cluster().frame(&mut frame);
     assert_eq!(frame.nodes[0].replica.count_keys(), 0);
 }
 

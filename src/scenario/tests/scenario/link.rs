@@ -1,6 +1,6 @@
 //! Links: what is written reads back, nothing that is pasted panics, and a damaged link says so.
 
-use netsplit_scenario::link::{Shared, decode, encode};
+use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Progress;
@@ -20,7 +20,7 @@ proptest! {
         until in 0u64..=86_400_000_000_000,
         hash in any::<Option<u64>>(),
     ) {
-        let shared = Shared { scenario, until: Time(until), hash };
+        let shared = SharedRun { scenario, until: Time(until), hash };
         let link = encode(&shared).expect("short enough");
         prop_assert_eq!(decode(&link).expect("valid"), shared);
     }
@@ -34,7 +34,7 @@ proptest! {
 
 fn link() -> String {
     let scenario = generate::playable(42, "quorum");
-    encode(&Shared { scenario, until: Time(1_234_567_890), hash: Some(0x0123_4567_89AB_CDEF) })
+    encode(&SharedRun { scenario, until: Time(1_234_567_890), hash: Some(0x0123_4567_89AB_CDEF) })
         .expect("short")
 }
 
@@ -149,19 +149,19 @@ fn a_scenario_that_is_too_long_for_a_link_says_so() {
             }
         })
         .collect();
-    let encoded = encode(&Shared { scenario, until: Time::ZERO, hash: None });
+    let encoded = encode(&SharedRun { scenario, until: Time::ZERO, hash: None });
     // Two thousand steps of nothing but digits still fit.
     assert!(encoded.expect("fits").len() < 65_536);
 }
 
 const GOLDEN_TEXT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/link/frozen/links-text.toml");
 
-fn opened(file: &str) -> Vec<(String, Shared)> {
+fn opened(file: &str) -> Vec<(String, SharedRun)> {
     let links = file.lines().filter(|line| !line.starts_with('#'));
     links.map(|line| (line.to_owned(), decode(line).expect(line))).collect()
 }
 
-fn golden() -> Vec<(String, Shared)> {
+fn golden() -> Vec<(String, SharedRun)> {
     opened(include_str!("../../link/frozen/links.txt"))
 }
 

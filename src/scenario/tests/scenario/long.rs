@@ -21,23 +21,23 @@ fn busy() -> Session {
 /// All that it says at an instant, and its latest events.
 fn says(session: &mut Session, at: Time) -> impl PartialEq + std::fmt::Debug + use<> {
     assert_eq!(session.seek(at, u64::MAX), Progress::Reached);
-    let trace = session.machine().trace();
+    let trace = session.cluster().trace();
     let latest: Vec<_> = trace.before(trace.len()).take(5_000).map(|(id, event)| (id, *event)).collect();
     let (whole, lately) =
         (session.metrics().list().to_vec(), session.metrics().window(at - Span::from_s(1), at));
-    (session.hash(), session.gone(), session.verdicts().clone(), whole, lately, latest)
+    (session.hash(), session.loss_groups(), session.check_results().clone(), whole, lately, latest)
 }
 
 #[test]
 fn thinning_changes_no_figure_and_going_back_brings_the_messages_back() {
-    let (mut whole, mut long) = (busy(), busy().long());
+    let (mut whole, mut long) = (busy(), busy().with_thinning());
     assert_eq!(whole.advance(Time::MAX, u64::MAX), Progress::TraceFull);
     let full = whole.now();
     let beyond = Time(full.0 / 10 * 11);
     let first_time = says(&mut long, beyond);
     let thinned = long.thinned_until().expect("the record was full");
-    assert!(long.machine().trace().kept().len() < long.machine().trace().len() / 4);
-    assert!(!long.fates().thrown_away.is_empty());
+    assert!(long.cluster().trace().kept().len() < long.cluster().trace().len() / 4);
+    assert!(!long.lost_writes().discarded.is_empty());
     let metrics = long.metrics();
     assert_eq!(metrics.traffic(Time(1), beyond), None, "nothing is made up");
     assert_eq!(metrics.node_work(NodeId(0), Time::ZERO, thinned), None);
@@ -45,6 +45,6 @@ fn thinning_changes_no_figure_and_going_back_brings_the_messages_back() {
     for at in [full - Span(1), thinned, Time(full.0 / 3), Time(2_000_000_000)] {
         assert!(says(&mut long, at) == says(&mut whole, at), "at {at:?}");
     }
-    assert_eq!(long.machine().trace(), whole.machine().trace());
+    assert_eq!(long.cluster().trace(), whole.cluster().trace());
     assert!(says(&mut long, beyond) == first_time);
 }

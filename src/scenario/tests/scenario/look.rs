@@ -27,13 +27,13 @@ fn the_contract_is_that_of_the_parameters_in_force() {
     assert_ne!(contract("quorum", &weak), contract("quorum", &before));
     session.act(Action::Configure(None, weak.clone())).expect("valid");
     assert_eq!(session.contract(), contract("quorum", &weak));
-    assert_eq!(session.promises(), contract("quorum", &weak).promises);
+    assert_eq!(session.guarantees(), contract("quorum", &weak).promises);
     session.undo();
     // On one node only: no more is promised than with either.
     session.act(Action::Configure(Some(NodeId(1)), weak.clone())).expect("valid");
     let (strong, weak) = (contract("quorum", &before), contract("quorum", &weak));
     let both = |promise| strong.promises.contains(promise) && weak.promises.contains(promise);
-    assert!(session.promises().iter().all(both));
+    assert!(session.guarantees().iter().all(both));
     assert_eq!(session.contract().consistency, strong.consistency.max(weak.consistency));
 }
 
@@ -42,8 +42,8 @@ fn calls_are_those_that_every_node_carries_out() {
     for entry in netsplit_protocols::ALL {
         let id = (entry.about)().id;
         let session = Session::new(Scenario::default().with_protocol(id).0).expect("valid");
-        assert_eq!(session.calls(), (entry.calls)(&session.parameters(NodeId(0))), "{id}");
-        assert!(session.calls().contains(&CallKind::Read), "{id}");
+        assert_eq!(session.supported_calls(), (entry.calls)(&session.parameters(NodeId(0))), "{id}");
+        assert!(session.supported_calls().contains(&CallKind::Read), "{id}");
     }
 }
 

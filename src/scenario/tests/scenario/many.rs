@@ -2,7 +2,7 @@
 
 use netsplit_protocols::{ALL, partitioning};
 use netsplit_scenario::format::text;
-use netsplit_scenario::link::{Shared, decode, encode};
+use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::{Node, Partitioning};
 use netsplit_scenario::{Scenario, Session, build};
@@ -25,18 +25,18 @@ fn crowd(protocol: &str) -> Scenario {
 fn works(scenario: Scenario) {
     let name = format!("{} {:?}", scenario.protocol.name, scenario.partitioning.as_ref().map(|p| &p.scheme));
     assert_eq!(text::parse(&text::write(&scenario)).as_ref(), Ok(&scenario), "{name}");
-    let shared = Shared { scenario, until: Time::ZERO, hash: None };
+    let shared = SharedRun { scenario, until: Time::ZERO, hash: None };
     let link = encode(&shared).expect("short enough");
     assert_eq!(decode(&link).as_ref(), Ok(&shared), "{name}");
     let mut session = Session::new(shared.scenario).expect("valid");
     let served = |session: &Session| {
-        session.machine().history().operations.iter().any(|operation| operation.outcome.is_success())
+        session.cluster().history().operations.iter().any(|operation| operation.outcome.is_success())
     };
     while !served(&session) {
         assert!(session.now() < Time::ZERO + Span::from_s(5) && !session.is_full(), "{name} serves nobody");
         session.advance(session.now() + Span::from_ms(20), u64::MAX);
     }
-    assert!(!session.verdicts().is_empty() && !session.metrics().list().is_empty(), "{name}");
+    assert!(!session.check_results().is_empty() && !session.metrics().list().is_empty(), "{name}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Measures: a tiny run that can be worked out by hand, and laws over larger ones.
 
-use netsplit_scenario::metrics::Ended;
+use netsplit_scenario::metrics::PointOutcome;
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};
 use netsplit_scenario::{Metrics, Scenario, Session};
 use netsplit_sim::action::Action;
@@ -122,12 +122,12 @@ fn a_run_that_can_be_worked_out_by_hand() {
     assert_eq!(
         ends,
         [
-            (0, Ended::Success, None),
-            (1, Ended::Success, None),
-            (2, Ended::Success, Some(1)),
-            (3, Ended::Success, Some(0)),
-            (4, Ended::Unknown, None),
-            (5, Ended::Success, None),
+            (0, PointOutcome::Success, None),
+            (1, PointOutcome::Success, None),
+            (2, PointOutcome::Success, Some(1)),
+            (3, PointOutcome::Success, Some(0)),
+            (4, PointOutcome::Unknown, None),
+            (5, PointOutcome::Success, None),
         ]
     );
     let visible: Vec<_> = metrics.writes().iter().map(|strip| strip.visible.clone()).collect();
@@ -225,7 +225,7 @@ fn copies_are_judged_once_the_cluster_is_at_rest() {
     let mut session = Session::new(scenario).expect("valid");
     let mut converges = |at| {
         session.seek(ms(at), u64::MAX);
-        let verdicts = session.verdicts();
+        let verdicts = session.check_results();
         verdicts.iter().find(|(name, _)| *name == "converges").expect("a checker").1.name()
     };
     assert_eq!((converges(50), converges(600), converges(10_000)), ("unknown", "unknown", "broken"));

@@ -44,13 +44,13 @@ fn seeking_equals_replaying_at_a_thousand_random_times_of_every_protocol() {
 fn moments(session: &mut Session, most: usize) -> Vec<(usize, Time, u64)> {
     let mut moments = Vec::new();
     while moments.len() < most && session.step() {
-        moments.push((session.machine().trace().len(), session.now(), session.hash()));
+        moments.push((session.cluster().trace().len(), session.now(), session.hash()));
     }
     moments
 }
 
 fn here(session: &Session) -> (usize, Time, u64) {
-    (session.machine().trace().len(), session.now(), session.hash())
+    (session.cluster().trace().len(), session.now(), session.hash())
 }
 
 #[test]
@@ -74,12 +74,12 @@ fn every_event_can_be_gone_to() {
     let mut session = open(playable(4, "raft"));
     let moments = moments(&mut session, 2_000);
     let mut random = stream(4, Purpose::Faults, 3, 4);
-    let length = session.machine().trace().len();
+    let length = session.cluster().trace().len();
     let mut other = open(playable(4, "raft"));
     other.advance(session.now(), u64::MAX);
     for _ in 0..200 {
         let event = random.below(length as u64) as u32;
-        if other.machine().trace().len() <= event as usize {
+        if other.cluster().trace().len() <= event as usize {
             assert!(!other.seek_event(EventId(event)), "the record does not reach so far");
             other.seek(session.now(), u64::MAX);
         }
@@ -99,7 +99,7 @@ fn longer_strides_stop_where_they_say() {
             stops.push(here(&session));
         }
         for pair in stops.windows(2) {
-            let new = &session.machine().trace().kept()[pair[0].0..pair[1].0];
+            let new = &session.cluster().trace().kept()[pair[0].0..pair[1].0];
             assert!(new.iter().any(|event| stride.ends_with(event.kind)), "{stride:?}");
         }
         for stop in stops.iter().rev().skip(1) {
@@ -139,8 +139,8 @@ fn what_is_laid_aside_is_taken_up_with_all_that_can_be_undone() {
     session.advance(Time(500_000_000), u64::MAX);
     session.act(netsplit_sim::action::Action::HealAll).expect("always possible");
     session.advance(Time(900_000_000), u64::MAX);
-    let kept = session.keep();
-    let mut again = Session::take_up(&kept).expect("it was in force");
+    let kept = session.save();
+    let mut again = Session::restore(&kept).expect("it was in force");
     while again.resume(300) == Progress::OutOfBudget {}
     assert_eq!((again.now(), again.hash()), (session.now(), session.hash()));
     assert!(again.undo() && session.undo());

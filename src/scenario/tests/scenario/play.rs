@@ -35,14 +35,14 @@ fn finish(session: &mut Session) {
 
 /// The session is where a run of its scenario from the start would be, in everything that can be seen.
 fn assert_true_to_its_scenario(session: &mut Session) {
-    let now = session.goal();
+    let now = session.seek_target();
     assert_eq!(session.seek(now, u64::MAX), Progress::Reached);
     let mut fresh = open(session.scenario().clone());
     fresh.advance(now, u64::MAX);
     assert_eq!(session.now(), now);
     assert_eq!(session.hash(), fresh.hash());
-    assert_eq!(session.machine().trace(), fresh.machine().trace());
-    assert_eq!(session.machine().history(), fresh.machine().history());
+    assert_eq!(session.cluster().trace(), fresh.cluster().trace());
+    assert_eq!(session.cluster().history(), fresh.cluster().history());
     assert_eq!(session.metrics().list(), fresh.metrics().list());
     assert_eq!(session.metrics().points(), fresh.metrics().points());
     assert_eq!(session.metrics().writes(), fresh.metrics().writes());
@@ -149,7 +149,7 @@ fn perform(session: &mut Session, doing: Doing) {
         }
         Doing::Look => {
             session.metrics();
-            session.verdicts();
+            session.check_results();
         }
     }
 }
@@ -221,10 +221,10 @@ fn one_event_at_a_time_is_the_same_run() {
 fn a_step_is_one_event_of_the_record_or_one_action() {
     let mut session = open(playable(5, "quorum"));
     for _ in 0..2_000 {
-        let before = session.machine().trace().len();
+        let before = session.cluster().trace().len();
         let at = session.now();
         assert!(session.step());
-        assert!(session.machine().trace().len() > before && session.now() >= at);
+        assert!(session.cluster().trace().len() > before && session.now() >= at);
     }
 }
 
@@ -240,7 +240,7 @@ fn what_is_undone_was_never_done() {
     assert!(session.can_undo() && !session.can_redo());
     assert!(session.undo());
     assert!(session.is_replaying());
-    assert_eq!(session.goal(), ms(800));
+    assert_eq!(session.seek_target(), ms(800));
     finish(&mut session);
     assert_eq!((session.now(), session.hash()), (ms(800), plain(&scenario, ms(800))));
     assert_eq!(session.scenario(), &scenario);
@@ -287,7 +287,7 @@ fn a_gesture_in_the_past_leaves_what_the_script_does_later() {
     assert_eq!(script[1].action, StepAction::Do(Action::Pause(NodeId(1))));
     session.advance(ms(1_000), u64::MAX);
     let acted = |session: &Session| {
-        let acted = session.machine().trace().kept().iter();
+        let acted = session.cluster().trace().kept().iter();
         acted.filter(|event| matches!(event.kind, EventKind::Acted { .. })).count()
     };
     assert_eq!(acted(&session), 6);
@@ -435,13 +435,13 @@ fn names_lead_to_endpoints_and_back() {
 fn verdicts_follow_the_playhead() {
     let mut session = open(playable(3, "primary-backup"));
     session.advance(ms(1_500), u64::MAX);
-    let late = session.verdicts().clone();
+    let late = session.check_results().clone();
     assert_eq!(late.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
     session.seek(ms(300), u64::MAX);
-    let early = session.verdicts().clone();
+    let early = session.check_results().clone();
     let mut fresh = open(session.scenario().clone());
     fresh.advance(ms(300), u64::MAX);
-    assert_eq!(&early, fresh.verdicts());
+    assert_eq!(&early, fresh.check_results());
     session.seek(ms(1_500), u64::MAX);
-    assert_eq!(&late, session.verdicts());
+    assert_eq!(&late, session.check_results());
 }

@@ -373,12 +373,15 @@ fn sharding(session: &Session) -> Sharding {
 #[test]
 fn what_shards_and_nodes_carry_is_told() {
     let mut session = Session::new(ring("quorum")).expect("valid");
-    assert_eq!((session.group(), session.contract().reads), (2, netsplit_sim::protocol::Needs::Any(2)));
+    assert_eq!((session.group_size(), session.contract().reads), (2, netsplit_sim::protocol::Needs::Any(2)));
     assert_eq!(session.parameters(NodeId(0)).len(), session.about().parameters.len());
     session.seek(ms(3_000), u64::MAX);
     let now = sharding(&session);
     assert_eq!(now.map.shards.len(), now.shards.len());
-    assert_eq!(now.nodes.iter().map(|node| node.inside).collect::<Vec<_>>(), [true, true, true, true, false]);
+    assert_eq!(
+        now.nodes.iter().map(|node| node.is_member).collect::<Vec<_>>(),
+        [true, true, true, true, false]
+    );
     let ended = session.metrics().value("operations").expect("measured");
     let load: u64 = now.nodes.iter().map(|node| node.load).sum();
     assert_eq!(load, now.shards.iter().map(|shard| shard.load).sum::<u64>());
@@ -386,7 +389,7 @@ fn what_shards_and_nodes_carry_is_told() {
     // Every key was written, and each is twice there.
     assert_eq!(now.shards.iter().map(|shard| shard.keys).sum::<u32>(), 60);
     assert_eq!(now.nodes.iter().map(|node| node.keys).sum::<u32>(), 120);
-    assert_eq!((now.nodes[4].keys, now.nodes[4].copies), (0, 0));
+    assert_eq!((now.nodes[4].keys, now.nodes[4].replicas), (0, 0));
     let last_second = session.metrics().window(ms(2_000), ms(3_000));
     let ended = last_second.iter().find(|metric| metric.name == "operations").and_then(|metric| metric.value);
     let recent: f64 = now.shards.iter().map(|shard| shard.recent).sum();
@@ -430,7 +433,7 @@ fn a_node_that_joins_gets_its_keys() {
     session.seek(ms(20_000), u64::MAX);
     let after = sharding(&session);
     assert!(after.moved.done && after.moved.bytes > 0);
-    assert!(after.nodes[4].inside && after.nodes[4].keys > 0);
+    assert!(after.nodes[4].is_member && after.nodes[4].keys > 0);
     // Nothing changed meanwhile, so what the new node got was sent to it once, and nothing else to anybody.
     assert_eq!(after.moved.keys, u64::from(after.nodes[4].keys));
     assert!((after.available - 1.0).abs() < f64::EPSILON);
@@ -465,14 +468,14 @@ fn at_rest_every_promise_is_kept() {
         let mut session = Session::new(scenario).expect("valid");
         session.seek(ms(60_000), u64::MAX);
         let now = sharding(&session);
-        assert!(now.moved.done && !now.nodes[1].inside, "{protocol}");
+        assert!(now.moved.done && !now.nodes[1].is_member, "{protocol}");
         let serving = |view: &netsplit_sim::sharding::ShardView| view.state == ShardState::Serving;
         let mut frame = netsplit_sim::frame::Frame::default();
         session.frame(&mut frame);
         let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
         assert!(views.flat_map(|view| &view.copies).all(serving), "{protocol}");
-        for promise in session.promises() {
-            let verdicts = session.verdicts();
+        for promise in session.guarantees() {
+            let verdicts = session.check_results();
             let verdict = &verdicts.iter().find(|(name, _)| *name == promise.checker()).expect("a checker").1;
             assert_eq!(verdict.name(), "holds", "{protocol}: {} {}", promise.checker(), verdict.sentence());
         }
@@ -506,7 +509,7 @@ fn queries_are_measured_by_themselves() {
     let mut session = Session::new(scenario).expect("valid");
     session.seek(ms(10_000), u64::MAX);
     let shards = sharding(&session).map.shards.len() as f64;
-    let all = session.machine().history().operations.len();
+    let all = session.cluster().history().operations.len();
     assert_eq!(all, 60 + 60 + 10 + 2 + 60);
     let queries: Vec<_> = session.metrics().queries().to_vec();
     let ended: Vec<(u32, u32)> = queries.iter().map(|query| (query.parts, query.done)).collect();
@@ -539,7 +542,7 @@ fn queries_are_measured_by_themselves() {
     assert_eq!(of("pair.messages_mean"), Some(sent));
     // What was answered is judged, and what was not is unknown.
     for name in ["linearizable", "no-lost-writes"] {
-        let verdict = &session.verdicts().iter().find(|(known, _)| *known == name).expect("a checker").1;
+        let verdict = &session.check_results().iter().find(|(known, _)| *known == name).expect("a checker").1;
         assert_ne!(verdict.name(), "broken", "{name} {}", verdict.sentence());
     }
 }
@@ -620,11 +623,11 @@ fn gestures_on_the_split_become_steps() {
     session.configure_partitioning("chunks", 3, None).expect_err("no such parameter");
     // With three copies a group has three members.
     session.configure_partitioning("replicas", 3, None).expect("valid");
-    assert_eq!((session.group(), session.parameters(NodeId(3))), (3, values));
+    assert_eq!((session.group_size(), session.parameters(NodeId(3))), (3, values));
     let steps = session.scenario().script.len();
     assert!(session.undo());
     session.resume(u64::MAX);
-    assert_eq!((session.group(), session.scenario().script.len()), (2, steps - 1));
+    assert_eq!((session.group_size(), session.scenario().script.len()), (2, steps - 1));
     // The link leads to the same run.
     let shared = netsplit_scenario::link::decode(&session.link().expect("short")).expect("valid");
     let mut other = Session::new(shared.scenario).expect("valid");

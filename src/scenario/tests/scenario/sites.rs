@@ -1,6 +1,6 @@
 //! Sites: who is where, how far apart they are, and what happens to them as a whole.
 
-use netsplit_scenario::edit::templates::over;
+use netsplit_scenario::edit::templates::with_sites;
 use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Coordinates, StepAction};
 use netsplit_scenario::{Scenario, Session};
@@ -113,15 +113,15 @@ fn what_is_wrong_with_sites_is_said() {
 #[test]
 fn between_sites_light_follows_the_great_circle() {
     let scenario = text::parse(SITES).expect("valid");
-    let km = scenario.sites_apart_km(SiteId(0), SiteId(1));
+    let km = scenario.site_distance_km(SiteId(0), SiteId(1));
     assert!((km - 9_560.0).abs() < 50.0, "{km}");
-    assert_eq!(scenario.sites_apart(SiteId(0), SiteId(1)), scenario.network.floor(km));
+    assert_eq!(scenario.site_delay(SiteId(0), SiteId(1)), scenario.network.floor(km));
     let mut frame = Frame { all_links: true, ..Frame::default() };
     let mut session = Session::new(scenario.clone()).expect("valid");
     session.frame(&mut frame);
     assert_eq!(frame.links.len(), 3);
     for link in &frame.links {
-        assert_eq!(link.distance_km.to_bits(), scenario.apart_km(link.a, link.b).to_bits());
+        assert_eq!(link.distance_km.to_bits(), scenario.distance_km(link.a, link.b).to_bits());
         // n2 is five kilometres from the middle of its site, where the client is.
         let expected = if link.a == NodeId(0).into() { km } else { 5.0 };
         assert_eq!(link.distance_km.to_bits(), expected.to_bits());
@@ -137,7 +137,7 @@ fn between_sites_light_follows_the_great_circle() {
 
 #[test]
 fn what_happens_to_a_site_is_one_step_and_one_undo() {
-    let mut session = Session::new(over("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
+    let mut session = Session::new(with_sites("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
     let tokyo = SiteId(0);
     let look = |session: &Session| {
         let mut frame = Frame::default();
@@ -170,12 +170,12 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
 
 #[test]
 fn a_cut_off_site_can_work_on_by_itself() {
-    let mut session = Session::new(over("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
+    let mut session = Session::new(with_sites("raft", &[("tokyo", 3), ("london", 2)])).expect("valid");
     session.advance(Time::ZERO + Span::from_s(2), u64::MAX);
     session.act(Action::Site(SiteId(0), Together::CutOff)).expect("possible");
     session.advance(Time::ZERO + Span::from_s(6), u64::MAX);
     let late = |client| {
-        let operations = &session.machine().history().operations;
+        let operations = &session.cluster().history().operations;
         let since = Time::ZERO + Span::from_s(4);
         let is_done = |op: &&netsplit_sim::history::Operation| {
             op.client == ClientId(client) && op.invoked > since && op.version.is_some()
@@ -188,7 +188,7 @@ fn a_cut_off_site_can_work_on_by_itself() {
 
 #[test]
 fn a_program_that_names_no_site_is_told() {
-    let mut scenario = over("raft", &[("ashburn", 1), ("london", 1), ("tokyo", 1)]);
+    let mut scenario = with_sites("raft", &[("ashburn", 1), ("london", 1), ("tokyo", 1)]);
     scenario.clients[1].region = 7;
     let problems = Session::new(scenario.clone()).err().expect("there is no such site");
     assert_eq!(problems[0].to_string(), "clients[2].site: there is no site 7 in this scenario");

@@ -29,7 +29,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
             let node = |place| NodeId(place as u16);
             let (a, b) = (random.below(3), random.below(2));
             let link = (node(a).into(), node((a + 1 + b) % 3).into());
-            let sent = session.machine().totals().messages;
+            let sent = session.cluster().totals().messages;
             let message = MessageId((sent + 2 - random.below(sent.min(12))) as u32);
             let action = match random.below(12) {
                 0 | 1 => Action::Cut(link.0, link.1),
@@ -49,7 +49,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
             let changed = looked(&session) != before;
             let step =
                 session.scenario().script.iter().rposition(|step| step.at <= session.now()).expect("it");
-            assert_eq!(session.idle().any(|idle| idle == step), !changed, "{action:?} of {seed}");
+            assert_eq!(session.no_op_steps().any(|idle| idle == step), !changed, "{action:?} of {seed}");
             let plain = {
                 let (names, action) =
                     (Names::of(session.scenario()), &session.scenario().script[step].action);
@@ -68,7 +68,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
     session.advance(Time(100_000_000), u64::MAX);
     for (node, idle) in [(0, true), (1, false)] {
         session.act(Action::Command(NodeId(node), 0, None)).expect("valid");
-        assert_eq!(session.idle().count() == 1, idle, "n1 leads already, and n2 does not");
+        assert_eq!(session.no_op_steps().count() == 1, idle, "n1 leads already, and n2 does not");
         assert_eq!(
             session.marks()[0].text,
             if idle {
@@ -78,7 +78,7 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
             }
         );
         session.undo();
-        assert_eq!(session.idle().count(), 0);
+        assert_eq!(session.no_op_steps().count(), 0);
     }
 }
 
@@ -98,7 +98,7 @@ fn a_counter_below_zero_is_a_number() {
         session.advance(session.now() + Span::from_s(1), u64::MAX);
         session.act(Action::Operate(client, Call::Read { key })).expect("valid");
         session.advance(session.now() + Span::from_s(1), u64::MAX);
-        let (history, names) = (session.machine().history(), Names::of(session.scenario()));
+        let (history, names) = (session.cluster().history(), Names::of(session.scenario()));
         let read = describe::outcome(history.operations.last().expect("a read"), history, &names);
         assert!(read.starts_with(&format!("c1 read k1 = {is} after ")), "{read}");
     }

@@ -49,12 +49,12 @@ fn ways(mut session: Session) -> Vec<Scenario> {
 #[test]
 fn what_is_stored_comes_back_with_its_undo() {
     let session = changed();
-    let text = session.keep().write(ALL).expect("short enough");
+    let text = session.save().write(ALL).expect("short enough");
     assert!(text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte)), "one word");
     let kept = SavedSession::read(&text).expect("whole");
     assert_eq!(kept.write(ALL).as_ref(), Some(&text));
-    assert_eq!((kept.at(), kept.horizon()), (session.goal(), session.horizon()));
-    let mut back = Session::take_up(&kept).expect("valid");
+    assert_eq!((kept.at(), kept.horizon()), (session.seek_target(), session.horizon()));
+    let mut back = Session::restore(&kept).expect("valid");
     back.resume(u64::MAX);
     assert_eq!((back.scenario(), back.hash()), (session.scenario(), session.hash()));
     assert!(ways(back) == ways(session));
@@ -70,16 +70,16 @@ fn only_the_nearest_steps_are_stored() {
         session.undo();
     }
     for (steps, seeds) in [(ALL, 115..=129), (3, 124..=129), (0, 127..=127)] {
-        let kept = SavedSession::read(&session.keep().write(steps).expect("short enough")).expect("whole");
+        let kept = SavedSession::read(&session.save().write(steps).expect("short enough")).expect("whole");
         let known =
-            (0..200).filter(|seed| kept.leads_to(&Scenario { seed: *seed, ..session.scenario().clone() }));
+            (0..200).filter(|seed| kept.can_reach(&Scenario { seed: *seed, ..session.scenario().clone() }));
         assert_eq!(known.collect::<Vec<_>>(), seeds.collect::<Vec<_>>(), "{steps} steps");
     }
 }
 
 #[test]
 fn what_was_cut_or_changed_is_not_read() {
-    let text = changed().keep().write(2).expect("short enough");
+    let text = changed().save().write(2).expect("short enough");
     assert!((0..text.len()).all(|end| SavedSession::read(&text[..end]).is_none()));
     let links = text.splitn(4, '~').nth(3).expect("links");
     for (steps, is_read) in

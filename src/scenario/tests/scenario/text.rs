@@ -1,7 +1,7 @@
 //! Texts: what is written reads back, and what is wrong is said in sentences.
 
 use netsplit_scenario::Session;
-use netsplit_scenario::claims::condition::Sum;
+use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenario::format::text;
 use netsplit_scenario::format::text::{parse, write};
 use netsplit_scenario::problem::one_of;
@@ -133,7 +133,7 @@ fn long_names_and_capital_letters_are_names() {
     assert_eq!((&shared.scenario, shared.hash), (&scenario, Some(session.hash())));
     assert_eq!(session.describe_step(0), format!("cut {long}–Ada"));
     assert!(session.metrics().value("read.Ada.p50_ms").is_some());
-    assert!(Sum::parse("read.Ada.p50_ms@watch + 1").is_ok());
+    assert!(Expression::parse("read.Ada.p50_ms@watch + 1").is_ok());
     assert!(problems(&text.replace(long, &format!("{long}3"))).contains("at most 40 letters"));
 }
 
@@ -546,7 +546,7 @@ fn every_action_reads_back_in_every_form() {
             let json = serde_json::to_string(&scenario).expect("every scenario can be written");
             assert_eq!(serde_json::from_str::<Scenario>(&json).expect("it reads back"), scenario);
             let until = netsplit_sim::time::Time(7);
-            let shared = netsplit_scenario::link::Shared { scenario, until, hash: None };
+            let shared = netsplit_scenario::link::SharedRun { scenario, until, hash: None };
             let link = netsplit_scenario::link::encode(&shared).expect("short");
             assert_eq!(netsplit_scenario::link::decode(&link).as_ref(), Ok(&shared));
         }

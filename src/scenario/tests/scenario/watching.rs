@@ -1,7 +1,7 @@
 //! Which code ran: of every protocol, every event that a node handled has its handler, with lines of the file as it is.
 
 use netsplit_protocols::{ALL, SOURCES};
-use netsplit_scenario::session::code_trace::{handled, handler, source};
+use netsplit_scenario::session::code_trace::{handled_event, handler, source};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{EventId, NodeId};
@@ -57,17 +57,17 @@ fn what_a_node_handled_has_its_handler() {
         session.act(Action::Crash(NodeId(0))).expect("may be done");
         session.advance(Time(1_500_000_000), u64::MAX);
         let (hash, now) = (session.hash(), session.now());
-        let trace = session.machine().trace().clone();
+        let trace = session.cluster().trace().clone();
         let (mut messages, mut requests, mut timers, mut others) = (0, 0, 0, 0);
         let step = (trace.len() / 300).max(1);
         for index in (0..trace.len()).step_by(step) {
             let id = EventId(index as u32);
-            let ran = session.ran_at(id);
+            let ran = session.code_trace(id);
             let wanted = match trace[index].kind {
                 kind if handler(kind).is_none() => {
                     others += 1;
                     if let Some(ran) = &ran {
-                        assert_eq!(Some(ran.handled), handled(&trace, id));
+                        assert_eq!(Some(ran.handled), handled_event(&trace, id));
                     }
                     continue;
                 }
@@ -90,10 +90,10 @@ fn what_a_node_handled_has_its_handler() {
             assert_eq!(ran.handled, id);
             let first = &ran.functions[0];
             assert!(first.name.ends_with(wanted), "{}: {wanted}: {}", session.about().id, first.name);
-            assert!(first.ran[0] && source(first.path).is_some());
+            assert!(first.executed[0] && source(first.path).is_some());
         }
         assert_eq!((session.hash(), session.now()), (hash, now), "watching changes nothing");
-        assert_eq!(*session.machine().trace(), trace);
+        assert_eq!(*session.cluster().trace(), trace);
         // Where one node has the only key, or clients ask every node, nodes have nothing to say to each other.
         let alone = ["single", "masking"].contains(&session.about().id) || session.about().transactions;
         assert!(requests > 0 && others > 0 && (alone || messages + timers > 0), "{}", session.about().id);

@@ -35,7 +35,7 @@ fn played(scenario: &Scenario, until: Time) -> Session {
 }
 
 fn keys(session: &Session) -> Vec<u32> {
-    session.machine().history().operations.iter().map(|operation| operation.call.key().0).collect()
+    session.cluster().history().operations.iter().map(|operation| operation.call.key().0).collect()
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn one_tenant_doubles_its_share_in_virtual_time() {
     let session = played(&scenario, seconds(40));
     // On average over the ten seconds before, the share is that of their start times 1 / ln 2.
     for (until, expected) in [(10, 0.1443), (20, 0.2885), (30, 0.577)] {
-        let operations = session.machine().history().operations.iter();
+        let operations = session.cluster().history().operations.iter();
         let then: Vec<&Operation> =
             operations.filter(|o| seconds(until - 10) <= o.invoked && o.invoked < seconds(until)).collect();
         let first = then.iter().filter(|o| o.call.key().0 < 10).count() as f64 / then.len() as f64;
@@ -166,7 +166,7 @@ fn a_node_stumbles_over_its_share_of_messages() {
     assert_eq!(played(&scenario, seconds(100)).hash(), usual, "without a share nothing is drawn");
     scenario.nodes[0].hiccup_share = 0.01;
     let session = played(&scenario, seconds(100));
-    let trace = session.machine().trace().kept();
+    let trace = session.cluster().trace().kept();
     let stumbles = trace.iter().filter(|event| matches!(event.kind, EventKind::Hiccup { .. })).count();
     let served = trace
         .iter()
@@ -176,7 +176,7 @@ fn a_node_stumbles_over_its_share_of_messages() {
     // Its operations are those that were drawn before: nothing else shifts.
     scenario.nodes[0].hiccup_share = 0.0;
     let calls = |session: &Session| -> Vec<Call> {
-        session.machine().history().operations.iter().map(|operation| operation.call).collect()
+        session.cluster().history().operations.iter().map(|operation| operation.call).collect()
     };
     assert_eq!(calls(&session), calls(&played(&scenario, seconds(100))));
 }
@@ -190,7 +190,7 @@ fn pairs_are_of_two_keys_near_or_apart() {
         scenario.clients[0].keys = keys;
         scenario.clients[0].apart = apart;
         let session = played(&scenario, seconds(5));
-        let queries = session.machine().history().queries.iter();
+        let queries = session.cluster().history().queries.iter();
         queries
             .map(|query| match query.many {
                 Many::Pair { first, second } => (first.0, second.0),
@@ -270,7 +270,7 @@ fn a_client_knows_what_it_wrote_and_says_where_an_answer_came_from() {
     scenario.script =
         steps.map(|(ms, action)| Step { at: Time(ms * 1_000_000), action: StepAction::Do(action) }).into();
     let session = played(&scenario, seconds(1));
-    let (history, names) = (session.machine().history(), Names::of(session.scenario()));
+    let (history, names) = (session.cluster().history(), Names::of(session.scenario()));
     let [written, cached, again, asked] = &history.operations[..] else { panic!("{history:?}") };
     let value = written.call.writes();
     for read in [cached, again] {
@@ -278,12 +278,12 @@ fn a_client_knows_what_it_wrote_and_says_where_an_answer_came_from() {
         assert_eq!(read.returned, Some(read.invoked), "at once");
         assert_eq!(describe::outcome(read, history, &names), "c1 read k1 = v1 from its cache");
         // The record says which answer it was.
-        let end = session.machine().trace()[read.returned_event.index()];
+        let end = session.cluster().trace()[read.returned_event.index()];
         assert_eq!(end.cause, written.returned_event);
     }
     assert!(asked.node.is_some() && matches!(asked.outcome, Outcome::Unknown(_)), "{asked:?}");
-    assert!(!session.promises().contains(&Promise::Linearizable));
-    let (is_promised, why) = session.terms()(Promise::Linearizable.checker());
+    assert!(!session.guarantees().contains(&Promise::Linearizable));
+    let (is_promised, why) = session.guarantee_status()(Promise::Linearizable.checker());
     assert!(!is_promised && why.contains("cache"), "{why}");
 }
 

@@ -9,7 +9,7 @@ use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::person::{Mood, figure};
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::Film;
+use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 
 const EVENINGS: usize = 100;
@@ -76,9 +76,9 @@ fn band(stage: &Stage<'_>, [left, top, right, bottom]: [f64; 4], slow: Nodes) ->
 }
 
 /// The evenings that have passed after some seconds.
-fn evenings(film: &Film, seconds: f64) -> Vec<Evening> {
+fn evenings(film: &Recording, seconds: f64) -> Vec<Evening> {
     let now = film.time_ns(seconds);
-    let shots = film.shots.windows(2).take_while(|two| two[1].at.0 as f64 <= now);
+    let shots = film.snapshots.windows(2).take_while(|two| two[1].at.0 as f64 <= now);
     let ended = shots.filter(|two| two[1].crowd.served > two[0].crowd.served);
     ended
         .map(|two| Evening { is_late: two[1].crowd.late > two[0].crowd.late, slow: two[1].crowd.slow })
@@ -86,7 +86,7 @@ fn evenings(film: &Film, seconds: f64) -> Vec<Evening> {
         .collect()
 }
 
-fn row(film: &Film, seconds: f64) -> Row {
+fn row(film: &Recording, seconds: f64) -> Row {
     let evenings = evenings(film, seconds);
     let cell = |number| match evenings.get(number) {
         None => ("to-come", None),
@@ -94,7 +94,7 @@ fn row(film: &Film, seconds: f64) -> Row {
         Some(_) => ("lit", None),
     };
     Row {
-        name: match film.shots[0].shops.len() - 1 {
+        name: match film.snapshots[0].shops.len() - 1 {
             1 => texts::ONE_MUSICIAN.to_owned(),
             count => texts::needed(film.needed - 1, count),
         },

@@ -17,7 +17,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let mut rows: Vec<Crowd> = stage.player.ways().iter().map(|way| way.end().crowd).collect();
+    let mut rows: Vec<Crowd> = stage.player.attempts().iter().map(|way| way.end().crowd).collect();
     if stage.scene.is_play {
         rows = vec![stage.shot.crowd];
     } else if stage.player.is_trying() {

@@ -8,7 +8,7 @@ use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Errand, Reply, errands};
+use crate::theatre::recording::{Purchase, Reply, errands};
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
 /// From London to Tokyo, and how far light gets in a millisecond and back.
@@ -31,7 +31,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
     let people = (0..stage.shot.people.len()).map(|index| ClientId(index as u16));
     for id in people.clone() {
-        for (number, errand) in errands(&stage.film.shots, id).iter().enumerate().take(2) {
+        for (number, errand) in errands(&stage.film.snapshots, id).iter().enumerate().take(2) {
             shapes.extend(trip(stage, id, number, errand));
         }
     }
@@ -83,7 +83,7 @@ fn place_of_person(stage: &Stage<'_>, id: ClientId) -> At {
 }
 
 /// To the farthest shop that light can have reached until the answer came.
-fn trip(stage: &Stage<'_>, id: ClientId, number: usize, errand: &Errand) -> Option<Shape> {
+fn trip(stage: &Stage<'_>, id: ClientId, number: usize, errand: &Purchase) -> Option<Shape> {
     let now = stage.film.time_ns(stage.seconds);
     let (asked, came) = (errand.asked.0 as f64, errand.came?.0 as f64);
     let share = (now - asked) / (came - asked).max(1.0);

@@ -10,7 +10,7 @@ use crate::drawings::props::shop;
 use crate::scene::Beat;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Answer, Film, Shop, slip};
+use crate::theatre::recording::{Answer, Recording, Shop, slip};
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
 
 /// How long the curtain takes to open, in seconds.
@@ -35,7 +35,8 @@ struct Evening {
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let player = stage.player;
-    let mut films: Vec<(&Film, f64)> = player.ways().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+    let mut films: Vec<(&Recording, f64)> =
+        player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
     if player.is_trying() {
         films.push((stage.film, stage.seconds));
     }
@@ -44,7 +45,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     }
     let opens = if was_opened(stage) {
         1.0
-    } else if player.beat().tells_bet() && !player.is_waiting() {
+    } else if player.beat().reveals_bet() && !player.is_waiting() {
         ease(stage.seconds / OPENS_S)
     } else {
         0.0
@@ -68,7 +69,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 
 /// Whether people have seen who answers.
 fn was_opened(stage: &Stage<'_>) -> bool {
-    stage.scene.is_play || stage.scene.beats[..stage.player.number()].iter().any(Beat::tells_bet)
+    stage.scene.is_play || stage.scene.beats[..stage.player.beat_index()].iter().any(Beat::reveals_bet)
 }
 
 fn evening(stage: &Stage<'_>, number: usize, count: usize) -> Evening {
@@ -122,7 +123,7 @@ fn evening(stage: &Stage<'_>, number: usize, count: usize) -> Evening {
 }
 
 /// Who asks, the curtain, and the answers so far.
-fn asks(stage: &Stage<'_>, evening: &Evening, film: Option<(&Film, f64)>, open: f64) -> Vec<Shape> {
+fn asks(stage: &Stage<'_>, evening: &Evening, film: Option<(&Recording, f64)>, open: f64) -> Vec<Shape> {
     let (first, size) = (evening.first, evening.first.scale);
     let slot = |number: usize| at(first.x + evening.step * number as f64, first.y, size);
     let told: Vec<&Answer> = film.map_or_else(Vec::new, |(film, _)| {
@@ -130,7 +131,7 @@ fn asks(stage: &Stage<'_>, evening: &Evening, film: Option<(&Film, f64)>, open: 
     });
     let now = film.map_or(0.0, |(film, seconds)| film.time_ns(seconds));
     let came = |answer: &Answer| answer.came.0 as f64 <= now;
-    let odd = film.and_then(|(film, _)| slip(&film.shots, chie(stage)));
+    let odd = film.and_then(|(film, _)| slip(&film.snapshots, chie(stage)));
     // Only a second look tells her.
     let is_seen = open > 0.0 || was_opened(stage);
     let odd = odd.filter(|odd| is_seen && told.get(*odd).is_some_and(|answer| came(answer)));
@@ -242,7 +243,7 @@ fn curtain([left, top, width, height]: [f64; 4], open: f64) -> Vec<Shape> {
 }
 
 /// How long all answers have taken, up to a moment.
-fn waited_ns(film: &Film, now: f64) -> f64 {
+fn waited_ns(film: &Recording, now: f64) -> f64 {
     let waits = |answer: &Answer| {
         let (asked, came) = (answer.asked.0 as f64, answer.came.0 as f64);
         (now.min(came) - asked).max(0.0)
@@ -250,7 +251,7 @@ fn waited_ns(film: &Film, now: f64) -> f64 {
     film.answers(f64::INFINITY).take(ANSWERS).map(|(answer, _)| waits(answer)).sum()
 }
 
-fn wait(evening: &Evening, film: &Film, seconds: f64, longest: f64) -> Vec<Shape> {
+fn wait(evening: &Evening, film: &Recording, seconds: f64, longest: f64) -> Vec<Shape> {
     let [left, middle, width] = evening.bar;
     let waited = waited_ns(film, film.time_ns(seconds));
     let long = width * waited / longest;

@@ -8,7 +8,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Shop, Shot};
+use crate::theatre::recording::{Shop, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 const HOUSES: [&str; 3] = [texts::LONDON, texts::CAIRO, texts::TOKYO];
@@ -22,7 +22,7 @@ const CORE: &str = "M2 0C-10 0 -14 -14 -4 -24C-2 -16 4 -20 6 -32C16 -22 18 0 2 0
 
 /// What was tried, side by side.
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut shots: Vec<&Shot> = stage.player.ways().iter().map(|way| way.end()).collect();
+    let mut shots: Vec<&Snapshot> = stage.player.attempts().iter().map(|way| way.end()).collect();
     if stage.player.is_trying() || shots.is_empty() {
         shots.push(stage.shot);
     }
@@ -36,9 +36,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-fn houses(stage: &Stage<'_>, shot: &Shot) -> Vec<Shape> {
+fn houses(stage: &Stage<'_>, shot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    let is_waiting = stage.player.ways().is_empty() && !stage.player.is_trying();
+    let is_waiting = stage.player.attempts().is_empty() && !stage.player.is_trying();
     for (number, name) in HOUSES.iter().enumerate() {
         let x = 196.0 * (number as f64 - 1.0);
         let here = |(_, shop): &(usize, &Shop)| (shop.km - KM[number]).abs() < NEAR_KM;
@@ -80,7 +80,14 @@ fn houses(stage: &Stage<'_>, shot: &Shot) -> Vec<Shape> {
     shapes
 }
 
-fn house(stage: &Stage<'_>, shot: &Shot, place: At, name: &str, machines: &[usize], burns: bool) -> Shape {
+fn house(
+    stage: &Stage<'_>,
+    shot: &Snapshot,
+    place: At,
+    name: &str,
+    machines: &[usize],
+    burns: bool,
+) -> Shape {
     let mut shapes = vec![
         rect("box", (0.0, 12.0), (164.0, 214.0), 6.0),
         rect("board", (0.0, -108.0), (164.0, 34.0), 6.0),

@@ -10,7 +10,7 @@ use crate::drawings::props::seat::seat;
 use crate::drawings::props::{bystander, shop, window};
 use crate::theatre::facts::moved;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, Shot};
+use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
 
 /// How many seats lie beside each other in a window, and how far apart.
@@ -38,8 +38,8 @@ struct Journey {
 
 /// The last two days, side by side.
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Film, f64)> =
-        stage.player.ways().iter().map(|way| (&*way.film, way.film.ends)).collect();
+    let mut films: Vec<(&Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, way.film.ends)).collect();
     if stage.player.is_trying() || films.is_empty() || stage.scene.is_play {
         films.push((stage.film, stage.seconds));
     }
@@ -73,7 +73,7 @@ struct Day {
 }
 
 impl Day {
-    fn new(before: &Shot, journeys: Vec<Journey>, (width, height): (f64, f64)) -> Self {
+    fn new(before: &Snapshot, journeys: Vec<Journey>, (width, height): (f64, f64)) -> Self {
         let shops = 0..before.shops.len();
         let had: Vec<usize> =
             before.shops.iter().map(|shop| shop.keeps.iter().filter(|has| **has).count()).collect();
@@ -121,14 +121,14 @@ impl Day {
     }
 }
 
-fn day(stage: &Stage<'_>, film: &Film, seconds: f64, size: (f64, f64)) -> Vec<Shape> {
+fn day(stage: &Stage<'_>, film: &Recording, seconds: f64, size: (f64, f64)) -> Vec<Shape> {
     let waits = stage.player.is_waiting() && std::ptr::eq(film, stage.film);
     let day = if waits {
         Day::new(stage.shot, Vec::new(), size)
     } else {
-        Day::new(&film.shots[0], journeys(film), size)
+        Day::new(&film.snapshots[0], journeys(film), size)
     };
-    let before = if waits { stage.shot } else { &film.shots[0] };
+    let before = if waits { stage.shot } else { &film.snapshots[0] };
     let (mut shapes, mut carriers) = (Vec::new(), Vec::new());
     for (number, journey) in
         day.journeys.iter().enumerate().filter(|(number, _)| seconds > day.leaves(*number))
@@ -169,11 +169,12 @@ fn day(stage: &Stage<'_>, film: &Film, seconds: f64, size: (f64, f64)) -> Vec<Sh
     shapes
 }
 
-fn journeys(film: &Film) -> Vec<Journey> {
-    let (first, last) = (&film.shots[0], &film.shots[film.shots.len() - 1]);
+fn journeys(film: &Recording) -> Vec<Journey> {
+    let (first, last) = (&film.snapshots[0], &film.snapshots[film.snapshots.len() - 1]);
     let journey = |(seat, to): (usize, NodeId)| {
         let from = first.shops.iter().position(|shop| shop.keeps[seat]).unwrap_or_default();
-        let here = film.shots.iter().position(|shot| shot.shops[to.index()].keeps[seat]).unwrap_or_default();
+        let here =
+            film.snapshots.iter().position(|shot| shot.shops[to.index()].keeps[seat]).unwrap_or_default();
         Journey { seat, from, to: to.index(), arrives: film.starts[here] }
     };
     let mut journeys: Vec<Journey> = moved(first, last).into_iter().map(journey).collect();

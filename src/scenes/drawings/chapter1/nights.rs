@@ -10,7 +10,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, NIGHTS, bad_nights};
+use crate::theatre::recording::{NIGHTS, Recording, bad_nights};
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 
 const MOON: &str = "M3 -9.5A10 10 0 1 0 3 9.5A10.6 10.6 0 0 1 3 -9.5Z";
@@ -36,9 +36,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         )
     };
     shapes.extend(machines(stage, wall, |machine| {
-        bad_nights(&stage.film.shots, now, |shot| runs(shot, machine))[tonight]
+        bad_nights(&stage.film.snapshots, now, |shot| runs(shot, machine))[tonight]
     }));
-    let is_called = bad_nights(&stage.film.shots, now, is_open)[tonight];
+    let is_called = bad_nights(&stage.film.snapshots, now, is_open)[tonight];
     shapes.push(plate(sign, if is_called { texts::SIGN_CLOSED } else { texts::SIGN_OPEN }, !is_called));
     shapes.push(group("", bed, in_bed(stage, is_called)));
     shapes.extend(calendar::draw(stage, month));
@@ -98,9 +98,9 @@ fn in_bed(stage: &Stage<'_>, is_called: bool) -> Vec<Shape> {
 }
 
 /// How many machines it took, the nights that have passed, and how many calls there were.
-fn month(film: &Film, seconds: f64) -> Row {
+fn month(film: &Recording, seconds: f64) -> Row {
     let (whole, now) = (shown_ns(film, f64::INFINITY), shown_ns(film, seconds));
-    let calls = bad_nights(&film.shots, now, is_open);
+    let calls = bad_nights(&film.snapshots, now, is_open);
     let cell = |(number, is_called): (usize, &bool)| {
         let has_begun = whole > 0.0 && number as f64 * whole / (NIGHTS as f64) < now;
         match (has_begun, is_called) {
@@ -110,7 +110,7 @@ fn month(film: &Film, seconds: f64) -> Row {
         }
     };
     Row {
-        name: match film.shots[0].shops.len() {
+        name: match film.snapshots[0].shops.len() {
             1 => texts::ONE_MACHINE.to_owned(),
             count => texts::needed(film.needed, count),
         },

@@ -9,7 +9,7 @@ use crate::drawings::props::shop;
 use crate::texts;
 use crate::theatre::picture::Stage;
 use crate::theatre::recorder::DOORS_OPEN;
-use crate::theatre::recording::{Film, Reply};
+use crate::theatre::recording::{Recording, Reply};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect, text};
 
 /// As long as an hour takes in the run.
@@ -24,7 +24,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
-    if stage.scene.is_play || stage.player.is_trying() || !stage.player.ways().is_empty() {
+    if stage.scene.is_play || stage.player.is_trying() || !stage.player.attempts().is_empty() {
         shapes.extend(hours(stage));
     } else if let Some(picked) = stage.player.picked() {
         shapes.extend(arrival(stage, picked));
@@ -130,8 +130,8 @@ fn photo(stage: &Stage<'_>, place: At, is_old: bool, picked: Option<u32>) -> Sha
 fn hours(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
     let name = |set: &[usize]| stage.scene.knobs[0].options[set[0]].say.clone();
-    let mut rows: Vec<(String, &Film, f64)> =
-        stage.player.ways().iter().map(|way| (name(&way.set), &*way.film, f64::INFINITY)).collect();
+    let mut rows: Vec<(String, &Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (name(&way.set), &*way.film, f64::INFINITY)).collect();
     if stage.player.is_trying() || rows.is_empty() {
         rows.push((name(&stage.player.set), stage.film, stage.seconds));
     }
@@ -150,7 +150,7 @@ fn hours(stage: &Stage<'_>) -> Vec<Shape> {
 fn hour(
     stage: &Stage<'_>,
     name: String,
-    film: &Film,
+    film: &Recording,
     seconds: f64,
     [left, top, right]: [f64; 3],
 ) -> Vec<Shape> {

@@ -9,7 +9,7 @@ use crate::drawings::props::seat::{self, seat};
 use crate::drawings::props::shop::COLOURS;
 use crate::drawings::props::{bystander, cable};
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, Person, Reply, Shot};
+use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 
 /// Seats in a row.
@@ -20,8 +20,8 @@ const SIZE: (f64, f64) = (606.0, 492.0);
 const LATE: u64 = 5;
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Film, &Shot)> =
-        stage.player.ways().iter().map(|way| (&*way.film, way.end())).collect();
+    let mut films: Vec<(&Recording, &Snapshot)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, way.end())).collect();
     if stage.player.is_trying() {
         films.push((stage.film, stage.shot));
     }
@@ -31,12 +31,12 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let size = (width / SIZE.0).min(height / SIZE.1);
         let place = at(x + (width - SIZE.0 * size) / 2.0, y, size);
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        let is_it = |(_, shot): &&(&Film, &Shot)| is_along(shot) == (side == 0);
+        let is_it = |(_, shot): &&(&Recording, &Snapshot)| is_along(shot) == (side == 0);
         shapes.push(match films.iter().rev().find(is_it) {
             Some((film, shot)) => {
                 // While everybody wants the front row, the other cut waits for them too.
                 let waits = is_rush && came(stage, shot).next().is_none();
-                let shot = if waits { &film.shots[0] } else { shot };
+                let shot = if waits { &film.snapshots[0] } else { shot };
                 let cut = if side == 0 { along(stage, film, shot) } else { across(stage, film, shot) };
                 group("hall-cut", place, cut)
             }
@@ -52,7 +52,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// Whether the first shop has seats of one row only.
-fn is_along(shot: &Shot) -> bool {
+fn is_along(shot: &Snapshot) -> bool {
     let has = |seat: &usize| shot.shops[0].keeps[*seat];
     let mut rows = (0..shot.shops[0].keeps.len()).filter(has).map(|seat| seat / ROW);
     rows.next().is_some_and(|first| rows.all(|row| row == first))
@@ -108,7 +108,7 @@ fn whole(stage: &Stage<'_>, along: bool) -> Vec<Shape> {
 }
 
 /// A piece for each row, with its counter on the left.
-fn along(stage: &Stage<'_>, film: &Film, shot: &Shot) -> Vec<Shape> {
+fn along(stage: &Stage<'_>, film: &Recording, shot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::from(apron(228.0, 16.0, 360.0));
     for (number, shop) in shot.shops.iter().enumerate() {
         let y = 107.0 + 98.0 * number as f64;
@@ -134,7 +134,7 @@ fn along(stage: &Stage<'_>, film: &Film, shot: &Shot) -> Vec<Shape> {
 }
 
 /// A piece for each column, with its counter below.
-fn across(stage: &Stage<'_>, film: &Film, shot: &Shot) -> Vec<Shape> {
+fn across(stage: &Stage<'_>, film: &Recording, shot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::from(apron(34.0, 16.0, 502.0));
     for (number, shop) in shot.shops.iter().enumerate() {
         let x = 90.0 + 130.0 * number as f64;
@@ -169,7 +169,7 @@ fn counter(stage: &Stage<'_>, shop: usize, x: f64, y: f64) -> Shape {
 }
 
 /// Ada's, or one that people stand in line for, or any other.
-fn chair(stage: &Stage<'_>, shot: &Shot, number: usize, place: At) -> Shape {
+fn chair(stage: &Stage<'_>, shot: &Snapshot, number: usize, place: At) -> Shape {
     let is_hers = shot.shops.iter().any(|shop| shop.seats[number] == Some(ClientId(0)));
     let is_wanted = came(stage, shot).any(|(_, wants)| wants == number);
     match (is_hers, is_wanted) {
@@ -180,12 +180,12 @@ fn chair(stage: &Stage<'_>, shot: &Shot, number: usize, place: At) -> Shape {
 }
 
 /// Whether Ada has a seat from this shop.
-fn buys(shot: &Shot, shop: usize) -> bool {
+fn buys(shot: &Snapshot, shop: usize) -> bool {
     shot.shops[shop].seats.contains(&Some(ClientId(0)))
 }
 
 /// She is glad of a single counter. When the others come she has gone.
-fn ada(stage: &Stage<'_>, shot: &Shot, place: At) -> Option<Shape> {
+fn ada(stage: &Stage<'_>, shot: &Snapshot, place: At) -> Option<Shape> {
     let counters = (0..shot.shops.len()).filter(|shop| buys(shot, *shop)).count();
     let mood = match counters {
         0 => Mood::Calm,
@@ -196,7 +196,7 @@ fn ada(stage: &Stage<'_>, shot: &Shot, place: At) -> Option<Shape> {
 }
 
 /// Everybody who came for a certain seat.
-fn came(stage: &Stage<'_>, shot: &Shot) -> impl Iterator<Item = (ClientId, usize)> {
+fn came(stage: &Stage<'_>, shot: &Snapshot) -> impl Iterator<Item = (ClientId, usize)> {
     let people = (0..).map(ClientId).zip(stage.scene.people.iter().zip(&shot.people));
     people
         .filter(|(_, (_, now))| now.told != Reply::Nothing)
@@ -204,15 +204,15 @@ fn came(stage: &Stage<'_>, shot: &Shot) -> impl Iterator<Item = (ClientId, usize
 }
 
 /// Who came to this shop's counter.
-fn line(stage: &Stage<'_>, shot: &Shot, shop: NodeId) -> Vec<ClientId> {
+fn line(stage: &Stage<'_>, shot: &Snapshot, shop: NodeId) -> Vec<ClientId> {
     came(stage, shot).filter(|(_, wants)| shot.shops[shop.index()].keeps[*wants]).map(|(id, _)| id).collect()
 }
 
 /// How somebody feels after a wait of this length.
-fn patience(film: &Film, shot: &Shot, person: ClientId) -> Mood {
+fn patience(film: &Recording, shot: &Snapshot, person: ClientId) -> Mood {
     let waited = |person: &Person| {
         let is_served = !matches!(person.told, Reply::Nothing | Reply::Waits);
-        is_served.then(|| person.told_at.since(film.shots[0].at).0)
+        is_served.then(|| person.told_at.since(film.snapshots[0].at).0)
     };
     let shortest = shot.people.iter().filter_map(waited).min().unwrap_or_default();
     match waited(&shot.people[person.index()]) {

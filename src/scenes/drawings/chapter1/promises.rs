@@ -27,7 +27,7 @@ enum State {
 }
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    if stage.player.is_trying() || !stage.player.ways().is_empty() {
+    if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return plans::draw(stage);
     }
     let [left, top, right, bottom] = stage.places.ground;

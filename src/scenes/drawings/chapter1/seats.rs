@@ -7,7 +7,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{counted, seat};
 use crate::drawings::props::{bystander, clock};
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, Reply, Shop};
+use crate::theatre::recording::{Recording, Reply, Shop};
 use crate::theatre::shape::{At, Shape, at, circle, grid, group, path, rect, text};
 
 const ADA: ClientId = ClientId(0);
@@ -23,9 +23,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
     let wide = stage.places.wide;
     // What was seen last stays until there is something else.
-    let last = stage.player.ways().last().filter(|_| !stage.player.is_trying() && !stage.scene.is_play);
+    let last = stage.player.attempts().last().filter(|_| !stage.player.is_trying() && !stage.scene.is_play);
     let (film, seconds) = last.map_or((stage.film, stage.seconds), |way| (&*way.film, f64::INFINITY));
-    let (shot, now) = (film.shot(seconds), film.time_ns(seconds));
+    let (shot, now) = (film.snapshot(seconds), film.time_ns(seconds));
     let answered = film.calls.iter().filter(|call| call.answered.is_some_and(|at| at.0 as f64 <= now));
     let mut is_counted = vec![false; shot.shops[0].seats.len()];
     answered.for_each(|call| is_counted[call.seat as usize] = true);
@@ -94,9 +94,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         shapes.push(group("unit", place, shown));
     }
 
-    let started = film.shots[0].at.0 as f64;
+    let started = film.snapshots[0].at.0 as f64;
     let ada = shot.people[ADA.index()];
-    if film.shots.last().is_some_and(|shot| shot.people[ADA.index()].told != Reply::Nothing) {
+    if film.snapshots.last().is_some_and(|shot| shot.people[ADA.index()].told != Reply::Nothing) {
         let (place, watch) = if wide {
             (at(right - 80.0, top + 164.0, 1.4), at(right - 80.0, top + 330.0, 1.35))
         } else {
@@ -175,9 +175,9 @@ fn heap(stage: &Stage<'_>, count: usize, [left, right, floor]: [f64; 3], size: f
 }
 
 /// How many count at once: as many as are at work on average.
-fn counters(film: &Film) -> usize {
+fn counters(film: &Recording) -> usize {
     let ends = film.calls.iter().filter_map(|call| call.answered).max();
     let (Some(first), Some(last)) = (film.calls.iter().map(|call| call.asked).min(), ends) else { return 1 };
-    let [before, after] = [0, film.shots.len() - 1].map(|shot| film.shots[shot].crowd.busy_ms);
+    let [before, after] = [0, film.snapshots.len() - 1].map(|shot| film.snapshots[shot].crowd.busy_ms);
     (libm::round((after - before) / last.since(first).as_ms()) as usize).max(1)
 }

@@ -16,7 +16,7 @@ const STEP_S: f64 = 0.8;
 
 /// The shop, and the street if somebody looks; after an evening, how it went for the machines and for the people.
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    if stage.player.is_trying() || !stage.player.ways().is_empty() {
+    if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return strips::draw(stage);
     }
     let [left, top, right, bottom] = stage.places.ground;

@@ -5,16 +5,16 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::{front, plate};
-use crate::scene::Below;
+use crate::scene::Drawing;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, Shot, gaps, share};
+use crate::theatre::recording::{Recording, Snapshot, gaps, share};
 use crate::theatre::shape::{Shape, at, circle, rect, text};
 
 /// How many rules fit.
 const ROWS: usize = 3;
 
-pub(crate) fn is_open(shot: &Shot) -> bool {
+pub(crate) fn is_open(shot: &Snapshot) -> bool {
     shot.people.first().is_some_and(|person| person.served != Some(false))
 }
 
@@ -31,11 +31,11 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let y = top + 20.0 + below + height * row as f64;
         [left + name, y + height * 0.14, right - side, y + height * 0.86]
     };
-    let mut row = |place: [f64; 4], class, film: &Film, seconds, is_so: &dyn Fn(&Shot) -> bool| {
+    let mut row = |place: [f64; 4], class, film: &Recording, seconds, is_so: &dyn Fn(&Snapshot) -> bool| {
         shapes.extend(strip(class, place, film, seconds, is_so));
         let shown = shown_ns(film, seconds);
         if shown > 0.0 {
-            let share = share(&film.shots, shown, is_so);
+            let share = share(&film.snapshots, shown, is_so);
             let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
             shapes.push(text("ms", middle, format!("{:.0} %", share * 100.0)));
         }
@@ -50,8 +50,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         stage.scene.knobs.iter().zip(set).map(|(knob, set)| &*knob.options[*set].say).collect()
     };
     // Finished tries stay, and the present one is below them.
-    let mut tried: Vec<(Vec<&str>, &Film, f64)> =
-        stage.player.ways().iter().map(|way| (rule(&way.set), &*way.film, f64::INFINITY)).collect();
+    let mut tried: Vec<(Vec<&str>, &Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (rule(&way.set), &*way.film, f64::INFINITY)).collect();
     if stage.player.is_trying() || tried.is_empty() {
         let name = if stage.player.is_trying() { rule(&stage.player.set) } else { vec![texts::THE_SHOP] };
         tried.push((name, stage.film, stage.seconds));
@@ -90,33 +90,33 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let mood = if is_open { Mood::Glad } else { Mood::Sad };
     shapes.push(figure(stage, ClientId(0), ada, mood, true));
     // A shop that nobody can reach is open all the same.
-    if stage.scene.below != Below::Street {
+    if stage.scene.below != Drawing::Street {
         shapes.push(plate(sign, if is_open { texts::SIGN_OPEN } else { texts::SIGN_CLOSED }, is_open));
     }
     shapes
 }
 
 /// The fewest running machines with which the shop was mostly open.
-fn needed(film: &Film) -> Option<usize> {
-    let (machines, whole) = (film.shots[0].shops.len(), shown_ns(film, f64::INFINITY));
-    let running = |shot: &Shot| (0..machines).filter(|number| machine::runs(shot, *number)).count();
+fn needed(film: &Recording) -> Option<usize> {
+    let (machines, whole) = (film.snapshots[0].shops.len(), shown_ns(film, f64::INFINITY));
+    let running = |shot: &Snapshot| (0..machines).filter(|number| machine::runs(shot, *number)).count();
     let time =
-        |count, open| share(&film.shots, whole, |shot| running(shot) == count && is_open(shot) == open);
+        |count, open| share(&film.snapshots, whole, |shot| running(shot) == count && is_open(shot) == open);
     (1..=machines).find(|count| whole > 0.0 && time(*count, true) > time(*count, false))
 }
 
 /// How much of the run has been shown.
-pub(crate) fn shown_ns(film: &Film, seconds: f64) -> f64 {
-    film.time_ns(seconds) - film.shots[0].at.0 as f64
+pub(crate) fn shown_ns(film: &Recording, seconds: f64) -> f64 {
+    film.time_ns(seconds) - film.snapshots[0].at.0 as f64
 }
 
 /// Pale while something was true, dark while it was not, as far as it has been shown.
 pub(crate) fn strip(
     class: &'static str,
     [left, top, right, bottom]: [f64; 4],
-    film: &Film,
+    film: &Recording,
     seconds: f64,
-    is_so: impl Fn(&Shot) -> bool,
+    is_so: impl Fn(&Snapshot) -> bool,
 ) -> Vec<Shape> {
     let (middle, height) = ((top + bottom) / 2.0, bottom - top);
     let mut shapes = vec![rect("track", ((left + right) / 2.0, middle), (right - left, height), 3.0)];
@@ -126,7 +126,7 @@ pub(crate) fn strip(
     }
     let scale = (right - left) / whole;
     shapes.push(rect(class, (left + now * scale / 2.0, middle), (now * scale, height), 3.0));
-    for (from, to) in gaps(&film.shots, now, is_so) {
+    for (from, to) in gaps(&film.snapshots, now, is_so) {
         let width = (to - from) * scale;
         shapes.push(rect("dark", (left + (from + to) / 2.0 * scale, middle), (width, height), 0.0));
     }

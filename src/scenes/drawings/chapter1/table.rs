@@ -3,7 +3,7 @@
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::Shot;
+use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
 /// The width and height of a picture in its own lengths, and how many presents lie beside each other.
@@ -13,10 +13,10 @@ const ACROSS: usize = 18;
 /// Each number of helpers that was tried, side by side.
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
-    let ways = stage.player.ways().iter().map(|way| (&way.film.shots[0], way.end()));
-    let mut shown: Vec<(&Shot, &Shot)> = ways.collect();
+    let ways = stage.player.attempts().iter().map(|way| (&way.film.snapshots[0], way.end()));
+    let mut shown: Vec<(&Snapshot, &Snapshot)> = ways.collect();
     if stage.player.is_trying() || shown.is_empty() {
-        shown.push((&stage.film.shots[0], stage.shot));
+        shown.push((&stage.film.snapshots[0], stage.shot));
     }
     let across = if stage.places.wide { shown.len() } else { shown.len().min(2) };
     let down = shown.len().div_ceil(across);
@@ -32,7 +32,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-fn party(before: &Shot, shot: &Shot) -> Vec<Shape> {
+fn party(before: &Snapshot, shot: &Snapshot) -> Vec<Shape> {
     // Those whose cable to the next one is cut sit at another table.
     let mut tables = vec![vec![0]];
     for helper in 1..shot.shops.len() {

@@ -6,7 +6,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::{bystander, clock};
 use crate::theatre::facts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Film, Shot};
+use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 /// The most rows that find room.
@@ -19,8 +19,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.places.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let mut rows: Vec<(&Film, &Shot, bool)> =
-        stage.player.ways().iter().map(|way| (&*way.film, way.end(), true)).collect();
+    let mut rows: Vec<(&Recording, &Snapshot, bool)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, way.end(), true)).collect();
     if stage.player.is_trying() || rows.is_empty() {
         rows.push((stage.film, stage.shot, false));
     }
@@ -37,13 +37,24 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     for (number, (film, shot, is_over)) in rows.iter().enumerate() {
         let middle = top + 6.0 + height * (number as f64 + 0.5);
         let row = at(left, middle, (height / 122.0).min(most));
-        shapes.push(group("till", At::default(), till(stage, row, right, &film.shots[0], shot, *is_over)));
+        shapes.push(group(
+            "till",
+            At::default(),
+            till(stage, row, right, &film.snapshots[0], shot, *is_over),
+        ));
     }
     shapes
 }
 
 /// One till, from its left edge on.
-fn till(stage: &Stage<'_>, row: At, right: f64, before: &Shot, shot: &Shot, is_over: bool) -> Vec<Shape> {
+fn till(
+    stage: &Stage<'_>,
+    row: At,
+    right: f64,
+    before: &Snapshot,
+    shot: &Snapshot,
+    is_over: bool,
+) -> Vec<Shape> {
     let size = row.scale;
     let of = |word| facts::crowd(word, before, shot).unwrap_or_default();
     let here = if is_over { libm::round(of("line")) as usize } else { shot.crowd.waiting as usize };

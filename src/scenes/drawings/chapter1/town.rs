@@ -7,7 +7,7 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Call, Film, Shop};
+use crate::theatre::recording::{Call, Recording, Shop};
 use crate::theatre::shape::{At, Shape, at, grid, group, path, rect};
 
 const ADA: ClientId = ClientId(0);
@@ -19,8 +19,8 @@ const ROOF: f64 = 18.0;
 const STREET: f64 = 16.0;
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Film, f64)> =
-        stage.player.ways().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+    let mut films: Vec<(&Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
     if stage.player.is_trying() || films.is_empty() {
         films.push((stage.film, stage.seconds));
     }
@@ -34,8 +34,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-fn town(stage: &Stage<'_>, film: &Film, seconds: f64, (width, height): (f64, f64)) -> Vec<Shape> {
-    let (shot, now) = (film.shot(seconds), film.time_ns(seconds));
+fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64, f64)) -> Vec<Shape> {
+    let (shot, now) = (film.snapshot(seconds), film.time_ns(seconds));
     let size = if stage.places.wide { 1.0 } else { 0.56 };
     // Ada has a lane on the left, and what she has and how long it took lie below.
     let (lane, floor) = (84.0 * size, height - 106.0 * size);

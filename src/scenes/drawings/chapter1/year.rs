@@ -46,7 +46,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     }
     let now = strips::shown_ns(stage.film, stage.seconds);
     let day = strips::shown_ns(stage.film, f64::INFINITY) / 365.0;
-    let closed = gaps(&stage.film.shots, now, is_open);
+    let closed = gaps(&stage.film.snapshots, now, is_open);
     let (above, cell) = (top + if wide { 104.0 } else { 72.0 }, (to - from) / 31.0);
     let height = if wide { 31.0 } else { 24.0 };
     let mut number = 0;

@@ -4,7 +4,7 @@ use crate::dialogue::Press;
 use crate::drawings::props::clock;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::Parts;
+use crate::theatre::recording::LatencyParts;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 
 const NAMES: [&str; 4] = [texts::MACHINE, texts::DISK, texts::LINE, texts::DISTANCE];
@@ -30,7 +30,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let sign = if stage.places.wide { 1.5 } else { 0.85 };
     let (mut begins, mut sum) = (0.0, 0.0);
     let mut shapes = Vec::new();
-    for (index, ms) in Parts::all(parts).into_iter().enumerate() {
+    for (index, ms) in LatencyParts::all(parts).into_iter().enumerate() {
         let middle = top + row * (index as f64 + 0.5);
         let (start, width) = (from + begins * scale, (ms * scale).max(2.0));
         let mut bar = vec![

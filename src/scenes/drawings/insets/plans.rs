@@ -11,7 +11,7 @@ use crate::drawings::props::shop::{front, plate};
 use crate::drawings::props::ticket::pass;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Errand, Film, Reply, Shot, purchases};
+use crate::theatre::recording::{Purchase, Recording, Reply, Snapshot, purchases};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 const PLANS: usize = 3;
@@ -35,8 +35,8 @@ struct Night {
 }
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Film, f64)> =
-        stage.player.ways().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+    let mut films: Vec<(&Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
     if stage.player.is_trying() {
         films.push((stage.film, stage.seconds));
     }
@@ -59,16 +59,16 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-fn night(film: &Film, seconds: f64) -> Night {
+fn night(film: &Recording, seconds: f64) -> Night {
     let now = film.time_ns(seconds);
-    let count = film.shots.iter().take_while(|shot| shot.at.0 as f64 <= now).count().max(1);
-    let shots = &film.shots[..count];
+    let count = film.snapshots.iter().take_while(|shot| shot.at.0 as f64 <= now).count().max(1);
+    let shots = &film.snapshots[..count];
     let shot = &shots[count - 1];
     let people = (0..shot.people.len()).map(|index| ClientId(index as u16));
-    let all: Vec<(ClientId, Errand)> = people
+    let all: Vec<(ClientId, Purchase)> = people
         .flat_map(|who| purchases(shots, who).into_iter().map(move |purchase| (who, purchase)))
         .collect();
-    let was_cut = |purchase: &Errand| {
+    let was_cut = |purchase: &Purchase| {
         let at = shots.iter().rev().find(|shot| shot.at <= purchase.asked);
         at.is_some_and(|shot| shot.cut.contains(&true))
     };
@@ -94,7 +94,7 @@ fn night(film: &Film, seconds: f64) -> Night {
 }
 
 /// Whether some shop that still stands has the seat under this name.
-fn knows(shot: &Shot, who: ClientId, seat: u32) -> bool {
+fn knows(shot: &Snapshot, who: ClientId, seat: u32) -> bool {
     shot.shops.iter().any(|shop| shop.status == Status::Up && shop.seats[seat as usize] == Some(who))
 }
 

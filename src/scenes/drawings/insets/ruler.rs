@@ -16,11 +16,11 @@ const ROOM: f64 = 96.0;
 
 /// Empty until there is something on it.
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let last = &stage.film.shots[stage.film.shots.len() - 1];
+    let last = &stage.film.snapshots[stage.film.snapshots.len() - 1];
     let buyer = last.people.iter().position(|person| matches!(person.told, Reply::Yours(_)));
     let Some(buyer) = buyer.map(|index| ClientId(index as u16)) else { return Vec::new() };
     let seen = |shop: usize| {
-        let first = Fact::Shows(NodeId(shop as u16), buyer).first(&stage.film.shots);
+        let first = Fact::Shows(NodeId(shop as u16), buyer).first(&stage.film.snapshots);
         first.map(|at| at.0 as f64 / 1e6)
     };
     let times: Vec<Option<f64>> = (0..stage.scene.names.nodes.len()).map(seen).collect();

@@ -7,7 +7,7 @@ use crate::drawings::props::seat::{promised_twice, seat};
 use crate::drawings::props::shop::plate;
 use crate::texts;
 use crate::theatre::picture::Stage;
-use crate::theatre::player::Way;
+use crate::theatre::player::Attempt;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, rect, text};
 
@@ -18,7 +18,7 @@ const CARD: (f64, f64) = (220.0, 188.0);
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let settings = stage.player.all_settings().enumerate();
     let cards = settings.filter_map(|(number, set)| {
-        let way = stage.player.ways().iter().find(|way| way.set == set);
+        let way = stage.player.attempts().iter().find(|way| way.set == set);
         (way.is_some() || stage.player.has_knobs()).then(|| card(stage, place(stage, number), &set, way))
     });
     cards.collect()
@@ -37,7 +37,7 @@ fn place(stage: &Stage<'_>, number: usize) -> At {
     }
 }
 
-fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Way>) -> Shape {
+fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Attempt>) -> Shape {
     let (width, height) = CARD;
     let half = |class, x| rect(class, (x, height / 2.0), (width / 2.0 - 4.0, height), 7.0);
     let mut shapes = vec![half("ground west", width / 4.0 - 2.0), half("ground east", width * 0.75 + 2.0)];
@@ -97,7 +97,7 @@ fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Way>) -> Shape
 }
 
 /// What came of it.
-fn caption(stage: &Stage<'_>, way: &Way) -> String {
+fn caption(stage: &Stage<'_>, way: &Attempt) -> String {
     let people = way.end().people.iter().enumerate();
     let away: Vec<String> = people
         .filter(|(_, person)| !matches!(person.told, Reply::Yours(_)))

@@ -1,7 +1,7 @@
 //! What went well and what didn't, night by night or evening by evening: a row for each time that it was tried.
 
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::Film;
+use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 /// The most rows that find room.
@@ -17,11 +17,11 @@ pub(crate) struct Row {
 }
 
 /// `tell` gets what has been shown of a film: all of it, or the first seconds.
-pub(crate) fn draw(stage: &Stage<'_>, tell: impl Fn(&Film, f64) -> Row) -> Vec<Shape> {
+pub(crate) fn draw(stage: &Stage<'_>, tell: impl Fn(&Recording, f64) -> Row) -> Vec<Shape> {
     let [left, top, right, _] = stage.places.ground;
     let wide = stage.places.wide;
-    let mut films: Vec<(&Film, f64)> =
-        stage.player.ways().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+    let mut films: Vec<(&Recording, f64)> =
+        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
     if stage.player.is_trying() || films.is_empty() {
         films.push((stage.film, stage.seconds));
     }

@@ -6,7 +6,7 @@ use netsplit_sim::ids::Endpoint;
 use super::{cable, shop};
 use crate::theatre::pace::FALL_S;
 use crate::theatre::picture::Stage;
-use crate::theatre::recording::{Flight, Kind};
+use crate::theatre::recording::{Flight, FlightKind};
 use crate::theatre::shape::{Curve, Shape, circle, group, path};
 
 /// In pixels.
@@ -45,7 +45,7 @@ fn trails(stage: &Stage<'_>) -> Vec<Shape> {
         return Vec::new();
     }
     let mut flights: Vec<&Flight> = Vec::new();
-    for flight in stage.film.shots.iter().flat_map(|shot| &shot.flights) {
+    for flight in stage.film.snapshots.iter().flat_map(|shot| &shot.flights) {
         if flights.iter().all(|other| other.message != flight.message) {
             flights.push(flight);
         }
@@ -74,7 +74,7 @@ fn dot(stage: &Stage<'_>, flight: &Flight, way: &Curve, share: f64, moved: (f64,
     let (x, y) = way.at(share);
     let length = libm::hypot(way.to.0 - way.from.0, way.to.1 - way.from.1).max(1.0);
     let centre = (x + moved.0, y + moved.1);
-    let class = if flight.kind == Kind::Question { "question" } else { "news" };
+    let class = if flight.kind == FlightKind::Question { "question" } else { "news" };
     let mut shapes = Vec::new();
     if moved == (0.0, 0.0) {
         shapes.push(path("tail", way.stretch((share - TAIL / length).max(0.0), share)));

@@ -1,6 +1,6 @@
 //! Fog over everything that somebody far away can't see.
 
-use crate::scene::Below;
+use crate::scene::Drawing;
 use crate::theatre::picture::Stage;
 use crate::theatre::shape::{At, Shape, group, path, text};
 
@@ -29,7 +29,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     // Below what the fog hides, so that no word lies on another.
     let high = match (stage.places.wide, stage.scene.below) {
         (true, _) => 210.0,
-        (_, Below::Nothing) => 360.0,
+        (_, Drawing::Nothing) => 360.0,
         _ => 150.0,
     };
     shapes.push(text("", ((left + right) / 2.0, top + high), "?"));

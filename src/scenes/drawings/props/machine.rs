@@ -3,15 +3,15 @@
 use netsplit_sim::frame::Status;
 
 use crate::texts;
-use crate::theatre::recording::Shot;
+use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, circle, group, path, rect, text};
 
-pub(crate) fn runs(shot: &Shot, machine: usize) -> bool {
+pub(crate) fn runs(shot: &Snapshot, machine: usize) -> bool {
     shot.shops.get(machine).is_some_and(|shop| shop.status == Status::Up)
 }
 
 /// A box, 112 wide and 34 high. A small one is wider, because letters on the wall don't shrink with it.
-pub(crate) fn draw(shot: &Shot, machine: usize, place: At) -> Shape {
+pub(crate) fn draw(shot: &Snapshot, machine: usize, place: At) -> Shape {
     let class = if runs(shot, machine) { "unit" } else { "unit broken" };
     let width = if place.scale < 0.9 { 140.0 } else { 112.0 };
     let shapes = vec![

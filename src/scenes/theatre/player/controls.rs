@@ -4,15 +4,15 @@ use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::template::Value;
 
 use super::Player;
-use crate::dialogue::{Button, Press, Talk};
+use crate::dialogue::{Button, Dialogue, Press};
 use crate::scene::{Answer, Cue, Knob};
 use crate::texts;
 use crate::theatre::facts;
-use crate::theatre::recording::{Call, Shot};
+use crate::theatre::recording::{Call, Snapshot};
 
 impl Player {
-    pub(crate) fn talk(&self) -> Talk<'_> {
-        Talk {
+    pub(crate) fn talk(&self) -> Dialogue<'_> {
+        Dialogue {
             scene: &self.scene,
             beat: self.beat,
             waits: self.waits,
@@ -26,15 +26,15 @@ impl Player {
     /// Besides facts: how many `coins` are left, how often somebody gave up too `early`, and how long their
     /// `patience` lasts.
     fn measured(&self, measure: &Measure) -> Option<Value> {
-        let patience = self.patience();
+        let patience = self.client_timeout();
         Some(match measure.name.as_str() {
             "coins" => Value::Number(f64::from(self.coins)),
-            "patience" => Value::Words(texts::seconds(format_args!("{:.0}", patience.as_ms() / 1000.0))),
+            "patience" => Value::Text(texts::seconds(format_args!("{:.0}", patience.as_ms() / 1000.0))),
             "early" => {
                 let late = |call: &&Call| {
                     call.answered.is_some_and(|answered| answered.since(call.asked) > patience)
                 };
-                Value::Words(match self.calls.iter().filter(late).count() {
+                Value::Text(match self.calls.iter().filter(late).count() {
                     0 => texts::NEVER.to_owned(),
                     1 => texts::ONCE.to_owned(),
                     2 => texts::TWICE.to_owned(),
@@ -46,12 +46,12 @@ impl Player {
     }
 
     /// What was seen in a beat of this name, if that stays; without a name, in the one that plays.
-    fn shots_of(&self, beat: &str) -> Option<&[Shot]> {
+    fn shots_of(&self, beat: &str) -> Option<&[Snapshot]> {
         if beat.is_empty() {
-            return Some(&self.film.shots);
+            return Some(&self.film.snapshots);
         }
         let place = self.scene.beats.iter().position(|other| other.name == beat)?;
-        self.ways.iter().find(|way| way.set == [place]).map(|way| &*way.film.shots)
+        self.ways.iter().find(|way| way.set == [place]).map(|way| &*way.film.snapshots)
     }
 
     /// `None` until that is told.
@@ -74,7 +74,7 @@ impl Player {
         }
         let bounced = self.bounced.filter(|_| self.waits).and_then(|knob| self.scene.knobs.get(knob));
         match bounced {
-            Some(knob) => self.talk().tell(&knob.options[0].say),
+            Some(knob) => self.talk().render(&knob.options[0].say),
             None => self.talk().sentence(),
         }
     }
@@ -98,12 +98,12 @@ impl Player {
     }
 
     /// What a clicker presses.
-    pub fn onward(&self) -> Option<Press> {
-        self.talk().onward(&self.buttons())
+    pub fn next_press(&self) -> Option<Press> {
+        self.talk().next_press(&self.buttons())
     }
 
-    pub fn is_through(&self) -> bool {
-        self.talk().is_through(&self.buttons())
+    pub fn is_finished(&self) -> bool {
+        self.talk().is_finished(&self.buttons())
     }
 
     /// A button for each knob that has no place on the stage.
@@ -111,9 +111,9 @@ impl Player {
         let knobs =
             self.scene.knobs.iter().zip(&self.set).enumerate().filter(|(_, (knob, _))| knob.at.is_none());
         let button = |(index, (knob, set)): (usize, (&Knob, &usize))| Button {
-            say: knob.options[*set].say.clone(),
+            label: knob.options[*set].say.clone(),
             press: Press::Knob(index),
-            main: false,
+            is_primary: false,
             knob: Some((*set, knob.options.len())),
         };
         knobs.map(button).collect()

@@ -12,11 +12,11 @@ use netsplit_sim::action::Action;
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
-use crate::scene::{Act, Beat, Below, Cue, Scene, Setting};
+use crate::scene::{Act, Beat, Cue, Drawing, Scene, Setting};
 use crate::texts;
-use crate::theatre::bundle::Repertoire;
-use crate::theatre::recorder::Take;
-use crate::theatre::recording::{Call, Film, Reply, Shot};
+use crate::theatre::bundle::Bundle;
+use crate::theatre::recorder::Recorder;
+use crate::theatre::recording::{Call, Recording, Reply, Snapshot};
 
 /// Seconds to read a word.
 const WORD_S: f64 = 0.32;
@@ -29,20 +29,20 @@ const WALK_S: f64 = 0.8;
 
 pub struct Player {
     scene: Rc<Scene>,
-    pub(crate) repertoire: &'static Repertoire,
-    take: Take,
+    pub(crate) repertoire: &'static Bundle,
+    take: Recorder,
     beat: usize,
     /// Whether that beat still waits for its cue.
     waits: bool,
-    film: Film,
+    film: Recording,
     /// In seconds, for the film.
     seconds: f64,
     /// While it waits: the run in the background, and how many of its acts are done.
-    idle: Option<(Take, usize)>,
+    idle: Option<(Recorder, usize)>,
     bet: Option<usize>,
     /// By knob.
     pub(crate) set: Vec<usize>,
-    ways: Vec<Way>,
+    ways: Vec<Attempt>,
     /// How many are left.
     coins: u32,
     /// How many coins were refused, and the knob that has just refused one.
@@ -60,28 +60,29 @@ pub struct Player {
 
 /// How one setting of the knobs went.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Way {
+pub struct Attempt {
     /// By knob.
     pub set: Vec<usize>,
-    pub film: Rc<Film>,
+    pub film: Rc<Recording>,
 }
 
-impl Way {
-    pub fn end(&self) -> &Shot {
-        &self.film.shots[self.film.shots.len() - 1]
+impl Attempt {
+    pub fn end(&self) -> &Snapshot {
+        &self.film.snapshots[self.film.snapshots.len() - 1]
     }
 }
 
 impl Player {
     /// Panics if the scene's run can't begin; packing has checked that.
-    pub fn new(scene: Rc<Scene>, repertoire: &'static Repertoire) -> Self {
-        let take = Take::begin(&scene, repertoire, [], []).unwrap_or_else(|problems| panic!("{problems:?}"));
+    pub fn new(scene: Rc<Scene>, repertoire: &'static Bundle) -> Self {
+        let take =
+            Recorder::new(&scene, repertoire, [], []).unwrap_or_else(|problems| panic!("{problems:?}"));
         let set = vec![0; scene.knobs.len()];
         let mut player = Self {
             take,
             beat: 0,
             waits: true,
-            film: Film::default(),
+            film: Recording::default(),
             seconds: 0.0,
             idle: None,
             bet: None,
@@ -105,7 +106,7 @@ impl Player {
         &self.scene
     }
 
-    pub fn film(&self) -> &Film {
+    pub fn recording(&self) -> &Recording {
         &self.film
     }
 
@@ -117,9 +118,9 @@ impl Player {
     /// Whether this beat's result stays, to be compared with others.
     fn is_kept(&self) -> bool {
         let beat = self.beat();
-        let keeps =
-            matches!(self.scene.below, Below::Strips | Below::Street) || self.scene.below.keeps_beats();
-        beat.cue.tells_ways() || keeps && beat.act.lasts > Span::ZERO
+        let keeps = matches!(self.scene.below, Drawing::Strips | Drawing::Street)
+            || self.scene.below.compares_beats();
+        beat.cue.compares_attempts() || keeps && beat.act.lasts > Span::ZERO
     }
 
     pub fn is_over(&self) -> bool {
@@ -128,7 +129,7 @@ impl Player {
 
     /// The payload that opens the shown run in the lab.
     pub fn link(&self) -> Option<String> {
-        let told = self.film.shots.last().map_or(&[][..], |shot| &shot.people);
+        let told = self.film.snapshots.last().map_or(&[][..], |shot| &shot.people);
         let seats = || {
             told.iter()
                 .filter_map(|person| if let Reply::Yours(seat) = person.told { Some(seat) } else { None })
@@ -230,7 +231,8 @@ impl Player {
             return Some(self.film.ends + if last { IDLE_S } else { 0.0 });
         }
         // How a bet went is left standing until somebody goes on.
-        let next = self.scene.beats.get(self.beat + 1).filter(|_| !self.waits && !self.beat().tells_bet())?;
+        let next =
+            self.scene.beats.get(self.beat + 1).filter(|_| !self.waits && !self.beat().reveals_bet())?;
         (next.cue == Cue::Last || !next.ask.is_empty()).then(|| self.read_by())
     }
 
@@ -277,7 +279,7 @@ impl Player {
         self.waits = true;
         self.idle = None;
         let beat = &scene.beats[beat];
-        if beat.again || beat.cue.tells_ways() {
+        if beat.again || beat.cue.compares_attempts() {
             self.begin(beat);
         }
         if let Cue::Spend(coins) = beat.cue {
@@ -285,7 +287,7 @@ impl Player {
             self.spent();
             return;
         }
-        if beat.cue == Cue::Try && self.film.shots.len() > 2 {
+        if beat.cue == Cue::Try && self.film.snapshots.len() > 2 {
             // The last result stays until something else is tried.
             self.seconds = self.film.ends;
             return;
@@ -293,10 +295,10 @@ impl Player {
         // Old calls belong to other settings.
         self.calls.clear();
         // First as it was, then as it is, so that the change can be seen.
-        let before = self.film.shots.last().cloned();
+        let before = self.film.snapshots.last().cloned();
         self.show(&Act::default());
         if let Some(before) = before {
-            self.film.shots.insert(0, before);
+            self.film.snapshots.insert(0, before);
             self.film.starts.insert(0, 0.0);
         }
         if beat.cue == Cue::Last {
@@ -314,14 +316,14 @@ impl Player {
     }
 
     /// A new run with the changes of the beat, of the knobs and of `last`.
-    fn run(&self, beat: &Beat, last: Option<&Tree>) -> Result<Take, Vec<Problem>> {
+    fn run(&self, beat: &Beat, last: Option<&Tree>) -> Result<Recorder, Vec<Problem>> {
         let settings = || self.settings_now().filter(|_| !beat.plain);
         let changes = settings().filter_map(|setting| setting.change.as_ref());
         let given = settings().flat_map(|setting| &setting.actions).chain(&beat.given);
         let wear = settings().find_map(|setting| setting.wear);
         let mut scene = Scene { wear: wear.or(self.scene.wear), ..(*self.scene).clone() };
-        scene.run.leave_out(&beat.without.iter().map(String::as_str).collect::<Vec<_>>());
-        Take::begin(&scene, self.repertoire, changes.chain(&beat.change).chain(last), given)
+        scene.run.remove_endpoints(&beat.without.iter().map(String::as_str).collect::<Vec<_>>());
+        Recorder::new(&scene, self.repertoire, changes.chain(&beat.change).chain(last), given)
     }
 
     fn settings_now(&self) -> impl Iterator<Item = &Setting> {
@@ -344,7 +346,7 @@ impl Player {
         let beat = &scene.beats[self.beat];
         if self.idle.take().is_some() {
             // The background was another run.
-            self.film = Film::default();
+            self.film = Recording::default();
         }
         self.waits = false;
         let mut act = beat.act.clone();
@@ -358,26 +360,26 @@ impl Player {
             act.seat = self.picked();
         }
         act.later = self.settings_now().map(|setting| setting.later).fold(act.later, Span::max);
-        if scene.below == Below::Waits {
+        if scene.below == Drawing::Waits {
             let waits = self
                 .run(beat, Some(&endless_patience(&scene)))
-                .and_then(|mut take| take.play(&act).map_err(|problem| vec![problem]));
+                .and_then(|mut take| take.record(&act).map_err(|problem| vec![problem]));
             self.calls = waits.map_or_else(|_| Vec::new(), |film| film.calls);
         }
         self.show(&act);
         if self.is_kept() {
             // Where no knob is turned, each beat has a way of its own.
-            let is_beat = scene.below.keeps_beats() && !beat.cue.tells_ways();
+            let is_beat = scene.below.compares_beats() && !beat.cue.compares_attempts();
             let set = if is_beat { vec![self.beat] } else { self.set.clone() };
             self.ways.retain(|way| way.set != set);
-            self.ways.push(Way { set, film: Rc::new(self.film.clone()) });
+            self.ways.push(Attempt { set, film: Rc::new(self.film.clone()) });
         }
     }
 
     fn show(&mut self, act: &Act) {
-        match self.take.play(act) {
+        match self.take.record(act) {
             Ok(film) => {
-                let parts = film.shots.iter().rev().find_map(|shot| shot.parts);
+                let parts = film.snapshots.iter().rev().find_map(|shot| shot.parts);
                 self.longest = self.longest.max(parts.map_or(0.0, |parts| parts.all().iter().sum()));
                 self.film = film;
             }
@@ -392,9 +394,9 @@ impl Player {
         let beat = &scene.beats[self.beat];
         let running = self.idle.take().filter(|(_, done)| *done < beat.meanwhile.len());
         let running = running
-            .or_else(|| Some((Take::begin(&scene, self.repertoire, &beat.change, &beat.given).ok()?, 0)));
+            .or_else(|| Some((Recorder::new(&scene, self.repertoire, &beat.change, &beat.given).ok()?, 0)));
         let Some((mut take, done)) = running else { return };
-        if let Ok(film) = take.play(&beat.meanwhile[done]) {
+        if let Ok(film) = take.record(&beat.meanwhile[done]) {
             self.film = film;
             self.seconds = 0.0;
         }

@@ -3,20 +3,20 @@
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Span;
 
-use super::{Player, WALK_S, Way};
+use super::{Attempt, Player, WALK_S};
 use crate::dialogue::Press;
 use crate::scene::{Cue, Place};
 
 impl Player {
     /// How each setting went, without the one that is being tried.
-    pub fn ways(&self) -> &[Way] {
+    pub fn attempts(&self) -> &[Attempt] {
         let known = self.ways.len() - usize::from(self.is_trying());
         &self.ways[..known]
     }
 
     /// How long the first person waits for an answer.
-    pub fn patience(&self) -> Span {
-        self.take.patience()
+    pub fn client_timeout(&self) -> Span {
+        self.take.client_timeout()
     }
 
     pub fn is_trying(&self) -> bool {
@@ -44,7 +44,7 @@ impl Player {
     }
 
     /// The beat that plays, from 0.
-    pub fn number(&self) -> usize {
+    pub fn beat_index(&self) -> usize {
         self.beat
     }
 

@@ -3,10 +3,10 @@
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::trace::EventKind;
 
-use super::Take;
+use super::Recorder;
 use crate::theatre::recording::Answer;
 
-impl Take {
+impl Recorder {
     /// What people have been told since the last look.
     pub(super) fn told(&self) -> Vec<Answer> {
         if !self.tells {

@@ -7,9 +7,9 @@ mod snapshot;
 
 use netsplit_scenario::format::read;
 use netsplit_scenario::format::tree::{Tree, Value as Written};
-use netsplit_scenario::link::{Shared, encode};
+use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::{Client, ParameterValue, Step, StepAction};
-use netsplit_scenario::{Play, Problem, Scenario};
+use netsplit_scenario::{Problem, Runner, Scenario};
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{self, CallKind, Operation, Outcome};
@@ -18,11 +18,11 @@ use netsplit_sim::setup::{self, Position};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::scene::{self, Act, Below, Pace, Scene};
-use crate::theatre::bundle::Repertoire;
+use crate::scene::{self, Act, Drawing, Pace, Scene};
+use crate::theatre::bundle::Bundle;
 use crate::theatre::facts;
 use crate::theatre::picture::title;
-use crate::theatre::recording::{Call, Film, Parts, Reply, Shot};
+use crate::theatre::recording::{Call, LatencyParts, Recording, Reply, Snapshot};
 
 /// When people come: by then every plan shows the seats that were sold before.
 pub(crate) const DOORS_OPEN: Span = Span::from_s(2);
@@ -33,8 +33,8 @@ pub const OTHERS: &str = "others";
 /// How far from their shop people stand, in km.
 const COUNTER: i32 = 20;
 
-pub struct Take {
-    play: Play,
+pub struct Recorder {
+    play: Runner,
     /// As of the last look.
     frame: Frame,
     /// How many events of the trace were looked at.
@@ -49,7 +49,7 @@ pub struct Take {
     /// The last question seen on its way, and when it arrives.
     arrived: Option<(OpId, Time)>,
     /// What the last answer's time was spent on.
-    parts: Option<Parts>,
+    parts: Option<LatencyParts>,
     /// Whether machines break down by themselves.
     wears: bool,
     /// Whether a call of the first person would be answered now.
@@ -123,15 +123,15 @@ fn buys(seat: u32) -> history::Call {
     history::Call::Write { key: Key(seat), value: Value::FRESH }
 }
 
-impl Take {
+impl Recorder {
     /// A run at the moment when people come, with `given` done before.
-    pub fn begin<'a>(
+    pub fn new<'a>(
         scene: &Scene,
-        repertoire: &Repertoire,
+        repertoire: &Bundle,
         changes: impl IntoIterator<Item = &'a Tree>,
         given: impl IntoIterator<Item = &'a StepAction>,
     ) -> Result<Self, Vec<Problem>> {
-        let mut play = Play::begin(scenario(scene, changes.into_iter())?, repertoire.protocols)?;
+        let mut play = Runner::new(scenario(scene, changes.into_iter())?, repertoire.protocols)?;
         play.run(Time::ZERO + DOORS_OPEN, u64::MAX);
         let keys = play.scenario().keys;
         let mut take = Self {
@@ -149,9 +149,9 @@ impl Take {
             asks: scene.asks,
             cables: scene.cables.clone(),
             wants: scene.people.iter().map(|person| person.wants).collect(),
-            counts: scene.below == Below::Slates,
+            counts: scene.below == Drawing::Slates,
             crowd: None,
-            tells: scene.below.tells_answers(),
+            tells: scene.below.shows_answers(),
             photo: Vec::new(),
             wanted: None,
         };
@@ -178,7 +178,7 @@ impl Take {
             scenario.clients.iter_mut().map(|client| &mut client.name).filter(|name| name.as_str() != OTHERS);
         let names = scenario.nodes.iter_mut().map(|node| &mut node.name).chain(people);
         names.for_each(|name| *name = title(name));
-        encode(&Shared { scenario, until: self.play.cluster().now(), hash }).ok()
+        encode(&SharedRun { scenario, until: self.play.cluster().now(), hash }).ok()
     }
 
     /// The seat that it is about: the one that was sold last, or else the one that somebody would buy now.
@@ -190,12 +190,12 @@ impl Take {
     }
 
     /// How long the first person waits for an answer.
-    pub fn patience(&self) -> Span {
+    pub fn client_timeout(&self) -> Span {
         self.play.scenario().clients[0].timeout
     }
 
     /// Does what an act says, and lets the run go on until it is over.
-    pub fn play(&mut self, act: &Act) -> Result<Film, Problem> {
+    pub fn record(&mut self, act: &Act) -> Result<Recording, Problem> {
         self.own.clone_from(&act.own);
         self.wanted = act.seat;
         let began = self.play.cluster().now();
@@ -221,7 +221,7 @@ impl Take {
         let lasts = if act.lasts == Span::ZERO { LONGEST } else { act.lasts };
         let names = self.play.built().names.clone();
         let is_over =
-            |shots: &[Shot]| act.until.as_ref().is_some_and(|until| facts::holds(until, &names, shots));
+            |shots: &[Snapshot]| act.until.as_ref().is_some_and(|until| facts::holds(until, &names, shots));
         loop {
             self.let_in()?;
             self.follow_purchases()?;
@@ -259,8 +259,8 @@ impl Take {
             Some(ParameterValue::Count(needed)) => *needed,
             _ => 1,
         };
-        let film = Film::new(shots, calls.collect(), complete, act.pace);
-        Ok(Film { needed, photo: self.photo.clone(), ..film })
+        let film = Recording::new(shots, calls.collect(), complete, act.pace);
+        Ok(Recording { needed, photo: self.photo.clone(), ..film })
     }
 
     /// Whether they ask all the time, by themselves.
@@ -270,7 +270,7 @@ impl Take {
 
     /// Whether a call made now would be answered. The run goes back as if it had not been made.
     fn would_serve(&mut self, person: ClientId) -> bool {
-        self.play.try_out(|cluster| {
+        self.play.dry_run(|cluster| {
             cluster.act(&Action::Operate(person, history::Call::Read { key: Key(0) }));
             let asked = cluster.history().operations.len() - 1;
             loop {

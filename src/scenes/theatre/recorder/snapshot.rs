@@ -6,15 +6,15 @@ use netsplit_sim::ids::{ClientId, EventId, Key, NodeId};
 use netsplit_sim::sharding::ShardMap;
 use netsplit_sim::trace::{Event, EventKind, Trace};
 
-use super::Take;
-use crate::theatre::recording::{Flight, Kind, Parts, Person, Shop, Shot};
+use super::Recorder;
+use crate::theatre::recording::{Flight, FlightKind, LatencyParts, Person, Shop, Snapshot};
 
 /// How far light gets in a glass fibre.
 const KM_PER_MS: f64 = 200.0;
 
-impl Take {
+impl Recorder {
     /// What can be seen now, and what was lost since the last look.
-    pub(super) fn shot(&mut self, lost_before: usize) -> Shot {
+    pub(super) fn shot(&mut self, lost_before: usize) -> Snapshot {
         let acted = |event: &Event| matches!(event.kind, EventKind::Acted { .. });
         let is_new = self.serves.is_none() || self.play.cluster().trace().since(self.seen).iter().any(acted);
         if is_new && self.wears {
@@ -43,7 +43,7 @@ impl Take {
             }
             seats
         };
-        let shot = Shot {
+        let shot = Snapshot {
             at: frame.now,
             shops: (frame.nodes.iter())
                 .map(|node| Shop {
@@ -104,7 +104,7 @@ impl Take {
             if let (Some(sent), Some(handled), Some(link)) = (sent, handled, link) {
                 let ways = event.at.since(sent.at) + arrived.since(operation.invoked);
                 let light = 2.0 * link.distance_km / KM_PER_MS;
-                self.parts = Some(Parts {
+                self.parts = Some(LatencyParts {
                     work: handled.at.since(arrived).as_ms(),
                     disk: sent.at.since(handled.at).as_ms(),
                     line: (ways.as_ms() - light).max(0.0),
@@ -129,11 +129,11 @@ impl Take {
         let is_read = matches!(op.call, Call::Read { .. });
         let is_far = self.cables.contains(&(from, to)) || self.cables.contains(&(to, from));
         let kind = match (from.client(), to.client()) {
-            (Some(_), None) if !is_read => Kind::Order,
-            (Some(_), None) if is_far => Kind::Question,
-            (None, Some(_)) if is_far => Kind::Answer,
-            (None, None) if flight.version.is_some() => Kind::News,
-            (None, None) if is_read && self.asks => Kind::Question,
+            (Some(_), None) if !is_read => FlightKind::Order,
+            (Some(_), None) if is_far => FlightKind::Question,
+            (None, Some(_)) if is_far => FlightKind::Answer,
+            (None, None) if flight.version.is_some() => FlightKind::News,
+            (None, None) if is_read && self.asks => FlightKind::Question,
             _ => return None,
         };
         self.is_here(op).then_some(Flight {
@@ -160,11 +160,11 @@ impl Take {
                 event => cause = event.cause,
             }
         };
-        let kind = if matches!(op.call, Call::Read { .. }) { Kind::Question } else { Kind::News };
+        let kind = if matches!(op.call, Call::Read { .. }) { FlightKind::Question } else { FlightKind::News };
         let is_far = self.cables.contains(&(from, to)) || self.cables.contains(&(to, from));
         let tells = match from.client() {
             Some(_) => is_far,
-            None => from.node() == op.node && to.node().is_some() && (self.asks || kind == Kind::News),
+            None => from.node() == op.node && to.node().is_some() && (self.asks || kind == FlightKind::News),
         };
         let seat = op.call.key().0;
         let lost = Flight { message, kind, from, to, who: op.client, seat, sent: at, arrives: at };
@@ -215,7 +215,7 @@ pub(super) fn kept(map: Option<&ShardMap>, shop: NodeId, seats: u32) -> Vec<bool
     (0..seats).map(has).collect()
 }
 
-impl Shot {
+impl Snapshot {
     /// Whether both look the same, apart from how far messages have come.
     pub(super) fn looks_like(&self, next: &Self) -> bool {
         next.lost.is_empty()

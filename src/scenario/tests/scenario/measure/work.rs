@@ -196,7 +196,7 @@ fn distributions_agree_with_exact_figures() {
         (Quantity::VisibleCopiesAfterAck, "visible_copies_after_ack"),
         (Quantity::VisibleEverywhere, "visible_everywhere"),
         (Quantity::VisibleEverywhereAfterAck, "visible_everywhere_after_ack"),
-        (Quantity::OutOfDate, "stale_reads"),
+        (Quantity::Staleness, "stale_reads"),
     ];
     let mut seen = 0;
     for (from, to) in [(Time::ZERO, Time::MAX), (ms(1_000), ms(1_400))] {
@@ -257,7 +257,7 @@ fn tables_have_a_line_for_each_thing() {
     let table = |series| metrics.csv(series, Time::ZERO, Time::MAX);
     assert_eq!(columns(&table(Series::Operations)), (8, 6));
     assert_eq!(columns(&table(Series::Writes)), (6, 3));
-    assert_eq!(columns(&table(Series::Figures)), (5, metrics.window(Time::ZERO, Time::MAX).len()));
+    assert_eq!(columns(&table(Series::Metrics)), (5, metrics.window(Time::ZERO, Time::MAX).len()));
     let writes = table(Series::Writes);
     assert!(writes.contains("\r\n5,0,100,0.2"), "{writes}");
     assert_eq!(columns(&metrics.csv(Series::Operations, ms(10), ms(20))), (8, 2));
