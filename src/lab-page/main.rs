@@ -4,60 +4,28 @@
 //! [`events`], and [`platform`] (the browser behind functions). Then what is seen: [`page`], [`stage`], [`panels`].
 //! [`tools`] is what the deployed site loads later.
 
-mod chapter;
-mod chart;
+mod assignments;
+mod browser;
+mod charts;
 mod compare;
-mod contract;
-mod controls;
-mod dialogs;
-mod events;
-mod evidence;
-mod fields;
-mod fingers;
-mod gestures;
-mod headline;
+pub(crate) mod fault_search;
+mod guided;
 mod history;
-mod icons;
-mod keys;
-mod lamps;
-mod later;
-mod live;
+mod jobs;
 mod map;
-mod menu;
-mod meters;
-mod overview;
-mod pace;
-mod page;
-mod paint;
-mod panels;
-mod pinch;
-mod platform;
-mod prelude;
+mod playback;
 mod present;
-mod revision;
+mod results;
+mod setup;
+pub(crate) mod sharding;
 mod share;
 mod shell;
-mod stage;
-mod stage_host;
-mod status;
-mod tab;
-mod task;
 mod texts;
-mod timebar;
-mod timeline;
-mod tools;
-mod voice;
-mod wall;
-mod why;
-mod workers;
-
-#[cfg(test)]
-mod hooks;
-#[cfg(test)]
-mod tests;
+mod views;
+mod widgets;
 
 fn main() {
-    platform::show_panics();
+    browser::platform::show_panics();
     let root = gloo::utils::document().get_element_by_id("app").expect("lab.html has #app");
     // Until now this showed that the app was loading.
     root.set_inner_html("");

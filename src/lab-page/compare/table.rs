@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use netsplit_lab::compare::{CompareTable, Difference, FigureRow, Preset, Sides, VerdictRow};
-use netsplit_lab::panels::Trend;
+use netsplit_lab::results::checks::Trend;
 
-use crate::chart::{Chart, spread_choice};
-use crate::fields::{head, link};
-use crate::icons::bulb;
-use crate::prelude::*;
+use crate::charts::{Chart, spread_choice};
+use crate::widgets::fields::{head, link};
+use crate::widgets::icons::bulb;
+use crate::widgets::prelude::*;
 
 #[component]
 pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
@@ -29,7 +29,7 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
         <div class="compare-panel">
             <p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>
             { gist(&table, &titles) }
-            if lab.is_calm() { { crate::revision::offer(&lab, live) } }
+            if lab.is_calm() { { crate::setup::revision::offer(&lab, live) } }
             { offered(&table.presets, table.differs.is_empty(), changes, live) }
             if !is_long { { differs(&table.differs) } }
             <details data-control="compare-all" open={!lab.is_calm()}>

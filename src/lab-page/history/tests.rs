@@ -2,9 +2,9 @@
 
 use netsplit_lab::Lab;
 use netsplit_lab::compare::To;
-use netsplit_lab::histories::FILE_BYTES;
+use netsplit_lab::history::FILE_BYTES;
 
-use crate::tests::{TestWorkers, page, picture, values};
+use crate::shell::tests::{TestWorkers, page, picture, values};
 
 #[test]
 fn a_history_is_read_judged_and_drawn() {

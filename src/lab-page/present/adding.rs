@@ -6,9 +6,9 @@ use netsplit_lab::present::list::RUNS;
 use netsplit_lab::present::shelf::{FILES, Offer, Shelf, offers};
 use web_sys::HtmlInputElement;
 
-use crate::fields::options;
-use crate::platform;
-use crate::prelude::*;
+use crate::browser::platform;
+use crate::widgets::fields::options;
+use crate::widgets::prelude::*;
 
 #[component]
 pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {

@@ -7,7 +7,7 @@ use netsplit_lab::present::list::{self, Kind};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MessageEvent, Window};
 
-use crate::prelude::*;
+use crate::widgets::prelude::*;
 
 pub(super) fn frame(lab: &Lab, live: &Live) -> Html {
     match lab.present().kind() {

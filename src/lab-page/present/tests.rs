@@ -2,7 +2,7 @@
 
 use netsplit_scenario::{Scenario, Session};
 
-use crate::tests::{keep, page, picture};
+use crate::shell::tests::{keep, page, picture};
 use netsplit_lab::Lab;
 
 fn link(seed: u64) -> String {

@@ -1,16 +1,16 @@
 //! The stage as a picture that stands alone, for slides and handouts: what the page draws, with a style sheet of its own, always
 //! on white.
 
-use netsplit_lab::flights::Flight;
 use netsplit_lab::geometry::Size;
+use netsplit_lab::map::flights::Flight;
+use netsplit_lab::map::picture::Stage;
 use netsplit_lab::markup::escaped;
-use netsplit_lab::spacetime::drawing::{COLOURS, PAPER, drawn};
-use netsplit_lab::stage::Stage;
+use netsplit_lab::views::spacetime::drawing::{COLOURS, PAPER, drawn};
 use yew::virtual_dom::VNode;
 
-use crate::map::ground;
-use crate::paint::message;
-use crate::stage::{endpoints, ways};
+use crate::map::background::ground;
+use crate::map::canvas::message;
+use crate::map::{endpoints, ways};
 use crate::texts;
 
 /// The page's own rules for the map.
@@ -39,7 +39,7 @@ const MAP_COLOURS: [(&str, &str); 12] = [
 fn style() -> String {
     let rules = MARKS.split_once('{').map_or("", |(_, rules)| rules.trim_end().trim_end_matches('}'));
     let colours = COLOURS.iter().chain(&MAP_COLOURS);
-    colours.fold([STYLE, rules, crate::keys::PICTURE_STYLE].concat(), |style, (name, light)| {
+    colours.fold([STYLE, rules, crate::map::keys::PICTURE_STYLE].concat(), |style, (name, light)| {
         style.replace(&format!("var({name})"), light)
     })
 }
@@ -88,7 +88,7 @@ fn write(node: &VNode, out: &mut String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tests::{fresh, play};
+    use crate::shell::tests::{fresh, play};
 
     #[test]
     fn the_picture_has_the_colours_of_the_page() {

@@ -5,7 +5,7 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::link;
 
 use super::*;
-use crate::tests::{TestWorkers, fresh, keep, page, picture, play};
+use crate::shell::tests::{TestWorkers, fresh, keep, page, picture, play};
 
 fn shared() -> Lab {
     let mut lab = fresh();

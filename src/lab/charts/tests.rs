@@ -6,10 +6,10 @@ use netsplit_sim::action::Action;
 use netsplit_sim::setup::{Mix, Pace, Position};
 
 use super::*;
-use crate::effect::Effect;
-use crate::figure::drawing::{Drawing, Shape};
-use crate::state::Lab;
-use crate::tests::lab as page;
+use crate::charts::chart::drawing::{Drawing, Shape};
+use crate::page::effect::Effect;
+use crate::shell::Lab;
+use crate::shell::tests::lab as page;
 
 fn play_to(lab: &mut Lab, ms: u64) {
     while lab.run.session.now() < Time(ms * 1_000_000) {

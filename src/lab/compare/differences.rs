@@ -8,10 +8,10 @@ use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::About;
 
 use super::Side;
-use crate::controls::{self, Control, Field, Takes, list};
 use crate::describe;
-use crate::edit::Settings;
-use crate::state::Lab;
+use crate::setup::controls::{self, Control, Field, Takes, list};
+use crate::setup::settings::Settings;
+use crate::shell::Lab;
 use crate::texts;
 use crate::units;
 

@@ -9,8 +9,8 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::Side;
-use crate::rules;
-use crate::state::Lab;
+use crate::run::replication_modes;
+use crate::shell::Lab;
 use crate::texts;
 use crate::units;
 
@@ -31,8 +31,9 @@ impl Lab {
 
     pub(super) fn presets(&self) -> Vec<Preset> {
         if self.speaks_of_rules() {
-            let (scenario, own) = (self.run.session.scenario(), rules::words(&self.run.session).0);
-            let others = rules::offered(scenario).into_iter().filter(|rule| rule.says != own);
+            let (scenario, own) =
+                (self.run.session.scenario(), replication_modes::words(&self.run.session).0);
+            let others = replication_modes::offered(scenario).into_iter().filter(|rule| rule.says != own);
             return others
                 .map(|rule| Preset {
                     text: rule.says.to_owned(),

@@ -7,11 +7,11 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::Time;
 
 use super::{CompareTable, Side, Sides, To};
-use crate::controls::Entry;
-use crate::figure::Figure;
-use crate::panels::Trend;
-use crate::state::{Lab, Tone};
-use crate::tests::{BASE, page, settle};
+use crate::charts::chart::Figure;
+use crate::results::checks::Trend;
+use crate::setup::controls::Entry;
+use crate::shell::tests::{BASE, page, settle};
+use crate::shell::{Lab, Tone};
 
 fn frames(lab: &mut Lab, wall_ms: u32) {
     for _ in 0..wall_ms / 20 {
@@ -192,7 +192,7 @@ fn a_drag_is_one_undo_on_both() {
     let mut lab = comparing();
     let stage = lab.on_side(Side::B, |lab| lab.stage());
     let (from, start) = (stage.nodes[2].endpoint.at, steps(&mut lab));
-    let on = Some(crate::stage::Target::Endpoint(endpoint(3)));
+    let on = Some(crate::map::picture::Target::Endpoint(endpoint(3)));
     lab.does(To::B, &|lab| lab.press(on, from, false));
     for step in 1..=10 {
         let to = crate::geometry::Point::new(from.x + 4.0 * f64::from(step), from.y);

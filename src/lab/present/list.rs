@@ -4,7 +4,7 @@ use netsplit_scenario::link::{self, percent_decoded};
 pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 use netsplit_sim::time::Span;
 
-use crate::route::Route;
+use crate::page::route::Route;
 use crate::texts;
 use crate::units::SPEEDS;
 

@@ -8,7 +8,7 @@ use netsplit_sim::sorting::InOrder;
 use super::list::{Slide, shortened};
 
 /// The files beside the page that [`offers`] reads.
-pub const FILES: [&str; 2] = [crate::chapter::SCENES, "terms.txt"];
+pub const FILES: [&str; 2] = [crate::guided::player::SCENES, "terms.txt"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shelf {

@@ -3,8 +3,8 @@
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 pub use netsplit_scenes::catalogue::embed::Host;
 
-use crate::route::Route;
-use crate::state::{Lab, Page};
+use crate::page::route::Route;
+use crate::shell::{Lab, Page};
 use crate::texts;
 
 /// What a person has chosen on the card.

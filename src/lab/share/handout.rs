@@ -4,13 +4,13 @@ use netsplit_scenario::Session;
 use netsplit_scenario::link::percent_encoded;
 use netsplit_sim::time::Time;
 
-use super::code::code;
-use crate::effect::Effect;
-use crate::flights::Flight;
+use super::qr_code::code;
+use crate::map::flights::Flight;
+use crate::map::picture::Stage;
 use crate::markup::escaped;
-use crate::spacetime::{drawing, telling};
-use crate::stage::Stage;
-use crate::state::Lab;
+use crate::page::effect::Effect;
+use crate::shell::Lab;
+use crate::views::spacetime::{drawing, narration};
 
 const STYLE: &str = "@page{margin:12mm}body{max-width:186mm;margin:auto;font:11pt/1.3 Georgia,serif}h1{font-size:16pt}\
 img{display:block;margin:auto;max-width:100%;max-height:50mm}img:first-of-type{max-height:100mm}.key{columns:2;font-size:8pt}\
@@ -47,7 +47,7 @@ impl Lab {
         let words = words.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
         // As images, so that their style sheets stay apart.
         let [stage, diagram] =
-            [draw(&self.stage(), &[]), drawing::svg(&diagram, &telling::whole(&self.run, &diagram))]
+            [draw(&self.stage(), &[]), drawing::svg(&diagram, &narration::whole(&self.run, &diagram))]
                 .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
         let key: String = key.iter().map(|(mark, means)| format!("<b>{mark}:</b> {means}<br>")).collect();
         let squares = code(&address).map(|code| {

@@ -1,4 +1,4 @@
-// The keys of a sharded cluster on the map. The counts are checked against the cluster natively (src/lab/keys/tests.rs).
+// The keys of a sharded cluster on the map. The counts are checked against the cluster natively (src/lab/map/keys/tests.rs).
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -212,7 +212,7 @@ export function overlappingTexts(page, within = 'body') {
 
 /**
  * Fails unless everybody can use the page or a part of it: axe finds nothing, no text covers another, and nothing scrolls
- * sideways. That all colours can be told apart in both themes is tested natively (src/lab/tests.rs).
+ * sideways. That all colours can be told apart in both themes is tested natively (src/lab/shell/tests/).
  */
 export async function assertGood(page, within = 'body') {
   assert.deepEqual(await accessibilityProblems(page, within), []);

@@ -1,0 +1,4 @@
+//! Assignments, for students and for teachers.
+
+pub(crate) mod student;
+pub(crate) mod teacher;

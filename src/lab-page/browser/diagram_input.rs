@@ -1,0 +1,238 @@
+//! Dragging, scrolling, pinching and pressing on a diagram, and its size. The listeners are the browser's own, because
+//! components can't keep the wheel from scrolling the page.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use netsplit_lab::geometry::{Point, Size};
+use netsplit_lab::page::keystroke::Keystroke;
+use netsplit_lab::views::time_window::{CLOSER, NUDGE, WindowIntent};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
+use yew::prelude::*;
+
+use crate::texts;
+use crate::widgets::icons::sign;
+
+/// Pointers that move less than this many pixels press.
+const STILL: f64 = 4.0;
+/// The window grows by this power of e for each pixel.
+const WHEEL: f64 = 0.002;
+/// In pixels, for wheels that count lines.
+const LINE: f64 = 16.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Gesture {
+    Window(WindowIntent),
+    /// Where, and whether by a finger.
+    Pressed(Point, bool),
+    Sized(Size),
+}
+
+#[derive(Default)]
+struct Pointers {
+    down: Vec<(i32, Point)>,
+    start: Point,
+    moved: bool,
+}
+
+impl Pointers {
+    /// Returns whether it was down.
+    fn let_go(&mut self, id: i32) -> bool {
+        let count = self.down.len();
+        self.down.retain(|(pointer, _)| *pointer != id);
+        self.down.len() < count
+    }
+
+    /// `scrolls`: moving this pointer up or down scrolls the page.
+    fn moved(&mut self, id: i32, to: Point, scrolls: bool) -> Vec<WindowIntent> {
+        let Some(place) = self.down.iter().position(|(pointer, _)| *pointer == id) else { return Vec::new() };
+        let before = self.down[place].1;
+        let along = !scrolls || (to.x - self.start.x).abs() >= (to.y - self.start.y).abs();
+        self.moved |= (along && to.distance(self.start) > STILL) || self.down.len() > 1;
+        if !self.moved {
+            return Vec::new();
+        }
+        self.down[place].1 = to;
+        match self.down.as_slice() {
+            [(_, a), (_, b), ..] => {
+                let other = if place == 0 { *b } else { *a };
+                let (was, is) = (before.distance(other).max(8.0), to.distance(other).max(8.0));
+                // What is between the fingers stays there.
+                let at = Some(f64::midpoint(to.x, other.x));
+                vec![
+                    WindowIntent::Dragged((to.x - before.x) / 2.0),
+                    WindowIntent::Zoomed { factor: was / is, at },
+                ]
+            }
+            _ => vec![WindowIntent::Dragged(to.x - before.x)],
+        }
+    }
+}
+
+pub(crate) fn place(ground: &Element, event: &MouseEvent) -> Point {
+    let rect = ground.get_bounding_client_rect();
+    Point::new(f64::from(event.client_x()) - rect.left(), f64::from(event.client_y()) - rect.top())
+}
+
+pub(crate) fn scrolled(event: &WheelEvent) -> Point {
+    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { LINE } else { 1.0 };
+    Point::new(event.delta_x() * unit, event.delta_y() * unit)
+}
+
+/// Unlike a component's own listener, this one can keep a wheel from scrolling.
+pub(crate) fn listen<S: 'static, E: JsCast + 'static>(
+    element: &Element,
+    name: &'static str,
+    state: &Rc<S>,
+    act: fn(&S, &E),
+) -> EventListener {
+    let state = Rc::clone(state);
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(element, name, options, move |event| {
+        if let Some(event) = event.dyn_ref() {
+            act(&state, event);
+        }
+    })
+}
+
+/// `ground` is drawn inside `frame`, and may be taller.
+#[hook]
+pub(crate) fn use_gestures(frame: &NodeRef, ground: &NodeRef, on: Callback<Gesture>) {
+    let (frame, ground) = (frame.clone(), ground.clone());
+    use_effect_with((), move |()| {
+        let elements = frame.cast::<Element>().zip(ground.cast::<Element>());
+        let kept = elements.map(|(frame, ground)| {
+            let heard = listeners(&Plot { ground, pointers: RefCell::default(), on: on.clone() }.into());
+            (heard, watch(&frame, move |frame| on.emit(Gesture::Sized(room(frame)))))
+        });
+        move || drop(kept)
+    });
+}
+
+struct Plot {
+    ground: Element,
+    pointers: RefCell<Pointers>,
+    on: Callback<Gesture>,
+}
+
+fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
+    let ground = &plot.ground;
+    [
+        listen(ground, "wheel", plot, |plot, event: &WheelEvent| {
+            event.prevent_default();
+            let by = scrolled(event);
+            plot.on.emit(Gesture::Window(if event.ctrl_key() || event.meta_key() {
+                let at = Some(place(&plot.ground, event).x);
+                WindowIntent::Zoomed { factor: libm::exp(by.y * WHEEL), at }
+            } else {
+                WindowIntent::Dragged(-(by.x + by.y))
+            }));
+        }),
+        listen(ground, "pointerdown", plot, |plot, event: &PointerEvent| {
+            if event.button() == 0 {
+                let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+                if pointers.down.is_empty() {
+                    (pointers.start, pointers.moved) = (at, false);
+                }
+                pointers.let_go(event.pointer_id());
+                pointers.down.push((event.pointer_id(), at));
+            }
+        }),
+        listen(ground, "pointermove", plot, |plot, event: &PointerEvent| {
+            let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+            let was_moved = pointers.moved;
+            let intents = pointers.moved(event.pointer_id(), at, event.pointer_type() == "touch");
+            if !was_moved && pointers.moved {
+                // Not earlier, or presses would not reach what they are on. Refused if the pointer is gone already.
+                let _ = plot.ground.set_pointer_capture(event.pointer_id());
+            }
+            intents.into_iter().for_each(|intent| plot.on.emit(Gesture::Window(intent)));
+        }),
+        listen(ground, "pointerup", plot, |plot, event: &PointerEvent| {
+            let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+            let was_down = pointers.let_go(event.pointer_id());
+            if was_down && !pointers.moved && pointers.down.is_empty() && at.distance(pointers.start) <= STILL
+            {
+                plot.on.emit(Gesture::Pressed(at, event.pointer_type() != "mouse"));
+            }
+        }),
+        listen(ground, "pointercancel", plot, |plot, event: &PointerEvent| {
+            plot.pointers.borrow_mut().let_go(event.pointer_id());
+        }),
+        listen(ground, "pointerleave", plot, |plot, event: &PointerEvent| {
+            // It left before it became a drag, so it presses nothing.
+            let pointers = &mut *plot.pointers.borrow_mut();
+            if !pointers.moved {
+                pointers.let_go(event.pointer_id());
+            }
+        }),
+    ]
+}
+
+fn room(element: &Element) -> Size {
+    Size { width: element.client_width().into(), height: element.client_height().into() }
+}
+
+/// Stops observing when it is dropped.
+pub(crate) struct Watch {
+    observer: ResizeObserver,
+    _told: Closure<dyn FnMut()>,
+}
+
+impl Drop for Watch {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}
+
+/// Acts now, and whenever the element changes its size.
+pub(crate) fn watch(element: &Element, act: impl Fn(&Element) + 'static) -> Option<Watch> {
+    act(element);
+    let own = element.clone();
+    let told = Closure::<dyn FnMut()>::new(move || act(&own));
+    let observer = ResizeObserver::new(told.as_ref().unchecked_ref()).ok()?;
+    observer.observe(element);
+    Some(Watch { observer, _told: told })
+}
+
+pub(crate) fn keystroke(event: &KeyboardEvent) -> Keystroke {
+    let command = event.ctrl_key() || event.meta_key();
+    let alt = event.alt_key() || event.get_modifier_state("AltGraph");
+    Keystroke::new(&event.key(), &event.code(), event.shift_key(), command, alt)
+}
+
+/// Both diagrams use these keys.
+pub(crate) fn window_key(sign: &str, shift: bool) -> Option<WindowIntent> {
+    let moved = |on: bool| Some(WindowIntent::Moved(if on { NUDGE } else { -NUDGE }));
+    match sign {
+        "ArrowLeft" if shift => moved(false),
+        "ArrowRight" if shift => moved(true),
+        "PageUp" => Some(WindowIntent::Moved(-0.8)),
+        "PageDown" => Some(WindowIntent::Moved(0.8)),
+        "+" | "=" => Some(WindowIntent::Zoomed { factor: CLOSER, at: None }),
+        "-" => Some(WindowIntent::Zoomed { factor: 1.0 / CLOSER, at: None }),
+        "0" => Some(WindowIntent::ShowedAll),
+        "f" => Some(WindowIntent::ToggledFollow),
+        _ => None,
+    }
+}
+
+pub(crate) fn window_buttons(follows: bool, on: &Callback<WindowIntent>) -> Html {
+    let mean = |intent: WindowIntent| on.reform(move |_: MouseEvent| intent);
+    let zoom = |name, words, shown: &str, factor| {
+        sign(shown.into(), words, name, false, mean(WindowIntent::Zoomed { factor, at: None }))
+    };
+    html! {
+        <>
+            { zoom("window-out", texts::ZOOM_OUT_WITH_KEY, "−", 1.0 / CLOSER) }
+            { zoom("window-in", texts::ZOOM_IN_WITH_KEY, "+", CLOSER) }
+            <button type="button" data-control="window-all" title={texts::SHOW_WHOLE_RUN}
+                onclick={mean(WindowIntent::ShowedAll)}>{ texts::ALL }</button>
+            <button type="button" data-control="window-follow" aria-pressed={follows.to_string()}
+                title={texts::KEEP_PLAYHEAD} onclick={mean(WindowIntent::ToggledFollow)}>{ texts::FOLLOW }</button>
+        </>
+    }
+}

@@ -1,0 +1,412 @@
+//! The browser behind a few functions: storage, clipboard, media queries, addresses, focus, panics.
+
+use std::cell::RefCell;
+
+use gloo::utils::{document, window};
+use js_sys::Promise;
+use js_sys::futures::spawn_local;
+use netsplit_lab::geometry::Size;
+use netsplit_lab::map::picture::Target;
+use netsplit_lab::markup::escaped;
+use netsplit_lab::page::announcer::Telling;
+use netsplit_lab::present;
+use netsplit_lab::workspace::saved_runs::{self, StoredRuns};
+use netsplit_lab::{Preferences, Route, Theme};
+use netsplit_scenario::model::limits;
+use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, MessageId, NodeId, SiteId};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{
+    Blob, CanvasRenderingContext2d, Element, Event, HtmlAnchorElement, HtmlCanvasElement, HtmlElement,
+    HtmlInputElement, ScrollLogicalPosition, Url,
+};
+use yew::Callback;
+
+use crate::texts;
+
+thread_local! {
+    static ADDRESS: RefCell<AddressState> = RefCell::default();
+}
+
+/// How the browser's address follows the run on the stage.
+#[derive(Default)]
+struct AddressState {
+    /// The run's address when it was last told.
+    run: String,
+    number: u64,
+    /// The number of the run that is open now.
+    open: u64,
+    /// The address after `#` when it was last opened or written. If the browser is at another one already, that one must not get
+    /// this run.
+    hash: Option<String>,
+    /// Whether `run` belongs to the run that is open.
+    is_told: bool,
+}
+
+pub(crate) fn value(event: &Event) -> String {
+    // A list is no input, but its value is read the same way.
+    event.target().map_or_else(String::new, |on| on.unchecked_into::<HtmlInputElement>().value())
+}
+
+pub(crate) fn clock_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}
+
+pub(crate) fn base() -> String {
+    let href = window().location().href().unwrap_or_default();
+    href.split('#').next().unwrap_or_default().to_owned()
+}
+
+pub(crate) fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+fn matches(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
+}
+
+/// Runs and students' answers are kept for this tab only, preferences for all tabs.
+fn storage(key: &str) -> Option<web_sys::Storage> {
+    let storage =
+        if matches!(key, saved_runs::STORED | present::ON_THE_WALL | netsplit_lab::assignments::ANSWERS) {
+            window().session_storage()
+        } else {
+            window().local_storage()
+        };
+    storage.ok().flatten()
+}
+
+pub(crate) fn stored(key: &str) -> Option<String> {
+    storage(key)?.get_item(key).ok().flatten()
+}
+
+pub(crate) fn store(key: &str, value: &str) {
+    if key == saved_runs::OPEN {
+        ADDRESS.with_borrow_mut(|shown| shown.open = value.parse().unwrap_or_default());
+    } else if let Some(storage) = storage(key) {
+        // If the storage is full or forbidden, a preference is lost, nothing more.
+        let _ = storage.set_item(key, value);
+    }
+}
+
+pub(crate) fn preferences() -> Preferences {
+    Preferences {
+        theme: stored("netsplit.theme").map_or(Theme::Auto, |name| Theme::find(&name)),
+        all_tools: stored("netsplit.tools").is_some_and(|stored| stored == "all"),
+        no_shortcuts: stored("netsplit.shortcuts").is_some_and(|stored| stored == "off"),
+        telling: stored("netsplit.telling").map_or_else(Telling::default, |name| Telling::find(&name)),
+        reduced_motion: matches("(prefers-reduced-motion: reduce)"),
+        cores: cores(),
+        left: StoredRuns {
+            runs: stored(saved_runs::STORED).unwrap_or_default(),
+            number: run_number(),
+            unused: js_sys::Date::now() as u64,
+        },
+    }
+}
+
+pub(crate) fn apply(theme: Theme) {
+    // Without the attribute the page follows the system.
+    mark("data-theme", (theme != Theme::Auto).then(|| theme.name()));
+}
+
+/// Large type and high contrast for a projector.
+pub(crate) fn project(on: bool) {
+    mark("data-present", on.then_some(""));
+}
+
+/// Fails only for a bad name.
+fn mark(name: &str, value: Option<&str>) {
+    let Some(root) = document().document_element() else { return };
+    let _ = match value {
+        Some(value) => root.set_attribute(name, value),
+        None => root.remove_attribute(name),
+    };
+}
+
+/// More than 1 on a projector, or if a person has asked the browser for larger type.
+pub(crate) fn type_scale() -> f64 {
+    let root = document().document_element();
+    let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
+    let size = style.and_then(|style| style.get_property_value("font-size").ok()).unwrap_or_default();
+    size.trim_end_matches("px").parse().map_or(1.0, |size: f64| (size / 16.0).clamp(1.0, 4.0))
+}
+
+/// How many pixels of the page one pixel of the stage takes. On a projector everything is drawn larger, in a small embedded
+/// frame smaller.
+pub(crate) fn stage_scale(stage: &Element) -> f64 {
+    let (width, height) = (f64::from(stage.client_width()), f64::from(stage.client_height()));
+    if matches!(stage.closest(".in-embed"), Ok(Some(_))) {
+        (width / 420.0).min(height / 300.0).clamp(0.45, 1.0)
+    } else if matches!(stage.closest("[data-present]"), Ok(Some(_))) {
+        // By the wall and not by the stage: the back row is no nearer when two runs share it.
+        document().document_element().map_or(1.0, |wall| f64::from(wall.client_width()) / 960.0).max(1.0)
+    } else if matches!(stage.closest(".crowd"), Ok(Some(_))) {
+        // Dozens of nodes have to fit; their names don't matter.
+        (width / 1100.0).min(height / 720.0).clamp(0.36, 2.0)
+    } else if matches!(stage.closest(".calm, .guided"), Ok(Some(_))) {
+        // It grows with the root font size, and shrinks until three cards fit, as long as their words can be read.
+        let wanted = type_scale().max((width / 900.0).min(height / 600.0).min(2.5));
+        wanted.min(width / 500.0).min(height / 420.0).max(0.7 * type_scale())
+    } else {
+        type_scale()
+    }
+}
+
+pub(crate) fn stage_size(stage: &Element) -> Size {
+    let scale = stage_scale(stage);
+    Size { width: f64::from(stage.client_width()) / scale, height: f64::from(stage.client_height()) / scale }
+}
+
+pub(crate) fn full_screen() {
+    let document = document();
+    if document.fullscreen_element().is_some() {
+        document.exit_fullscreen();
+    } else if let Some(root) = document.document_element() {
+        // If the browser refuses, nothing changes.
+        let _ = root.request_fullscreen();
+    }
+}
+
+/// Changes the address without opening it: the page shows it already.
+pub(crate) fn push_address(hash: &str) {
+    keep_run();
+    let open = ADDRESS.with_borrow(|shown| shown.open);
+    if let Ok(history) = window().history() {
+        // An embedding page may forbid it; then the old address stays.
+        let _ = history.push_state_with_url(&(open as f64).into(), "", Some(hash));
+    }
+    arrived(&self::hash());
+}
+
+/// The number of the run that was open at this address before.
+pub(crate) fn run_number() -> Option<u64> {
+    let state = window().history().ok()?.state().ok()?.as_f64()?;
+    (0.0..=limits::WHOLE as f64).contains(&state).then_some(state as u64)
+}
+
+pub(crate) fn arrived(hash: &str) {
+    ADDRESS.with_borrow_mut(|shown| (shown.hash, shown.is_told) = (Some(hash.to_owned()), false));
+}
+
+pub(crate) fn copy(text: &str, done: Callback<bool>) {
+    // If the browser gives pages no clipboard, `static/scripts/boot.js` has provided one.
+    let taken = window().navigator().clipboard().write_text(text);
+    spawn_local(async move { done.emit(taken.await.is_ok()) });
+}
+
+pub(crate) fn element_id(target: Target) -> String {
+    match target {
+        Target::Endpoint(endpoint) => format!("site-{}", endpoint_id(endpoint)),
+        Target::Site(site) => format!("plate-{}", site.0),
+        Target::Link(a, b) => format!("link-{}-{}", endpoint_id(a), endpoint_id(b)),
+        Target::Message(message) => format!("message-{}", message.0),
+    }
+}
+
+fn endpoint_id(endpoint: Endpoint) -> String {
+    match endpoint.kind() {
+        EndpointKind::Node(node) => format!("n{}", node.0),
+        EndpointKind::Client(client) => format!("c{}", client.0),
+    }
+}
+
+/// In front of every id on the second stage of a comparison.
+pub(crate) const OF_B: &str = "b-";
+
+pub(crate) fn target_of(id: &str) -> Option<Target> {
+    let endpoint = |text: &str| -> Option<Endpoint> {
+        let (letter, number) = text.split_at_checked(1)?;
+        let number = number.parse().ok()?;
+        match letter {
+            "n" => Some(NodeId(number).into()),
+            "c" => Some(ClientId(number).into()),
+            _ => None,
+        }
+    };
+    let id = id.strip_prefix(OF_B).unwrap_or(id);
+    if let Some(rest) = id.strip_prefix("site-") {
+        return endpoint(rest).map(Target::Endpoint);
+    }
+    if let Some(number) = id.strip_prefix("plate-") {
+        return number.parse().ok().map(|number| Target::Site(SiteId(number)));
+    }
+    if let Some(number) = id.strip_prefix("message-") {
+        return number.parse().ok().map(|number| Target::Message(MessageId(number)));
+    }
+    let (a, b) = id.strip_prefix("link-")?.split_once('-')?;
+    Some(Target::Link(endpoint(a)?, endpoint(b)?))
+}
+
+pub(crate) fn show(id: &str) {
+    if let Some(element) = document().get_element_by_id(id) {
+        // Scrolls as little as possible: a page that fills the window must not move at all.
+        let options = web_sys::ScrollIntoViewOptions::new();
+        let is_above = element.get_bounding_client_rect().top() < 0.0;
+        options.set_block(if is_above {
+            ScrollLogicalPosition::Start
+        } else {
+            ScrollLogicalPosition::Nearest
+        });
+        element.set_scroll_top(0);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+    focus(id);
+}
+
+/// The stage gets the focus if the element is gone, such as a message that has arrived.
+pub(crate) fn focus(id: &str) {
+    let element = document().get_element_by_id(id).or_else(|| document().get_element_by_id("stage"));
+    let Some(element) = element else { return };
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _ = element.focus();
+    } else if let Some(element) = element.dyn_ref::<web_sys::SvgElement>() {
+        let _ = element.focus();
+    }
+}
+
+pub(crate) fn remember_run(address: String) {
+    ADDRESS.with_borrow_mut(|shown| {
+        (shown.run, shown.number, shown.is_told) = (address, shown.open, true);
+        shown.hash.get_or_insert_with(hash);
+    });
+}
+
+/// Puts the open run into the page's address, for when somebody comes back or reloads. The browser keeps the run's number beside
+/// it, because the page remembers more of the run than the address says.
+pub(crate) fn keep_run() {
+    ADDRESS.with_borrow_mut(|shown| {
+        let here = hash();
+        let address = match Route::parse(&here) {
+            Route::Lab | Route::Run(_) | Route::Compare(..) | Route::Task(..) => Some(shown.run.as_str()),
+            Route::Chapter { .. } | Route::Present(_) => None,
+            _ => return,
+        };
+        let is_there =
+            address.is_none_or(|address| window().location().href().is_ok_and(|here| here == address));
+        let is_kept = is_there && run_number() == Some(shown.number);
+        if is_kept || !shown.is_told || shown.hash != Some(here) {
+            return;
+        }
+        if let Ok(history) = window().history() {
+            // An embedding page may forbid it; then the run begins anew.
+            let _ = history.replace_state_with_url(&(shown.number as f64).into(), "", address);
+        }
+        shown.hash = Some(hash());
+    });
+}
+
+/// A panic shows a card with the link that reproduces it.
+pub(crate) fn show_panics() {
+    yew::set_custom_panic_hook(Box::new(|info| {
+        web_sys::console::error_1(&info.to_string().into());
+        let address =
+            ADDRESS.with(|shown| shown.try_borrow().map(|shown| shown.run.clone()).unwrap_or_default());
+        show_card(&info.to_string(), &address);
+    }));
+}
+
+fn show_card(message: &str, address: &str) {
+    let document = document();
+    let (Some(body), Ok(card)) = (document.body(), document.create_element("div")) else { return };
+    card.set_class_name("panic");
+    let _ = card.set_attribute("role", "alert");
+    let (message, address) = (escaped(message), escaped(address));
+    card.set_inner_html(&format!(
+        "<h2>{}</h2><p>{}</p><a href=\"{address}\">{address}</a><pre>{message}</pre>",
+        texts::STOPPED,
+        texts::STOPPED_SAYS
+    ));
+    let _ = body.append_child(&card);
+}
+
+pub(crate) fn save(name: &str, text: &str) {
+    if let Some(blob) = blob(text, if name.ends_with(".svg") { "image/svg+xml" } else { "" }) {
+        save_blob(name, &blob);
+    }
+}
+
+fn blob(text: &str, kind: &str) -> Option<Blob> {
+    let parts = js_sys::Array::of1(&JsValue::from_str(text));
+    let options = web_sys::BlobPropertyBag::new();
+    options.set_type(kind);
+    Blob::new_with_str_sequence_and_options(&parts, &options).ok()
+}
+
+/// The picture is twice as fine as on the page.
+pub(crate) fn save_pixels(name: String, svg: &str, (width, height): (f64, f64), refused: Callback<String>) {
+    let picture = blob(svg, "image/svg+xml");
+    spawn_local(async move {
+        match drawn(picture, width * 2.0, height * 2.0).await {
+            Some(pixels) => save_blob(&name, &pixels),
+            None => refused.emit(texts::NO_PNG.to_owned()),
+        }
+    });
+}
+
+async fn drawn(picture: Option<Blob>, width: f64, height: f64) -> Option<Blob> {
+    let address = Url::create_object_url_with_blob(&picture?).ok()?;
+    let image = web_sys::HtmlImageElement::new().ok()?;
+    let loaded = Promise::new(&mut |loaded, failed| {
+        image.set_onload(Some(&loaded));
+        image.set_onerror(Some(&failed));
+    });
+    image.set_src(&address);
+    let loaded = loaded.await;
+    let _ = Url::revoke_object_url(&address);
+    loaded.ok()?;
+    let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
+    canvas.set_width(width as u32);
+    canvas.set_height(height as u32);
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
+    let pixels = Promise::new(&mut |given, failed| {
+        if canvas.to_blob(&given).is_err() {
+            let _ = failed.call0(&JsValue::NULL);
+        }
+    });
+    pixels.await.ok()?.dyn_into().ok()
+}
+
+fn save_blob(name: &str, blob: &web_sys::Blob) {
+    let Ok(address) = Url::create_object_url_with_blob(blob) else { return };
+    if let Ok(link) = document().create_element("a").map(|link| link.unchecked_into::<HtmlAnchorElement>()) {
+        link.set_href(&address);
+        link.set_download(name);
+        link.click();
+    }
+    // By then the browser has begun to read it.
+    gloo::timers::callback::Timeout::new(1_000, move || {
+        let _ = Url::revoke_object_url(&address);
+    })
+    .forget();
+}
+
+/// Two if the browser does not tell.
+fn cores() -> u8 {
+    let cores = window().navigator().hardware_concurrency();
+    if cores >= 1.0 { cores.min(64.0) as u8 } else { 2 }
+}
+
+/// The address of one of the site's files. A deployed page names the folder of its build in `data-files`.
+pub(crate) fn file_address(path: &str) -> String {
+    // The native tests draw components without a document.
+    let folder = if cfg!(test) { None } else { gloo::utils::document_element().get_attribute("data-files") };
+    folder.unwrap_or_default() + path
+}
+
+/// `None` if it can't be loaded.
+pub(crate) fn fetch(path: &str, done: Callback<Option<String>>) {
+    let answer = window().fetch_with_str(&file_address(path));
+    spawn_local(async move {
+        // Some hosts answer with a page of their own for a missing file; the digest tells them apart.
+        let answer = answer.await.ok().and_then(|answer| answer.dyn_into::<web_sys::Response>().ok());
+        match answer.filter(web_sys::Response::ok).and_then(|answer| answer.text().ok()) {
+            Some(text) => tell_text(text, done),
+            None => done.emit(None),
+        }
+    });
+}
+
+pub(crate) fn tell_text(text: Promise, done: Callback<Option<String>>) {
+    spawn_local(async move { done.emit(text.await.ok().and_then(|text| text.as_string())) });
+}

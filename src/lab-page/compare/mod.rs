@@ -1,0 +1,57 @@
+//! Two runs in lockstep: the row above the stages, and the panel that compares them.
+
+mod table;
+
+use netsplit_lab::compare::{Side, Sides};
+
+use crate::widgets::fields::toggle;
+use crate::widgets::prelude::*;
+
+pub(crate) use table::{ComparePanel, gist};
+
+pub(crate) const PANEL: Tab =
+    Tab { is_there: Lab::is_comparing, ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB) };
+
+pub(crate) fn compare_button(live: &Live) -> Html {
+    let is_on = live.read().is_comparing();
+    let press = live
+        .to(To::Page)
+        .press(move |lab| if is_on { lab.end_comparison(Side::A) } else { lab.begin_comparison() });
+    html! {
+        <button type="button" class="compare-begin" data-control="compare" onclick={press} aria-pressed={is_on.to_string()}
+            title={if is_on { texts::BACK_TO_ONE_RUN } else { texts::ADD_A_RUN }}>{ texts::COMPARE }</button>
+    }
+}
+
+#[component]
+pub(crate) fn CompareBar(LiveProps { live }: &LiveProps) -> Html {
+    let lab = live.read();
+    if !lab.is_comparing() {
+        return html! {};
+    }
+    let live = live.to(To::Page);
+    let (chosen, same, calm) = (lab.compare().sides, lab.is_same_run(), lab.is_calm());
+    let side = |(sides, name, title): (Sides, &str, &'static str)| {
+        let choose = live.press(move |lab| lab.choose_sides(sides));
+        toggle(format!("side-{name}"), title, chosen == sides, choose)
+    };
+    let keep = |side: Side| live.press(move |lab| lab.end_comparison(side));
+    html! {
+        <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
+            if !calm {
+                <div class="compare-sides" role="group" aria-label={texts::CONTROLS_CHANGE}>
+                    <span aria-hidden="true">{ texts::CONTROLS_CHANGE }</span>
+                    { for Sides::ALL.into_iter().map(side) }
+                </div>
+            }
+            <p>{ texts::HAPPENS_ON_BOTH }
+                if !calm { { texts::panels_show(lab.shown_side().letter()) } }
+                if same { <b>{ texts::SAME_SO_FAR }</b> }
+            </p>
+            <div class="compare-keep" role="group" aria-label={texts::END_COMPARISON}>
+                <button type="button" data-control="keep-a" onclick={keep(Side::A)}>{ texts::KEEP_A }</button>
+                <button type="button" data-control="keep-b" onclick={keep(Side::B)}>{ texts::KEEP_B }</button>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,67 @@
+//! Break a promise: by hand first, and then by a hunt for the smallest fault.
+
+use netsplit_checkers::LIVE;
+use netsplit_lab::fault_search::{Chase, MEANS};
+
+use crate::widgets::fields::{link, options, press};
+use crate::widgets::prelude::*;
+
+pub(crate) const PANEL: Tab = Tab::new::<BreakIt>(Panel::HUNT, texts::HUNT_TAB);
+
+#[component]
+fn BreakIt(LiveProps { live }: &LiveProps) -> Html {
+    let own_try = live.write().own_try();
+    let lab = live.read();
+    let hunting = &lab.work().hunting;
+    let is_running = hunting.chase.as_ref().is_some_and(|chase| chase.answer().is_none());
+    let promises = LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.is_split());
+    let means =
+        LIVE.iter().find(|checker| checker.name == hunting.promise).map(|checker| checker.explanation);
+    html! {
+        <section class="hunt" data-running={is_running.to_string()}>
+            <label>{ texts::THE_PROMISE }
+                <select data-control="hunt-promise" onchange={live.enter(Lab::choose_promise)}>
+                    { options(promises.map(|checker| (checker.name, checker.title)), &hunting.promise) }
+                </select></label>
+            <p class="small">{ means }</p>
+            if !lab.shows_the_catch() { <p data-control="hunt-own">{ own_try }</p> }
+            <label>{ texts::THE_HUNT_MAY_USE }
+                <select data-control="hunt-means" onchange={live.enter(Lab::choose_means)}>{ options(MEANS, &hunting.means) }</select></label>
+            <p class="buttons">
+                if is_running {
+                    { press("hunt-stop", texts::STOP, live.press(Lab::stop_hunt)) }
+                } else {
+                    <button type="button" class="primary" data-control="hunt-run" onclick={live.press(Lab::begin_hunt)}>{ texts::BREAK_IT_FOR_ME }</button>
+                }
+            </p>
+            if !hunting.problem.is_empty() { <p class="problem" role="alert">{ hunting.problem.clone() }</p> }
+            { for hunting.chase.iter().map(|chase| self::chase(chase, live)) }
+        </section>
+    }
+}
+
+fn chase(chase: &Chase, live: &Live) -> Html {
+    let Some(answer) = chase.answer() else {
+        let done = chase.tally.catch().is_none().then(|| chase.tally.counted().to_string());
+        return html! {
+            <>
+                <progress max={chase.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
+                <p class="small">{ chase.progress() }</p>
+            </>
+        };
+    };
+    let state = if answer.found.is_some() { "broken" } else { "held" };
+    html! {
+        <div class="catch" id="catch" tabindex="-1" data-hunted={state}>
+            <p class="small">{ chase.title.clone() }</p>
+            <p><b>{ answer.says.clone() }</b>{ for chase.score().map(|score| format!(" {score}")) }</p>
+            if answer.found.is_some() {
+                <p class="buttons">
+                    { press("hunt-open", texts::SHOW_ME, live.to(To::Page).press(Lab::open_catch)) }
+                    { link("hunt-link", texts::COPY_ITS_LINK, live.press(Lab::copy_catch)) }
+                </p>
+            }
+            { for answer.details.iter().map(|detail| html! { <p class="small">{ detail }</p> }) }
+        </div>
+    }
+}

@@ -1,0 +1,92 @@
+//! Below the stage of a guided run: one sentence, and what can be pressed.
+
+use netsplit_scenes::Press;
+use netsplit_scenes::dialogue::{Button, Dialogue};
+use netsplit_scenes::scene::Cue;
+
+use crate::charts::Chart;
+use crate::widgets::fields::linked;
+use crate::widgets::prelude::*;
+
+#[component]
+pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
+    let explains = use_state_eq(|| false);
+    let lab = &*live.read();
+    let Some((scene, guide)) = lab.chapter().open() else {
+        return html! {
+            <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
+        };
+    };
+    let talk = guide.dialogue(scene);
+    let turn = |open: bool| {
+        let explains = explains.clone();
+        Callback::from(move |_: MouseEvent| explains.set(open))
+    };
+    let (step, state) = step(&talk);
+    html! {
+        <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
+            if let Some(plot) = lab.chapter().plot() { <Chart figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
+            <div class="talk" data-step={step} data-state={state} data-id={talk.current_beat().name.clone()}>
+                if talk.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
+                <p class="say">{ told(&talk, talk.text()) }</p>
+                if let Some(answer) = talk.answer().filter(|_| !talk.is_bet_revealed()) {
+                    <p class="bet">{ texts::YOUR_BET }<b>{ answer.say.clone() }</b></p>
+                }
+                <p class="row">
+                    { for talk.buttons(Vec::new()).into_iter().map(|one| button(one, live)) }
+                    if talk.is_over() {
+                        <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
+                        <button type="button" data-control="open-in-lab" onclick={live.press(Lab::open_in_lab)}>{ texts::PLAY_WITH_THIS }</button>
+                        <a class="button primary" href="theatre.html#/chapter/1">{ texts::WHAT_NEXT }</a>
+                    }
+                </p>
+            </div>
+            if *explains && talk.is_over() { { why(&talk, turn(false)) } }
+        </section>
+    }
+}
+
+/// For tools: the kind of beat, and its state.
+fn step(talk: &Dialogue<'_>) -> (&'static str, &'static str) {
+    match (&talk.current_beat().cue, talk.waits) {
+        (Cue::Bet(_), true) => ("predict", "open"),
+        (_, true) => ("do", "now"),
+        _ if talk.is_over() => ("meaning", "shown"),
+        _ if talk.ended => ("outcome", "shown"),
+        _ => ("do", "watching"),
+    }
+}
+
+/// Measured numbers stand out.
+fn told(talk: &Dialogue<'_>, text: &str) -> Html {
+    let part = |told: netsplit_scenario::claims::template::Phrase| match told.measures.as_str() {
+        "" | "bet" => linked(&told.text),
+        measures => html! { <span class="measured" data-outcome={measures.to_owned()}>{ told.text }</span> },
+    };
+    talk.render_phrases(text).into_iter().map(part).collect()
+}
+
+fn button(Button { label: say, press, is_primary: main, .. }: Button, live: &Live) -> Html {
+    let (control, answer) = match press {
+        Press::Answer(place) => ("predict", Some(place.to_string())),
+        Press::Try(_) => ("try", None),
+        Press::Again => ("again", None),
+        Press::Next => ("next-scene", None),
+        _ => ("do-for-me", None),
+    };
+    html! {
+        <button type="button" key={say.clone()} class={classes!(main.then_some("primary"))} data-control={control} data-predict={answer}
+            onclick={live.press(move |lab| lab.go_on(press))}>{ say }</button>
+    }
+}
+
+fn why(talk: &Dialogue<'_>, close: Callback<MouseEvent>) -> Html {
+    let (section, address) = &talk.scene.section;
+    html! {
+        <div class="why" role="dialog" aria-label={texts::WHY}>
+            { for talk.scene.why.iter().map(|text| html! { <p>{ told(talk, text) }</p> }) }
+            <p>{ texts::READ_MORE }<a href={address.clone()} target="_blank" rel="noopener noreferrer">{ section.clone() }</a></p>
+            <button type="button" data-control="why-close" onclick={close}>{ texts::CLOSE }</button>
+        </div>
+    }
+}

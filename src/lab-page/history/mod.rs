@@ -1,0 +1,218 @@
+//! The page that judges a history from a file: its operations, the verdict of every model, and the witness.
+
+use netsplit_checkers::formats::Format;
+use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};
+use netsplit_experiments::work::Judgement;
+use netsplit_lab::history::{FILE_BYTES, Histories};
+use netsplit_sim::sorting::InOrder;
+use web_sys::{DragEvent, File};
+
+use crate::map::px;
+use crate::widgets::fields::{file, link, options, read};
+use crate::widgets::icons::bulb;
+use crate::widgets::prelude::*;
+use crate::widgets::timeline::{Scale, Timeline};
+
+const SHOWN: usize = 120;
+const SCALE: Scale = Scale { names: 48.0, begin: 44.0, lane: 34.0, column: 50.0, at: 0.5, rest: 1.0 };
+
+#[component]
+pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
+    let over = use_state_eq(|| false);
+    let lab = live.read();
+    let histories = &lab.work().histories;
+    let set_over = over.setter();
+    let dropped = live.hear(move |live, event: DragEvent| {
+        event.prevent_default();
+        set_over.set(false);
+        let files = event.data_transfer().and_then(|data| data.files());
+        if let Some(file) = files.and_then(|files| files.get(0)) {
+            read_file(live, &file);
+        }
+    });
+    let dragged = |is_over: bool| {
+        let over = over.clone();
+        Callback::from(move |event: DragEvent| {
+            event.prevent_default();
+            over.set(is_over);
+        })
+    };
+    let chosen = live.hear(|live, file| read_file(live, &file));
+    let begins = live.enter(Lab::start_registers_with);
+    html! {
+        <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
+            ondragover={dragged(true)} ondragleave={dragged(false)}>
+            <h2>{ texts::JUDGE_A_HISTORY }</h2>
+            <p>{ texts::HISTORY_IS }</p>
+            <p class="buttons">
+                { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
+                <span>{ texts::OR_DROP_ONE }</span>
+                { link("history-example", texts::SHOW_AN_EXAMPLE, live.press(Lab::show_example)) }
+            </p>
+            <details class="small" data-control="history-forms">
+                <summary>{ texts::WHICH_FILES }</summary>
+                <dl>{ for Format::ALL.map(|form| html! { <><dt>{ form.title() }</dt><dd class="scroll" tabindex="0"><pre>{ form.example() }</pre></dd></> }) }</dl>
+            </details>
+            <p class="small">{ texts::STAYS_HERE }</p>
+            <p class="small"><label>{ texts::INITIAL_VALUE }<input type="text" size="8" placeholder={texts::NONE} data-control="history-initial" oninput={begins} /></label></p>
+            if !histories.problem.is_empty() { <p class="problem" role="alert">{ histories.problem.clone() }</p> }
+            if !histories.reading.is_empty() { <p role="status">{ texts::judging(&histories.reading) }</p> }
+            if let Some(unclear) = &histories.unclear { { columns(unclear, live) } }
+            if let Some(opened) = &histories.opened { { history(opened, histories, live) } }
+        </main>
+    }
+}
+
+fn read_file(live: &Live, file: &File) {
+    if live.look(|lab| lab.takes_history(&file.name(), file.size())) {
+        read(live, file, FILE_BYTES, Lab::take_history);
+    }
+}
+
+/// Asks what the columns of a table mean. What is known is chosen already.
+fn columns(unclear: &Unclear, live: &Live) -> Html {
+    let field = |(at, sought): (usize, &Sought)| {
+        let choose = live.enter(move |lab, place| lab.choose_column(at, place.parse().ok()));
+        let nothing = if sought.is_needed { texts::CHOOSE_A_COLUMN } else { texts::NO_COLUMN };
+        let names = unclear.offered.iter().enumerate().map(|(place, name)| (place.to_string(), name.clone()));
+        let chosen = sought.place.map(|place| place.to_string()).unwrap_or_default();
+        html! {
+            <p><label>{ format!("{} ", sought.words) }<select data-control={format!("column-{}", sought.name)} onchange={choose}>
+                { options([(String::new(), nothing.to_owned())].into_iter().chain(names), &chosen) }
+            </select></label></p>
+        }
+    };
+    html! {
+        <section data-control="history-columns">
+            <h3>{ texts::which_columns(&unclear.name) }</h3>
+            { for unclear.sought.iter().enumerate().map(field) }
+            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={live.press(Lab::judge_table)}>{ texts::JUDGE_IT }</button></p>
+        </section>
+    }
+}
+
+fn history(opened: &Opened, histories: &Histories, live: &Live) -> Html {
+    let choose = live.enter(Lab::choose_history_key);
+    let mut keys: Vec<&String> = opened.drawn.iter().map(|drawn| &drawn.key).collect();
+    keys.put_in_order();
+    keys.dedup();
+    let operations = units::count(u64::from(opened.operations), "operation");
+    let sessions = units::count(opened.sessions.len() as u64, "session");
+    let key_count = units::count(u64::from(opened.keys), "key");
+    html! {
+        <>
+            <h3 data-control="history-name">{ opened.name.clone() }</h3>
+            <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
+            { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
+            { lamps(texts::NOT_KEPT, opened, histories, live, |state| state == "broken") }
+            { lamps(texts::UNDECIDED, opened, histories, live, |state| state == "unknown") }
+            <div class="timeline-head">
+                <h3>{ texts::OPERATIONS }</h3>
+                if keys.len() > 1 {
+                    <label>{ texts::KEY }<select data-control="history-key" onchange={choose}>
+                        { options([(String::new(), texts::ALL_KEYS.to_owned())].into_iter().chain(keys.into_iter().map(|key| (key.clone(), key.clone()))), &histories.key) }
+                    </select></label>
+                }
+            </div>
+            <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
+            { operations_of(opened, histories) }
+            { lamps(texts::KEPT, opened, histories, live, |state| state == "holds") }
+        </>
+    }
+}
+
+fn lamps(
+    heading: &'static str,
+    opened: &Opened,
+    histories: &Histories,
+    live: &Live,
+    shown: fn(&str) -> bool,
+) -> Html {
+    let mut of = opened.verdicts.iter().filter(|verdict| shown(&verdict.state)).peekable();
+    if of.peek().is_none() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h3>{ heading }</h3>
+            <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, histories, live)) }</ul>
+        </>
+    }
+}
+
+fn verdict(verdict: &Judgement, histories: &Histories, live: &Live) -> Html {
+    let (name, state) = (verdict.name.clone(), verdict.state.clone());
+    let chosen = name == histories.model;
+    let toggle = live.press(move |lab| {
+        lab.choose_history_model(if chosen { String::new() } else { name.clone() });
+    });
+    html! {
+        <li class={classes!("lamp", state.clone())} data-verdict={verdict.name.clone()} data-state={state.clone()}>
+            <button type="button" onclick={toggle} aria-expanded={chosen.to_string()}>
+                { bulb(&state) }
+                <span class="title">{ verdict.title.clone() }</span><span class="state">{ state }</span>
+            </button>
+            if chosen && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }
+        </li>
+    }
+}
+
+/// Of a long history, those around the witness.
+fn operations_of(opened: &Opened, histories: &Histories) -> Html {
+    let verdict = opened.verdicts.iter().find(|verdict| verdict.name == histories.model);
+    let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);
+    let is_shown = |drawn: &Drawn| histories.key.is_empty() || drawn.key == histories.key;
+    let mut shown: Vec<(u32, &Drawn)> =
+        (0..).zip(&opened.drawn).filter(|(_, drawn)| is_shown(drawn)).collect();
+    let all = shown.len();
+    let mut note = String::new();
+    if all > SHOWN {
+        note = texts::some_drawn(SHOWN, all);
+        // Ends soon after the witness; without one, shows the beginning.
+        let last = lit.iter().max().and_then(|op| shown.iter().rposition(|(number, _)| number <= op));
+        let end = last.map_or(SHOWN, |last| (last + 1 + SHOWN / 4).clamp(SHOWN, all));
+        shown = shown[end - SHOWN..end].to_vec();
+    } else if opened.drawn.len() < opened.operations as usize {
+        note = texts::first_drawn(opened.drawn.len());
+    }
+    let drawn: Vec<&Drawn> = shown.iter().map(|(_, drawn)| *drawn).collect();
+    let timeline = Timeline::of(&SCALE, &opened.sessions, &drawn);
+    let bars = shown.iter().map(|(number, drawn)| bar(&timeline, drawn, lit.contains(number))).collect();
+    html! {
+        <>
+            { timeline.draw(texts::OPERATIONS, None, bars) }
+            if !note.is_empty() { <p class="small">{ note }</p> }
+        </>
+    }
+}
+
+fn bar(timeline: &Timeline<'_>, drawn: &Drawn, lit: bool) -> Html {
+    let [from, to, y] = timeline.bar(drawn);
+    let when = match drawn.end {
+        Some(end) => texts::events_to(drawn.call, end),
+        None => texts::events_from(drawn.call),
+    };
+    let spoken = format!("{}: {} ({when})", timeline.name(drawn.session), drawn.text);
+    // Text that does not fit is in the title.
+    let fits = |text: &&String| text.chars().count() as f64 * 5.6 < to - from - 6.0;
+    let label = [&drawn.text, &drawn.short].into_iter().find(fits);
+    let point = drawn.point.map(|point| (timeline.place(point) + SCALE.column / 2.0).clamp(from, to));
+    let width = (to - from).max(6.0);
+    let class = classes!(
+        "op",
+        drawn.is_read.then_some("read"),
+        (!drawn.known).then_some("unknown"),
+        lit.then_some("lit")
+    );
+    html! {
+        <g {class} role="img" aria-label={spoken.clone()} data-lit={lit.to_string()}>
+            <title>{ spoken }</title>
+            <rect x={px(from)} y={px(y - 10.0)} width={px(width)} height="20" rx="3" />
+            if let Some(label) = label { <text x={px(from + width / 2.0)} y={px(y + 4.0)}>{ label.clone() }</text> }
+            if let Some(x) = point { <circle class="point" cx={px(x)} cy={px(y - 10.0)} r="3" /> }
+        </g>
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,160 @@
+//! Many runs: one or two settings over several values, each with several seeds. The chart grows as runs end.
+
+use netsplit_experiments::knob::Knob;
+use netsplit_lab::charts::formula_plot;
+use netsplit_lab::charts::formula_plot::Plot;
+use netsplit_lab::jobs::sweep::{Runs, Sweeping};
+
+use crate::charts::Chart;
+use crate::widgets::fields::{head, link, options, press};
+use crate::widgets::prelude::*;
+
+pub(crate) const PANEL: Tab = Tab::new::<ManyRuns>(Panel::RUNS, texts::RUNS_TAB);
+
+#[component]
+fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
+    live.write().fit_sweep();
+    let lab = live.read();
+    let form = &lab.work().sweeping;
+    let runs = form.runs.as_ref();
+    let (done, of, running) =
+        runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.busy > 0));
+    // Enter in a field submits the form even while the button says Stop.
+    let submit = live
+        .on(move |lab, ()| {
+            if !running {
+                lab.begin_sweep();
+            }
+        })
+        .reform(|event: SubmitEvent| event.prevent_default());
+    let knob = |knob: &Knob| {
+        let unit = if knob.unit.is_empty() { String::new() } else { format!(" ({})", knob.unit) };
+        (knob.id.clone(), format!("{}{unit}", knob.title))
+    };
+    let knobs: Vec<(String, String)> = form.knobs.iter().map(knob).collect();
+    let measures: Vec<(String, String)> =
+        form.measures.iter().map(|(name, title, _)| (name.clone(), title.clone())).collect();
+    let help = form.find(&form.knob).map_or_else(String::new, |knob| match knob.bounds {
+        (least, most) if knob.choices.is_empty() => texts::from_to(least, most),
+        _ => texts::any_of(knob.choices.join(", ")),
+    });
+    html! {
+        <section class="runs" data-running={running.to_string()} data-done={done.to_string()} data-of={of.to_string()}>
+            <p class="small">{ texts::RUNS_SAY }</p>
+            <form onsubmit={submit}>
+                { select(live, "sweep-knob", texts::VARY, &knobs, &form.knob, None) }
+                { text(live, "sweep-values", texts::VALUES, &form.values, &help) }
+                { select(live, "sweep-second", texts::AND_VARY, &knobs, &form.second, Some(texts::NOTHING_ELSE)) }
+                if !form.second.is_empty() {
+                    { text(live, "sweep-second-values", texts::VALUES, &form.second_values, texts::UP_TO_FOUR) }
+                }
+                { select(live, "sweep-measure", texts::MEASURE, &measures, &form.measure, None) }
+                <div class="pair">
+                    { text(live, "sweep-seeds", texts::SEEDS, &form.seeds, texts::SEEDS_SAY) }
+                    { text(live, "sweep-seconds", texts::SECONDS, &form.seconds, texts::SECONDS_SAY) }
+                </div>
+                <p class="buttons">
+                    if running {
+                        { press("sweep-stop", texts::STOP, live.press(Lab::stop_sweep)) }
+                    } else {
+                        <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN }</button>
+                    }
+                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, live.press(Lab::save_sweep)) } }
+                </p>
+            </form>
+            if !form.problem.is_empty() { <p class="problem" role="alert">{ form.problem.clone() }</p> }
+            if let Some(runs) = &form.runs { { self::runs(live, form, runs) } }
+        </section>
+    }
+}
+
+fn runs(live: &Live, form: &Sweeping, runs: &Runs) -> Html {
+    let (done, of) = (runs.results.done(), runs.sweep.jobs());
+    let mut status = if runs.busy > 0 {
+        texts::runs_done(done, of)
+    } else if done < of {
+        texts::stopped_after(done, of)
+    } else {
+        let (seconds, length) = (runs.took_ms / 1_000.0, runs.sweep.plan().until_ns as f64 / 1e9);
+        let speed = units::grouped(libm::round(done as f64 * length / seconds.max(1e-3)));
+        texts::runs_took(of, length, units::three_digits(seconds), speed)
+    };
+    let plot = plot(form, runs);
+    if plot.is_none() {
+        status.push_str(texts::RUN_AGAIN);
+    }
+    html! {
+        <>
+            <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress>
+            <p class="small" data-control="sweep-status">{ status }</p>
+            { for plot.map(|plot| html! { <Chart key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
+            { broken(live, runs) }
+        </>
+    }
+}
+
+/// For each value, the first run that lost a write or broke a promise.
+fn broken(live: &Live, runs: &Runs) -> Html {
+    let row = |cell| {
+        let (job, verdict) = runs.results.broke(cell)?;
+        let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == verdict);
+        let verdict = checker.map_or(verdict, |checker| checker.title).to_owned();
+        let open = live.press(move |lab| lab.open_job(job));
+        let seed = texts::open_seed(runs.sweep.scenario_of_job(job).seed);
+        Some(html! {
+            <tr key={cell}><td>{ runs.sweep.words(cell) }</td><td>{ verdict }</td>
+                <td>{ link("sweep-open", seed, open) }</td></tr>
+        })
+    };
+    let rows: Vec<Html> = (0..runs.sweep.cells()).filter_map(row).collect();
+    if rows.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <table class="small" key="broken">
+            <caption>{ texts::RUNS_THAT_BROKE }</caption>
+            { head(texts::WITH, &[texts::BROKEN, texts::RUN]) }
+            <tbody>{ rows }</tbody>
+        </table>
+    }
+}
+
+/// A measure that was chosen after the runs has no chart until they are run again.
+fn plot(form: &Sweeping, runs: &Runs) -> Option<Plot> {
+    let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure)?;
+    let known = form.measures.iter().find(|(name, ..)| *name == form.measure);
+    let (title, unit) = known.map_or(("", ""), |(_, title, unit)| (title, unit));
+    Some(formula_plot::of_sweep(&runs.sweep, &runs.results, place, title, unit, &runs.title))
+}
+
+fn select(
+    live: &Live,
+    name: &'static str,
+    label: &'static str,
+    of: &[(String, String)],
+    chosen: &str,
+    none: Option<&'static str>,
+) -> Html {
+    let of = none.map(|none| (String::new(), none.to_owned())).into_iter().chain(of.iter().cloned());
+    html! {
+        <label class="field"><span>{ label }</span>
+            <select data-control={name} onchange={live.enter(move |lab, text| lab.fill_sweep(name, text))}>
+                { options(of, chosen) }
+            </select>
+        </label>
+    }
+}
+
+fn text(live: &Live, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
+    // At every key, or the next drawing would put the old text back.
+    let oninput = live.enter(move |lab, text| lab.fill_sweep(name, text));
+    html! {
+        <label class="field"><span>{ label }</span>
+            <input type="text" data-control={name} value={value.to_owned()} title={help.to_owned()} autocomplete="off" {oninput} />
+            if !help.is_empty() { <span class="small help">{ help.to_owned() }</span> }
+        </label>
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,112 @@
+//! The workers: one for each desk, started when there is something to do. Each loads `worker.rs`, a module of its own. What a
+//! worker reports goes to the lab, and so do tasks that no worker took.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use gloo::timers::callback::Timeout;
+use js_sys::{Array, Uint8Array};
+use netsplit_experiments::work::{Report, Task, report_of, task_bytes};
+use netsplit_lab::page::job_queue::Desk;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use web_sys::{MessageEvent, Worker};
+
+use crate::browser::platform::file_address;
+use crate::widgets::prelude::*;
+
+const SCRIPT: &str = "static/worker.js";
+/// How long the worker's module may take to load: the slowest line that could load the page itself.
+const PATIENCE_MS: u32 = 20_000;
+
+struct Running {
+    worker: Worker,
+    /// Tasks from before its module has loaded; `None` from then on.
+    waiting: Rc<RefCell<Option<Vec<Task>>>>,
+    _heard: Closure<dyn FnMut(MessageEvent)>,
+    _broke: Closure<dyn FnMut(web_sys::Event)>,
+    _late: Timeout,
+}
+
+pub(crate) struct Workers {
+    running: BTreeMap<Desk, Running>,
+    live: Live,
+}
+
+impl Workers {
+    pub(crate) fn new(live: Live) -> Self {
+        Self { running: BTreeMap::new(), live }
+    }
+
+    pub(crate) fn give(&mut self, desk: Desk, task: Task) {
+        if !self.running.contains_key(&desk)
+            && let Some(running) = Running::new(desk, &self.live)
+        {
+            self.running.insert(desk, running);
+        }
+        let Some(running) = self.running.get(&desk) else {
+            return self.live.act(move |lab| lab.lose(desk, vec![task.clone()]));
+        };
+        match &mut *running.waiting.borrow_mut() {
+            Some(waiting) => waiting.push(task),
+            None => post(&running.worker, &task),
+        }
+    }
+
+    pub(crate) fn stop(&mut self, desk: Desk) {
+        if let Some(running) = self.running.remove(&desk) {
+            running.worker.set_onmessage(None);
+            running.worker.set_onerror(None);
+            running.worker.terminate();
+        }
+    }
+}
+
+fn post(worker: &Worker, task: &Task) {
+    // Posting fails only for what can't be cloned.
+    let _ = worker.post_message(&Uint8Array::from(task_bytes(task).as_slice()));
+}
+
+impl Running {
+    fn new(desk: Desk, live: &Live) -> Option<Self> {
+        let worker = Worker::new(&file_address(SCRIPT)).ok()?;
+        let waiting = Rc::new(RefCell::new(Some(Vec::new())));
+        let heard = {
+            let (live, waiting, worker) = (live.clone(), Rc::clone(&waiting), worker.clone());
+            Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+                // Its first message says that the module has loaded.
+                for task in waiting.take().into_iter().flatten() {
+                    post(&worker, &task);
+                }
+                for report in Array::from(&event.data()).iter() {
+                    let report = report_of(&Uint8Array::new(&report).to_vec())
+                        .unwrap_or_else(|| Report::Failed(texts::OTHER_VERSION.to_owned()));
+                    live.act(move |lab| lab.hear(desk, report.clone()));
+                }
+            })
+        };
+        let broke = {
+            let (live, waiting) = (live.clone(), Rc::clone(&waiting));
+            move || {
+                let undone = waiting.take().unwrap_or_default();
+                live.act(move |lab| lab.lose(desk, undone.clone()));
+            }
+        };
+        let late = {
+            let (broke, waiting) = (broke.clone(), Rc::clone(&waiting));
+            Timeout::new(PATIENCE_MS, move || {
+                if waiting.borrow().is_some() {
+                    broke();
+                }
+            })
+        };
+        let broke = Closure::<dyn FnMut(web_sys::Event)>::new(move |_: web_sys::Event| broke());
+        worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(broke.as_ref().unchecked_ref()));
+        Some(Self { worker, waiting, _heard: heard, _broke: broke, _late: late })
+    }
+}
+
+#[cfg(test)]
+mod tests;

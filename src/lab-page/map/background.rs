@@ -1,0 +1,75 @@
+//! The background: the map of the world, the sides of a partition, and the cards of the sites.
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::layout::plates::{Plate, SIGN};
+use netsplit_lab::map::picture::{Ghost, Stage};
+
+use crate::browser::platform::{element_id, file_address};
+use crate::map::shapes::{circle, line, path, px, rect, text};
+use crate::widgets::prelude::*;
+
+/// Sides share these tints, because a rift separates them anyway.
+const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];
+const CORNER: f64 = 7.0;
+
+pub(crate) fn ground(stage: &Stage) -> Html {
+    // One path for each tint, or seams would show between its pieces.
+    let land = |(tint, class): (usize, &'static str)| {
+        let mut d = String::new();
+        for (_, corners) in
+            stage.lands.pieces.iter().filter(|(side, _)| usize::from(*side) % TINTS.len() == tint)
+        {
+            for (place, corner) in corners.iter().enumerate() {
+                d += &format!("{}{} {}", if place == 0 { 'M' } else { 'L' }, px(corner.x), px(corner.y));
+            }
+        }
+        (!d.is_empty()).then(|| path(class, d))
+    };
+    html! {
+        <>
+            <g>{ for TINTS.into_iter().enumerate().filter_map(land) }</g>
+            if let Some((corner, width)) = stage.map {
+                <image href={file_address("static/land.svg")} x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
+            }
+            <g>{ for stage.lands.rifts.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
+        </>
+    }
+}
+
+/// A white card with a dark header.
+pub(crate) fn card(area: Rect, title: &str) -> Html {
+    let Rect { centre, half_width, half_height } = area;
+    let top = centre.y - half_height;
+    let header = format!(
+        "M{} {}v-{side}q0-{CORNER} {CORNER}-{CORNER}h{}q{CORNER} 0 {CORNER} {CORNER}v{side}z",
+        px(centre.x - half_width),
+        px(top + SIGN),
+        px(2.0 * (half_width - CORNER)),
+        side = SIGN - CORNER,
+    );
+    html! { <>{ rect("floor", area, CORNER) }{ path("board", header) }{ text("title", centre.x, top + 17.0, title) }</> }
+}
+
+/// Below its nodes. All of it takes the pointer.
+pub(crate) fn plate(plate: &Plate, prefix: &str) -> Html {
+    let Rect { centre, half_width, half_height } = plate.ground;
+    let header = Point::new(centre.x, centre.y - half_height + SIGN / 2.0);
+    let id = prefix.to_owned() + &element_id(Target::Site(plate.site));
+    html! {
+        <g key={id.clone()} class="plate">
+            if let Some(pin) = plate.pin { { line("tether", centre, pin) }{ circle("pin", pin, 3.5) } }
+            <g {id} data-site={plate.name.clone()} role="button" tabindex="-1" aria-haspopup="dialog">
+                { rect("reach", Rect::around(header, half_width, SIGN), 0.0) }
+                { card(plate.ground, &plate.title) }
+            </g>
+        </g>
+    }
+}
+
+pub(crate) fn ghost(Ghost { from, to, label }: &Ghost) -> Html {
+    html! {
+        <g class="old-place" aria-hidden="true">
+            { line("tether", *from, *to) }{ circle("", *from, 17.0) }{ text("", from.x, from.y - 24.0, label) }
+        </g>
+    }
+}

@@ -1,0 +1,144 @@
+//! The canvases, painted at every frame past the virtual DOM: the messages on the stage, and the space-time diagram.
+
+use std::f64::consts::TAU;
+
+use gloo::utils::window;
+use netsplit_lab::geometry::{Point, Size};
+use netsplit_lab::map::flights::Flight;
+use netsplit_lab::views::spacetime::drawing::{BAD, COLOURS, Colour, INK, PAPER, Pen};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+use crate::browser::platform;
+
+/// In pixels, at the left edge.
+const NAME: f64 = 38.0;
+
+pub(crate) struct Brush {
+    pub(crate) canvas: HtmlCanvasElement,
+    context: CanvasRenderingContext2d,
+    size: Size,
+    ratio: f64,
+    colours: Vec<String>,
+    font: String,
+}
+
+impl Brush {
+    pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
+        let context = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+        let (size, font) = (Size::default(), String::new());
+        let mut brush = Self { canvas, context, size, ratio: 0.0, colours: Vec::new(), font };
+        brush.read_colours();
+        Some(brush)
+    }
+
+    pub(crate) fn read_colours(&mut self) {
+        // Browsers return a custom property as it was written. Only as the `color` of an element is it resolved for the theme,
+        // and the canvas has no other use for one.
+        let Ok(Some(computed)) = window().get_computed_style(&self.canvas) else { return };
+        let value = |name: &str| computed.get_property_value(name).unwrap_or_default();
+        let colour = |(name, _): &(&str, &str)| {
+            let _ = self.canvas.style().set_property("color", &format!("var({name})"));
+            value("color")
+        };
+        self.colours = COLOURS.iter().map(colour).collect();
+        self.font = format!("12px {}", value("font-family"));
+    }
+
+    /// Setting the size takes longer than clearing, so that happens only if it has changed.
+    pub(crate) fn begin(&mut self, size: Size, ratio: f64) -> &CanvasRenderingContext2d {
+        if size != self.size || (ratio - self.ratio).abs() > 1e-9 {
+            (self.size, self.ratio) = (size, ratio);
+            self.canvas.set_width((size.width * ratio) as u32);
+            self.canvas.set_height((size.height * ratio) as u32);
+        }
+        let _ = self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        self.context.clear_rect(0.0, 0.0, size.width, size.height);
+        self.context.set_font(&self.font);
+        self.context.begin_path();
+        &self.context
+    }
+
+    pub(crate) fn messages(&mut self, size: Size, flights: &[Flight]) {
+        // On a projector the canvas is enlarged.
+        let scale = self.canvas.parent_element().map_or(1.0, |stage| platform::stage_scale(&stage));
+        let context = self.begin(size, (window().device_pixel_ratio() * scale).clamp(1.0, 4.0));
+        context.set_line_join("round");
+        context.set_line_cap("round");
+        flights.iter().for_each(|flight| message(flight, self));
+    }
+}
+
+impl Pen for Brush {
+    fn line(&mut self, points: &[Point]) {
+        if let [first, rest @ ..] = points {
+            self.context.move_to(first.x, first.y);
+            rest.iter().for_each(|point| self.context.line_to(point.x, point.y));
+        }
+    }
+
+    fn rect(&mut self, left: f64, top: f64, width: f64, height: f64) {
+        self.context.rect(left, top, width, height);
+    }
+
+    fn circle(&mut self, Point { x, y }: Point, radius: f64) {
+        self.context.move_to(x + radius, y);
+        let _ = self.context.arc(x, y, radius, 0.0, TAU);
+    }
+
+    fn paint(&mut self, fill: Option<Colour>, line: Option<(Colour, f64)>, strength: f64) {
+        let context = &self.context;
+        context.set_global_alpha(strength);
+        if let Some(colour) = fill {
+            context.set_fill_style_str(&self.colours[colour]);
+            context.fill();
+        }
+        if let Some((colour, width)) = line {
+            context.set_stroke_style_str(&self.colours[colour]);
+            context.set_line_width(width);
+            context.stroke();
+        }
+        context.set_global_alpha(1.0);
+        context.begin_path();
+    }
+
+    fn dash(&mut self, on: bool) {
+        let dashes: &[f64] = if on { &[2.0, 3.0] } else { &[] };
+        let dashes: js_sys::Array = dashes.iter().copied().map(JsValue::from_f64).collect();
+        let _ = self.context.set_line_dash(&dashes);
+    }
+
+    fn write(&mut self, text: &str, Point { x, y }: Point, around: bool, colour: Colour) {
+        self.context.set_fill_style_str(&self.colours[colour]);
+        self.context.set_text_align(if around { "center" } else { "left" });
+        let _ = if around {
+            self.context.fill_text(text, x, y)
+        } else {
+            self.context.fill_text_with_max_width(text, x, y, NAME)
+        };
+    }
+}
+
+/// A message is a dot, hollow if it is a client's request or a response. A cross is a lost message. One
+/// that is held has a ring and two bars, as on a pause button.
+pub(crate) fn message(flight: &Flight, pen: &mut dyn Pen) {
+    let (at, strength) = (flight.at, flight.strength.clamp(0.0, 1.0));
+    let around = |x: f64, y: f64| Point::new(at.x + x, at.y + y);
+    if flight.lost {
+        pen.line(&[around(-5.0, -5.0), around(5.0, 5.0)]);
+        pen.line(&[around(5.0, -5.0), around(-5.0, 5.0)]);
+        return pen.paint(None, Some((BAD, 2.5)), strength);
+    }
+    pen.circle(at, 3.2);
+    let (fill, outline) = if flight.is_clients { (PAPER, INK) } else { (INK, PAPER) };
+    pen.paint(Some(fill), Some((outline, 1.2)), strength);
+    if flight.held || flight.lit {
+        pen.circle(at, 12.0);
+        pen.paint(None, Some(if flight.held { (BAD, 2.2) } else { (INK, 1.4) }), strength);
+    }
+    if flight.held {
+        pen.line(&[around(-3.0, -24.0), around(-3.0, -16.0)]);
+        pen.line(&[around(3.0, -24.0), around(3.0, -16.0)]);
+        pen.paint(None, Some((BAD, 3.0)), strength);
+    }
+}

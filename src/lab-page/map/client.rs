@@ -1,0 +1,69 @@
+//! A client on the map: a label with its name and its latency, and its trouble in a second line.
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::health::Trouble;
+use netsplit_lab::map::layout::detail::{CLIENT_LINES, Detail, text_width};
+use netsplit_lab::map::picture::ClientMark;
+
+use super::menu_button;
+use super::shapes::{fitted, rect, symbol, translate};
+use crate::browser::platform::element_id;
+use crate::widgets::prelude::*;
+
+const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
+/// The width of the person with the gap after it.
+const ICON: f64 = 18.0;
+const FONT_SIZE: f64 = 16.0;
+/// The widest second line. A longer one gets a smaller font.
+const LABEL_ROOM: f64 = 106.0;
+
+pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, live: Option<&Live>) -> Html {
+    let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, detail.client_scale());
+    let class = classes!(
+        "site",
+        "client",
+        mark.trouble.map(Trouble::id),
+        mark.trouble.map(|trouble| if trouble.is_unserved() { "troubled unserved" } else { "troubled" }),
+        endpoint.selected.then_some("selected"),
+        endpoint.moving.then_some("moving"),
+    );
+    let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.client.into()));
+    let latency = if mark.latency.is_empty() { String::new() } else { format!(" {}", mark.latency) };
+    let heading = ICON + text_width(&endpoint.name, FONT_SIZE) + text_width(&latency, FONT_SIZE);
+    let side = heading.max(text_width(&mark.label, FONT_SIZE).min(LABEL_ROOM)) / 2.0 + 8.0;
+    let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
+    let area = |margin: f64| Rect::around(Point::new(0.0, more), side + margin, first / 2.0 + more + margin);
+    let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
+    let label = match (mark.trouble, live) {
+        (Some(trouble), Some(live)) => {
+            let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_why(trouble.subject()));
+            // It reaches below the label, so that a finger can hit it.
+            let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
+            html! {
+                <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}
+                    tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={texts::why_client(&endpoint.name, &mark.label)}>
+                    { rect("reach", reach, 0.0) }{ label }
+                </g>
+            }
+        }
+        _ => html! { <g aria-hidden="true">{ label }</g> },
+    };
+    html! {
+        <g key={id.clone()} {class} transform={format!("{} scale({scale})", translate(endpoint.at))}>
+            <g {id} data-client={endpoint.name.clone()} role="button"
+                data-state={(!mark.concealed).then(|| mark.trouble.map_or("ok", Trouble::id))}
+                tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
+                aria-pressed={endpoint.selected.to_string()}>
+                { rect("halo", area(3.0), corner + 3.0) }{ rect("body", area(0.0), corner) }
+            </g>
+            <g aria-hidden="true">
+                { symbol("person", PERSON, Point::new(7.0 - heading / 2.0, 0.0), 1.0) }
+                <text class="name" x="9" y="5.5">{ endpoint.name.clone() }<tspan class="latency">{ latency }</tspan></text>
+            </g>
+            { label }
+            if let Some(live) = live.filter(|_| endpoint.selected && !endpoint.moving) {
+                { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, Point::new(side + 16.0, -10.0), live) }
+            }
+        </g>
+    }
+}

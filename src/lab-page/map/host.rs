@@ -1,0 +1,144 @@
+//! A stage on the page: its elements, its canvas, its size and its pointers. A comparison has two.
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use netsplit_lab::compare::Side;
+use netsplit_lab::map::flights::Flight;
+use netsplit_lab::map::picture::Stage;
+use netsplit_lab::share::hex;
+use web_sys::{Element, HtmlCanvasElement};
+
+use crate::browser::diagram_input::{Watch, watch};
+use crate::browser::platform;
+use crate::map::StageView;
+use crate::map::canvas::Brush;
+use crate::map::menu::MenuView;
+use crate::shell::events;
+use crate::widgets::prelude::*;
+
+struct Attached {
+    brush: Brush,
+    _hands: Vec<EventListener>,
+    _watch: Option<Watch>,
+}
+
+pub(crate) struct StageHost {
+    /// In front of every id: nothing, or [`platform::OF_B`].
+    prefix: &'static str,
+    live: Live,
+    element: NodeRef,
+    canvas: NodeRef,
+    /// `None` for the second stage while nothing is compared.
+    stage: Option<Rc<Stage>>,
+    attached: Option<Attached>,
+    flights: Vec<Flight>,
+}
+
+impl StageHost {
+    pub(crate) fn of_a(live: &Live) -> Self {
+        Self::new(live.to(To::Page), "")
+    }
+
+    pub(crate) fn of_b(live: &Live) -> Self {
+        Self::new(live.to(To::B), platform::OF_B)
+    }
+
+    fn new(live: Live, prefix: &'static str) -> Self {
+        Self {
+            prefix,
+            live,
+            element: NodeRef::default(),
+            canvas: NodeRef::default(),
+            stage: None,
+            attached: None,
+            flights: Vec::new(),
+        }
+    }
+
+    /// Returns whether anything changed.
+    pub(crate) fn renew(&mut self) -> bool {
+        if !self.prefix.is_empty() && !self.live.read().is_comparing() {
+            return self.stage.take().is_some();
+        }
+        let stage = self.live.look(|lab| lab.stage());
+        let is_new = self.stage.as_deref() != Some(&stage);
+        if is_new {
+            self.stage = Some(stage.into());
+        }
+        is_new
+    }
+
+    /// The title is for comparisons.
+    pub(crate) fn view(&self, live: &Live, title: Option<&String>) -> Html {
+        let Some(stage) = &self.stage else { return html! {} };
+        let live = live.to(self.live.acts_on());
+        let side = if self.prefix.is_empty() { Side::A } else { Side::B };
+        html! {
+            <StageView stage={stage.clone()} live={live.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
+                canvas={self.canvas.clone()} ground={self.element.clone()}>
+                { crate::results::status::why_badges(&live) }
+                <MenuView {live} {side} />
+            </StageView>
+        }
+    }
+
+    pub(crate) fn rendered(&mut self) {
+        let (Some(canvas), Some(element)) =
+            (self.canvas.cast::<HtmlCanvasElement>(), self.element.cast::<Element>())
+        else {
+            self.attached = None;
+            return;
+        };
+        if self.attached.is_some() {
+            return;
+        }
+        let Some(brush) = Brush::new(canvas) else { return };
+        let live = self.live.clone();
+        let _watch = watch(&element, move |element| measure(&live, element));
+        self.attached =
+            Some(Attached { brush, _hands: events::stage_listeners(&element, &self.live), _watch });
+    }
+
+    pub(crate) fn measure(&self) {
+        if let Some(element) = self.element.cast::<Element>() {
+            measure(&self.live, &element);
+        }
+    }
+
+    pub(crate) fn read_colours(&mut self) {
+        if let Some(attached) = &mut self.attached {
+            attached.brush.read_colours();
+        }
+    }
+
+    /// Draws the messages, and writes what changes at every frame into the elements.
+    pub(crate) fn paint(&mut self) {
+        let (Some(stage), Some(attached)) = (&self.stage, &mut self.attached) else { return };
+        let flights = &mut self.flights;
+        let (now, hash, over) = self.live.look(|lab| {
+            lab.flights(flights);
+            (lab.run().session.now(), lab.run().session.hash(), lab.run().ground.attention.hovered.is_some())
+        });
+        attached.brush.messages(stage.size, flights);
+        let Some(element) = self.element.cast::<Element>() else { return };
+        let lab = self.live.read();
+        let told = [
+            ("data-run-time-ns", now.0.to_string()),
+            ("data-in-flight", flights.len().to_string()),
+            ("data-run-hash", hex(hash)),
+            ("data-over", if over { "message" } else { "" }.to_owned()),
+            ("data-playing", lab.clock().playing.to_string()),
+            ("data-replaying", lab.clock().rebuilding.to_string()),
+        ];
+        for (name, value) in told {
+            // Fails only for a bad name.
+            let _ = element.set_attribute(name, &value);
+        }
+    }
+}
+
+fn measure(live: &Live, element: &Element) {
+    let size = platform::stage_size(element);
+    live.act(move |lab| lab.resize(size));
+}

@@ -1,0 +1,172 @@
+//! The menu of a node, a client or a link, beside it on the stage.
+
+use netsplit_lab::compare::Side;
+use netsplit_lab::geometry::{Point, Size};
+use netsplit_lab::map::menu::{Does, Item, Menu};
+use netsplit_lab::workspace::locks::{Lock, REASON};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::setup::Position;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+use crate::browser::platform::{element_id, stage_scale};
+use crate::setup::controls::control_row;
+use crate::widgets::fields::{Press, name_field, options, set_lengths, typed, use_drawn};
+use crate::widgets::handle::act;
+use crate::widgets::icons::closer;
+use crate::widgets::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct MenuProps {
+    pub(crate) live: Live,
+    pub(crate) side: Side,
+}
+
+/// Takes the focus when it opens. Escape closes it.
+#[component]
+pub(crate) fn MenuView(MenuProps { live, side }: &MenuProps) -> Html {
+    let card = use_node_ref();
+    let drawn = live.write().on_side(*side, |lab| menu(lab, &card, live));
+    let (shown, html) = drawn.unzip();
+    let (target, place) = shown.unzip();
+    use_drawn(&card, target, |card: &HtmlElement, _| {
+        let first = card.query_selector("button.item").ok().flatten();
+        let _ = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()).map(|first| first.focus());
+    });
+    use_drawn(&card, place, |card, place| {
+        if let Some(place) = place {
+            put(card, place);
+        }
+    });
+    html.unwrap_or_default()
+}
+
+/// What the place of a menu depends on: the middle and the radius of its subject, the size of the stage, and the number of
+/// lines.
+type Place = (Point, f64, Size, usize);
+
+/// On the side with more room, and never beyond the edges of the stage.
+fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
+    let scale = card.parent_element().map_or(1.0, |stage| stage_scale(&stage));
+    let (at, reach) = (Point::new(at.x * scale, at.y * scale), reach * scale);
+    let size = Size { width: size.width * scale, height: size.height * scale };
+    let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
+    let right = at.x < size.width / 2.0;
+    let left = if right { at.x + reach + 12.0 } else { at.x - reach - 12.0 - width };
+    let left = left.clamp(4.0, (size.width - width - 4.0).max(4.0));
+    let top = (at.y - 40.0).clamp(4.0, (size.height - height - 4.0).max(4.0));
+    set_lengths(card, &[("--left", left), ("--top", top)]);
+}
+
+fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html)> {
+    let target = lab.run().ground.menu?;
+    let mut menu = lab.menu_of(target)?;
+    let middle = |endpoint| lab.run().point_of(endpoint);
+    let (at, reach) = match target {
+        Target::Endpoint(endpoint) => (middle(endpoint), lab.run().footprint(endpoint).half_width),
+        Target::Site(site) => lab.run().plate(site).map(|plate| (plate.centre, plate.half_width))?,
+        Target::Link(a, b) => (middle(a).towards(middle(b), 0.5), 6.0),
+        Target::Message(message) => (lab.place_of_message(message)?, 10.0),
+    };
+    let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
+    let leading: Vec<_> = menu.facts.drain(..menu.leading_facts).collect();
+    let places = lab.places_for(target);
+    let escape = live.keys(|sign, _| if sign == "Escape" { act(Lab::close_menu) } else { None });
+    let html = html! {
+        <div class="menu" ref={card.clone()} data-menu-of={element_id(target)} role="dialog" aria-label={menu.title.clone()} onkeydown={escape}>
+            <header>
+                if let Some(name) = lab.name_of(target) {
+                    { name_field("name", texts::RENAME, name, live.to(To::Each).enter(move |lab, name| lab.rename(target, &name))) }
+                } else { <h2>{ menu.title }</h2> }
+                { closer(None, live.press(Lab::close_menu)) }
+            </header>
+            if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
+            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, live)) }</div>
+            if !places.is_empty() {
+                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, place| lab.put(target, &place))}>
+                    { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
+                </select>
+                <div class="items">{ item(lab, lab.cable_lengths(), live) }</div>
+            }
+            { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
+            { facts(menu.facts) }
+            if let (Target::Endpoint(endpoint), false) = (target, lab.is_locked(Lock::Move) || lab.run().has_sites() || lab.is_calm() && lab.run().is_theatre()) {
+                <div class="place">
+                    { coordinate(lab, endpoint, false, live) }
+                    { coordinate(lab, endpoint, true, live) }
+                </div>
+            }
+        </div>
+    };
+    Some(((target, (at, reach, lab.run().ground.size, lines)), html))
+}
+
+pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
+    html! { <dl>{ for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
+}
+
+pub(crate) fn item(lab: &Lab, item: Item, live: &Live) -> Html {
+    let Item { name, text, hint, does } = item;
+    let locked = does.lock().is_some_and(|lock| lab.is_locked(lock));
+    let press = |does: Does| live.press(move |lab| lab.carry_out(&does));
+    match does {
+        Does::OneOf(of) if !locked => {
+            choices(name, text, hint, of.into_iter().map(|(words, action)| (words, press(Does::One(action)))))
+        }
+        does => single(name, text, if locked { REASON.to_owned() } else { hint }, locked, press(does)),
+    }
+}
+
+pub(crate) fn single(name: &'static str, text: String, hint: String, disabled: bool, onclick: Press) -> Html {
+    html! {
+        <button type="button" class="item" data-action={name} {disabled} {onclick}><b>{ text }</b><span>{ hint }</span></button>
+    }
+}
+
+pub(crate) fn choices(
+    name: &'static str,
+    text: String,
+    hint: String,
+    of: impl Iterator<Item = (String, Press)>,
+) -> Html {
+    html! {
+        <div class="choices" role="group" aria-label={text.clone()}>
+            <p><b>{ text }</b><span>{ hint }</span></p>
+            { for of.map(|(words, onclick)| html! {
+                <button type="button" class="item" data-action={name} data-choice={words.clone()} {onclick}>{ words }</button>
+            }) }
+        </div>
+    }
+}
+
+/// Folded, because it is rarely needed.
+pub(crate) fn group(lab: &Lab, group: Menu, of: Target, live: &Live) -> Html {
+    let Menu { name, title, now, items, fields, .. } = group;
+    let locked = !fields.is_empty() && lab.is_locked(Lock::Protocol);
+    let now = if locked { REASON.to_owned() } else { now };
+    html! {
+        <details class="own" key={name} data-group={name}>
+            <summary>{ title }
+                if !now.is_empty() { <span class="now">{ now }</span> }
+            </summary>
+            if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, live)) }</div> }
+            { for fields.into_iter().filter(|_| !locked).map(|control| control_row(control, Some(of), false, live)) }
+        </details>
+    }
+}
+
+fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, live: &Live) -> Html {
+    let Position { x_km, y_km } = lab.run().place_of(endpoint);
+    let set = live.enter(move |lab, km| {
+        let km = km.parse().map_or(0, |km: f64| km.clamp(-20_000.0, 20_000.0) as i32);
+        let place = lab.run().place_of(endpoint);
+        let place = if south { Position { y_km: km, ..place } } else { Position { x_km: km, ..place } };
+        lab.act(Action::Move(endpoint, place));
+    });
+    let (label, name, km) = if south { (texts::SOUTH, "y", y_km) } else { (texts::EAST, "x", x_km) };
+    html! {
+        <label>{ label }{ typed(html! { <input type="number" data-place={name} step="1" value={km.to_string()} onchange={set} /> }) }
+            <span class="unit">{ "km" }</span></label>
+    }
+}

@@ -1,0 +1,183 @@
+//! The stage: links below, the canvas of messages, endpoints above. One unit is one CSS pixel.
+
+pub(crate) mod background;
+pub(crate) mod canvas;
+mod client;
+pub(crate) mod host;
+pub(crate) mod keys;
+mod link;
+pub(crate) mod menu;
+mod node;
+pub(crate) mod shapes;
+
+use std::rc::Rc;
+
+use netsplit_lab::geometry::Point;
+use netsplit_lab::map::picture::{LABELLED_LINKS, MoveMark, Stage};
+
+pub(crate) use shapes::px;
+
+use crate::browser::pinch::ZOOM;
+use crate::map::background::{ghost, ground, plate};
+use crate::widgets::fields::{options, press};
+use crate::widgets::icons::{Icon, icon};
+use crate::widgets::prelude::*;
+use client::client;
+use link::link;
+use node::node;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StageProps {
+    pub(crate) stage: Rc<Stage>,
+    pub(crate) live: Live,
+    pub(crate) canvas: NodeRef,
+    pub(crate) ground: NodeRef,
+    /// In front of every id: the second stage of a comparison needs its own.
+    #[prop_or_default]
+    pub(crate) prefix: &'static str,
+    /// In a comparison: which run this is.
+    #[prop_or_default]
+    pub(crate) title: AttrValue,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn StageView(props: &StageProps) -> Html {
+    let (size, live) = (props.stage.size, &props.live);
+    // Newcomers zoom with two fingers or the wheel. The button to undo that appears when it is needed.
+    let (calm, fitted) = live.look(|lab| (lab.is_calm(), lab.run().ground.fitted));
+    let view_box = format!("0 0 {:.0} {:.0}", size.width, size.height);
+    let fit = live.press(Lab::fit);
+    let middle = Point::new(size.width / 2.0, size.height / 2.0);
+    let closer = live.press(move |lab| lab.zoom(middle, ZOOM));
+    let further = live.press(move |lab| lab.zoom(middle, 1.0 / ZOOM));
+    let prefix = props.prefix;
+    html! {
+        <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
+            if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
+            if !calm { <WatchedKey live={live.clone()} /> }
+            <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
+                aria-label={texts::STAGE}>
+                <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.stage) }</svg>
+                <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
+                    { ways(&props.stage, prefix) }
+                    if let Some((from, to)) = props.stage.swipe {
+                        <line class="swipe" x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
+                    }
+                </svg>
+                <canvas class="layer" ref={props.canvas.clone()} aria-hidden="true"></canvas>
+                <svg class="layer sites" viewBox={view_box} role="group" aria-label={texts::NODES_AND_CLIENTS}>
+                    { endpoints(&props.stage, prefix, Some(live)) }
+                </svg>
+                if let Some(site) = &props.stage.inside {
+                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, live.press(|lab| lab.go_inside(None))) }{ texts::inside(site) }</p>
+                }
+                if !props.stage.leaderless.is_empty() { <p class="leaderless">{ props.stage.leaderless.clone() }</p> }
+                if !calm {
+                <button type="button" class="quiet closer" data-control="closer" title={texts::ZOOM_IN_WITH_KEY}
+                    aria-label={texts::ZOOM_IN} onclick={closer}>{ icon(Icon::CLOSER) }</button>
+                <button type="button" class="quiet further" data-control="further" title={texts::ZOOM_OUT_WITH_KEY}
+                    aria-label={texts::ZOOM_OUT} onclick={further}>{ icon(Icon::FURTHER) }</button>
+                }
+                if !calm || !fitted {
+                <button type="button" class="quiet fit" data-control="fit" title={texts::SHOW_EVERYTHING}
+                    aria-label={texts::SHOW_EVERYTHING} onclick={fit}>{ icon(Icon::FIT) }</button>
+                }
+                <crate::map::keys::MembershipButtons live={live.clone()} />
+                { props.children.clone() }
+            </div>
+        </section>
+    }
+}
+
+/// What is drawn below the messages.
+pub(crate) fn ways(stage: &Stage, prefix: &str) -> Html {
+    html! {
+        <>
+            // Both stages of a comparison use these.
+            if prefix.is_empty() {
+                <defs>
+                    <marker id="one-way" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="7"
+                        markerHeight="7" orient="auto-start-reverse">
+                        <path d="M0 0 10 5 0 10z" class="arrow" />
+                    </marker>
+                    <marker id="moving" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="3" markerHeight="3" orient="auto">
+                        <path d="M0 0 10 5 0 10z" class="move-head" />
+                    </marker>
+                </defs>
+            }
+            <g>{ for stage.ghost.iter().map(ghost) }</g>
+            { for stage.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
+            { for stage.plates.iter().map(|one| plate(one, prefix)) }
+            <g class={(stage.links.len() > LABELLED_LINKS).then_some("dense")}>
+                { for stage.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
+            </g>
+            { for stage.moves.iter().map(moving) }
+        </>
+    }
+}
+
+/// What is drawn above the messages. A saved picture has no menu buttons, so it passes no `live`.
+pub(crate) fn endpoints(stage: &Stage, prefix: &str, live: Option<&Live>) -> Html {
+    html! {
+        <>
+            { for stage.links.iter().filter_map(|mark| link::labels(mark, live)) }
+            { for stage.clients.iter().map(|mark| client(mark, stage.detail, prefix, live)) }
+            { for stage.nodes.iter().map(|mark| node(mark, stage, prefix, live)) }
+            { crate::map::keys::overlay(stage) }
+            { shapes::text("map-hint", stage.size.width / 2.0, stage.size.height - 10.0, stage.hint) }
+            // A map of the world has no scale that is right everywhere.
+            if stage.plates.is_empty() || stage.inside.is_some() { { scale(stage) } }
+        </>
+    }
+}
+
+fn moving(mark: &MoveMark) -> Html {
+    html! {
+        <line key={format!("move-{}", mark.id)} class="move-arrow" data-moving={mark.id.clone()} marker-end="url(#moving)"
+            x1={px(mark.from.x)} y1={px(mark.from.y)} x2={px(mark.to.x)} y2={px(mark.to.y)} />
+    }
+}
+
+fn menu_button(target: Target, name: &str, at: Point, live: &Live) -> Html {
+    let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_menu(target));
+    html! {
+        <g class="menu-button" role="button" tabindex="0" data-menu={name.to_owned()}
+            aria-label={texts::menu_of(name)} aria-haspopup="dialog" {onclick} {onkeydown}
+            transform={shapes::translate(at)}>
+            <circle r="22" class="reach" />
+            <circle r="12" class="disc" />
+            <path d="M-5 0h.01M0 0h.01M5 0h.01" />
+        </g>
+    }
+}
+
+fn scale(stage: &Stage) -> Html {
+    let (length, text) = &stage.scale;
+    let y = stage.size.height - 18.0;
+    let path = format!("M16 {}v6h{}v-6", px(y - 6.0), px(*length));
+    html! {
+        <g class="scale" aria-label={texts::scale(text)} role="img">
+            <path d={path} />
+            <text x={px(22.0 + length)} y={px(y + 4.0)}>{ text.clone() }</text>
+        </g>
+    }
+}
+
+/// Chooses the key that a client's menu reads and writes.
+#[component]
+fn WatchedKey(LiveProps { live }: &LiveProps) -> Html {
+    let (keys, watched) = live.look(|lab| (lab.run().session.scenario().keys, lab.shown().watched.0));
+    // Both stages of a comparison use the same key.
+    let choose = live.to(To::Page).enter(|lab, key| lab.watch(Key(key.parse().unwrap_or(0))));
+    html! {
+        if keys > 1 {
+            <label class="watched">
+                { texts::WATCHED_KEY }
+                <select data-control="watched" onchange={choose}>
+                    { options((0..keys).map(|key| (key.to_string(), describe::key(Key(key)))), &watched.to_string()) }
+                </select>
+            </label>
+        }
+    }
+}

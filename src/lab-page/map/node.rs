@@ -1,0 +1,185 @@
+//! A node on the map: its disc with its state, its role, and the crown of a leader.
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::health::ReplicaState;
+use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
+use netsplit_lab::map::layout::plates::SIGN;
+use netsplit_lab::map::picture::{BLOCK, Housing, NodeMark, Stage, joined};
+use netsplit_lab::sharding::ShardCopy;
+
+use super::shapes::{circle, fitted, rect, symbol, text, translate};
+use super::{menu_button, px};
+use crate::browser::platform::element_id;
+use crate::map::background::card;
+use crate::widgets::prelude::*;
+
+const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
+const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
+const CROSS: &str = "M-8-8l16 16m0-16l-16 16";
+const PAUSE: &str = "M-5-9v18M5-9v18";
+/// The fringe below the sign of a shop.
+const AWNING: &str = "M-53-1a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0z";
+const CENTRE: Point = Point { x: 0.0, y: 0.0 };
+
+pub(super) fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Html {
+    let (endpoint, radius) = (&mark.endpoint, stage.detail.radius());
+    let class = classes!(
+        "site",
+        "node",
+        (stage.detail != Detail::Cards).then_some("compact"),
+        (stage.detail == Detail::Dots).then_some("disc"),
+        mark.state.map(ReplicaState::id),
+        mark.leads.then_some("leads"),
+        endpoint.selected.then_some("selected"),
+        endpoint.moving.then_some("moving"),
+        mark.standing_by.then_some("standing-by"),
+        mark.lit.then_some("lit"),
+    );
+    let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.node.into()));
+    let blocks: Vec<&str> = mark.blocks.iter().map(|block| block.label.as_str()).collect();
+    // With sharding, the node's keys are drawn on a tray that takes the place of the disc.
+    let has_tray = stage.is_sharded && stage.detail != Detail::Dots;
+    let tray = netsplit_lab::map::keys::dots::tray(CENTRE, stage.detail);
+    let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
+    html! {
+        <g key={id.clone()} {class} transform={translate(endpoint.at)}>
+            <g {id} data-node={endpoint.name.clone()} role="button" data-state={mark.state.map(ReplicaState::id)}
+                data-leads={mark.leads.to_string()} data-values={mark.values.to_string()}
+                data-blocks={(!blocks.is_empty()).then(|| blocks.join(" "))}
+                data-standing-by={mark.standing_by.then_some("true")} data-lit={mark.lit.then_some("true")}
+                tabindex={if endpoint.tab_stop { "0" } else { "-1" }} aria-label={endpoint.spoken.clone()}
+                aria-pressed={endpoint.selected.to_string()}>
+                if mark.housing == Housing::Card { { card(own_card, "") } }
+                if has_tray {
+                    { rect("halo", Rect::around(CENTRE, tray.half_width + 3.0, radius + 3.0), 10.0) }{ rect("body", tray, 8.0) }
+                } else {
+                    { circle("halo", CENTRE, radius + 4.5) }{ circle("body", CENTRE, radius) }
+                }
+            </g>
+            // The label says all this already; a screen reader need not read it twice.
+            if stage.detail != Detail::Dots {
+                <g aria-hidden="true">
+                    if !stage.is_sharded { { face(mark, stage.detail) } }
+                    { words(mark, stage) }
+                    { rank(mark, stage.detail) }
+                    if stage.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
+                </g>
+            }
+            if let Some(live) = live.filter(|_| endpoint.selected && !endpoint.moving) {
+                { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, Point::new(radius + 20.0, 8.0 - radius), live) }
+            }
+        </g>
+    }
+}
+
+/// The content of the disc: a value, a number of writes, or a sign.
+fn face(mark: &NodeMark, detail: Detail) -> Html {
+    let (radius, has_words) = (detail.radius(), detail == Detail::Cards);
+    let sign = |d| symbol("glyph", d, CENTRE, radius / Detail::Cards.radius());
+    let figure = |words: &str| {
+        let size = radius.min(1.7 * radius / text_width(words, 1.0));
+        fitted("figure", size * 0.34, words, size, f64::MAX)
+    };
+    match (mark.state, &mark.value, &mark.key) {
+        (Some(ReplicaState::Paused), ..) => sign(PAUSE),
+        (_, Some(value), Some(key)) if has_words => {
+            html! { <>{ fitted("figure key", -5.0, key, 12.0, 36.0) }{ fitted("figure", 12.0, value, 16.0, 40.0) }</> }
+        }
+        (_, Some(value), _) => figure(value),
+        (None, ..) => Html::default(),
+        (Some(ReplicaState::UpToDate), ..) => sign(CHECK),
+        (Some(ReplicaState::Down), ..) => sign(CROSS),
+        (Some(ReplicaState::Unreachable), ..) => figure("?"),
+        (Some(ReplicaState::Uncommitted(writes)), ..) => figure(&format!("+{writes}")),
+        // Without words, only the minus tells it from a diverged replica for those who can't see the colour.
+        (Some(ReplicaState::Behind(writes)), ..) if !has_words => figure(&format!("−{writes}")),
+        (Some(ReplicaState::Behind(writes) | ReplicaState::Diverged(writes)), ..) => {
+            figure(&writes.to_string())
+        }
+    }
+}
+
+fn words(mark: &NodeMark, stage: &Stage) -> Html {
+    let (name, Extent { side, above, .. }) = (mark.endpoint.name.as_str(), mark.cell);
+    let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
+    if stage.detail != Detail::Cards {
+        let note = match mark.state.filter(|state| stage.is_sharded && *state != ReplicaState::UpToDate) {
+            // The keys fill the tray, and its colour must not be the only sign.
+            Some(ReplicaState::Behind(writes)) => format!("−{writes}"),
+            Some(ReplicaState::Unreachable) => "?".to_owned(),
+            Some(_) => mark.label.clone(),
+            None if mark.leads => String::new(),
+            None => queue,
+        };
+        return html! { <>{ text("name", 0.0, 28.0, name) }{ text("queue", 0.0, -19.0, &note) }</> };
+    }
+    let has_header = mark.housing == Housing::Card;
+    let state = match mark.state {
+        // The tray has no room for the number.
+        Some(state @ ReplicaState::Behind(_)) if stage.is_sharded => state.description(),
+        _ => mark.label.clone(),
+    };
+    let parts = [if has_header { "" } else { name }, &mark.badge, &queue];
+    // A long role does without the dots before it gets smaller.
+    let is_long =
+        netsplit_lab::map::layout::detail::text_width(&joined(&parts, " · "), 13.0) > 2.0 * side - 8.0;
+    let role = joined(&parts, if is_long { " " } else { " · " });
+    html! {
+        <>
+            if has_header { { fitted("title", -above - 7.0, name, 16.0, 2.0 * side) } }
+            if has_header && stage.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
+            { fitted("state", 42.0, &state, 14.5, 2.0 * side - 8.0) }
+            { fitted("badge", 58.0, &role, 13.0, 2.0 * side - 8.0) }
+        </>
+    }
+}
+
+/// The crown and the term, on top of the card or the disc.
+fn rank(mark: &NodeMark, detail: Detail) -> Html {
+    let (y, scale) = match (detail, mark.housing) {
+        (Detail::Cards, Housing::Card | Housing::Site) => (-mark.cell.above - SIGN - 2.0, 1.0),
+        (Detail::Cards, Housing::Shared) => (-detail.radius() - 3.0, 0.85),
+        _ => (-detail.radius() - 1.0, 0.62),
+    };
+    let term = mark.term.as_deref().filter(|_| detail == Detail::Cards).unwrap_or_default();
+    let (left, right) = match (mark.leads, term.is_empty()) {
+        (true, false) => (-text_width(term, 13.0) / 2.0 - 2.0, 15.0),
+        _ => (0.0, 0.0),
+    };
+    html! {
+        <>
+            if mark.leads { { symbol("crown", CROWN, Point::new(left, y), scale) } }
+            { text("term", right, y - 2.0, term) }
+        </>
+    }
+}
+
+/// A row of blocks, one for each shard that the node holds.
+fn shards(mark: &NodeMark) -> Html {
+    let ((wide, high), count) = (BLOCK, mark.blocks.len() + usize::from(mark.more_blocks > 0));
+    if count == 0 {
+        return Html::default();
+    }
+    let block = |(place, block): (usize, &ShardCopy)| {
+        let class =
+            classes!("stage-block", block.state, block.lit.then_some("lit"), block.leads.then_some("leads"));
+        let area = |share: f64| {
+            let half = share * (high / 2.0 - 1.0);
+            Rect::around(Point::new(0.0, high / 2.0 - 1.0 - half), wide / 2.0 - 1.0, half)
+        };
+        html! {
+            <g {class} transform={translate(Point::new((place as f64 + 0.5 - count as f64 / 2.0) * wide, 0.0))}>
+                { rect("area", area(1.0), 2.0) }
+                if let Some(share) = block.share { { rect("come", area(share), 0.0) } }
+                { text("", 0.0, 4.0, &block.label) }
+            </g>
+        }
+    };
+    let scale = ((2.0 * mark.cell.side - 4.0) / (count as f64 * wide)).min(1.0);
+    html! {
+        <g transform={format!("translate(0 {}) scale({scale:.2})", px(mark.cell.below - high / 2.0 - 4.0))}>
+            { for mark.blocks.iter().enumerate().map(block) }
+            if mark.more_blocks > 0 { { text("", (count as f64 - 1.0) * wide / 2.0, 4.0, "…") } }
+        </g>
+    }
+}

@@ -1,0 +1,54 @@
+//! SVG elements with a class. Functions keep the page's code smaller than an `html!` for each use.
+
+use netsplit_lab::geometry::{Point, Rect};
+use netsplit_lab::map::layout::detail::text_width;
+
+use crate::widgets::prelude::*;
+
+pub(crate) fn translate(at: Point) -> String {
+    format!("translate({} {})", px(at.x), px(at.y))
+}
+
+pub(crate) fn text(class: &'static str, x: f64, y: f64, words: &str) -> Html {
+    if words.is_empty() {
+        return Html::default();
+    }
+    html! { <text {class} x={px(x)} y={px(y)}>{ words.to_owned() }</text> }
+}
+
+/// Centred text in the given font size, or smaller if it would be wider than `room`.
+pub(crate) fn fitted(class: &'static str, y: f64, words: &str, size: f64, room: f64) -> Html {
+    if words.is_empty() {
+        return Html::default();
+    }
+    let size = size.min(room / text_width(words, 1.0));
+    html! { <text {class} y={px(y)} font-size={px(size)}>{ words.to_owned() }</text> }
+}
+
+pub(crate) fn px(value: f64) -> String {
+    format!("{value:.1}")
+}
+
+pub(crate) fn circle(class: &'static str, at: Point, radius: f64) -> Html {
+    html! { <circle {class} cx={px(at.x)} cy={px(at.y)} r={px(radius)} /> }
+}
+
+pub(crate) fn rect(class: &'static str, Rect { centre, half_width, half_height }: Rect, corner: f64) -> Html {
+    html! {
+        <rect {class} x={px(centre.x - half_width)} y={px(centre.y - half_height)}
+            width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner)} />
+    }
+}
+
+pub(crate) fn path(class: &'static str, d: String) -> Html {
+    html! { <path {class} {d} /> }
+}
+
+pub(crate) fn line(class: &'static str, from: Point, to: Point) -> Html {
+    path(class, format!("M{} {}L{} {}", px(from.x), px(from.y), px(to.x), px(to.y)))
+}
+
+/// A fixed shape, moved and scaled.
+pub(crate) fn symbol(class: &'static str, d: &'static str, at: Point, scale: f64) -> Html {
+    html! { <path {class} {d} transform={format!("{} scale({scale:.2})", translate(at))} /> }
+}

@@ -1,0 +1,116 @@
+//! Bookmarks with captions, and the tree of branches.
+
+use netsplit_lab::workspace::branches::Branch;
+use netsplit_scenario::model::Bookmark;
+use web_sys::{HtmlFormElement, HtmlInputElement};
+
+use crate::widgets::fields::{press, typed};
+use crate::widgets::icons::{Icon, button};
+use crate::widgets::prelude::*;
+
+pub(crate) const PANEL: Tab = Tab::new::<Story>(Panel::STORY, texts::STORY_TAB);
+
+#[component]
+fn Story(LiveProps { live }: &LiveProps) -> Html {
+    let field = use_node_ref();
+    // In a comparison they belong to run A.
+    let live = &live.to(To::Page);
+    let lab = &*live.read();
+    let now = lab.run().session.seek_target();
+    let bookmarks = &lab.run().session.scenario().bookmarks;
+    let branches = lab.branches().tree();
+    let keep = {
+        let field = field.clone();
+        live.on(move |lab, text: String| lab.caption_moment(now, &text)).reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+            if let Some(form) = event.target_dyn_into::<HtmlFormElement>() {
+                form.reset();
+            }
+            text
+        })
+    };
+    html! {
+        <div class="story">
+            <section aria-label={texts::BOOKMARKS}>
+                <h2>{ texts::BOOKMARKS }</h2>
+                <p class="small">{ texts::BOOKMARKS_SAY }</p>
+                if lab.bookmark_here().is_none() {
+                    <form class="story-new" onsubmit={keep}>
+                        <label for="bookmark-caption">{ texts::at_moment(units::playhead(now)) }</label>
+                        <input id="bookmark-caption" ref={field} type="text" maxlength="280" data-control="caption"
+                            placeholder={texts::WHAT_TO_SEE} autocomplete="off" />
+                        <button type="submit" data-control="keep-bookmark">{ texts::KEEP }</button>
+                    </form>
+                }
+                if bookmarks.is_empty() {
+                    <p class="nothing">{ texts::NONE_YET }</p>
+                } else {
+                    <ol class="story-bookmarks">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, live)) }</ol>
+                    <p class="story-leap">
+                        { press("bookmark-before", texts::PREVIOUS_BOOKMARK, live.press(|lab| lab.leap(false))) }
+                        { press("bookmark-next", texts::NEXT_BOOKMARK, live.press(|lab| lab.leap(true))) }
+                    </p>
+                }
+            </section>
+            <section aria-label={texts::BRANCHES}>
+                <h2>{ texts::BRANCHES }</h2>
+                if branches.is_empty() {
+                    <p class="nothing">{ texts::NO_BRANCHES }</p>
+                } else {
+                    <p class="small">{ texts::BRANCHES_SAY }</p>
+                    <ol class="story-branches">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, live)) }</ol>
+                }
+            </section>
+        </div>
+    }
+}
+
+fn bookmark(Bookmark { at, caption: text }: &Bookmark, here: bool, live: &Live) -> Html {
+    let (at, when) = (*at, units::playhead(*at));
+    html! {
+        <li key={at.0} class={here.then_some("here")} aria-current={here.then_some("true")} data-bookmark={at.0.to_string()}>
+            <button type="button" class="text" data-control="go-bookmark"
+                onclick={live.press(move |lab| lab.scrub_anywhere(at))}>{ when.clone() }</button>
+            { typed(html! {
+                <input type="text" maxlength="280" aria-label={texts::caption_at(when)} value={text.clone()}
+                    onchange={live.enter(move |lab, text| lab.caption_moment(at, &text))} />
+            }) }
+            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, live.press(move |lab| lab.caption_moment(at, ""))) }
+        </li>
+    }
+}
+
+fn branch(lab: &Lab, branch: &Branch, depth: usize, live: &Live) -> Html {
+    let (number, session) = (branch.number, &lab.run().session);
+    let is_here = |branch: &Branch| branch.number == lab.branches().current;
+    let end =
+        |branch: &Branch| if is_here(branch) { session.horizon() } else { branch.kept.horizon() }.0 as f64;
+    let longest = lab.branches().tree().iter().map(|(branch, _)| end(branch)).fold(1.0, f64::max);
+    let here = is_here(branch);
+    let script = &if here { session.scenario() } else { branch.kept.scenario() }.script;
+    let changes = units::count(script.len() as u64, "change");
+    let (began, words) = match branch.from {
+        None => (0.0, changes),
+        Some((_, at)) => (at.0 as f64, texts::forked_at(units::playhead(at), changes)),
+    };
+    let from = began / longest * 100.0;
+    let to = (end(branch) / longest * 100.0).max(from + 1.0);
+    let drop = live.press(move |lab| lab.drop_branch(number));
+    html! {
+        <li key={number} class={classes!("story-branch", format!("depth-{}", depth.min(5)), here.then_some("here"))}
+            aria-current={here.then_some("true")} data-branch={number.to_string()}>
+            <button type="button" data-control={format!("branch-{number}")} disabled={here}
+                onclick={live.press(move |lab| lab.switch_branch(number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
+            { typed(html! {
+                <input type="text" maxlength="40" aria-label={texts::BRANCH_NAME} value={branch.name.clone()}
+                    onchange={live.enter(move |lab, name| lab.rename_branch(number, &name))} />
+            }) }
+            <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
+                <path d={format!("M{from:.1} 0V6H{to:.1}")} vector-effect="non-scaling-stroke" />
+            </svg>
+            <span class="small">{ words }</span>
+            if !here { { button(Icon::CLOSE, texts::DELETE_BRANCH, "drop-branch", false, drop) } }
+        </li>
+    }
+}

@@ -1,0 +1,153 @@
+//! The time bar: play, step, speed, scrub, undo.
+
+use netsplit_lab::units::{self, SPEEDS};
+use netsplit_lab::workspace::locks::{Lock, REASON};
+use netsplit_scenario::describe::fault_spans::FaultSpan;
+use netsplit_scenario::session::Stride;
+use web_sys::{Element, HtmlInputElement};
+
+use crate::widgets::fields::options;
+use crate::widgets::icons::{Icon, button, icon};
+use crate::widgets::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct BarProps {
+    pub(crate) live: Live,
+    pub(crate) moving: Moving,
+}
+
+/// What moves at every frame. It is written straight into the elements, past the virtual DOM.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Moving {
+    scrub: NodeRef,
+    track: NodeRef,
+    clock: NodeRef,
+}
+
+impl Moving {
+    pub(crate) fn show(&self, lab: &Lab) {
+        let session = &lab.run().session;
+        // During a replay, the thumb is already where the replay will end.
+        let shown = if lab.clock().rebuilding { session.seek_target() } else { session.now() };
+        let end = session.horizon().max(shown).max(Time(1_000_000));
+        let words = units::playhead(shown);
+        if let Some(scrub) = self.scrub.cast::<HtmlInputElement>() {
+            scrub.set_max(&format!("{:.6}", end.as_ms()));
+            scrub.set_value(&format!("{:.6}", shown.as_ms()));
+            // Fails only for a bad name.
+            let _ = scrub.set_attribute("aria-valuetext", &words);
+        }
+        if let Some(track) = self.track.cast::<Element>() {
+            let _ = track.set_attribute("viewBox", &format!("0 0 {:.3} 16", end.as_ms()));
+        }
+        if let Some(clock) = self.clock.cast::<Element>() {
+            clock.set_text_content(Some(&words));
+        }
+    }
+}
+
+/// More marks than this are drawn faint, so that the bands below stay visible.
+const MANY_MARKS: usize = 40;
+
+fn stride_name(stride: Stride) -> &'static str {
+    match stride {
+        Stride::Event => "event",
+        Stride::Message => "message",
+        Stride::Operation => "operation",
+    }
+}
+
+fn ms(at: Time) -> String {
+    format!("{:.3}", at.as_ms().min(1e8))
+}
+
+#[component]
+pub(crate) fn TimeBar(props: &BarProps) -> Html {
+    let lab = &*props.live.read();
+    let (playing, speed, stride) = (lab.clock().playing, lab.clock().speed, lab.clock().stride);
+    let locked = lab.is_locked(Lock::Time);
+    let reason = locked.then_some(REASON);
+    // Both runs of a comparison share their time.
+    let live = props.live.to(To::Page);
+    let value =
+        |event: &InputEvent| event.target_unchecked_into::<HtmlInputElement>().value_as_number().max(0.0);
+    let scrubbed = live.on(Lab::scrub).reform(move |event| Time((value(&event) * 1e6) as u64));
+    let chose = live.on(Lab::choose_speed).reform(move |event| value(&event) as usize);
+    let chose_stride = live.enter(|lab, name| {
+        let stride = Stride::ALL.into_iter().find(|one| stride_name(*one) == name);
+        lab.choose_stride(stride.unwrap_or_default());
+    });
+    let marks = lab.run().marks();
+    let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
+    let words = units::speed(SPEEDS[speed]);
+    // A newcomer needs only play and the slider.
+    let few =
+        lab.is_calm() && !lab.shown().steps || lab.present().on && !lab.present().showing.stops.is_empty();
+    html! {
+        <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
+            <div class="scrub">
+                <svg class="track" ref={props.moving.track.clone()} preserveAspectRatio="none" aria-hidden="true">
+                    { for lab.run().bands().iter().map(band) }
+                    { for lab.run().noted().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
+                    { for lab.run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
+                    { for marks.iter().map(|mark| stroke(mark_class, mark.at, "0", None)) }
+                </svg>
+                <input type="range" data-control="time" ref={props.moving.scrub.clone()} min="0" step="any" disabled={locked} title={reason}
+                    aria-label={texts::TIME_OF_THE_RUN} oninput={scrubbed} />
+            </div>
+            <div class="transport">
+                if !few {
+                    { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, live.press(|lab| lab.scrub(Time::ZERO))) }
+                    { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, live.press(Lab::step_back)) }
+                }
+                <button type="button" class="play" data-control="play"
+                    aria-label={if playing { texts::PAUSE } else { texts::PLAY }}
+                    title={if playing { texts::PAUSE_WITH_KEY } else { texts::PLAY_WITH_KEY }}
+                    onclick={live.press(Lab::toggle_play)}>
+                    { icon(if playing { Icon::PAUSE } else { Icon::PLAY }) }
+                </button>
+                if !few {
+                    { button(Icon::STEP, texts::STEP_ON, "step", false, live.press(Lab::step)) }
+                    <select class="stride" data-control="stride" aria-label={texts::STEP_SIZE} onchange={chose_stride}>
+                        { options(Stride::ALL.map(|one| (stride_name(one), stride_name(one))), stride_name(stride)) }
+                    </select>
+                }
+                <output class="clock" ref={props.moving.clock.clone()} aria-label={texts::TIME}></output>
+                if !few {
+                    <div class="speed">
+                        <label for="speed">{ words.clone() }</label>
+                        <input type="range" id="speed" data-control="speed" min="0"
+                            max={(SPEEDS.len() - 1).to_string()} step="1" value={speed.to_string()}
+                            aria-label={texts::SPEED} aria-valuetext={words} oninput={chose} />
+                    </div>
+                    <button type="button" class="quiet" data-control="ease" aria-pressed={lab.clock().easing.on.to_string()}
+                        title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}
+                        onclick={live.press(Lab::toggle_easing)}>{ icon(Icon::EASE) }</button>
+                }
+                if !few || lab.can_undo() || lab.can_redo() {
+                    <div class="history">
+                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.can_undo(), live.press(Lab::undo)) }
+                        { button(Icon::REDO, texts::REDO, "redo", !lab.can_redo(), live.press(Lab::redo)) }
+                    </div>
+                }
+            </div>
+        </section>
+    }
+}
+
+fn stroke(class: &'static str, at: Time, from: &'static str, says: Option<&str>) -> Html {
+    html! {
+        <line {class} x1={ms(at)} x2={ms(at)} y1={from} y2="16" vector-effect="non-scaling-stroke">
+            { for says.map(|text| html! { <title>{ text.to_owned() }</title> }) }</line>
+    }
+}
+
+fn band(band: &FaultSpan) -> Html {
+    let (height, row) = (3.5, f64::from(band.category as u8));
+    let (class, y) =
+        (format!("band {}", band.category.class_and_label().0), (1.0 + height * row).to_string());
+    let width = format!("{:.3}", band.to.since(band.from).as_ms().min(1e8));
+    html! {
+        <rect {class} x={ms(band.from)} {width} {y} height={height.to_string()}><title>{ band.text.clone() }</title></rect>
+    }
+}

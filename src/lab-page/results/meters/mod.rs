@@ -1,0 +1,148 @@
+//! Draws the three meters under their shared time axis.
+
+mod texts;
+
+use std::rc::Rc;
+
+use netsplit_lab::compare::Side;
+use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
+use netsplit_lab::results::meters::strips::{Label, Strip};
+use netsplit_lab::results::meters::timeline::Flag;
+use netsplit_lab::results::meters::{Meter, MetersView};
+use netsplit_lab::results::why::Subject;
+use web_sys::Element;
+
+use crate::widgets::prelude::*;
+
+#[component]
+pub(crate) fn Meters(LiveProps { live }: &LiveProps) -> Html {
+    let MetersView { ticks, flags, meters, counts, spoken, .. } = live.write().meters();
+    let is_comparing = live.read().is_comparing();
+    // The lines of raised flags pass behind the labels below them.
+    let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
+    let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
+    html! {
+        <section class="meters" aria-label={texts::METERS}>
+            <div class="meters-grid">
+                <svg class="meter-axis" role="group" aria-label={texts::FLAGS}>
+                    if raised.is_empty() && low.is_empty() { <text class="hint" y="1.9em">{ texts::FLAGS_APPEAR_HERE }</text> }
+                    <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
+                    { for raised.into_iter().chain(low).map(flag) }
+                </svg>
+                { for meters.into_iter().map(|one| meter(one, &counts, is_comparing, live)) }
+            </div>
+            <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
+        </section>
+    }
+}
+
+fn percent(value: f64) -> String {
+    format!("{value:.1}%")
+}
+
+fn flag(Flag { x, title, label, is_election, is_raised }: Flag) -> Html {
+    let em = |value: f64| format!("{value:.2}em");
+    let (width, top) = (0.53 * label.chars().count() as f64 + 0.8, if is_raised { 0.0 } else { 1.45 });
+    let left = -width * x / 100.0;
+    html! {
+        <svg class={if is_election { "election" } else { "gesture" }} x={percent(x)} role="img" data-flag={title.clone()}>
+            <title>{ title }</title>
+            <line y1={em(top)} y2="3.1em" />
+            if !label.is_empty() {
+                <rect x={em(left)} y={em(top)} width={em(width)} height="1.35em" rx="2" />
+                <text x={em(left + width / 2.0)} y={em(top + 1.0)}>{ label }</text>
+            }
+        </svg>
+    }
+}
+
+fn explain(live: &Live, (side, subject): (Side, Subject)) {
+    live.to(if side == Side::A { To::Page } else { To::B }).act(move |lab| lab.open_why(subject));
+}
+
+/// A number with the hooks that say which metric it is, and of which window.
+fn number(number: &Number, role: &'static str) -> Html {
+    let is_metric = !number.metric.is_empty();
+    let hook = |value: String| is_metric.then_some(value);
+    html! {
+        <@{if role == "client" { "tspan" } else { "b" }} class={number.tone} data-metric={hook(number.metric.clone())} data-window={role}
+            data-value={number.value().map(|value| value.to_string())}
+            data-from-ns={hook(number.window.from.0.to_string())} data-to-ns={hook(number.window.to.0.to_string())}>{ number.text.clone() }</@>
+    }
+}
+
+fn meter(Meter { kind, headline, strip }: Meter, counts: &[Count], is_comparing: bool, live: &Live) -> Html {
+    let [name, title, subtitle] = kind.words();
+    let Headline { number: now, other, status, is_measuring, warning, why, .. } = headline;
+    let count = |count: &Count| {
+        let why = (count.side, count.why);
+        html! {
+            <button type="button" class="meter-count" title={texts::WHY} data-metric={count.metric} data-window="meter"
+                data-value={count.count.to_string()} onclick={live.hear(move |live, _| explain(live, why))}>
+                if is_comparing { { count.side.letter() }{ ": " } }{ count.text.clone() }<span>{ texts::SO_FAR }</span>
+            </button>
+        }
+    };
+    let counts = if kind == Kind::Consistency { counts } else { &[] };
+    let has_losses = counts.iter().any(|count| matches!(count.why, Subject::LostWrite(_)));
+    let warns = !(warning.is_empty() && counts.is_empty());
+    let is_long =
+        now.text.chars().count() + other.as_ref().map_or(0, |(other, _)| other.text.chars().count()) > 7;
+    html! {
+        <div class={classes!("meter", is_measuring.then_some("measuring"), is_long.then_some("long"), warns.then_some("warns"), has_losses.then_some("has-losses"))} data-meter={name}>
+            <h2>{ title }</h2>
+            <p class="meter-subtitle">
+                if let Kind::Latency { .. } = kind {
+                    <button type="button" class="text" data-control="meter-reads" title={texts::SWAP}
+                        onclick={live.to(To::Page).press(Lab::swap_meter_latency)}>{ subtitle }</button>
+                } else { { subtitle } }
+            </p>
+            <p class="meter-numbers">
+                if let Some((other, label)) = &other {
+                    <span class={if is_comparing { classes!("meter-now", other.tone) } else { "meter-before".into() }}>
+                        <small>{ label.clone() }</small>{ number(other, "before") }if is_comparing { <i>{ other.unit }</i> }
+                    </span>
+                    if !is_comparing { <span class="meter-arrow">{ "→" }</span> }
+                } else if !status.is_empty() { <small class="meter-status">{ status }</small> }
+                <span class={classes!("meter-now", now.tone)}>
+                    if other.is_some() { <small>{ status }</small> }
+                    { number(&now, "meter") }<i>{ now.unit }</i>
+                    if let Some(why) = why {
+                        <button type="button" data-control={format!("why-{name}")} title={texts::WHY} aria-label={texts::why_of(title)}
+                            onclick={live.hear(move |live, _| explain(live, why))} />
+                    }
+                </span>
+            </p>
+            <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
+            { self::strip(strip, live) }
+        </div>
+    }
+}
+
+fn strip(strip: Strip, live: &Live) -> Html {
+    let label = |Label { y, name, number: value }: &Label| {
+        html! {
+            <text class="label" x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number(value, "client")) }</text>
+        }
+    };
+    let strip = Rc::new(strip);
+    let marks = Rc::clone(&strip);
+    let onclick = live.hear(move |live, event: MouseEvent| {
+        let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
+        let x = 100.0 * (f64::from(event.client_x()) - area.left()) / area.width();
+        let y = 100.0 * (f64::from(event.client_y()) - area.top()) / area.height();
+        marks.mark_at(x, y).into_iter().for_each(|why| explain(live, why));
+    });
+    html! {
+        <svg class={classes!("meter-strip", (strip.labels.len() > 4).then_some("dense"))} aria-hidden="true">
+            <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+                { for strip.paths.iter().map(|(class, d)| html! { <path class={*class} d={d.clone()} /> }) }
+            </svg>
+            { for strip.notes.iter().map(|(x, y, class, text)| html! {
+                <text class={*class} x={percent(*x)} dx="0.25em" y={percent(*y)}>{ text.clone() }</text>
+            }) }
+            { for strip.labels.iter().map(label) }
+            if strip.has_marks() { <rect class="marks" width="100%" height="100%" {onclick} /> }
+        </svg>
+    }
+}

@@ -1,0 +1,8 @@
+//! The results of a run, and their explanations.
+
+pub(crate) mod checks;
+pub(crate) mod meters;
+pub(crate) mod models;
+pub(crate) mod panel;
+pub(crate) mod status;
+pub(crate) mod why;

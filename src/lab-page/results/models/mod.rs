@@ -1,0 +1,192 @@
+//! Consistency models: which of them the run kept, drawn as what implies what, and for each a small history that breaks it.
+
+use netsplit_checkers::models::{Availability, MODELS, Model};
+use netsplit_experiments::files;
+use netsplit_experiments::work::Judgement;
+use netsplit_lab::results::models::Models;
+
+use crate::map::px;
+use crate::widgets::fields::{link, word};
+use crate::widgets::icons::bulb;
+use crate::widgets::prelude::*;
+use crate::widgets::timeline::{Scale, Timeline};
+
+pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);
+
+const BOX: (f64, f64) = (62.0, 36.0);
+
+/// Each model's box: its middle, and its title in one line or two.
+const PLACES: [(&str, f64, f64, &str); 13] = [
+    ("linearizable", 128.0, 20.0, texts::LINEARIZABLE_BOX),
+    ("sequential", 63.0, 82.0, texts::SEQUENTIAL_BOX),
+    ("causal-memory", 31.0, 144.0, texts::CAUSAL_MEMORY_BOX),
+    ("causal-convergence", 95.6, 144.0, texts::CAUSAL_CONVERGENCE_BOX),
+    ("pram", 31.0, 212.0, texts::PRAM_BOX),
+    ("causal", 95.6, 212.0, texts::CAUSAL_BOX),
+    ("bounded-staleness", 225.0, 82.0, texts::BOUNDED_STALENESS_BOX),
+    ("read-your-writes-by-clock", 160.4, 212.0, texts::READ_YOUR_WRITES_BY_CLOCK_BOX),
+    ("monotonic-reads-by-clock", 225.0, 212.0, texts::MONOTONIC_READS_BY_CLOCK_BOX),
+    ("monotonic-writes", 31.0, 296.0, texts::MONOTONIC_WRITES_BOX),
+    ("writes-follow-reads", 95.6, 296.0, texts::WRITES_FOLLOW_READS_BOX),
+    ("read-your-writes", 160.4, 296.0, texts::READ_YOUR_WRITES_BOX),
+    ("monotonic-reads", 225.0, 296.0, texts::MONOTONIC_READS_BOX),
+];
+
+const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, at: 0.2, rest: 0.0 };
+
+#[component]
+fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
+    let lab = live.read();
+    let models = &lab.work().models;
+    // Begins with the strongest model that is broken.
+    let broken = || PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == "broken");
+    let chosen = models.chosen.or_else(broken).unwrap_or(PLACES[0].0);
+    let status = match models.judged {
+        _ if !models.problem.is_empty() => models.problem.clone(),
+        None => texts::JUDGING.to_owned(),
+        Some((_, at)) => texts::judged_up_to(units::playhead(at)),
+    };
+    html! {
+        <section class="models" data-busy={models.asked.is_some().to_string()}>
+            <p class="small">{ texts::MODELS_SAY }</p>
+            <svg class="lattice" viewBox="0 0 256 318" role="group" aria-label={texts::MODELS_STRONGEST_FIRST}>
+                { for MODELS.iter().map(implied) }
+                { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, live)) }
+            </svg>
+            <p class="keys small">
+                <span>{ bulb("holds") }{ texts::MODEL_KEPT }</span><span>{ bulb("broken") }{ texts::MODEL_BROKEN }</span><span>{ bulb("unknown") }{ texts::MODEL_UNKNOWN }</span>
+                { for [("none", texts::NOT_IN_PARTITION), ("sticky", texts::IF_STICKY), ("total", texts::ALWAYS)].map(|(class, words)| html! {
+                    <span><svg viewBox="0 0 20 12" aria-hidden="true"><rect {class} x="1" y="1" width="18" height="10" rx="2" /></svg>{ words }</span>
+                }) }
+            </p>
+            <p class="small" data-control="models-status">{ status }
+                if models.waits { { " " }{ link("models-again", texts::TRY_AGAIN, live.press(Lab::try_again)) } }
+            </p>
+            { for find(chosen).map(|model| card(models, model, live)) }
+        </section>
+    }
+}
+
+fn find(name: &str) -> Option<&'static Model> {
+    MODELS.iter().find(|model| model.checker == name)
+}
+
+fn judgement<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
+    of.iter().find(|judgement| judgement.name == name)
+}
+
+/// `holds`, `broken`, `unknown` or `new`.
+fn state(models: &Models, name: &str) -> String {
+    judgement(&models.found, name).map_or("new", |found| &found.state).to_owned()
+}
+
+/// The class of its box, and a sentence.
+fn availability(model: &Model) -> (&'static str, &'static str) {
+    match model.availability {
+        Availability::None => ("none", texts::UNAVAILABLE),
+        Availability::Sticky => ("sticky", texts::STICKY),
+        Availability::Total => ("total", texts::AVAILABLE),
+    }
+}
+
+fn implied(model: &Model) -> Html {
+    let place = |name: &str| PLACES.iter().find(|(other, ..)| *other == name);
+    let line = |below: &&str| {
+        let ((_, x, y, _), (_, to_x, to_y, _)) = (place(model.checker)?, place(below)?);
+        let d = format!("M{x:.1} {:.1}L{to_x:.1} {:.1}", y + BOX.1 / 2.0, to_y - BOX.1 / 2.0);
+        Some(html! { <path class="implies" {d} /> })
+    };
+    model.implies.iter().filter_map(line).collect()
+}
+
+fn model(place: &(&'static str, f64, f64, &'static str), state: String, chosen: bool, live: &Live) -> Html {
+    let &(name, middle, y, title) = place;
+    let Some(model) = find(name) else { return Html::default() };
+    let (onclick, onkeydown) = live.press_or_push(move |lab| lab.explain_model(Some(name)));
+    let words = match state.as_str() {
+        "holds" => texts::KEPT_BY_THIS_RUN,
+        "broken" => texts::BROKEN_BY_THIS_RUN,
+        "unknown" => texts::UNKNOWN_FOR_THIS_RUN,
+        _ => texts::NOT_JUDGED,
+    };
+    let seen = title.replace('/', " ");
+    let named = if seen == model.title { seen } else { format!("{seen}: {}", model.title) };
+    let first = y + if title.contains('/') { -3.0 } else { 4.0 };
+    let (left, top) = (middle - BOX.0 / 2.0, y - BOX.1 / 2.0);
+    html! {
+        <g class={classes!("model", state.clone(), availability(model).0, chosen.then_some("chosen"))} role="button" tabindex="0"
+            aria-label={format!("{named}, {words}")} aria-pressed={chosen.to_string()}
+            data-model={name} data-state={state.clone()} {onclick} {onkeydown}>
+            <rect x={px(left)} y={px(top)} width={px(BOX.0)} height={px(BOX.1)} rx="4" />
+            // One text with a space between its lines, so that screen readers read it as one.
+            <text>
+                { for title.split('/').enumerate().map(|(line, text)| html! {
+                    <><tspan x={px(middle)} y={px(first + 12.0 * line as f64)}>{ text }</tspan>{ " " }</>
+                }) }
+            </text>
+            <g class="sign" transform={format!("translate({:.1} {:.1})", left + BOX.0 - 7.0, top - 5.0)}>
+                { match state.as_str() {
+                    "holds" => html! { <circle class="on" cx="5" cy="5" r="5" /> },
+                    "broken" => html! { <><circle class="behind" cx="5" cy="5" r="6" /><path d="M1 1l8 8M9 1 1 9" /></> },
+                    "unknown" => html! { <circle class="hollow" cx="5" cy="5" r="4.5" /> },
+                    _ => Html::default(),
+                } }
+            </g>
+        </g>
+    }
+}
+
+fn card(models: &Models, model: &Model, live: &Live) -> Html {
+    let found = judgement(&models.found, model.checker);
+    let state = state(models, model.checker);
+    let implies: Vec<&str> =
+        model.implies.iter().filter_map(|name| find(name)).map(|model| model.title).collect();
+    html! {
+        <div class="model-card" data-card={model.checker}>
+            <h3>{ word(model.checker, model.title) }</h3>
+            <p>{ model.words }</p>
+            <p class="small">{ availability(model).1 }{ " " }{ model.availability_note }</p>
+            if !implies.is_empty() { <p class="small">{ texts::IMPLIES }{ implies.join(", ") }{ "." }</p> }
+            <p class={classes!("found", state.clone())}>
+                { bulb(&state) }
+                { match state.as_str() {
+                    "holds" => texts::RUN_KEPT_IT,
+                    "broken" => texts::RUN_BROKE_IT,
+                    "unknown" => texts::RUN_UNKNOWN,
+                    _ => texts::RUN_NOT_JUDGED,
+                } }
+                { found.map_or("", |found| &found.sentence).to_owned() }
+                if let Some(at) = found.and_then(|found| found.at_ns) {
+                    { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, live.press(move |lab| lab.scrub(Time(at)))) }
+                }
+            </p>
+            <h4>{ texts::SMALLEST_BREAK }</h4>
+            { tiny(model, judgement(&models.small, model.checker)) }
+        </div>
+    }
+}
+
+fn tiny(model: &Model, found: Option<&Judgement>) -> Html {
+    let (sessions, drawn) = files::drawn(&model.observations());
+    let timeline = Timeline::of(&TINY, &sessions, &drawn.iter().collect::<Vec<_>>());
+    let sentence = found.map_or("", |found| &found.sentence).to_owned();
+    let bars = drawn.iter().enumerate().map(|(number, drawn)| {
+        let [from, to, y] = timeline.bar(drawn);
+        let lit = found.is_some_and(|found| found.operations.contains(&(number as u32)));
+        html! {
+            <g class={classes!("op", drawn.is_read.then_some("read"), lit.then_some("lit"))}>
+                <rect x={px(from)} y={px(y - 9.0)} width={px(to - from)} height="18" rx="3" />
+                <text x={px(from + (to - from) / 2.0)} y={px(y + 4.0)}>{ drawn.short.clone() }</text>
+            </g>
+        }
+    });
+    html! {
+        <>
+            { timeline.draw(texts::BREAKING_HISTORY, Some(sentence.clone()), bars.collect()) }
+            <p class="small">{ sentence }</p>
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,73 @@
+//! The panel of models on runs that are judged.
+
+use netsplit_checkers::models::MODELS;
+use netsplit_lab::Lab;
+use netsplit_lab::page::panels::Panel;
+
+use super::{BOX, PLACES};
+use crate::shell::tests::{TestWorkers, fresh, picture, values};
+
+fn frames(lab: &mut Lab, workers: &mut TestWorkers, count: u32) {
+    for _ in 0..count {
+        workers.take(lab.tick(20.0, &mut || true));
+    }
+}
+
+#[test]
+fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
+    let (mut lab, mut workers) = (fresh(), TestWorkers::default());
+    lab.choose_example(1);
+    frames(&mut lab, &mut workers, 1);
+    assert!(workers.tasks.is_empty(), "nobody looks");
+    lab.show_panel(Panel::MODELS);
+    let (mut lab, html) = picture(lab, "models");
+    let new = values(&html, "data-state").into_iter().filter(|state| *state == "new").count();
+    assert_eq!(new, MODELS.len(), "nothing is claimed before it was judged, and every model has a place");
+    frames(&mut lab, &mut workers, 40);
+    assert_eq!(workers.tasks.len(), 1, "one question at a time");
+    workers.all(&mut lab);
+    frames(&mut lab, &mut workers, 1);
+    workers.all(&mut lab);
+    let (lab, html) = picture(lab, "models");
+    assert!(!values(&html, "data-state").contains(&"new"));
+    // The live verdict agrees.
+    let (mut lab, clients) = picture(lab, "clients");
+    let lamp = values(&clients, "data-verdict").into_iter().zip(values(&clients, "data-state"));
+    let lamp = lamp.into_iter().find(|(name, _)| *name == "linearizable").expect("it is there").1;
+    assert!(html.contains(&format!("data-model=\"linearizable\" data-state=\"{lamp}\"")), "{lamp}");
+    let asked = workers.tasks.len();
+    lab.pause();
+    for _ in 0..10 {
+        frames(&mut lab, &mut workers, 1);
+        workers.all(&mut lab);
+    }
+    let after = workers.tasks.len();
+    frames(&mut lab, &mut workers, 10);
+    assert!(after <= asked + 1 && workers.tasks.len() == after, "a run that stands is judged once");
+}
+
+#[test]
+fn every_model_explains_itself_by_a_history_that_breaks_it() {
+    let (mut lab, mut workers) = (fresh(), TestWorkers::default());
+    lab.show_panel(Panel::MODELS);
+    frames(&mut lab, &mut workers, 1);
+    workers.all(&mut lab);
+    for model in MODELS {
+        lab.explain_model(Some(model.checker));
+        let html;
+        (lab, html) = picture(lab, "models");
+        assert_eq!(values(&html, "data-card"), [model.checker]);
+        let (_, tiny) = html.split_once("A history that breaks it").expect("it has a small history");
+        assert!(!values(tiny, "aria-label")[0].is_empty(), "{}", model.checker);
+        assert!(tiny.contains("lit\">"), "{}: nothing is lit", model.checker);
+    }
+}
+
+#[test]
+fn boxes_do_not_cover_each_other() {
+    for (n, (one, x, y, _)) in PLACES.iter().enumerate() {
+        for (other, to_x, to_y, _) in &PLACES[n + 1..] {
+            assert!((x - to_x).abs() >= BOX.0 || (y - to_y).abs() >= BOX.1, "{one} and {other}");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The status line under the map, and the frame of the “Why?” panel that opens in its place.
+
+pub(crate) mod texts;
+
+use netsplit_lab::compare::Side;
+use netsplit_lab::page::emphasis::{Piece, Screens, pieces};
+use netsplit_lab::results::status::{Status, Tone};
+use netsplit_sim::action::Action;
+
+use crate::widgets::icons::{Icon, button};
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+
+/// In a comparison there is one sentence for each run.
+#[component]
+pub(crate) fn StatusLine(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &mut *live.write();
+    if lab.shown().why.is_some() || !lab.tells_aftermath() {
+        return Html::default();
+    }
+    let sides = &Side::BOTH[..if lab.is_comparing() { 2 } else { 1 }];
+    let each: Html = sides.iter().map(|side| lab.on_side(*side, |lab| sentence(lab, *side, live))).collect();
+    let heal = live.press(|lab| _ = lab.act(Action::HealAll));
+    html! {
+        <section class={classes!("status", lab.has_tall_status().then_some("tall"), lab.can_heal().then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
+            if let Some(note) = lab.long_note() { <p class="note">{ note }</p> }
+            <div class="status-row">
+                { each }
+                if lab.can_reset() {
+                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={live.press(Lab::reset)}>{ texts::RESET }</button>
+                }
+                if lab.can_heal() {
+                    <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>
+                }
+            </div>
+        </section>
+    }
+}
+
+fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
+    let Status { text, tone, why } = lab.status().unwrap_or_default();
+    let tone = match tone {
+        Tone::Plain => "plain",
+        Tone::Latency => "latency",
+        Tone::Stale => "stale",
+        Tone::Lost => "lost",
+        Tone::Failed => "failed",
+    };
+    let lost = Some(lab.lost_count()).filter(|count| *count > 0).map(|count| count.to_string());
+    let open = why.map(|subject| acting_on(side, live).press(move |lab| lab.open_why_here(subject)));
+    html! {
+        <>
+            <p data-status={tone} data-lost={lost}>
+                if lab.is_comparing() { { texts::of_side(side.letter()) } }
+                { marked(&text) }
+            </p>
+            if let Some(onclick) = open { { why_button(onclick) } }
+        </>
+    }
+}
+
+pub(crate) fn acting_on(side: Side, live: &Live) -> Live {
+    live.to(if side == Side::A { To::Page } else { To::B })
+}
+
+pub(crate) fn why_button(onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="pill main" data-control="why" {onclick}>{ texts::WHY }</button> }
+}
+
+/// A text with the marks of [`netsplit_lab::page::emphasis`].
+pub(crate) fn marked(text: &str) -> Html {
+    let piece = |Piece { text, is_strong, screens }| {
+        let class = match screens {
+            Screens::All => None,
+            Screens::Wide => Some("if-wide"),
+            Screens::Narrow => Some("if-narrow"),
+        };
+        html! { <@{if is_strong { "b" } else { "span" }} {class}>{ text }</@> }
+    };
+    pieces(text).into_iter().map(piece).collect()
+}
+
+/// Its content comes with the tools, so that the first screen loads without it.
+#[component]
+pub(crate) fn WhyPanel(LiveProps { live }: &LiveProps) -> Html {
+    let Some(side) = live.read().why_side() else { return Html::default() };
+    html! {
+        <section class="why-panel" id="why" tabindex="-1" aria-label={texts::WHY}>
+            { button(Icon::CLOSE, texts::CLOSE, "why-close", false, live.press(Lab::close_why)) }
+            { lazy::show(|tools| tools.why, &acting_on(side, live)) }
+        </section>
+    }
+}
+
+/// The numbers of the panel's bars, on the map.
+pub(crate) fn why_badges(live: &Live) -> Html {
+    lazy::here()
+        .filter(|_| live.read().why_side().is_some())
+        .map(|tools| (tools.why_badges)(live))
+        .unwrap_or_default()
+}

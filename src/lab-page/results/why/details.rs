@@ -1,0 +1,41 @@
+//! Below the explanation: the list of lost or overwritten writes, and two logs that diverge.
+
+use netsplit_lab::results::why::Subject;
+use netsplit_lab::results::why::log_divergence::{Entry, Parting};
+
+use crate::map::menu::facts;
+use crate::results::status::texts;
+use crate::widgets::prelude::*;
+
+pub(super) fn details(lab: &mut Lab) -> Html {
+    let lost = match lab.shown().why {
+        Some(Subject::OverwrittenWrite(_)) => lab.lost(true),
+        Some(Subject::LostWrite(_) | Subject::Violation("no-lost-writes")) => lab.lost(false),
+        _ => None,
+    };
+    html! {
+        <>
+            if let Some(lost) = lost {
+                <details data-lost={lost.count.to_string()}>
+                    <summary>{ lost.title.clone() }</summary>
+                    <p>{ texts::EACH_WAS_ACKNOWLEDGED }</p>
+                    { for lost.list(lab.run()).into_iter().map(|(why, whose)| html! { <><p>{ why }</p>{ facts(whose) }</> }) }
+                </details>
+            }
+            { two_logs(lab) }
+        </>
+    }
+}
+
+fn two_logs(lab: &mut Lab) -> Html {
+    let Some(Parting { says, logs }) = lab.parting() else { return Html::default() };
+    let entry = |Entry { term, value, is_doomed }| {
+        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| lab.run().term_words(term)) }</small>{ value }</td> }
+    };
+    html! {
+        <table class="two-logs">
+            <caption>{ says }</caption>
+            { for logs.map(|(node, entries)| html! { <tr><th scope="row">{ node }</th>{ for entries.into_iter().map(entry) }</tr> }) }
+        </table>
+    }
+}

@@ -1,0 +1,75 @@
+//! The content of the “Why?” panel, and its numbers on the map.
+//!
+//! Positions are set as the `style` property (`~style`), because the content security policy forbids the attribute.
+
+mod details;
+
+use netsplit_lab::geometry::Point;
+use netsplit_lab::results::why::bars::{Bar, Look, ticks};
+use netsplit_lab::results::why::explanation::Explanation;
+
+use crate::results::status::{marked, texts};
+use crate::widgets::prelude::*;
+
+#[component]
+pub(crate) fn WhyContent(LiveProps { live }: &LiveProps) -> Html {
+    let (explanation, offer) = live.look(|lab| (lab.explanation(), lab.why_offer()));
+    let Some(Explanation { title, bars, says, terms, .. }) = explanation else {
+        return html! { if !live.read().is_rebuilding() { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
+    };
+    let side = live.read().why_side().filter(|_| live.read().is_comparing());
+    let tick = |(position, time): (f64, String)| html! { <span class="tick" ~style={format!("left:{:.1}%", 100.0 * position)}>{ time }</span> };
+    html! {
+        <>
+            <h2>{ for side.map(|side| texts::of_side(side.letter())) }{ marked(&title) }</h2>
+            <div class="why-chart">
+                <ol>{ for (1..).zip(&bars).map(|(number, one)| bar(number, one)) }</ol>
+                <p aria-hidden="true">{ for ticks(&bars).into_iter().map(tick) }{ texts::NOT_TO_SCALE }</p>
+            </div>
+            <div class="why-foot">
+                <p>{ marked(&says) }{ " " }{ terms }</p>
+                if let Some(offer) = offer {
+                    <p class="offer">
+                        <button type="button" class="pill" data-control="replay" onclick={live.press(Lab::accept_why_offer)}>{ offer.label }</button>
+                        <small>{ offer.price }</small>
+                    </p>
+                }
+            </div>
+            { live.look(details::details) }
+        </>
+    }
+}
+
+fn bar(number: usize, bar: &Bar) -> Html {
+    let look = match bar.look {
+        Look::Plain => "plain",
+        Look::Fault => "fault",
+        Look::Lag => "lag",
+        Look::Stale => "stale",
+        Look::Lost => "lost",
+        Look::Failed => "failed",
+    };
+    let [left, right] = bar.edges.map(|edge| 100.0 * edge);
+    html! {
+        <li data-bar={look}>
+            <b class="if-wide">{ bar.row() }</b>
+            <div ~style={format!("margin-left:{left:.1}%;width:{:.1}%", right - left)}>
+                <i class="number">{ number }</i>
+                <span><span class="if-narrow">{ bar.who.clone() }{ " " }</span>{ marked(&bar.text) }</span>
+            </div>
+        </li>
+    }
+}
+
+#[component]
+pub(crate) fn WhyBadges(LiveProps { live }: &LiveProps) -> Html {
+    let (size, badges) = live.look(|lab| (lab.run().ground.size, lab.why_badges()));
+    let badge = |(number, point): (usize, Point)| {
+        html! { <g transform={format!("translate({:.0} {:.0})", point.x, point.y)}><circle r="13" /><text y="6">{ number }</text></g> }
+    };
+    html! {
+        <svg class="layer why-badges" viewBox={format!("0 0 {:.0} {:.0}", size.width, size.height)} aria-hidden="true">
+            { for badges.into_iter().map(badge) }
+        </svg>
+    }
+}

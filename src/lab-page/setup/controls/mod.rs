@@ -1,0 +1,161 @@
+//! The lab's left column: every setting of the run, and its changes. Nothing here knows a protocol.
+
+mod faults;
+mod row;
+
+use netsplit_lab::setup::controls::{Control, Entry, Field};
+use netsplit_lab::setup::settings::Settings;
+use netsplit_lab::workspace::locks::{Lock, REASON};
+
+use crate::setup::protocol::{contract, gallery};
+use crate::widgets::fields::{all_or_one, moment};
+use crate::widgets::prelude::*;
+
+pub(crate) use row::control_row;
+
+#[component]
+pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
+    let explained = use_state(|| false);
+    let (is_explained, explain) = (*explained, explained.setter());
+    let lamps = live.write().lamps();
+    let lab = &*live.read();
+    let at_start = lab.run().session.now() == Time::ZERO;
+    let row = |control: Control| row(lab, control, live);
+    let rows = |of| lab.controls(of).into_iter().map(row).collect::<Html>();
+    let split = lab.controls(Settings::Split);
+    html! {
+        <section class={classes!("controls", is_explained.then_some("explained"))} aria-label={texts::SET_UP}>
+            if !lab.is_calm() { { examples(lab, live) } }
+            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+            { why(lab, Lock::Protocol) }
+            <section class="group splitting">
+                { for lab.scheme_control().into_iter().map(row) }
+                <p class="small">
+                    if let Some(scheme) = lab.run().scheme() {
+                        { scheme.summary }
+                        if !scheme.paper.is_empty() { <>{ " " }<i>{ scheme.paper }</i></> }
+                    } else {
+                        { texts::NOT_SPLIT }
+                    }
+                </p>
+                if !split.is_empty() {
+                    <details>
+                        <summary>{ texts::SPLIT_SETTINGS }</summary>
+                        { for split.into_iter().map(row) }
+                    </details>
+                }
+            </section>
+            <section class="group">
+                { gallery(lab, live) }
+                <div class="parameters">{ rows(Settings::Protocol) }</div>
+                { contract(lab, &lamps) }
+            </section>
+            </fieldset>
+            <div class="explain">
+                <p>{ if at_start { texts::CHANGES_AT_START } else { texts::CHANGES_NOW } }</p>
+                <button type="button" class="text" aria-pressed={is_explained.to_string()}
+                    onclick={move |_| explain.set(!is_explained)}>{ if is_explained { texts::HIDE_EXPLANATIONS } else { texts::EXPLAIN_SETTINGS } }</button>
+            </div>
+            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+            <details class="group" open=true>
+                <summary>{ texts::NETWORK }</summary>
+                { rows(Settings::Network) }
+                <p class="small">{ texts::least_delay(units::span(lab.scenario_now().network.floor(1_000.0))) }</p>
+            </details>
+            </fieldset>
+            <details class="group">
+                <summary>{ texts::CLIENTS }</summary>
+                { client_picker(lab, live) }
+                { why(lab, Lock::Workload) }
+                <fieldset class="lockable" disabled={lab.is_locked(Lock::Workload)}>{ workload(lab, live) }</fieldset>
+            </details>
+            <fieldset class="lockable" disabled={lab.is_locked(Lock::Faults)}>{ faults::faults(lab, live) }</fieldset>
+            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+                <details class="group">
+                    <summary>{ texts::CLUSTER }</summary>
+                    { rows(Settings::Cluster) }
+                </details>
+            </fieldset>
+            <fieldset class="lockable" disabled={lab.is_locked(Lock::Time)}>{ script(lab, live) }</fieldset>
+        </section>
+    }
+}
+
+/// While its slider is dragged, it shows the slider's value.
+fn row(lab: &Lab, mut control: Control, live: &Live) -> Html {
+    if let (Some((name, Entry::Number(draft), _)), Field::Number { value, .. }) =
+        (&lab.run().draft, &mut control.field)
+        && *name == control.name
+    {
+        *value = *draft;
+    }
+    control_row(control, None, lab.run().session.now() != Time::ZERO, live)
+}
+
+fn why(lab: &Lab, lock: Lock) -> Html {
+    let words = html! { <p class="small locked-why">{ REASON }{ "." }</p> };
+    if lab.is_locked(lock) { words } else { Html::default() }
+}
+
+fn examples(lab: &Lab, live: &Live) -> Html {
+    html! {
+        <div class="try">
+            <label class="kicker" for="example">{ texts::TRY }</label>
+            { crate::widgets::fields::example_menu(lab, live) }
+            <p class="note">{ lab.note() }</p>
+            { crate::setup::revision::offer(lab, live) }
+        </div>
+    }
+}
+
+fn client_picker(lab: &Lab, live: &Live) -> Html {
+    let choose = live.to(To::Each).enter(|lab, client| lab.choose_clients(client.parse().ok().map(ClientId)));
+    let chosen = lab.run().workload_of.map(|client| client.0);
+    let words = ["workload-of", "client", texts::FOR, texts::ALL_CLIENTS];
+    all_or_one(words, &lab.run().names.clients, chosen, choose)
+}
+
+/// Operations that the protocol refuses are folded, with the reason.
+fn workload(lab: &Lab, live: &Live) -> Html {
+    let Some(client) = lab.chosen_clients().first().copied() else { return Html::default() };
+    let (refused, kept): (Vec<Control>, Vec<Control>) =
+        lab.controls(Settings::Client(client)).into_iter().partition(|control| lab.refuses(control));
+    let names = |all: &mut dyn Iterator<Item = &Control>| {
+        all.map(|control| control.title.to_lowercase()).collect::<Vec<_>>().join(", ")
+    };
+    let asked = names(&mut refused.iter().filter(|control| control.value() != Entry::Number(0.0)));
+    let row = |control| row(lab, control, live);
+    html! {
+        <>
+            { for kept.into_iter().map(row) }
+            if !refused.is_empty() {
+                <details class="refused">
+                    <summary>{ texts::refused(names(&mut refused.iter())) }</summary>
+                    <p class={classes!("small", (!asked.is_empty()).then_some("warns"))}>
+                        { texts::refuses(lab.run().session.about().title) }
+                        if !asked.is_empty() { { texts::still_asked(asked) } }
+                    </p>
+                    { for refused.into_iter().map(row) }
+                </details>
+            }
+        </>
+    }
+}
+
+/// The time bar's marks as a list, for people who can't see or hit them.
+fn script(lab: &Lab, live: &Live) -> Html {
+    let marks = lab.run().marks();
+    if marks.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <details class="group script">
+            <summary>{ texts::changes_made(marks.len()) }</summary>
+            <ol>
+                { for marks.into_iter().map(|mark| html! {
+                    <li>{ moment(mark.at, mark.text, &live.to(To::Page)) }</li>
+                }) }
+            </ol>
+        </details>
+    }
+}

@@ -1,0 +1,105 @@
+//! One setting: label, field, slider, help.
+
+use netsplit_lab::setup::controls::{Control, Entry, Field, Takes};
+use web_sys::HtmlInputElement;
+
+use crate::browser::platform::{element_id, value};
+use crate::widgets::fields::{options, typed};
+use crate::widgets::prelude::*;
+
+/// `of`: a node or a link; `None` for the whole run.
+pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, live: &Live) -> Html {
+    let Control { name, title, help, field, takes } = &control;
+    let id = match of {
+        Some(target) => format!("control-{name}-{}", element_id(target)),
+        None => format!("control-{name}"),
+    };
+    let help_id = format!("{id}-help");
+    let entered = {
+        // Both runs of a comparison need the same seed, or chance could explain every difference.
+        let live = live.to(if of.is_some() || name == "seed" { To::Each } else { To::Chosen });
+        let name = name.clone();
+        Callback::from(move |(entry, done): (Entry, bool)| {
+            let name = name.clone();
+            match of {
+                None => live.act(move |lab| lab.enter(&name, &entry, done)),
+                Some(target) if done => live.act(move |lab| lab.enter_on(target, &name, &entry)),
+                Some(_) => {}
+            }
+        })
+    };
+    let own = of.is_some().then(|| name.clone());
+    let data = of.is_none().then(|| name.clone());
+    let replays = says_replay && *takes == Takes::FromStart;
+    html! {
+        <div key={name.clone()} class={classes!("control", matches!(field, Field::Choice { .. }).then_some("choice"))} data-setting={own}>
+            <label for={id.clone()}>
+                { title.clone() }
+                if replays { <span class="replays" title={texts::REPLAYS}>{ " ↺" }</span> }
+            </label>
+            { match field {
+                Field::Choice { of, chosen } => {
+                    let choose = entered.reform(|event: Event| (Entry::Choice(value(&event)), true));
+                    html! {
+                        <select {id} data-control={data} aria-describedby={help_id.clone()} onchange={choose}>
+                            { options(of.iter().cloned(), chosen) }
+                        </select>
+                    }
+                }
+                Field::Number { value, least, most, step, reach, unit } => {
+                    // Hides floating-point dust.
+                    let text = plain((value * 1e6).round() / 1e6);
+                    let confirm = confirm(text.clone(), (*least, *most), &entered);
+                    let dragged = entered.reform(|event: InputEvent| {
+                        (Entry::Number(event.target_unchecked_into::<HtmlInputElement>().value_as_number()), false)
+                    });
+                    html! {
+                        <>
+                            <span class="number">
+                                { typed(html! {
+                                    <input type="number" {id} data-control={data} aria-describedby={help_id.clone()}
+                                        min={plain(*least)} max={plain(*most)} step="any" value={text.clone()} onchange={confirm.clone()}
+                                        data-step={plain(*step)} />
+                                }) }
+                                if !unit.is_empty() { <span class="unit">{ *unit }</span> }
+                            </span>
+                            if reach > least {
+                                { typed(html! {
+                                    <input type="range" min={plain(*least)} max={plain(*reach)} step={slider_step(*least, *step, *reach)}
+                                        value={text} aria-label={texts::slider(title)} tabindex="-1"
+                                        oninput={dragged} onchange={confirm} />
+                                }) }
+                            }
+                        </>
+                    }
+                }
+            } }
+            <p class="help" id={help_id}>{ help.clone() }</p>
+        </div>
+    }
+}
+
+/// Takes the nearest number that is allowed.
+fn confirm(shown: String, (least, most): (f64, f64), entered: &Callback<(Entry, bool)>) -> Callback<Event> {
+    let entered = entered.clone();
+    Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let number = field.value_as_number();
+        if number.is_nan() {
+            field.set_value(&shown);
+        } else {
+            let number = number.clamp(least, most);
+            field.set_value(&plain(number));
+            entered.emit((Entry::Number(number), true));
+        }
+    })
+}
+
+/// Steps count from the least value, so a fine step keeps round numbers within reach.
+fn slider_step(least: f64, step: f64, reach: f64) -> String {
+    if (least / step).fract().abs() > 1e-9 || reach - least < step { "any".to_owned() } else { plain(step) }
+}
+
+fn plain(value: f64) -> String {
+    format!("{value}")
+}

@@ -1,0 +1,53 @@
+//! The sentence that describes the cluster. Each underlined phrase opens a menu that floats over the map.
+
+use netsplit_lab::setup::headline::{Choice, FOCUSED_CHOICE, Part, Word};
+
+use crate::widgets::prelude::*;
+
+/// A sentence with more characters than this gets a smaller font, so that it stays on one line.
+const LONG: usize = 75;
+
+#[component]
+pub(crate) fn Headline(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let (parts, open) = (lab.headline(), lab.shown().word);
+    let length: usize = parts.iter().map(|part| part.text.chars().count() + part.end.len() + 1).sum();
+    html! {
+        <div class={classes!("headline", (length > LONG).then_some("long"), open.map(|_| "open"))}>
+            <h1>{ for parts.into_iter().map(|part| phrase(part, open, live)) }</h1>
+            if let Some(word) = open {
+                // It takes the click that closes the menu, which would otherwise cut a link below.
+                <div class="backdrop" onclick={live.press(Lab::close_word)}></div>
+                <ul data-word={word.name()} aria-labelledby={word.name()}>
+                    { for lab.choices(word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, live)) }
+                </ul>
+            }
+            { crate::setup::revision::offer(lab, live) }
+        </div>
+    }
+}
+
+fn phrase(Part { text, word, end }: Part, open: Option<Word>, live: &Live) -> Html {
+    let text = match word {
+        None => html! { { text } },
+        Some(word) => {
+            let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_word(word));
+            html! {
+                <span class="choose" role="button" tabindex="0" id={word.name()} aria-expanded={(open == Some(word)).to_string()}
+                    {onclick} {onkeydown}>{ text }</span>
+            }
+        }
+    };
+    html! { <><span class="phrase">{ text }{ end }</span>{ " " }</> }
+}
+
+fn entry(word: Word, number: usize, choice: Choice, live: &Live) -> Html {
+    html! {
+        <li>
+            <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
+                aria-pressed={choice.is_chosen.to_string()} onclick={live.press(move |lab| lab.choose_word(word, number))}>
+                <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,6 @@
+//! The controls that configure the cluster.
+
+pub(crate) mod controls;
+pub(crate) mod headline;
+pub(crate) mod protocol;
+pub(crate) mod revision;

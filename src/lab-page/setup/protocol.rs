@@ -1,0 +1,170 @@
+//! The choice of protocols, and what the chosen one promises. The protocols describe themselves; nothing here knows one.
+
+use netsplit_lab::results::checks::Lamp;
+use netsplit_scenario::describe::consistency;
+use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
+
+use crate::widgets::fields::word;
+use crate::widgets::prelude::*;
+
+pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
+    let (chosen, choosing) = (lab.run().session.about(), lab.shown().choosing);
+    html! {
+        <div class="gallery" id="protocol" tabindex="-1" role="group" aria-label={texts::PROTOCOL}>
+            <header>
+                <div>
+                    <p class="kicker">{ texts::PROTOCOL }</p>
+                    <h2 data-protocol-chosen={chosen.id}>{ word(chosen.id, chosen.title) }</h2>
+                </div>
+                <button type="button" data-control="protocol" onclick={live.press(|lab| lab.show_protocols(!lab.shown().choosing))}
+                    aria-expanded={choosing.to_string()} aria-controls="protocols">
+                    { if choosing { texts::KEEP_PROTOCOL } else { texts::CHOOSE_PROTOCOL } }
+                </button>
+            </header>
+            if choosing {
+                <p class="small">{ texts::SAME_CLUSTER }</p>
+                <ul id="protocols">{ for lab.run().protocols().map(|entry| card(entry, lab, live)) }</ul>
+            } else {
+                <p class="summary">{ chosen.summary }</p>
+                <p class="small paper">{ texts::BASED_ON }{ chosen.paper }</p>
+            }
+        </div>
+    }
+}
+
+/// The chosen protocol has its settings, the others their defaults.
+fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
+    let (about, nodes) = ((entry.about)(), lab.run().session.scenario().group_size());
+    let id = about.id;
+    let is_chosen = id == lab.run().session.about().id;
+    let contract = if is_chosen {
+        lab.run().session.contract()
+    } else {
+        let usual = about.parameters.iter().map(|parameter| parameter.range.default_value(nodes));
+        (entry.contract)(&usual.collect::<Vec<u64>>(), nodes)
+    };
+    html! {
+        <li key={id}>
+            <button type="button" class="pick" data-protocol={id}
+                onclick={live.to(To::Chosen).press(move |lab| lab.choose_protocol(id))}
+                aria-pressed={is_chosen.to_string()}>
+                <span class="head"><b>{ about.title }</b><i>{ consistency(&contract) }</i></span>
+                <span>{ about.summary }</span>
+                <span class="paper">{ about.paper }</span>
+            </button>
+        </li>
+    }
+}
+
+pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
+    let (contract, nodes) = (lab.run().session.contract(), lab.run().session.scenario().group_size());
+    html! {
+        <section class="contract" aria-label={texts::CONTRACT}>
+            <h3>{ texts::WHAT_IT_PROMISES }</h3>
+            <dl>
+                <div><dt>{ texts::CONSISTENCY }</dt><dd data-contract="consistency"><b>{ consistency(&contract) }</b>{ ". " }{ meaning(contract.consistency) }</dd></div>
+                <div><dt>{ texts::DURABILITY }</dt><dd data-contract="durability">{ contract.durability() }</dd></div>
+                <div><dt>{ texts::A_READ_NEEDS }</dt><dd data-contract="reads">{ needs(contract.reads, nodes) }</dd></div>
+                <div><dt>{ texts::A_WRITE_NEEDS }</dt><dd data-contract="writes">{ needs(contract.writes, nodes) }</dd></div>
+            </dl>
+            <table class="promises">
+                <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::MADE }</th>
+                    <th scope="col">{ texts::SO_FAR }</th></tr></thead>
+                <tbody>{ for lamps.iter().map(promise) }</tbody>
+            </table>
+            <details>
+                <summary>{ survived(&contract, nodes) }</summary>
+                <table class="promises faults">
+                    <thead><tr><th scope="col">{ texts::FAULT }</th><th scope="col">{ texts::STAYS_CORRECT }</th>
+                        <th scope="col">{ texts::KEEPS_SERVING }</th></tr></thead>
+                    <tbody>{ for contract.tolerances.iter().map(|one| fault(one, contract.serves(one.fault, nodes))) }</tbody>
+                </table>
+            </details>
+        </section>
+    }
+}
+
+fn promise(lamp: &Lamp) -> Html {
+    html! {
+        <tr class={classes!(lamp.state, lamp.promised.then_some("made"))} data-promise={lamp.name} title={lamp.explanation}>
+            <th scope="row">{ word(lamp.name, lamp.title) }</th>
+            <td>{ if lamp.promised { texts::YES } else { texts::NO } }</td>
+            <td class="so-far">{ lamp.state }</td>
+        </tr>
+    }
+}
+
+fn survived(contract: &Contract, nodes: u16) -> String {
+    let count = |much: &dyn Fn(&Tolerance) -> Survives| {
+        contract.tolerances.iter().filter(|fault| much(fault) != Survives::None).count()
+    };
+    let (correct, serves) = (count(&|fault| fault.survives), count(&|one| contract.serves(one.fault, nodes)));
+    texts::survived(correct, contract.tolerances.len(), serves)
+}
+
+fn fault(fault: &Tolerance, serves: Survives) -> Html {
+    html! {
+        <tr data-fault-row={fault.fault.id()}>
+            <th scope="row">{ fault.fault.title() }<p>{ fault.then }</p></th>
+            { for [fault.survives, serves].map(much) }
+        </tr>
+    }
+}
+
+fn much(much: Survives) -> Html {
+    let (state, words) = match much {
+        Survives::Any => ("any", texts::YES.to_owned()),
+        Survives::None => ("none", texts::NO.to_owned()),
+        Survives::Nodes(1) => ("some", texts::UP_TO_ONE_NODE.to_owned()),
+        Survives::Nodes(few) => ("some", texts::up_to_nodes(few)),
+    };
+    html! { <td class={state}>{ words }</td> }
+}
+
+fn needs(needs: Needs, nodes: u16) -> String {
+    match needs {
+        Needs::Any(0 | 1) => texts::ANY_ONE_NODE.to_owned(),
+        Needs::Any(all) if all >= nodes => texts::all_nodes(nodes),
+        Needs::Any(some) => texts::any_nodes(some, nodes),
+        Needs::Primary(0) => texts::PRIMARY_ALONE.to_owned(),
+        Needs::Primary(others) if others + 1 >= nodes => texts::all_nodes(nodes),
+        Needs::Primary(others) => texts::primary_and(others),
+    }
+}
+
+fn meaning(model: Consistency) -> &'static str {
+    match model {
+        Consistency::Linearizable => texts::LINEARIZABLE,
+        Consistency::Sequential => texts::SEQUENTIAL,
+        Consistency::Causal => texts::CAUSAL,
+        Consistency::Eventual => texts::EVENTUAL,
+        Consistency::None => texts::NO_CONSISTENCY,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn needs_are_said_in_words() {
+        assert_eq!(needs(Needs::Any(3), 5), "any 3 of 5 nodes");
+        assert_eq!(needs(Needs::Any(3), 3), "all 3 nodes");
+        assert_eq!(needs(Needs::Any(1), 3), "any one node");
+        assert_eq!(needs(Needs::Primary(0), 3), "only the primary");
+        assert_eq!(needs(Needs::Primary(1), 3), "the primary and 1 more");
+        assert_eq!(needs(Needs::Primary(2), 3), "all 3 nodes");
+    }
+
+    #[test]
+    fn every_contract_has_a_row_for_every_fault() {
+        for entry in netsplit_protocols::ALL {
+            let about = (entry.about)();
+            let parameters: Vec<u64> =
+                about.parameters.iter().map(|parameter| parameter.range.default_value(5)).collect();
+            let contract = (entry.contract)(&parameters, 5);
+            assert_eq!(contract.tolerances.len(), netsplit_sim::protocol::Fault::ALL.len());
+            assert!(about.summary.ends_with('.') && !about.paper.is_empty());
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! The split of the data, driven like a page.
+
+use netsplit_lab::setup::controls::{Entry, Field};
+use netsplit_lab::setup::settings::Settings;
+use netsplit_lab::{Lab, examples};
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::history::Many;
+use netsplit_sim::ids::ClientId;
+use netsplit_sim::ids::{Key, NodeId};
+
+use super::in_words;
+use crate::shell::tests::{fresh, keep, picture, play};
+
+fn open(title: &str) -> Lab {
+    let mut lab = fresh();
+    let number = examples::ALL.iter().position(|example| example.title == title);
+    lab.choose_example(number.expect("there is such an example"));
+    lab.choose_speed(15);
+    play(&mut lab, 10);
+    lab
+}
+
+const FIGURE: &str = "Shard and replicate: A, B and C";
+const RING: &str = "A fifth node joins: the ring";
+const MODULO: &str = "A fifth node joins: modulo";
+const RANGES: &str = "Range or hash";
+
+#[test]
+fn it_is_drawn_in_every_state() {
+    let shoot = |lab: &mut Lab, name: &str| {
+        let taken = std::mem::replace(lab, fresh());
+        let (taken, html) = picture(taken, "split");
+        keep("split-states", name, &html);
+        let (taken, html) = picture(taken, "stage");
+        keep("stage-states", name, &html);
+        *lab = taken;
+    };
+    for title in [FIGURE, RING, MODULO, RANGES] {
+        let name = |what: &str| format!("{title}, {what}");
+        let mut lab = open(title);
+        lab.choose_shard(Key(8));
+        lab.point_at_shard(Some(Key(0)));
+        lab.choose_copying(true);
+        shoot(&mut lab, &name("chosen"));
+        lab.point_at_shard(None);
+        lab.point_at_node(Some(NodeId(1)));
+        lab.nudge_split(Key(50), 3);
+        lab.act_by_menu(Action::Ask(ClientId(0), Many::All));
+        shoot(&mut lab, &name("nudged"));
+        lab.drop_split();
+        lab.choose_speed(10);
+        lab.put_shard(Key(1), Some(NodeId(0)), NodeId(1), true);
+        for number in 0..6 {
+            play(&mut lab, 4);
+            shoot(&mut lab, &name(&format!("moving {number}")));
+        }
+        lab.put_node(NodeId(4), true);
+        for number in 0..6 {
+            play(&mut lab, 6);
+            shoot(&mut lab, &name(&format!("joining {number}")));
+        }
+        lab.act_by_menu(Action::Crash(NodeId(1)));
+        play(&mut lab, 6);
+        shoot(&mut lab, &name("crashed"));
+        lab.put_node(NodeId(1), false);
+        lab.act_by_menu(Action::Reshape(Reshape::Merge(Key(1))));
+        play(&mut lab, 20);
+        shoot(&mut lab, &name("refused"));
+    }
+    let mut lab = fresh();
+    let Field::Choice { of, .. } = &lab.scheme_control()[0].field else { panic!("it is a choice") };
+    for (id, _) in &of.clone()[1..] {
+        lab.enter("scheme", &Entry::Choice(id.clone()), true);
+        play(&mut lab, 60);
+        shoot(&mut lab, id);
+        for control in lab.controls(Settings::Split) {
+            let entry = match &control.field {
+                Field::Number { most, .. } => Entry::Number(*most),
+                Field::Choice { of, .. } => Entry::Choice(of[of.len() - 1].0.clone()),
+            };
+            lab.enter(&control.name, &entry, true);
+            play(&mut lab, 30);
+            shoot(&mut lab, &format!("{id}, {}", control.name));
+        }
+    }
+}
+
+#[test]
+fn the_shards_say_who_has_them_and_who_runs() {
+    let mut lab = open(FIGURE);
+    lab.act_by_menu(Action::Crash(NodeId(1)));
+    let (_, html) = picture(lab, "split");
+    let shards = html.split("<g ").filter(|group| group.contains("data-reach"));
+    let read = |shard: &str, name: &str| {
+        let value = shard.split_once(&format!(r#"{name}=""#)).expect("it has one").1;
+        value.split_once('"').expect("it ends").0.to_owned()
+    };
+    let shards: Vec<_> = shards
+        .map(|shard| ["data-shard", "data-owner", "data-reach"].map(|name| read(shard, name)))
+        .collect();
+    assert_eq!(shards, [["A", "n1", "all"], ["B", "n2", "none"], ["C", "n1, n2", "some"]]);
+    assert!(html.contains("no replica is up") && html.contains("1 of 2 replicas are up"));
+}
+
+#[test]
+fn a_shards_card_does_by_buttons_what_dragging_does() {
+    let mut lab = open(RANGES);
+    lab.choose_shard(Key(0));
+    let (mut lab, html) = picture(lab, "split");
+    let items = html.split(r#"class="chosen-shard""#).nth(1).and_then(|card| card.split("</section>").next());
+    let items = items.expect("its card is open");
+    for (item, there) in [
+        ("move-shard", true),
+        ("copy-shard", true),
+        ("remove-copy", false),
+        ("split-shard", true),
+        ("merge-shard", false),
+    ] {
+        assert_eq!(items.contains(&format!(r#"data-action="{item}""#)), there, "{item}");
+    }
+    lab.choose_shard(Key(1));
+    assert!(!picture(lab, "split").1.contains("chosen-shard"), "a second press closes it");
+}
+
+#[test]
+fn what_moves_says_from_whom_to_whom_and_how_far_it_is() {
+    let mut lab = open(RING);
+    lab.put_node(NodeId(4), true);
+    lab.choose_speed(10);
+    let moving = (0..100).find_map(|_| {
+        play(&mut lab, 2);
+        let html;
+        (lab, html) = picture(std::mem::replace(&mut lab, fresh()), "split");
+        html.contains(r#"data-move=""#).then_some(html)
+    });
+    let moving = moving.expect("something moves");
+    assert!(moving.contains(" → n5</span>") && moving.contains(" keys</span>"), "{moving}");
+}
+
+#[test]
+fn keys_are_told_in_a_few_words() {
+    let of = |keys: &[u32]| in_words(&keys.iter().copied().map(Key).collect::<Vec<_>>());
+    assert_eq!(of(&[3]), "k4");
+    assert_eq!(of(&[3, 4, 5]), "k4 to k6");
+    assert_eq!(of(&[0, 2]), "k1 and k3");
+    assert_eq!(of(&[0, 2, 4, 8]), "k1, k3 and 2 more");
+}

@@ -1,0 +1,253 @@
+//! The card that shares a run: link, QR code, frame for other pages, locks, files and pictures. Files that are dropped on the
+//! page come in here too.
+
+mod picture;
+#[cfg(test)]
+mod tests;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::{document, window};
+use netsplit_experiments::files;
+use netsplit_lab::share::embed::Host;
+use netsplit_lab::share::qr_code::Code;
+use netsplit_lab::share::{Card, only_here};
+use netsplit_lab::workspace::locks::title;
+use netsplit_lab::{Effect, Route};
+use netsplit_scenario::metrics::Series;
+use netsplit_scenario::model::limits;
+use netsplit_scenario::model::{Lock, Locks};
+use wasm_bindgen::JsCast;
+use web_sys::{DragEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
+
+use crate::browser::platform;
+use crate::widgets::fields::{file, options, press, read, use_drawn};
+use crate::widgets::icons::closer;
+use crate::widgets::prelude::*;
+
+#[component]
+pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
+    let field = use_node_ref();
+    // Only when the card opens: locking something further down must not scroll back up here.
+    use_drawn(&field, (), |field: &HtmlInputElement, ()| {
+        let _ = field.focus();
+        field.select();
+    });
+    let lab = live.read();
+    let Some(card) = lab.share() else { return html! {} };
+    let stage = |form: &'static str| live.press(move |lab| lab.save_stage(form, picture::svg));
+    let diagram = |form: &'static str| live.press(move |lab| lab.save_diagram(form));
+    html! {
+        <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
+            <div class="share-head">
+                <h2>{ texts::SHARE_THIS_RUN }</h2>
+                { closer(Some("share-close"), live.press(Lab::close_share)) }
+            </div>
+            <section class="share-part" aria-label={texts::LINK}>
+                <p role="status">{ card.said }</p>
+                if !card.address.is_empty() {
+                    <div class="row">
+                        <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
+                        { press("copy-link", texts::COPY, copy(live, &card.address)) }
+                    </div>
+                }
+                <p class="small">{ card.opens.clone() }{ for only_here(&card.address).map(|warning| format!(" {warning}")) }</p>
+            </section>
+            <details class="share-part" name="share">
+                <summary data-control="share-code">{ texts::QR_CODE }</summary>
+                { match &card.code {
+                    Ok(code) => html! {
+                        <div class="share-code">
+                            { squares(code) }
+                            <div>
+                                <p class="small">{ code.words.clone() }</p>
+                                { press("show-code", texts::SHOW_FULL_SCREEN, live.press(|lab| lab.show_code(true))) }
+                            </div>
+                        </div>
+                    },
+                    Err(why) => html! { <p data-refused="true">{ why.clone() }</p> },
+                } }
+            </details>
+            if let Some(snippet) = lab.snippet() { { embed(&lab, card, &snippet, live) } }
+            if card.run.is_some() {
+                <details class="share-part" name="share">
+                    <summary data-control="share-locks">{ texts::LOCKS }</summary>
+                    <p class="small">{ texts::LOCKS_SAY }</p>
+                    { for Lock::ALL.into_iter().map(|lock| html! {
+                        <label class="check" key={lock.id()}>
+                            <input type="checkbox" data-control={format!("lock-{}", lock.id())} checked={card.locks.contains(&lock)}
+                                onchange={live.on(move |lab, _| lab.toggle_lock(lock))} />
+                            <span>{ texts::lock(title(lock)) }</span>
+                        </label>
+                    }) }
+                </details>
+            }
+            <details class="share-part" name="share">
+                <summary data-control="share-files">{ texts::FILES }</summary>
+                { saves(live) }
+            </details>
+            <details class="share-part" name="share">
+                <summary data-control="share-pictures">{ texts::PICTURES }</summary>
+                <p class="small">{ texts::PICTURES_SAY }</p>
+                <p class="exports">
+                    { press("save-stage-svg", texts::STAGE_SVG, stage("svg")) }
+                    { press("save-stage-png", texts::STAGE_PNG, stage("png")) }
+                    { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
+                    { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
+                </p>
+            </details>
+            <p class="share-part">{ press("handout", texts::HANDOUT, live.press(|lab| lab.save_handout(picture::svg, texts::MARKS))) }</p>
+            if card.showing { <FullScreenCode live={live.clone()} /> }
+        </section>
+    }
+}
+
+fn copy(live: &Live, text: &str) -> Callback<MouseEvent> {
+    let text = text.to_owned();
+    live.press(move |lab| lab.ask(Effect::Copy(text.clone())))
+}
+
+fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
+    let host = card.embed.host;
+    let choose = live.on(|lab, name: String| {
+        let host = Host::ALL.into_iter().find(|host| host.name() == name);
+        lab.choose_embed(|embed| embed.host = host.unwrap_or_default());
+    });
+    let field = |control: &'static str, label: &'static str, text: String| {
+        html! {
+            <textarea class="mono" rows="4" readonly=true data-control={control} aria-label={label} value={text}
+                onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select()} />
+        }
+    };
+    html! {
+        <details class="share-part" name="share">
+            <summary data-control="share-embed">{ texts::EMBED }</summary>
+            <select data-control="embed-host" aria-label={texts::EMBED_HOST} onchange={choose.reform(|event: Event| platform::value(&event))}>
+                { options(Host::ALL.map(|host| (host.name(), host.name())), host.name()) }
+            </select>
+            if !lab.page().route.is_chapter() {
+                <label class="check">
+                    <input type="checkbox" data-control="embed-clients" checked={card.embed.shows_clients}
+                        onchange={live.on(|lab, _| lab.choose_embed(|embed| embed.shows_clients ^= true))} />
+                    <span>{ texts::EMBED_CLIENTS }</span>
+                </label>
+            }
+            <p class="small">{ host.instructions() }</p>
+            { field("embed", texts::EMBED_HTML, snippet.to_owned()) }
+            { press("copy-embed", texts::COPY_HTML, copy(live, snippet)) }
+            if let Some(file) = host.file() { { field("embed-file", texts::EMBED_FILE, file) } }
+        </details>
+    }
+}
+
+/// Always dark on white, or a reader can't read it.
+pub(crate) fn squares(code: &Code) -> Html {
+    html! {
+        <svg class="squares" viewBox={format!("0 0 {0} {0}", code.side)} shape-rendering="crispEdges" role="img"
+            aria-label={texts::QR_CODE_OF_LINK}>
+            <rect class="light" width="100%" height="100%" />
+            <path class="dark" d={code.path.clone()} />
+        </svg>
+    }
+}
+
+fn saves(live: &Live) -> Html {
+    let chosen = live.hear(|live, file| read(live, &file, limits::TEXT_BYTES, Lab::open_file));
+    let export = |form: &'static str| live.press(move |lab| lab.export(form));
+    html! {
+        <>
+            <p class="small">{ texts::SCENARIO_SAYS }</p>
+            <p class="exports">
+                { press("save-scenario", texts::SAVE_SCENARIO, live.press(Lab::save_scenario)) }
+                { file("scenario-file", Some(".toml,.txt,text/plain"), texts::OPEN_SCENARIO, chosen) }
+            </p>
+            <p class="small">{ texts::RUN_SAYS }</p>
+            <p class="exports">
+                { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
+                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab| lab.save_csv("figures", Series::Metrics))) }
+            </p>
+            <p class="small">{ texts::HISTORY_SAYS }</p>
+            <p class="exports">
+                { for files::forms().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
+            </p>
+        </>
+    }
+}
+
+/// The code full screen, as the browser's own modal dialog.
+#[component]
+fn FullScreenCode(LiveProps { live }: &LiveProps) -> Html {
+    let dialog = use_node_ref();
+    use_drawn(&dialog, (), |dialog: &HtmlDialogElement, ()| {
+        let _ = dialog.show_modal();
+    });
+    let lab = live.read();
+    let Some(Card { code: Ok(code), address, .. }) = lab.share() else { return html! {} };
+    let hide = live.on(|lab, ()| lab.show_code(false));
+    let closed = hide.reform(|event: Event| event.stop_propagation());
+    html! {
+        <dialog class="share-wall" ref={dialog} aria-label={texts::QR_CODE_OF_LINK} onclose={closed}>
+            { squares(code) }
+            // Long addresses scroll, which a keyboard must be able to do.
+            <p class="mono" tabindex="0">{ address.clone() }</p>
+            { closer(Some("code-close"), hide.reform(|_| ())) }
+        </dialog>
+    }
+}
+
+#[component]
+pub(crate) fn LockedLine(LiveProps { live }: &LiveProps) -> Html {
+    let lab = live.read();
+    let words: Vec<&str> = lab.locks().iter().map(|lock| title(*lock)).collect();
+    let what = match words.as_slice() {
+        [] => return html! {},
+        [one] => (*one).to_owned(),
+        [most @ .., last] => texts::list_and(most.join("; "), last),
+    };
+    let unlocked = lab.run().session.link_with(Locks::new()).map(|code| Route::Run(code).print());
+    html! {
+        <p class="share-locked" data-locked="true">
+            { texts::locked(what) }
+            if let Ok(unlocked) = unlocked { { " " }<a href={unlocked} data-control="unlock">{ texts::OPEN_UNLOCKED }</a> }
+        </p>
+    }
+}
+
+/// What an embed has besides its stage; `None` if the page is no embed.
+pub(crate) fn embed_foot(lab: &Lab) -> Option<Html> {
+    let address = lab.whole_page()?;
+    Some(html! {
+        <p class="embed-foot"><a href={address} target="_blank" rel="noopener" data-control="open-whole">{ texts::OPEN_IN_NETSPLIT }</a></p>
+    })
+}
+
+/// Scenario files can be dropped anywhere on the lab.
+pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
+    ["dragover", "dragleave", "drop"].into_iter().map(|name| {
+        let (live, options) = (live.clone(), EventListenerOptions::enable_prevent_default());
+        EventListener::new_with_options(&window(), name, options, move |event| {
+            let Some(event) = event.dyn_ref::<DragEvent>() else { return };
+            // The event also comes when the pointer moves from one element to another; only at the window's edge there is no
+            // next one.
+            if name == "dragleave" && event.related_target().is_some() {
+                return;
+            }
+            let data = event.data_transfer().filter(|_| live.read().page().route.is_lab());
+            let files = data.filter(|data| data.types().includes(&"Files".into(), 0));
+            let is_over = name == "dragover" && files.is_some();
+            if let Some(root) = document().document_element() {
+                // Fails only for a bad name.
+                let _ = root.toggle_attribute_with_force("data-dropping", is_over);
+            }
+            if name == "dragleave" || files.is_none() {
+                return;
+            }
+            event.prevent_default();
+            let Some(files) = files.and_then(|data| data.files()).filter(|_| name == "drop") else { return };
+            // Only one scenario can be open, but submissions may come as one file per student.
+            let count = if live.read().task().is_some() { files.length() } else { 1 };
+            for file in (0..count).filter_map(|place| files.get(place)) {
+                read(&live, &file, limits::TEXT_BYTES, Lab::open_file);
+            }
+        })
+    })
+}

@@ -1,0 +1,105 @@
+//! The help, and notices.
+
+use gloo::timers::callback::Interval;
+use netsplit_lab::page::announcer::Telling;
+use netsplit_lab::shell::{Notice, Tone};
+use web_sys::{Element, HtmlDialogElement};
+
+use crate::widgets::fields::{options, press, use_drawn};
+use crate::widgets::icons::{Icon, closer, icon};
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+
+#[component]
+pub(crate) fn Notices(LiveProps { live }: &LiveProps) -> Html {
+    html! {
+        <section class="notices" aria-label={texts::NOTICES}>
+            { for live.read().page().notices.iter().map(|notice| html! { <OneNotice key={notice.number} notice={notice.clone()} live={live.clone()} /> }) }
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OneNoticeProps {
+    notice: Notice,
+    live: Live,
+}
+
+/// How long a slow reader needs for a word, and to notice it.
+const WORD_MS: u32 = 500;
+const LOOK_MS: u32 = 4_000;
+
+/// It goes once it can have been read, but not from under a pointer or the focus.
+#[component]
+fn OneNotice(props: &OneNoticeProps) -> Html {
+    let (place, notice, live) = (use_node_ref(), &props.notice, &props.live);
+    let number = notice.number;
+    let away = live.on(move |lab, ()| lab.dismiss(number));
+    {
+        let (place, away) = (place.clone(), away.clone());
+        let words = notice.text.split_whitespace().count() as u32;
+        // What can be tried again stays.
+        let stays = notice.tone == Tone::Undone;
+        use_effect_with(number, move |_| {
+            let timer = Interval::new(LOOK_MS + words * WORD_MS, move || {
+                let place = place.cast::<Element>();
+                let is_used =
+                    place.is_some_and(|place| place.matches(":hover, :focus-within").unwrap_or(false));
+                if !is_used && !stays {
+                    away.emit(());
+                }
+            });
+            move || drop(timer)
+        });
+    }
+    let tone = match notice.tone {
+        Tone::Good => "good",
+        Tone::Plain => "plain",
+        Tone::Bad | Tone::Undone => "bad",
+    };
+    html! {
+        <div ref={place} class={classes!("notice", tone)} data-notice={tone} role={if tone == "bad" { "alert" } else { "note" }}>
+            <p>{ notice.text.clone() }</p>
+            if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Undone) { { press("try-again", texts::TRY_AGAIN, live.press(tools.try_again)) } }
+            <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
+        </div>
+    }
+}
+
+#[component]
+pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
+    let lab = live.read();
+    let dialog = use_node_ref();
+    use_drawn(&dialog, lab.page().help, |dialog: &HtmlDialogElement, open| {
+        if *open && !dialog.open() {
+            let _ = dialog.show_modal();
+        } else if !*open && dialog.open() {
+            dialog.close();
+        }
+    });
+    // Escape closes the dialog without asking the lab.
+    let close = live.on(|lab, ()| lab.show_help(false));
+    let choose_telling = live.enter(Lab::choose_telling);
+    let chosen = Telling::ALL.into_iter().find(|(level, ..)| *level == lab.page().announcer.level);
+    html! {
+        <dialog class="help-dialog" ref={dialog} aria-labelledby="help-title" onclose={close.reform(|_: Event| ())}>
+            <header>
+                <h2 id="help-title">{ texts::HOW_TO_USE }</h2>
+                { closer(None, close.reform(|_| ())) }
+            </header>
+            <ul>{ for texts::HELP_SAYS.iter().map(|(first, rest)| html! { <li><b>{ *first }</b>{ *rest }</li> }) }</ul>
+            <table>
+                <caption>{ texts::KEYBOARD }</caption>
+                <tbody>{ for texts::KEY_HELP.iter().map(|(key, means)| html! {
+                    <tr><th scope="row"><kbd>{ *key }</kbd></th><td>{ *means }</td></tr>
+                }) }</tbody>
+            </table>
+            <label class="check"><input type="checkbox" data-control="shortcuts" checked={lab.page().shortcuts}
+                onchange={live.on(|lab, _| lab.toggle_shortcuts())} />{ texts::SHORTCUTS }</label>
+            <label class="check telling">{ texts::SCREEN_READER }
+                <select data-control="telling" onchange={choose_telling}>
+                    { options(Telling::ALL.map(|(_, name, title)| (name, title)), chosen.map_or("", |(_, name, _)| name)) }
+                </select></label>
+        </dialog>
+    }
+}

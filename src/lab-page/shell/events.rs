@@ -1,0 +1,312 @@
+//! The browser's events: keys anywhere, pointers and focus on the stage, and changes of the window.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::timers::callback::Interval;
+use gloo::utils::{document, window};
+use netsplit_lab::geometry::Point;
+use netsplit_lab::page::keystroke::StageKey;
+use netsplit_lab::workspace::saved_runs;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, HtmlInputElement, WheelEvent};
+
+use crate::browser::diagram_input::{self, keystroke, listen};
+use crate::browser::pinch::{Moved, Pinch, ZOOM};
+use crate::browser::platform;
+use crate::browser::touch;
+use crate::widgets::handle::Command;
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+
+/// If they have changed: writing a run as links takes some milliseconds.
+const STORE_EVERY_MS: u32 = 3_000;
+
+pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
+    let on = event.target_dyn_into::<Element>();
+    let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_lowercase();
+    let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
+    let key = keystroke(event);
+    let command = key.find_command(|sign| match sign {
+        "z" if key.shift => does(Lab::redo),
+        "z" => does(Lab::undo),
+        "y" => does(Lab::redo),
+        _ => None,
+    });
+    let is_field = tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox"));
+    // A field that is only there to be copied has no use for Escape.
+    let escapes = event.key() == "Escape" && on.as_ref().is_some_and(|on| on.has_attribute("readonly"));
+    if is_field && !escapes {
+        // A field keeps the focus after it has changed the run. Only words that are still being typed are the field's to undo.
+        let is_settled = on
+            .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
+        return command.filter(|_| is_settled);
+    }
+    if command.is_some() || lab.page().help {
+        return command;
+    }
+    let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
+    let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
+    if let Some(on) = target
+        && let Some(pushed) = key.find(|sign| stage_key(sign, key.shift))
+    {
+        let fine = key.shift;
+        return Some(Command::new(if of_b { To::B } else { To::Page }, move |lab| {
+            lab.push(on, pushed, fine);
+        }));
+    }
+    let closed = key.find(|sign| match sign {
+        "Escape" if lab.run().ground.menu.is_some() => does(Lab::close_menu),
+        "Escape" if lab.shown().word.is_some() => does(Lab::close_word),
+        "Escape" if lab.share().is_some() => does(Lab::close_share),
+        "Escape" if lab.shown().why.is_some() => does(Lab::close_why),
+        _ => None,
+    });
+    if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {
+        return closed;
+    }
+    let slides = tag == "input";
+    let presses = matches!(tag.as_str(), "button" | "summary" | "a");
+    let times = if key.shift { 10 } else { 1 };
+    key.find(|sign| match sign {
+        // A mouse leaves the focus on what it pressed, and Space still plays. If the keyboard brought the focus there, Space
+        // presses it.
+        " " if !presses && !slides => does(Lab::toggle_play),
+        " " if presses && !focus_is_visible(on.as_ref()) => does(Lab::toggle_play),
+        "." => does(Lab::step),
+        "," => does(Lab::step_back),
+        "f" => Some(Command::new(To::Each, Lab::fork)),
+        "b" => does(Lab::begin_bookmark),
+        "n" => does(|lab| lab.leap(true)),
+        "p" => does(|lab| lab.leap(false)),
+        "i" => does(|lab| lab.show_panel(Panel::INSIDE)),
+        "c" => does(|lab| lab.show_panel(Panel::CLIENTS)),
+        "s" => does(Lab::make_share),
+        "+" | "=" => does(|lab| lab.zoom(lab.stage_middle(), ZOOM)),
+        "-" => does(|lab| lab.zoom(lab.stage_middle(), 1.0 / ZOOM)),
+        "0" => does(Lab::fit),
+        "Home" if !slides => does(|lab| lab.scrub(Time::ZERO)),
+        "End" if !slides => does(|lab| lab.scrub(lab.run().session.horizon())),
+        "[" => does(|lab| lab.change_speed(-1)),
+        "]" => does(|lab| lab.change_speed(1)),
+        "?" => does(|lab| lab.show_help(!lab.page().help)),
+        "ArrowLeft" if !slides => does(move |lab| lab.nudge(-times)),
+        "ArrowRight" if !slides => does(move |lab| lab.nudge(times)),
+        digit => view_of(digit).and_then(|view| does(move |lab| lab.toggle_view(view))),
+    })
+}
+
+fn does(what: impl Fn(&mut Lab) + 'static) -> Option<Command> {
+    Some(Command::new(To::Page, what))
+}
+
+/// In the order of the tabs.
+fn view_of(key: &str) -> Option<Panel> {
+    let number: usize = key.parse().ok()?;
+    lazy::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
+}
+
+fn stage_key(key: &str, shift: bool) -> Option<StageKey> {
+    Some(match key {
+        "ArrowLeft" => StageKey::Left,
+        "ArrowRight" => StageKey::Right,
+        "ArrowUp" => StageKey::Up,
+        "ArrowDown" => StageKey::Down,
+        "Enter" => StageKey::Enter,
+        "Escape" => StageKey::Escape,
+        "ContextMenu" | "m" => StageKey::Menu,
+        "F10" if shift => StageKey::Menu,
+        "Home" => StageKey::First,
+        "End" => StageKey::Last,
+        _ => return None,
+    })
+}
+
+fn focus_is_visible(element: Option<&Element>) -> bool {
+    element.is_some_and(|element| element.matches(":focus-visible").unwrap_or(false))
+}
+
+fn target_under(element: &Element) -> Option<Target> {
+    let owner = element.closest("[data-node], [data-client], [data-site], [data-link]").ok().flatten()?;
+    platform::target_of(&owner.id())
+}
+
+#[derive(Clone)]
+pub(crate) enum BrowserEvent {
+    /// The stage may have changed its size.
+    Measured,
+    Key(KeyboardEvent),
+    /// Somebody is here, and may soon want the tools.
+    Pressed,
+    /// The tools have arrived, or failed to.
+    Fetched,
+    /// Another tab may have stored a preference.
+    Stored,
+    /// The colours of the system or the pixels of the screen changed.
+    Restyled,
+}
+
+pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<EventListener> {
+    let on_window = |name: &'static str, told: BrowserEvent| {
+        let tell = tell.clone();
+        EventListener::new(&window(), name, move |_| tell.emit(told.clone()))
+    };
+    let of_keys = tell.clone();
+    let options = EventListenerOptions::enable_prevent_default();
+    let keys = EventListener::new_with_options(&window(), "keydown", options, move |event| {
+        if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+            of_keys.emit(BrowserEvent::Key(event.clone()));
+        }
+    });
+    let to_page = live.clone();
+    let navigated = EventListener::new(&window(), "hashchange", move |_| {
+        let (hash, number) = (platform::hash(), platform::run_number());
+        to_page.act(move |lab| {
+            lab.come_back(&hash, number);
+            platform::arrived(&hash);
+        });
+    });
+    let to_store = live.clone();
+    let store = move || {
+        let runs = to_store.try_write().and_then(|mut lab| lab.runs_to_store());
+        if let Some(runs) = runs {
+            platform::store(saved_runs::STORED, &runs);
+        }
+    };
+    let leaves = store.clone();
+    // It runs as long as the page.
+    Interval::new(STORE_EVERY_MS, store).forget();
+    let mut listeners = vec![
+        keys,
+        navigated,
+        EventListener::new(&window(), "pagehide", move |_| leaves()),
+        on_window("pointerdown", BrowserEvent::Pressed),
+        on_window("click", BrowserEvent::Pressed),
+        on_window("keydown", BrowserEvent::Pressed),
+        on_window("resize", BrowserEvent::Measured),
+        on_window("storage", BrowserEvent::Stored),
+        // The browser may have put the page aside, and told it nothing meanwhile.
+        on_window("pageshow", BrowserEvent::Stored),
+    ];
+    listeners.extend(touch::listeners());
+    for query in ["(prefers-color-scheme: dark)", "print"] {
+        let Ok(Some(list)) = window().match_media(query) else { continue };
+        let tell = tell.clone();
+        let target: &JsValue = list.as_ref();
+        if let Some(target) = target.dyn_ref::<web_sys::EventTarget>() {
+            listeners.push(EventListener::new(target, "change", move |_| tell.emit(BrowserEvent::Restyled)));
+        }
+    }
+    listeners
+}
+
+struct Stage {
+    element: Element,
+    live: Live,
+    pinch: RefCell<Pinch>,
+}
+
+impl Stage {
+    /// In the stage's own pixels, which a projector enlarges.
+    fn place(&self, event: &MouseEvent) -> Point {
+        let at = diagram_input::place(&self.element, event);
+        let scale = platform::stage_scale(&self.element);
+        Point::new(at.x / scale, at.y / scale)
+    }
+
+    fn left(&self, event: &PointerEvent, left: fn(&mut Lab, Point)) {
+        if self.pinch.borrow_mut().up(event.pointer_id()) {
+            let at = self.place(event);
+            self.live.act(move |lab| left(lab, at));
+        }
+    }
+}
+
+pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListener> {
+    let stage = Rc::new(Stage { element: element.clone(), live: live.clone(), pinch: RefCell::default() });
+    vec![
+        listen(element, "pointerdown", &stage, down),
+        listen(element, "pointermove", &stage, |stage, event: &PointerEvent| {
+            let at = stage.place(event);
+            match stage.pinch.borrow_mut().moved(event.pointer_id(), at) {
+                Some(Moved::Pointer(at)) => stage.live.follow(move |lab| lab.moved(at)),
+                Some(Moved::Fingers { push, around, closer }) => stage.live.act(move |lab| {
+                    lab.pan(push);
+                    lab.zoom(around, closer);
+                }),
+                None => {}
+            }
+        }),
+        listen(element, "pointerup", &stage, |stage, event| stage.left(event, Lab::release)),
+        listen(element, "pointercancel", &stage, |stage, event| {
+            stage.left(event, |lab, _| lab.cancel());
+        }),
+        listen(element, "contextmenu", &stage, |stage, event: &MouseEvent| {
+            // The menu keeps the browser's own, for copying numbers.
+            let touched = event.target_dyn_into::<Element>();
+            if let Some(touched) = touched.filter(|on| matches!(on.closest(".menu"), Ok(None))) {
+                event.prevent_default();
+                let (on, at) = (target_under(&touched), stage.place(event));
+                stage.live.act(move |lab| lab.open_menu_at(on, at));
+            }
+        }),
+        listen(element, "focusin", &stage, |stage, event: &FocusEvent| {
+            if let Some(target) = event.target_dyn_into().as_ref().and_then(target_under) {
+                stage.live.act(move |lab| lab.focus(target));
+            }
+        }),
+        // A trackpad reports two fingers as a wheel with Ctrl.
+        listen(element, "wheel", &stage, |stage, event: &WheelEvent| {
+            if event.ctrl_key() || event.meta_key() {
+                event.prevent_default();
+                // A notch of a wheel is about a hundred; a trackpad sends many small steps.
+                let notches = (-diagram_input::scrolled(event).y / 100.0).clamp(-3.0, 3.0);
+                let closer = 1.0 + notches.abs() * (ZOOM - 1.0);
+                let (at, closer) = (stage.place(event), if notches >= 0.0 { closer } else { 1.0 / closer });
+                stage.live.act(move |lab| lab.zoom(at, closer));
+            }
+        }),
+        // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
+        // away. In an embed it may do so from everywhere.
+        listen(element, "touchstart", &stage, |_, event: &Event| {
+            let is_on_endpoint = |on: &Element| {
+                matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)))
+                    && matches!(on.closest("[data-embed]"), Ok(None))
+            };
+            if event.target_dyn_into().is_some_and(|on| !presses_itself(&on) && is_on_endpoint(&on)) {
+                event.prevent_default();
+            }
+        }),
+        // Or the tap would also press what has just opened below the finger.
+        listen(element, "touchend", &stage, |_, event: &Event| {
+            if event.cancelable() && event.target_dyn_into().is_some_and(|on| !presses_itself(&on)) {
+                event.prevent_default();
+                // This also keeps the browser from ending what is being typed, so that is done here.
+                let typed = document().active_element().and_then(|on| on.dyn_into::<HtmlInputElement>().ok());
+                let _ = typed.map(|field| field.blur());
+            }
+        }),
+    ]
+}
+
+fn down(stage: &Stage, event: &PointerEvent) {
+    // Buttons on the stage handle presses themselves; other mouse buttons open menus.
+    let Some(touched) = event.target_dyn_into().filter(|on| !presses_itself(on) && event.button() == 0)
+    else {
+        return;
+    };
+    let at = stage.place(event);
+    let is_finger = event.pointer_type() == "touch";
+    if is_finger && stage.pinch.borrow_mut().down(event.pointer_id(), at) > 1 {
+        return stage.live.act(Lab::cancel);
+    }
+    // Refused if the pointer is gone already.
+    let _ = stage.element.set_pointer_capture(event.pointer_id());
+    let (on, touch) = (target_under(&touched), event.pointer_type() != "mouse");
+    stage.live.act(move |lab| lab.press(on, at, touch));
+}
+
+fn presses_itself(element: &Element) -> bool {
+    matches!(element.closest("button, [data-menu], [data-why], .menu"), Ok(Some(_)))
+}

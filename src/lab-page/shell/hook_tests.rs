@@ -1,0 +1,291 @@
+//! What the page says of a run in its stable attributes (docs/develop/page-hooks.md), while the run goes on.
+
+use netsplit_lab::page::panels::Panel;
+use netsplit_lab::setup::controls::Entry;
+use netsplit_lab::{Lab, examples};
+use netsplit_scenario::format::text;
+use netsplit_scenario::link;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::time::Time;
+
+use crate::shell::tests::{fresh, page, picture, play, values};
+
+/// A part of the page as HTML.
+fn html(lab: &mut Lab, of: &'static str) -> String {
+    let (back, html) = picture(std::mem::replace(lab, fresh()), of);
+    *lab = back;
+    html
+}
+
+/// The tags that have a hook, such as `data-copy="serving"`, each with the text behind it.
+fn tags<'a>(html: &'a str, hook: &str) -> Vec<&'a str> {
+    html.split('<').filter(|tag| tag.contains(hook)).collect()
+}
+
+fn value<'a>(tag: &'a str, attribute: &str) -> &'a str {
+    values(tag, attribute).first().copied().unwrap_or_else(|| panic!("no {attribute}: {tag}"))
+}
+
+fn number(html: &str, hook: &str, attribute: &str) -> f64 {
+    let tags = tags(html, hook);
+    let tag = tags.first().unwrap_or_else(|| panic!("no {hook}: {html}"));
+    value(tag, attribute).parse().unwrap_or_else(|_| panic!("no number: {tag}"))
+}
+
+/// The lab on an example, at a second of the run for each of a person's.
+fn open(title: &str) -> Lab {
+    let mut lab = fresh();
+    let example = examples::ALL.iter().position(|example| example.title == title);
+    lab.choose_example(example.expect("there is such an example"));
+    lab.choose_speed(15);
+    lab
+}
+
+fn open_text(scenario: &str) -> Lab {
+    let scenario = text::parse(scenario).expect("a scenario");
+    let shared = link::SharedRun { scenario, until: Time::ZERO, hash: None };
+    let mut lab = page(&format!("#/lab/{}", link::encode(&shared).expect("it is short")));
+    lab.choose_speed(15);
+    lab
+}
+
+/// Plays until something is true, for a minute at most.
+fn play_until(lab: &mut Lab, what: &str, is_true: impl Fn(&mut Lab) -> bool) {
+    for _ in 0..600 {
+        play(lab, 5);
+        if is_true(lab) {
+            return;
+        }
+    }
+    panic!("never: {what}");
+}
+
+/// The shards: label, owners, how many keys, and how many copies can be asked.
+fn shards(split: &str) -> Vec<(String, String, u32, String)> {
+    let of = |tag: &str, name: &str| value(tag, name).to_owned();
+    let shard = |tag: &&str| {
+        let keys = value(tag, "data-keys").parse().expect("a number");
+        (of(tag, "data-shard"), of(tag, "data-owner"), keys, of(tag, "data-reach"))
+    };
+    tags(split, "data-reach=").iter().map(shard).collect()
+}
+
+fn keys_of(split: &str, node: &str) -> u32 {
+    shards(split).iter().filter(|(_, owner, ..)| owner == node).map(|(_, _, keys, _)| keys).sum()
+}
+
+/// The nodes in the cluster, and those that stand by.
+fn zones(split: &str) -> [Vec<&str>; 2] {
+    let (inside, outside) = split.split_once(r#"data-inside="false""#).expect("two zones");
+    [inside, outside].map(|zone| values(zone, "data-card"))
+}
+
+#[test]
+fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
+    let mut lab = open("A fifth node joins: the ring");
+    play(&mut lab, 150);
+    let before = html(&mut lab, "split");
+    assert_eq!(zones(&before), [vec!["n1", "n2", "n3", "n4"], vec!["n5"]]);
+    lab.put_node(NodeId(4), true);
+    lab.choose_speed(12);
+    let (mut moves, mut arriving, mut routes) = (0.0f64, false, false);
+    let mut after = before.clone();
+    for step in 0..1_000 {
+        play(&mut lab, 4);
+        after = html(&mut lab, "split");
+        assert!(
+            !tags(&after, "data-verdict=").iter().any(|lamp| lamp.contains(r#"data-state="broken""#)),
+            "{after}"
+        );
+        moves = moves.max(number(&after, "data-moves=", "data-moves"));
+        let copies = tags(&after, "data-copy=");
+        arriving |=
+            copies.iter().any(|copy| copy.contains(r#""arriving""#) && value(copy, "data-owner") == "n5");
+        routes |= html(&mut lab, "stage").contains("key-route");
+        let rests = number(&after, "data-moves=", "data-moves") == 0.0
+            && copies.iter().all(|copy| copy.contains(r#"data-copy="serving""#));
+        if keys_of(&after, "n5") > 0 && rests {
+            break;
+        }
+        assert!(step < 999, "n5 never has its share");
+    }
+    assert!(moves > 0.0 && arriving && routes, "what moves is seen: {moves} {arriving} {routes}");
+    let version = |split: &str| number(split, "data-map-version=", "data-map-version");
+    assert!(version(&after) > version(&before));
+    assert_eq!(zones(&after), [vec!["n1", "n2", "n3", "n4", "n5"], vec![]]);
+    for split in [&before, &after] {
+        assert_eq!(
+            shards(split).iter().map(|(_, _, keys, _)| keys).sum::<u32>(),
+            60,
+            "every key has one owner"
+        );
+    }
+    let gained = keys_of(&after, "n5");
+    assert!((6..=20).contains(&gained), "n5 has {gained} of 60 keys");
+    for old in ["n1", "n2", "n3", "n4"] {
+        assert!(keys_of(&after, old) <= keys_of(&before, old), "nothing moved to {old}");
+    }
+    let figure = |name: &str| number(&after, &format!(r#"data-metric="{name}""#), "data-value");
+    assert!((figure("keys_moved_least") - 12.0).abs() < 1e-9, "its fair share");
+    // A key that is written while it is copied is sent again.
+    assert!(figure("keys_moved") <= f64::from(2 * gained));
+    // The workload goes on, over what has moved.
+    lab.choose_speed(15);
+    play(&mut lab, 200);
+    lab.show_panel(Panel::CLIENTS);
+    let clients = html(&mut lab, Panel::CLIENTS.0);
+    for promise in ["no-lost-writes", "linearizable"] {
+        let lamp = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
+        assert_eq!(value(lamp, "data-state"), "holds", "{promise}");
+    }
+    for name in ["availability", "availability.c1", "availability.c2"] {
+        let served = number(&clients, &format!(r#"data-metric="{name}""#), "data-value");
+        assert!(served > 0.98, "{name}: clients went on being served: {served}");
+    }
+}
+
+#[test]
+fn the_chapters_figure_says_what_can_be_read_while_n2_is_down_and_after() {
+    let mut lab = open("Shard and replicate: A, B and C");
+    play(&mut lab, 20);
+    let reach = |lab: &mut Lab| {
+        let split = html(lab, "split");
+        let reach: Vec<String> = shards(&split).into_iter().map(|(.., reach)| reach).collect();
+        (reach.join(" "), number(&split, r#"data-metric="keys_available""#, "data-value"))
+    };
+    assert_eq!(reach(&mut lab), ("all all all".to_owned(), 1.0));
+    lab.act_by_menu(Action::Crash(NodeId(1)));
+    let (shards, available) = reach(&mut lab);
+    assert_eq!(shards, "all none some");
+    assert!((available - 8.0 / 12.0).abs() < 1e-9, "{available}");
+    let split = html(&mut lab, "split");
+    let said = tags(&split, r#"data-metric="keys_available""#)[0];
+    assert!(said.contains("66.7") || said.contains("67"), "{said}");
+    lab.act_by_menu(Action::Restart(NodeId(1)));
+    play_until(&mut lab, "B can be read again", |lab| reach(lab).0 == "all all all");
+    assert_eq!(reach(&mut lab).1.to_bits(), 1.0f64.to_bits());
+}
+
+/// Who holds each key, as the stage shows it for one key after the other.
+fn holders(lab: &mut Lab) -> Vec<String> {
+    let holder = |key| {
+        lab.watch(Key(key));
+        let stage = html(lab, "stage");
+        let holds = tags(&stage, "data-values=").into_iter().filter(|node| value(node, "data-values") != "0");
+        holds.map(|node| value(node, "data-node")).collect::<Vec<_>>().join(", ")
+    };
+    (0..60).map(holder).collect()
+}
+
+/// What the list says of a query, once it is answered: its state, keys answered for, keys asked for, shards asked; and its words.
+fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
+    let newest = |lab: &mut Lab| {
+        let split = html(lab, "split");
+        let mut rows =
+            split.split("<li ").filter(|row| row.contains("data-query=") && value(row, "data-kind") == kind);
+        rows.next().map(str::to_owned)
+    };
+    let last = newest(lab).map(|row| value(&row, "data-query").to_owned());
+    let item = lab.asks(None).into_iter().find(|item| item.name == kind).expect("it is offered");
+    lab.carry_out(&item.does);
+    play_until(lab, kind, |lab| {
+        newest(lab).is_some_and(|row| {
+            Some(value(&row, "data-query")) != last.as_deref() && value(&row, "data-state") != "pending"
+        })
+    });
+    let row = newest(lab).expect("it is there");
+    let count = |name| value(&row, name).parse().expect("a number");
+    let state = value(&row, "data-state").to_owned();
+    ((state, count("data-done"), count("data-parts"), count("data-shards")), row)
+}
+
+#[test]
+fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
+    let mut lab = open("A fifth node joins: the ring");
+    // Before the client itself gives up.
+    lab.enter("partitioning.deadline_ms", &Entry::Number(100.0), true);
+    assert!(!html(&mut lab, "split").contains("data-query="));
+    play(&mut lab, 125);
+    let held = holders(&mut lab);
+    // Two keys on two nodes, one of which will be down.
+    let first =
+        (0..60).find(|key| held[*key] == "n2" && held[(key + 30) % 60] != "n2").expect("there is one");
+    let second = (first + 30) % 60;
+    lab.watch(Key(first as u32));
+    let exact = |done, shards| ("exact".to_owned(), done, done, shards);
+    let (all, words) = ask(&mut lab, "query-all");
+    assert_eq!(all, exact(60, 4), "{words}");
+    assert!(
+        words.contains("read every key") && words.contains("exact: all 60 keys from 4 shards"),
+        "{words}"
+    );
+    let from = first.min(50);
+    let scanned = &held[from..from + 10];
+    let shards = scanned.iter().collect::<std::collections::BTreeSet<_>>().len() as u32;
+    let (scan, words) = ask(&mut lab, "scan");
+    assert_eq!(scan, exact(10, shards), "{words}");
+    assert!(words.contains(&format!("scan k{} to k{}", from + 1, from + 10)), "{words}");
+    let (pair, words) = ask(&mut lab, "pair");
+    assert_eq!(pair, exact(2, 2), "{words}");
+    assert!(words.contains("both were written") && words.contains("not atomic"), "{words}");
+
+    lab.act_by_menu(Action::Crash(NodeId(1)));
+    let partial = |done, parts| ("partial".to_owned(), done, parts);
+    let came = |(state, done, parts, _): (String, u32, u32, u32)| (state, done, parts);
+    let on_n2 = |keys: &[String]| keys.iter().filter(|node| *node == "n2").count() as u32;
+    let (all, words) = ask(&mut lab, "query-all");
+    assert_eq!(came(all), partial(60 - on_n2(&held), 60), "{words}");
+    assert!(words.contains(&format!("{} of 60 keys did not answer", on_n2(&held))), "{words}");
+    let (scan, words) = ask(&mut lab, "scan");
+    assert_eq!(came(scan), partial(10 - on_n2(scanned), 10), "{words}");
+    let (pair, words) = ask(&mut lab, "pair");
+    assert_eq!(came(pair), partial(1, 2), "{words}");
+    assert!(
+        words.contains(&format!("only k{} was acknowledged", second + 1)) && words.contains("not atomic"),
+        "{words}"
+    );
+}
+
+/// Nodes and a client beside each of the first ones.
+fn cluster(head: &str, clients: usize) -> String {
+    let node = |n| format!("[[nodes]]\nname = \"n{n}\"\nx_km = {}\ny_km = {}\n", n * 1_000, n % 2 * 1_500);
+    let client = |n| {
+        format!(
+            "[[clients]]\nname = \"c{n}\"\nx_km = {}\nhome = \"n{n}\"\ntimeout_ms = 400\n\
+             pace = {{ kind = \"closed\", think_ms = 20 }}\nmix = {{ read = 1, write = 1 }}\n",
+            n * 1_000 + 300
+        )
+    };
+    let parts = (1..=3).map(node).chain((1..=clients).map(client));
+    format!("seed = 11\n{head}{}", parts.collect::<String>())
+}
+
+#[test]
+fn a_change_that_the_cluster_refuses_says_why() {
+    // All keys are on each node: none of them can be spared.
+    let head = "keys = 6\n[protocol]\nname = \"quorum\"\n[partitioning]\nscheme = \"ring\"\nreplicas = 3\n";
+    let mut lab = open_text(&cluster(head, 1));
+    play(&mut lab, 10);
+    lab.put_node(NodeId(2), false);
+    play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
+    let split = html(&mut lab, "split");
+    let refusal = "n1 refused this change: there would be fewer nodes than copies";
+    assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
+    assert!(html(&mut lab, "notices").contains("n1 refused"));
+    assert_eq!(zones(&split)[0].len(), 3);
+}
+
+#[test]
+fn without_epochs_a_cut_makes_two_primaries_and_the_page_names_what_that_breaks() {
+    let head = "keys = 1\n[protocol]\nname = \"primary-backup\"\nacks = 0\nfailover = \"automatic\"\nepochs = \"off\"\nreads = \"any\"\n";
+    let cut = |other| format!("[[script]]\nat_ms = 500\naction = \"cut\"\nbetween = [\"n1\", \"{other}\"]\n");
+    let mut lab = open_text(&(cluster(head, 2) + &cut("n2") + &cut("n3")));
+    let leaders = |lab: &mut Lab| tags(&html(lab, "stage"), r#"data-leads="true""#).len();
+    play_until(&mut lab, "two nodes lead", |lab| leaders(lab) == 2);
+    play(&mut lab, 50);
+    assert_eq!(leaders(&mut lab), 2, "both go on");
+    lab.show_panel(Panel::CLIENTS);
+    let clients = html(&mut lab, Panel::CLIENTS.0);
+    assert_eq!(value(tags(&clients, r#"data-verdict="linearizable""#)[0], "data-state"), "broken");
+}

@@ -1,0 +1,170 @@
+//! What is around the stage: the top line, the caption, the panels beside it and the views below.
+
+use crate::compare::compare_button;
+use crate::shell::overview::Overview;
+use crate::shell::panels;
+use crate::widgets::fields::{name_field, toggle};
+use crate::widgets::icons::{Icon, button, icon};
+use crate::widgets::lazy;
+use crate::widgets::prelude::*;
+
+/// Newcomers see only the ways out and sharing; the rest is in a menu.
+#[component]
+pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let current = |here: bool| here.then_some("page");
+    let (route, theme) = (&lab.page().route, lab.page().theme.next());
+    let theme_words = texts::colours(lab.page().theme.name(), theme.name());
+    let presents = lab.present().on || lab.present().preparing;
+    let calm = lab.is_calm() || route.is_chapter();
+    let places = html! {
+        <nav aria-label={texts::PAGES}>
+            <a href="theatre.html#/chapter/1" aria-current={current(route.is_chapter())}>{ texts::CHAPTER_1 }</a>
+            <a href="#/lab" aria-current={current(route.is_lab())}>{ texts::LAB }</a>
+            if calm { <a href="course.html">{ texts::LESSONS_FOR_A_CLASS }</a> }
+            <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>
+            <a href="#/evidence" aria-current={current(route.is_evidence())}>{ texts::HOW_DO_WE_KNOW }</a>
+        </nav>
+    };
+    let share = html! {
+        <button type="button" class="share-button" data-control="share" aria-label={texts::SHARE} onclick={live.press(Lab::make_share)}>
+            { icon(Icon::SHARE) }<span>{ texts::SHARE }</span>
+        </button>
+    };
+    let tools = html! {
+        <>
+            <button type="button" class="share-button" data-control="present" aria-label={texts::PRESENT} popovertarget="more" popovertargetaction="hide"
+                aria-expanded={if presents { "true" } else { "false" }} onclick={live.press(Lab::toggle_preparing)}>
+                { icon(Icon::PRESENT) }<span>{ texts::PRESENT }</span>
+            </button>
+            if route.is_lab() && !calm {
+                { button(Icon::FIT, texts::HIDE_TOOLS, "tools", false, live.press(Lab::toggle_tools)) }
+            }
+            { button(Icon::THEME, theme_words, "theme", false, live.press(move |lab| lab.choose_theme(theme))) }
+            <button type="button" class="quiet question" data-control="help" title={texts::HELP_WITH_KEY} aria-label={texts::HELP}
+                onclick={live.press(|lab| lab.show_help(!lab.page().help))}>{ "?" }</button>
+        </>
+    };
+    html! {
+        <header class="top">
+            <h1><a href="./">{ texts::NETSPLIT }</a></h1>
+            if lab.is_calm() {
+                { name_field("title", texts::NAME_THIS_RUN, &lab.run().session.scenario().title, live.to(To::Each).enter(|lab, title| lab.retitle(&title))) }
+            }
+            if calm {
+                <div class="tools">
+                    if route.is_chapter() { <a class="to-chapter" href="theatre.html#/chapter/1">{ texts::CHAPTER_1 }</a> }
+                    { share }
+                    // The browser closes it on Escape and on a press elsewhere.
+                    <button type="button" data-control="more" popovertarget="more">{ texts::MORE }</button>
+                    <div class="menu-more" id="more" popover="auto">{ places }<p>{ tools }</p></div>
+                </div>
+            } else {
+                { places }
+                <div class="tools">{ share }{ tools }</div>
+            }
+        </header>
+    }
+}
+
+#[component]
+pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let show = live.press(|lab| lab.show_panel(Panel::INSIDE));
+    html! {
+        <>
+            if lab.has_caption() { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
+            if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && (lab.run().has_sites() || lab.run().is_theatre()) && lab.shown().dock.is_none())) {
+                <button type="button" class="selected-chip" data-control="inspect" onclick={show} title={words.clone()}>
+                    <span class="unseen">{ texts::SELECTED_BEFORE }</span><b>{ words }</b><span>{ texts::INSPECT }</span></button>
+            }
+        </>
+    }
+}
+
+/// The panels. Newcomers get a row of buttons under the map, and a panel opens in its place.
+#[component]
+pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let is_there = |tab: &&Tab| (tab.is_there)(lab);
+    let is_first_screen = lab.is_calm() && lab.shown().panel == Panel::OVERVIEW && lab.task().is_none();
+    let tools = if is_first_screen { None } else { lazy::wanted() };
+    if tools.is_none() && !is_first_screen {
+        return html! { <aside class="panels" id="inside" tabindex="-1" aria-label={texts::THIS_RUN}>{ lazy::stand_in() }</aside> };
+    }
+    let beside = tools.map_or(&[][..], |tools| tools.beside);
+    let shown = panels::find(beside, lab.shown().panel).filter(is_there);
+    let task = tools.map(|tools| (tools.task)(live)).unwrap_or_default();
+    if lab.is_calm() {
+        let back = live.to(To::Page).press(Lab::leave_panel);
+        let opened = if lab.shown().panel == Panel::SETUP {
+            Some((texts::SET_UP, lazy::show(|tools| tools.controls, live)))
+        } else {
+            shown.map(|tab| (tab.shows, (tab.view)(live)))
+        };
+        return html! {
+            <aside class={classes!("panels", opened.is_some().then_some("has-tool"))} id="inside" tabindex="-1" aria-label={opened.as_ref().map_or(texts::THIS_RUN, |(title, _)| *title)}>
+                { task }
+                if let Some((title, view)) = opened {
+                    <header class="opened"><h2>{ title }</h2>{ button(Icon::CLOSE, texts::BACK_TO_THE_RUN, "panel-close", false, back) }</header>
+                    { view }
+                } else { <Overview live={live.clone()} /> }
+            </aside>
+        };
+    }
+    let shown = shown.unwrap_or(&beside[0]);
+    let present = lab.present();
+    let has_only_meters =
+        present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE);
+    let choice = |tab: &Tab| {
+        let (panel, is_on) = (tab.panel, shown.panel == tab.panel);
+        toggle(format!("panel-{}", panel.0), tab.title, is_on, live.press(move |lab| lab.show_panel(panel)))
+    };
+    html! {
+        <aside class={classes!("panels", (has_only_meters && !present.talks()).then_some("empty"))} id="inside" tabindex="-1" aria-label={shown.shows}>
+            <h2 class="unseen">{ shown.shows }</h2>
+            <div class="panel-choice" role="group" aria-label={texts::PANELS}>{ for beside.iter().filter(is_there).map(choice) }</div>
+            { task }
+            if present.talks() { { lazy::show(|tools| tools.talk, live) } }
+            // In front of a class, the meters tell the outcome.
+            if present.tells_outcome() && !has_only_meters { { (shown.view)(live) } }
+        </aside>
+    }
+}
+
+#[component]
+pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let tab = |tab: &Tab| {
+        let panel = tab.panel;
+        html! {
+            <button type="button" data-control={format!("dock-{}", panel.0)} onclick={live.press(move |lab| lab.toggle_view(panel))}
+                aria-expanded={if lab.shown().dock == Some(panel) { "true" } else { "false" }}>{ tab.title }</button>
+        }
+    };
+    let calm = lab.is_calm();
+    if calm && lab.shown().dock.is_none() {
+        return Html::default();
+    }
+    let Some(tools) = lazy::wanted() else { return Html::default() };
+    let open = lab.shown().dock.and_then(|panel| panels::find(tools.below, panel));
+    let close = live.press(|lab| lab.show_view(None));
+    html! {
+        <section id="dock" tabindex="-1" class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
+            <div class="dock-row">
+                if calm {
+                    <h2>{ open.map_or("", |tab| tab.shows) }</h2>
+                } else {
+                    <div class="dock-tabs" role="group" aria-label={texts::VIEWS}>{ for tools.below.iter().map(tab) }</div>
+                }
+                <div class="dock-tools">
+                    if lab.page().route.is_lab() { { compare_button(live) } }
+                    { button(Icon::FORK, texts::FORK, "fork", false, live.to(To::Each).press(Lab::fork)) }
+                    { button(Icon::FLAG, texts::BOOKMARK_NOW, "bookmark", false, live.to(To::Page).press(Lab::begin_bookmark)) }
+                    if calm { { button(Icon::CLOSE, texts::CLOSE_VIEW, "dock-close", false, close) } }
+                </div>
+            </div>
+            if let Some(tab) = open { <div class="dock-view" data-view={tab.panel.0}>{ (tab.view)(live) }</div> }
+        </section>
+    }
+}

@@ -1,0 +1,461 @@
+//! The whole page as HTML, drawn natively. What only a browser can do is in `tests/browser`.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use netsplit_experiments::work::{Bench, Task};
+use netsplit_lab::compare::{Side, To};
+use netsplit_lab::geometry::Size;
+use netsplit_lab::map::picture::Target;
+use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::panels::Panel;
+use netsplit_lab::shell::Tone;
+use netsplit_lab::workspace::locks::Lock;
+use netsplit_lab::{Effect, Lab, Preferences, examples};
+use netsplit_scenes::Press;
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
+use netsplit_sim::time::Time;
+use yew::LocalServerRenderer;
+use yew::prelude::*;
+
+use crate::compare::CompareBar;
+use crate::guided::Strip;
+use crate::history::HistoryView;
+use crate::jobs::evidence::EvidenceView;
+use crate::map::host::StageHost;
+use crate::map::menu::MenuView;
+use crate::playback::time_bar::TimeBar;
+use crate::present::PresentView;
+use crate::setup::controls::LabControls;
+use crate::share::{LockedLine, ShareCard};
+use crate::shell::dialogs::{Help, Notices};
+use crate::shell::layout::{Below, Beside, Caption, Top};
+use crate::shell::panels::{BELOW, BESIDE, find};
+use crate::widgets::handle::Live;
+
+pub(crate) fn fresh() -> Lab {
+    page("#/lab")
+}
+
+pub(crate) fn page(hash: &str) -> Lab {
+    let preferences = Preferences { reduced_motion: true, all_tools: true, cores: 3, ..Default::default() };
+    let mut lab = Lab::new("https://netsplit.example/", hash, &preferences);
+    lab.resize(Size { width: 608.0, height: 540.0 });
+    lab
+}
+
+pub(crate) fn lab_at(ms: u64) -> Lab {
+    let mut lab = fresh();
+    lab.scrub_anywhere(Time(ms * 1_000_000));
+    settle(&mut lab);
+    lab
+}
+
+pub(crate) fn settle(lab: &mut Lab) {
+    while lab.is_rebuilding() {
+        lab.tick(20.0, &mut || true);
+    }
+}
+
+/// Each frame lasts 20 ms.
+pub(crate) fn play(lab: &mut Lab, frames: u32) {
+    lab.toggle_play();
+    for _ in 0..frames {
+        lab.tick(20.0, &mut || true);
+    }
+    lab.toggle_play();
+}
+
+/// Workers that do at once what they are asked.
+#[derive(Default)]
+pub(crate) struct TestWorkers {
+    benches: BTreeMap<Desk, Bench>,
+    pub(crate) tasks: Vec<Task>,
+    /// Names and texts.
+    pub(crate) saved: Vec<(String, String)>,
+}
+
+impl TestWorkers {
+    pub(crate) fn take(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
+            match effect {
+                Effect::Work(desk, task) => {
+                    self.tasks.push(task.clone());
+                    self.benches.entry(desk).or_default().begin(task);
+                }
+                Effect::Stop(desk) => {
+                    self.benches.remove(&desk);
+                }
+                Effect::Save { name, text } => self.saved.push((name, text)),
+                _ => {}
+            }
+        }
+    }
+
+    /// Each busy worker does one slice. Returns whether any was busy.
+    pub(crate) fn slice(&mut self, lab: &mut Lab) -> bool {
+        let busy: Vec<Desk> =
+            self.benches.iter().filter(|(_, bench)| bench.is_busy()).map(|(desk, _)| *desk).collect();
+        for desk in &busy {
+            let reports = self.benches.get_mut(desk).map(Bench::work).unwrap_or_default();
+            for report in reports {
+                let hear = |lab: &mut Lab| lab.hear(*desk, report.clone());
+                let effects = lab.does(To::Page, &hear);
+                self.take(effects);
+            }
+        }
+        !busy.is_empty()
+    }
+
+    pub(crate) fn all(&mut self, lab: &mut Lab) {
+        while self.slice(lab) {}
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PictureProps {
+    live: Live,
+    of: &'static str,
+}
+
+type Draw = fn(&Live) -> Html;
+
+/// What the page shows besides panels.
+const PARTS: &[(&str, Draw)] = &[
+    ("top", |live| html! { <Top live={live.to(To::Page)} /> }),
+    ("dock", |live| html! { <Below live={live.clone()} /> }),
+    ("beside", |live| html! { <Beside live={live.clone()} /> }),
+    ("caption", |live| html! { <Caption live={live.clone()} /> }),
+    ("status", |live| html! { <crate::results::status::StatusLine live={live.to(To::Page)} /> }),
+    ("why", |live| html! { <crate::results::status::WhyPanel live={live.to(To::Page)} /> }),
+    ("controls", |live| html! { <LabControls live={live.clone()} /> }),
+    (
+        "bar",
+        |live| html! { <TimeBar live={live.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
+    ),
+    ("chapter", |live| html! { <Strip live={live.to(To::Page)} /> }),
+    ("share", |live| html! { <ShareCard live={live.to(To::Page)} /> }),
+    ("locked", |live| html! { <LockedLine live={live.to(To::Page)} /> }),
+    ("present", |live| html! { <PresentView live={live.to(To::Page)} /> }),
+    ("hidden", |live| crate::present::views::talk(&live.read(), live)),
+    ("notices", |live| html! { <Notices live={live.to(To::Page)} /> }),
+    ("help", |live| html! { <Help live={live.to(To::Page)} /> }),
+    ("compare-bar", |live| html! { <CompareBar live={live.clone()} /> }),
+    ("stage", |live| {
+        let mut stage = StageHost::of_a(live);
+        stage.renew();
+        stage.view(live, None)
+    }),
+    ("evidence", |live| html! { <EvidenceView live={live.clone()} /> }),
+    ("history", |live| html! { <HistoryView live={live.clone()} /> }),
+    ("menu", |live| html! { <MenuView live={live.clone()} side={Side::A} /> }),
+];
+
+#[component]
+fn Picture(props: &PictureProps) -> Html {
+    let live = &props.live;
+    live.write().look_at_shown();
+    let part = PARTS.iter().find(|(name, _)| *name == props.of).map(|(_, view)| *view);
+    let tab = BESIDE.iter().chain(BELOW).find(|tab| tab.panel.0 == props.of).map(|tab| tab.view);
+    part.or(tab).map_or_else(Html::default, |view| view(live))
+}
+
+pub(crate) fn render<C: BaseComponent>(props: C::Properties) -> String {
+    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a thread");
+    let html = LocalServerRenderer::<C>::with_props(props).hydratable(false).render();
+    tokio::task::LocalSet::new().block_on(&runtime, html)
+}
+
+/// The HTML of a panel or of another part of the page, by its name.
+pub(crate) fn picture(lab: Lab, of: &'static str) -> (Lab, String) {
+    crate::shell::tools::take_if_built_in();
+    let live = Live::new(lab, Callback::noop());
+    let html = render::<Picture>(PictureProps { live: live.clone(), of });
+    (live.into_inner(), html)
+}
+
+pub(crate) fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
+    let begin = format!("{attribute}=\"");
+    html.split(&begin).skip(1).filter_map(|rest| rest.split('"').next()).collect()
+}
+
+fn open(lab: &mut Lab, panel: Panel) {
+    if find(BESIDE, panel).is_some() {
+        lab.show_panel(panel);
+    } else {
+        lab.show_view(Some(panel));
+    }
+}
+
+fn runs() -> Vec<(String, Lab)> {
+    let mut runs: Vec<(String, Lab)> = Vec::new();
+    runs.push(("start".to_owned(), fresh()));
+    for (number, example) in examples::ALL.iter().enumerate() {
+        let mut lab = fresh();
+        lab.choose_example(number);
+        play(&mut lab, 60);
+        runs.push((format!("{number}-{}", example.title), lab));
+    }
+    let n = |number: u16| Endpoint::from(NodeId(number));
+    for (number, name) in [(4, "leader"), (1, "late"), (7, "cart")] {
+        let mut lab = fresh();
+        lab.choose_example(number);
+        lab.choose_speed(12);
+        play(&mut lab, 20);
+        lab.act_by_menu(netsplit_sim::action::Action::Cut(n(0), n(2)));
+        play(&mut lab, 20);
+        lab.act_by_menu(netsplit_sim::action::Action::Crash(NodeId(1)));
+        play(&mut lab, 40);
+        lab.look_into(Some(NodeId(0)));
+        let op = lab.run().session.cluster().history().operations.len() as u32 / 2;
+        lab.does(To::Shown, &|lab| {
+            lab.select(Some(netsplit_lab::run::selection::Selected::Operation(netsplit_sim::ids::OpId(op))));
+        });
+        lab.point_at_write(netsplit_sim::ids::OpId(op));
+        lab.unfold_verdict("linearizable");
+        runs.push((format!("faults-{name}"), lab));
+    }
+    let mut lab = fresh();
+    play(&mut lab, 40);
+    lab.begin_comparison();
+    lab.make_preset(0);
+    play(&mut lab, 40);
+    runs.push(("compared".to_owned(), lab));
+    let mut lab = fresh();
+    play(&mut lab, 40);
+    lab.choose_clients(Some(ClientId(0)));
+    lab.scrub(Time(1_000_000));
+    lab.tick(20.0, &mut || true);
+    runs.push(("back".to_owned(), lab));
+    runs
+}
+
+/// Writes the HTML down, to see what a change of the code does to it: `PICTURES=$PWD/before cargo test -p netsplit-lab-page`.
+pub(crate) fn keep(of: &str, run: &str, html: &str) {
+    if let Some(folder) = std::env::var_os("PICTURES") {
+        let folder = PathBuf::from(folder).join(of);
+        std::fs::create_dir_all(&folder).expect("a folder");
+        std::fs::write(folder.join(format!("{run}.html")), html.replace("><", ">\n<")).expect("a file");
+    }
+}
+
+#[test]
+fn every_panel_draws_every_run() {
+    for (name, mut lab) in runs() {
+        for tab in BESIDE.iter().chain(BELOW) {
+            if !(tab.is_there)(&lab) {
+                continue;
+            }
+            open(&mut lab, tab.panel);
+            let mut workers = TestWorkers::default();
+            workers.take(lab.tick(20.0, &mut || true));
+            workers.all(&mut lab);
+            let html;
+            (lab, html) = picture(lab, tab.panel.0);
+            assert!(!html.is_empty(), "{name}: {} shows nothing", tab.title);
+            keep(tab.panel.0, &name, &html);
+        }
+        for part in ["dock", "controls", "bar", "compare-bar", "stage"] {
+            let html;
+            (lab, html) = picture(lab, part);
+            keep(part, &name, &html);
+        }
+        let mut flights = Vec::new();
+        lab.flights(&mut flights);
+        keep("flights", &name, &format!("{flights:#?}"));
+    }
+}
+
+fn chapter(hash: &str) -> Lab {
+    let mut lab = page(hash);
+    let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
+    let scenes = netsplit_scenes::scene::read::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
+    lab.take_scenes(scenes.ok().as_deref());
+    lab
+}
+
+/// With more nodes than fit, each is a disc, the links are those of the selected one, and no panel grows without limit.
+#[test]
+fn a_crowd_is_drawn_without_words() {
+    use netsplit_lab::run::selection::Selected;
+    use netsplit_scenario::link::{SharedRun, encode};
+
+    let mut scenario = netsplit_scenario::Scenario::default();
+    scenario.protocol.name = "gossip".to_owned();
+    scenario.clients[0].pace = netsplit_sim::setup::Pace::Open { per_second: 50.0 };
+    scenario.resize_nodes(netsplit_scenario::model::limits::NODES);
+    let shared = SharedRun { scenario, until: Time(400_000_000), hash: None };
+    let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
+    settle(&mut lab);
+    let count = |html: &str, what: &str| html.matches(what).count();
+    let html;
+    (lab, html) = picture(lab, "stage");
+    assert_eq!((count(&html, "data-node="), count(&html, "data-link=")), (256, 0));
+    assert!(!html.contains(">n7</text>") && html.contains(">c1<tspan"));
+    lab.select(Some(Selected::Target(Target::Endpoint(NodeId(199).into()))));
+    let html;
+    (lab, html) = picture(lab, "stage");
+    assert_eq!(count(&html, "data-link="), 255);
+    for tab in BESIDE.iter().chain(BELOW).filter(|tab| (tab.is_there)(&lab)).collect::<Vec<_>>() {
+        open(&mut lab, tab.panel);
+        let mut workers = TestWorkers::default();
+        workers.take(lab.tick(20.0, &mut || true));
+        workers.all(&mut lab);
+        let html;
+        (lab, html) = picture(lab, tab.panel.0);
+        assert!((1..1_000_000).contains(&html.len()), "{} takes {} bytes", tab.title, html.len());
+        if tab.panel == Panel::DATA {
+            assert_eq!(count(&html, "data-column="), 32);
+            assert!(html.contains("data-column=\"n200\"") && html.contains("And 224 more nodes."));
+        }
+    }
+}
+
+#[test]
+fn every_page_and_card_is_drawn() {
+    let draw = |lab: Lab, of: &'static str, run: &str| {
+        let (lab, html) = picture(lab, of);
+        assert!(!html.is_empty(), "{of} of {run}");
+        keep(of, run, &html);
+        lab
+    };
+    for scene in chapter("#/chapter/1").chapter().scenes.clone() {
+        let mut lab = draw(chapter(&format!("#/chapter/1/{}", scene.slug)), "chapter", &scene.slug);
+        lab.go_on(Press::Go);
+        play(&mut lab, 60);
+        draw(lab, "chapter", &format!("{}-begun", scene.slug));
+    }
+    let mut lab = fresh();
+    lab.notice(Tone::Good, "All is well.");
+    lab.notice(Tone::Undone, "Nobody came.");
+    lab = draw(lab, "notices", "two");
+    draw(lab, "help", "closed");
+    for target in [
+        Target::Endpoint(NodeId(0).into()),
+        Target::Endpoint(ClientId(0).into()),
+        Target::Link(NodeId(0).into(), NodeId(1).into()),
+    ] {
+        let mut lab = fresh();
+        play(&mut lab, 50);
+        lab.open_menu(target);
+        draw(lab, "menu", &format!("{target:?}"));
+    }
+    let mut workers = TestWorkers::default();
+    let mut lab = draw(page("#/evidence"), "evidence", "empty");
+    let group = netsplit_experiments::literature::HEADINGS[0];
+    workers.take(lab.does(To::Page, &|lab| lab.measure([group])));
+    workers.all(&mut lab);
+    draw(lab, "evidence", "measured");
+    let mut lab = draw(page("#/history"), "history", "empty");
+    workers.take(lab.does(To::Page, &Lab::show_example));
+    workers.all(&mut lab);
+    draw(lab, "history", "example");
+}
+
+/// Together they have every kind of setting.
+fn settings() -> Vec<(String, Lab)> {
+    use netsplit_scenario::link;
+    use netsplit_sim::random::Jitter;
+    use netsplit_sim::setup::{KeyPick, Pace};
+    use netsplit_sim::time::Span;
+    let jitters = [
+        Jitter::Uniform { low_ms: 0.5, high_ms: 2.0 },
+        Jitter::Exponential { mean_ms: 1.0 },
+        Jitter::Pareto { minimum_ms: 0.5, shape: 1.5 },
+        Jitter::LogNormal { median_ms: 1.0, sigma: 0.8 },
+        Jitter::ParetoExponential { share: 0.9122, minimum_ms: 0.235, shape: 10.0, mean_ms: 1.0 / 1.66 },
+    ];
+    let paces = [
+        Pace::Open { per_second: 720.5 },
+        Pace::Job { accesses: 10, compute: Span::from_ms(1) },
+        Pace::Silent,
+        Pace::Closed { think: Span::from_us(1_234) },
+        Pace::Open { per_second: 5.0 },
+    ];
+    let picks = [
+        KeyPick::Zipf { exponent: 1.1 },
+        KeyPick::Sequential,
+        KeyPick::Tenants { tenants: 6, exponent: 0.7 },
+        KeyPick::Growing { tenants: 6, doubling: Span::from_s(1) },
+        KeyPick::Uniform,
+    ];
+    let mut all = Vec::new();
+    for (number, example) in [1, 7, 9, 11, 4].into_iter().enumerate() {
+        let mut scenario = examples::ALL[example].scenario();
+        scenario.network.jitter = jitters[number];
+        scenario.network.bandwidth = 1_234 * number as u64;
+        scenario.network.loss = 0.0123 * number as f64;
+        for client in &mut scenario.clients {
+            client.pace = paces[number];
+            client.keys = picks[number];
+        }
+        if number == 1 {
+            scenario.locked = Lock::ALL.into();
+        }
+        let shared = link::SharedRun { scenario, until: Time(number as u64 * 30_000_000), hash: None };
+        let code = link::encode(&shared).expect("it fits");
+        let mut lab = page(&format!("#/lab/{code}"));
+        for _ in 0..50 {
+            lab.tick(20.0, &mut || true);
+        }
+        all.push((format!("settings-{number}"), lab));
+    }
+    all
+}
+
+#[test]
+fn every_control_menu_and_selected_thing_is_drawn() {
+    use netsplit_lab::run::selection::Selected;
+    use netsplit_sim::action::{Action, Lie};
+    use netsplit_sim::ids::EventId;
+    for (name, mut lab) in settings() {
+        let html;
+        (lab, html) = picture(lab, "controls");
+        keep("controls", &name, &html);
+        lab.act_by_menu(Action::Slow(NodeId(0), 4));
+        lab.act_by_menu(Action::SetClock(NodeId(0), 12_345_678, -40));
+        lab.act_by_menu(Action::Lie(NodeId(0), Some(Lie::TwoFaced)));
+        lab.act_by_menu(Action::Crash(NodeId(1)));
+        lab.act_by_menu(Action::Isolate(NodeId(1).into()));
+        let message = (0..400).find_map(|_| {
+            lab.step();
+            lab.run().frame.flights.first().map(|flight| flight.message)
+        });
+        let mut targets = vec![
+            Target::Endpoint(NodeId(0).into()),
+            Target::Endpoint(NodeId(1).into()),
+            Target::Endpoint(ClientId(0).into()),
+            Target::Link(NodeId(0).into(), NodeId(1).into()),
+        ];
+        targets.extend(message.map(Target::Message));
+        for target in targets {
+            lab.open_menu(target);
+            let html;
+            (lab, html) = picture(lab, "menu");
+            keep("menu", &format!("{name}-{target:?}"), &html);
+            // Locked settings are off and say why, and a locked node can't be moved.
+            let locked = lab.is_locked(Lock::Faults);
+            assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
+            assert!(!locked || !html.contains("data-place"), "{html}");
+            lab.show_panel(Panel::INSIDE);
+            for open in [true, false] {
+                let html;
+                (lab, html) = picture(lab, "inside");
+                keep("inside", &format!("{name}-{target:?}-{open}"), &html);
+                lab.close_menu();
+            }
+        }
+        for event in 0..40.min(lab.run().session.cluster().trace().len() as u32) {
+            lab.select(Some(Selected::Event(EventId(event))));
+            let html;
+            (lab, html) = picture(lab, "inside");
+            keep("inside", &format!("{name}-event-{event}"), &html);
+        }
+        let flown = message.unwrap_or(netsplit_sim::ids::MessageId(0));
+        lab.select(Some(Selected::Message(flown)));
+        play(&mut lab, 30);
+        let html;
+        (_, html) = picture(lab, "inside");
+        keep("inside", &format!("{name}-flown"), &html);
+    }
+}

@@ -1,0 +1,106 @@
+//! Everything that the first screen does not need: panels, sharing, presenting, other pages, workers.
+//!
+//! The deployed site has all this in a second module, which is fetched at the first press, or when an address asks for it.
+//! The build cuts the program at [`TOOLS`]: whatever is reached only through it goes there. So the first screen's code must
+//! not name a panel or one of these components; it asks [`lazy`].
+
+use netsplit_lab::Effect;
+
+use crate::assignments::student;
+use crate::browser::platform;
+use crate::jobs::evidence;
+use crate::jobs::workers::Workers;
+use crate::present::views;
+use crate::setup::controls;
+use crate::shell::dialogs;
+use crate::shell::panels::{BELOW, BESIDE};
+use crate::views::spacetime::Diagram;
+use crate::widgets::lazy::{self, Backstage, State, Tools};
+use crate::widgets::prelude::*;
+use crate::widgets::tab::view;
+use crate::{compare, guided, history, present, share};
+
+pub(crate) static TOOLS: Tools = Tools {
+    beside: BESIDE,
+    below: BELOW,
+    controls: view::<controls::LabControls>,
+    compare_bar: view::<compare::CompareBar>,
+    share: view::<share::ShareCard>,
+    present: view::<present::PresentView>,
+    wall: view::<views::WallView>,
+    talk: |live| views::talk(&live.read(), live),
+    task: |live| student::card(&live.read(), live),
+    strip: view::<guided::Strip>,
+    evidence: view::<evidence::EvidenceView>,
+    history: view::<history::HistoryView>,
+    help: view::<dialogs::Help>,
+    why: view::<crate::results::why::WhyContent>,
+    why_badges: view::<crate::results::why::WhyBadges>,
+    present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
+    try_again: Lab::try_again,
+    backstage: |live| {
+        Box::new(Behind {
+            workers: Workers::new(live.clone()),
+            diagram: Diagram::default(),
+            live: live.clone(),
+        })
+    },
+};
+
+#[cfg(feature = "in-two")]
+#[wasm_split_helpers::wasm_split(tools, fallible)]
+fn second_module() -> Result<&'static Tools, wasm_split_helpers::SplitLoaderError> {
+    Ok(&TOOLS)
+}
+
+#[cfg(not(feature = "in-two"))]
+async fn second_module() -> Result<&'static Tools, ()> {
+    Ok(&TOOLS)
+}
+
+/// A program in one piece has them from the start.
+pub(crate) fn take_if_built_in() {
+    #[cfg(any(test, not(feature = "in-two")))]
+    lazy::set(State::Here(&TOOLS));
+}
+
+/// Fetches them if something wants them. After a press, also if nothing does yet, or if the last try failed.
+pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
+    if matches!((lazy::state(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
+        lazy::set(State::Coming);
+        js_sys::futures::spawn_local(async {
+            lazy::set(second_module().await.map_or(State::Failed, State::Here));
+            ended();
+        });
+    }
+}
+
+struct Behind {
+    workers: Workers,
+    diagram: Diagram,
+    live: Live,
+}
+
+impl Backstage for Behind {
+    fn perform(&mut self, effect: Effect) {
+        match effect {
+            Effect::Work(desk, task) => self.workers.give(desk, task),
+            Effect::Stop(desk) => self.workers.stop(desk),
+            Effect::Fetch(path) => {
+                platform::fetch(
+                    &path,
+                    self.live.on(|lab, text: Option<String>| lab.take_scenes(text.as_deref())),
+                );
+            }
+            _ => {}
+        }
+    }
+
+    fn paint(&mut self) {
+        self.diagram.show(&self.live);
+    }
+
+    fn read_colours(&mut self) {
+        self.diagram.read_colours();
+    }
+}

@@ -1,0 +1,49 @@
+//! What the words on the page mean: those of every run, and those of its protocol.
+
+use crate::widgets::fields::linked;
+use crate::widgets::prelude::*;
+
+pub(crate) const PANEL: Tab = Tab::new::<Words>(Panel("words"), texts::WORDS_TAB);
+
+#[component]
+fn Words(LiveProps { live }: &LiveProps) -> Html {
+    let runs = live.look(|lab| lab.run().session.about().id);
+    let known = texts::WORDS.iter().filter(|(of, ..)| of.is_empty() || *of == runs);
+    html! {
+        <div class="contract">
+            <dl>{ for known.map(|(_, word, meaning)| html! { <div><dt>{ linked(word) }</dt><dd>{ *meaning }</dd></div> }) }</dl>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use netsplit_scenes::terms;
+
+    use super::*;
+
+    #[test]
+    fn every_word_that_can_be_looked_up_is_in_the_index() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/terms");
+        let index = terms::unpack(&terms::pack(&folder).expect("no mistakes")).expect("what was packed");
+        let verdicts = netsplit_checkers::ALL.iter().map(|checker| terms::address(checker.name));
+        let protocols = netsplit_protocols::ALL.iter().map(|entry| terms::address((entry.about)().id));
+        let words = texts::WORDS
+            .iter()
+            .flat_map(|(_, word, _)| terms::linked(word))
+            .filter_map(|(_, address)| address);
+        for address in verdicts.chain(protocols).chain(words) {
+            let name = address.rsplit('/').next().unwrap_or_default();
+            assert!(terms::called(&index, name).is_some(), "{name} is not in the index");
+        }
+    }
+
+    #[test]
+    fn every_word_belongs_to_a_protocol_that_there_is() {
+        for (of, word, _) in texts::WORDS {
+            assert!(of.is_empty() || netsplit_protocols::find(of).is_some(), "{word}: {of}");
+        }
+    }
+}

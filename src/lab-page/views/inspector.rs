@@ -1,0 +1,158 @@
+//! Whatever is selected, in full. Nodes, clients, links and messages show the content of their menus; operations and events say
+//! what caused them and what they caused.
+
+use netsplit_lab::map::menu::{Does, Menu};
+use netsplit_sim::ids::MessageId;
+use netsplit_sim::trace::{Event, EventKind};
+
+use crate::map::menu::{facts, group, item};
+use crate::widgets::icons::{Icon, button};
+use crate::widgets::prelude::*;
+
+const LOOK_AHEAD: usize = 20_000;
+const EFFECTS: usize = 4;
+const STAGES: usize = 8;
+
+#[component]
+pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
+    let lab = &*live.read();
+    let Some(mut shown) = inspected(lab) else {
+        return html! { <p class="nothing inspector-empty">{ texts::SELECT_SOMETHING }</p> };
+    };
+    let target = match lab.run().selected {
+        Some(Selected::Target(target)) => Some(target),
+        Some(Selected::Message(message)) => Some(Target::Message(message)),
+        _ => None,
+    };
+    // An open menu offers all this already.
+    if target.is_some() && lab.run().ground.menu == target {
+        (shown.items, shown.groups) = Default::default();
+    }
+    let away = live.press(|lab| lab.select(None));
+    html! {
+        <section class="inspector menu-like" aria-label={texts::SELECTED} data-inspector="true">
+            <header>
+                <h2>{ shown.title }</h2>
+                { button(Icon::CLOSE, texts::SELECT_NOTHING, "select-nothing", false, away) }
+            </header>
+            { facts(shown.facts) }
+            <div class="items">{ for shown.items.into_iter().map(|one| item(lab, one, live)) }</div>
+            if let Some(of) = target { { for shown.groups.into_iter().map(|one| group(lab, one, of, live)) } }
+        </section>
+    }
+}
+
+fn inspected(lab: &Lab) -> Option<Menu> {
+    match lab.run().selected? {
+        Selected::Target(Target::Message(id)) | Selected::Message(id) => {
+            lab.menu_of(Target::Message(id)).or_else(|| message(lab, id))
+        }
+        Selected::Target(target) => lab.menu_of(target),
+        Selected::Operation(op) => operation(lab, op),
+        Selected::Event(_) => event(lab),
+    }
+}
+
+/// A message that has arrived or is lost.
+fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
+    let is_of = |event: &Event| match event.kind {
+        EventKind::Sent { message: of, .. }
+        | EventKind::Delivered { message: of, .. }
+        | EventKind::Dropped { message: of, .. }
+        | EventKind::Held { message: of }
+        | EventKind::Released { message: of } => of == message,
+        _ => false,
+    };
+    let trace = lab.run().session.cluster().trace().numbered(0);
+    let mut menu = Menu::new(texts::A_MESSAGE);
+    for (id, event) in trace.filter(|(_, event)| is_of(event)).take(STAGES) {
+        let at = units::playhead(event.at);
+        let what = match event.kind {
+            EventKind::Sent { from, to, label, .. } => {
+                let kind = describe::message_kind(label, lab.run().session.about());
+                let names = &lab.run().names;
+                menu.title = texts::message_from_to(kind, names.endpoint(from), names.endpoint(to));
+                texts::GO_TO_SENDING
+            }
+            EventKind::Delivered { .. } => texts::GO_TO_ARRIVAL,
+            EventKind::Dropped { .. } => texts::GO_TO_LOSS,
+            _ => texts::GO_THERE,
+        };
+        menu.fact(&at, lab.run().event_words(id));
+        menu.item("go", what, at, Does::GoTo(id));
+    }
+    Some(menu).filter(|menu| !menu.facts.is_empty())
+}
+
+fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
+    let (history, names) = (lab.run().session.cluster().history(), &lab.run().names);
+    let operation = history.operations.get(op.index())?;
+    let call = describe::call(operation.call);
+    let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
+    let asked = units::playhead(operation.invoked);
+    menu.fact(texts::ASKED, asked.clone());
+    let nobody = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
+    menu.fact(texts::ASKED_NODE, operation.node.map_or(nobody, |node| names.node(node)));
+    menu.item("go-call", texts::GO_TO_CALL, asked, Does::GoTo(operation.invoked_event));
+    if let Some(at) = operation.returned {
+        menu.fact(texts::ANSWERED, units::playhead(at));
+        menu.fact(texts::TOOK, units::span(at.since(operation.invoked)));
+        let there = Does::GoTo(operation.returned_event);
+        menu.item("go-return", texts::GO_TO_ANSWER, units::playhead(at), there);
+    } else {
+        menu.fact(texts::ANSWERED, texts::NOT_YET);
+    }
+    menu.fact(texts::OUTCOME, describe::outcome(operation, history, names));
+    Some(menu)
+}
+
+fn event(lab: &Lab) -> Option<Menu> {
+    let (id, event) = lab.selected_event().filter(|(_, event)| lab.run().is_in_sight(event))?;
+    let trace = lab.run().session.cluster().trace();
+    let mut menu = Menu::new(lab.run().event_words(id));
+    menu.fact(texts::WHEN, units::playhead(event.at));
+    menu.fact(texts::NUMBER, (id.0 + 1).to_string());
+    menu.item("go", texts::GO_THERE, texts::RIGHT_AFTER, Does::GoTo(id));
+    if let Some(cause) = trace.get(event.cause.index()).filter(|cause| lab.run().is_in_sight(cause)) {
+        menu.fact(texts::CAUSE, lab.run().event_words(event.cause));
+        let there = Does::GoTo(event.cause);
+        menu.item("go-cause", texts::GO_TO_CAUSE, units::playhead(cause.at), there);
+    }
+    let later = trace.numbered(id.index() + 1).take(LOOK_AHEAD);
+    let led_to = later.filter(|(_, other)| other.cause == id && lab.run().is_in_sight(other));
+    for (effect, other) in led_to.take(EFFECTS) {
+        menu.fact(texts::EFFECT, lab.run().event_words(effect));
+        menu.item("go-effect", texts::GO_TO_EFFECT, units::playhead(other.at), Does::GoTo(effect));
+    }
+    Some(menu)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shell::tests::{fresh, play};
+
+    #[test]
+    fn whatever_is_selected_is_shown() {
+        let mut lab = fresh();
+        play(&mut lab, 75);
+        assert_eq!(inspected(&lab), None);
+        for (index, event) in lab.run().session.cluster().trace().kept().to_vec().into_iter().enumerate() {
+            lab.select(Some(Selected::Event(EventId(index as u32))));
+            let shown = inspected(&lab).expect("every event can be inspected");
+            assert!(!shown.title.is_empty() && !shown.facts.is_empty());
+            if let EventKind::Sent { message, .. } = event.kind {
+                lab.select(Some(Selected::Message(message)));
+                assert!(inspected(&lab).is_some(), "a message on its way, or long gone");
+            }
+        }
+        let operations = lab.run().session.cluster().history().operations.clone();
+        let returned = operations.iter().find(|operation| operation.returned.is_some()).expect("one ended");
+        lab.select(Some(Selected::Operation(returned.id)));
+        let shown = inspected(&lab).expect("an operation");
+        assert!(shown.facts.iter().any(|(name, _)| name == "took"), "{shown:?}");
+        let answer = shown.items.iter().find(|item| item.name == "go-return").expect("it can be gone to");
+        lab.carry_out(&answer.does);
+        assert_eq!(Some(lab.run().session.now()), returned.returned);
+    }
+}

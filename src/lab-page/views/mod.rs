@@ -1,0 +1,10 @@
+//! The detailed views of a run.
+
+pub(crate) mod code;
+pub(crate) mod events;
+pub(crate) mod glossary;
+pub(crate) mod inspector;
+pub(crate) mod node_state;
+pub(crate) mod operations;
+pub(crate) mod replicas;
+pub(crate) mod spacetime;

@@ -1,0 +1,179 @@
+//! The space-time diagram (Lamport, 1978): a line for every node and client, an arrow for every message. It is painted on a
+//! canvas at every frame; screen readers get it in words.
+
+use gloo::utils::{document, window};
+use netsplit_lab::views::spacetime::drawing::draw;
+use netsplit_lab::views::spacetime::narration;
+use netsplit_lab::views::spacetime::picture::{Picture, Role};
+use netsplit_sim::trace::{REQUEST, RESPONSE};
+use wasm_bindgen::JsCast;
+
+use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
+use crate::map::canvas::Brush;
+use crate::widgets::fields::{link, set_lengths, use_drawn};
+use crate::widgets::handle::act;
+use crate::widgets::prelude::*;
+
+pub(crate) const PANEL: Tab = Tab::new::<SpaceTime>(Panel::SPACE_TIME, texts::SPACE_TIME_TAB);
+
+const CANVAS: &str = "spacetime-canvas";
+
+#[component]
+fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
+    let (frame, ground) = (use_node_ref(), use_node_ref());
+    let gesture = live.on(|lab, gesture| match gesture {
+        Gesture::Window(change) => lab.change_window(change),
+        Gesture::Sized(size) => lab.resize_diagram(size),
+        Gesture::Pressed(at, by_finger) => lab.press_diagram(at, by_finger),
+    });
+    use_gestures(&frame, &ground, gesture);
+    let picture = live.write().diagram();
+    use_drawn(&ground, picture.size.height as i64, |ground, height| {
+        set_lengths(ground, &[("height", *height as f64)]);
+    });
+    let lab = &*live.read();
+    let (run, state) = (lab.run(), &lab.run().views.spacetime);
+    let (selected, causes) = (narration::selected(run), narration::causes(run, &picture));
+    let note = narration::note(run, &picture);
+    // Nobody could follow a list that changes all the time.
+    let told = if lab.clock().playing { Vec::new() } else { narration::events(run, &picture) };
+    let has_place = !state.causality.is_empty();
+    // An operation has two events, each with its own past and future.
+    let is_event = !matches!(run.selected, Some(Selected::Operation(_)));
+    let one = state.causality.first().filter(|_| is_event);
+    let dot = picture.dots.iter().find(|dot| dot.role == Role::Selected);
+    let is_told = !selected.is_empty();
+    let onkeydown = live.keys(move |sign, shift| {
+        if let Some(change) = window_key(sign, shift) {
+            return act(move |lab| lab.change_window(change));
+        }
+        match sign {
+            "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" => {
+                let sign = sign.to_owned();
+                act(move |lab| lab.walk_diagram(&sign))
+            }
+            "Escape" if is_told => act(|lab| lab.select(None)),
+            "h" => act(Lab::toggle_routine),
+            "Enter" if has_place => act(Lab::go_to_selected),
+            _ => None,
+        }
+    });
+    html! {
+        <div class="spacetime">
+            <div class="st-bar">
+                { window_buttons(state.window.follow, &live.on(Lab::change_window)) }
+                <button type="button" data-control="spacetime-fold" aria-pressed={(!state.unfolded).to_string()}
+                    title={texts::HIDE_HEARTBEATS_SAYS}
+                    onclick={live.press(Lab::toggle_routine)}>{ texts::HIDE_HEARTBEATS }</button>
+                { kinds(lab, live) }
+            </div>
+            <div class="st-words">
+                if selected.is_empty() {
+                    <p class="st-legend">{ texts::SPACE_TIME_SAYS }
+                        <span class="st-shapes">{ texts::SPACE_TIME_SHAPES }</span>
+                        { texts::SPACE_TIME_PRESS }</p>
+                } else {
+                    <p class="st-selected">{ selected }
+                        if has_place { { link("spacetime-go", texts::GO_THERE, live.press(Lab::go_to_selected)) } }
+                    </p>
+                    if !causes.is_empty() {
+                        <p class="st-causes">
+                            if one.is_some() {
+                                <span class="st-key past">{ texts::BEFORE }</span><span class="st-key future">{ texts::AFTER }</span>
+                            }
+                            { causes }
+                        </p>
+                    }
+                }
+                if !note.is_empty() { <p class="st-note">{ note }</p> }
+            </div>
+            <div class="st-frame" ref={frame}>
+                <div class="st-ground" ref={ground} id="spacetime" tabindex="0" role="application"
+                    aria-label={texts::SPACE_TIME_DIAGRAM} aria-roledescription={texts::DIAGRAM} aria-describedby="st-summary st-keys"
+                    data-follows={state.window.follow.to_string()} data-folded={(!state.unfolded).to_string()}
+                    data-events={picture.dots.len().to_string()} data-arrows={picture.arrows.len().to_string()}
+                    data-left-out={picture.left_out.to_string()} data-bands={picture.bands.len().to_string()}
+                    data-event={dot.map(|dot| dot.event.0.to_string())}
+                    data-x={dot.map(|dot| format!("{:.1}", dot.at.x))}
+                    data-y={dot.map(|dot| format!("{:.1}", dot.at.y))}
+                    data-before={one.map(|one| one.before.to_string())} data-after={one.map(|one| one.after.to_string())}
+                    data-concurrent={one.map(|one| one.concurrent.to_string())}
+                    {onkeydown}>
+                    <canvas id={CANVAS} aria-hidden="true"></canvas>
+                </div>
+            </div>
+            <p class="unseen" id="st-summary">{ narration::summary(run, &picture) }</p>
+            <p class="unseen" id="st-keys">{ texts::SPACE_TIME_KEYS }</p>
+            if !told.is_empty() {
+                <ol class="unseen" aria-label={texts::EVENTS_IN_VIEW}>
+                    { for told.into_iter().map(|(event, text)| html! {
+                        <li data-event={event.0.to_string()}
+                            aria-current={(run.selected == Some(Selected::Event(event))).then_some("true")}>{ text }</li>
+                    }) }
+                </ol>
+            }
+        </div>
+    }
+}
+
+fn kinds(lab: &Lab, live: &Live) -> Html {
+    let about = lab.run().session.about();
+    let labels = [REQUEST, RESPONSE].into_iter().chain(0..about.messages.len() as u8);
+    let is_hidden = |label: u8| lab.run().views.spacetime.hidden.contains(&label);
+    let hidden = labels.clone().filter(|label| is_hidden(*label)).count();
+    html! {
+        <details class="st-kinds" data-control="spacetime-kinds">
+            <summary>{ texts::KINDS }if hidden > 0 { { texts::hidden(hidden) } }</summary>
+            <div class="st-list" role="group" aria-label={texts::MESSAGES_TO_SHOW}>
+                { for labels.map(|label| {
+                    let toggle = live.on(move |lab, _: Event| lab.toggle_messages(label));
+                    html! {
+                        <label><input type="checkbox" data-control={format!("kind-{label}")} checked={!is_hidden(label)} onchange={toggle} />{ describe::message_kind(label, about) }</label>
+                    }
+                }) }
+                if hidden > 0 { <button type="button" onclick={live.press(Lab::show_all_messages)}>{ texts::SHOW_ALL }</button> }
+            </div>
+        </details>
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct Diagram {
+    brush: Option<Brush>,
+    /// And how many pixels of the screen one pixel takes.
+    shown: Option<(Picture, f64)>,
+}
+
+impl Diagram {
+    pub(crate) fn read_colours(&mut self) {
+        *self = Self::default();
+    }
+
+    /// Paints the diagram if it is open and has changed.
+    pub(crate) fn show(&mut self, live: &Live) {
+        let mut lab = live.write();
+        if lab.shown().dock != Some(Panel::SPACE_TIME) {
+            return *self = Self::default();
+        }
+        let canvas = document().get_element_by_id(CANVAS).and_then(|canvas| canvas.dyn_into().ok());
+        if canvas.is_none() || self.brush.as_ref().map(|brush| &brush.canvas) != canvas.as_ref() {
+            *self = Self { brush: canvas.and_then(Brush::new), shown: None };
+        }
+        let Some(brush) = &mut self.brush else { return };
+        let picture = lab.look_at_chosen(Lab::diagram);
+        let shown = Some((picture, window().device_pixel_ratio().clamp(1.0, 3.0)));
+        if self.shown == shown {
+            return;
+        }
+        self.shown = shown;
+        if let Some((picture, ratio)) = &self.shown {
+            let size = picture.size;
+            set_lengths(&brush.canvas, &[("width", size.width), ("height", size.height)]);
+            brush.begin(size, *ratio);
+            draw(picture, brush);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,172 @@
+//! How components read the lab, and act on it.
+
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
+
+use netsplit_lab::Lab;
+use netsplit_lab::compare::{Side, To};
+use yew::{Callback, Event, KeyboardEvent, Properties};
+
+use crate::browser::diagram_input::keystroke;
+use crate::browser::platform::value;
+
+pub(crate) type Act = Box<dyn Fn(&mut Lab)>;
+type Handler<E> = Rc<dyn Fn(&mut Lab, E)>;
+
+pub(crate) fn act(what: impl Fn(&mut Lab) + 'static) -> Option<Act> {
+    Some(Box::new(what))
+}
+
+#[derive(Clone)]
+pub(crate) struct Command {
+    pub(crate) to: To,
+    pub(crate) what: Rc<dyn Fn(&mut Lab)>,
+    /// It only follows the pointer, so the panels need not be drawn again.
+    pub(crate) follows: bool,
+}
+
+impl Command {
+    pub(crate) fn new(to: To, what: impl Fn(&mut Lab) + 'static) -> Self {
+        Self { to, what: Rc::new(what), follows: false }
+    }
+}
+
+/// The lab at one moment. Yew draws a component again when its properties differ, and they differ with each beat.
+#[derive(Clone)]
+pub(crate) struct Live {
+    lab: Rc<RefCell<Lab>>,
+    beat: u64,
+    to: To,
+    does: Callback<Command>,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LiveProps {
+    pub(crate) live: Live,
+}
+
+impl PartialEq for Live {
+    fn eq(&self, other: &Self) -> bool {
+        self.beat == other.beat && self.to == other.to && Rc::ptr_eq(&self.lab, &other.lab)
+    }
+}
+
+impl Live {
+    pub(crate) fn new(lab: Lab, does: Callback<Command>) -> Self {
+        Self { lab: Rc::new(RefCell::new(lab)), beat: 0, to: To::Shown, does }
+    }
+
+    #[cfg(test)]
+    pub(crate) fn into_inner(self) -> Lab {
+        Rc::into_inner(self.lab).expect("no component is left").into_inner()
+    }
+
+    pub(crate) fn beat(&mut self) {
+        self.beat += 1;
+    }
+
+    /// Drop it before anything else is read or done.
+    pub(crate) fn read(&self) -> Ref<'_, Lab> {
+        self.lab.borrow()
+    }
+
+    /// For views that first update what they remember of the run.
+    pub(crate) fn write(&self) -> RefMut<'_, Lab> {
+        self.lab.borrow_mut()
+    }
+
+    /// Like `write`, for timers. `None` after a panic.
+    pub(crate) fn try_write(&self) -> Option<RefMut<'_, Lab>> {
+        self.lab.try_borrow_mut().ok()
+    }
+
+    /// Looks at the run that this handle acts on; panels may show another one.
+    pub(crate) fn look<T>(&self, look: impl FnOnce(&mut Lab) -> T) -> T {
+        let mut lab = self.write();
+        match self.to {
+            To::Page => lab.on_side(Side::A, look),
+            To::B => lab.on_side(Side::B, look),
+            To::Shown | To::Chosen | To::Each => look(&mut lab),
+        }
+    }
+
+    pub(crate) fn acts_on(&self) -> To {
+        self.to
+    }
+
+    pub(crate) fn to(&self, to: To) -> Self {
+        Self { to, ..self.clone() }
+    }
+
+    pub(crate) fn act(&self, what: impl Fn(&mut Lab) + 'static) {
+        self.does.emit(Command::new(self.to, what));
+    }
+
+    pub(crate) fn follow(&self, what: impl Fn(&mut Lab) + 'static) {
+        self.does.emit(Command { follows: true, ..Command::new(self.to, what) });
+    }
+
+    /// Use `live.on(…).reform(…)` to read what only the event knows.
+    pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, E) + 'static) -> Callback<E> {
+        self.on_any(Rc::new(what))
+    }
+
+    /// Compiled once for each kind of event, not for each handler.
+    fn on_any<E: Clone + 'static>(&self, what: Handler<E>) -> Callback<E> {
+        let live = self.clone();
+        Callback::from(move |told: E| {
+            let what = Rc::clone(&what);
+            live.act(move |lab| what(lab, told.clone()));
+        })
+    }
+
+    /// For handlers that have to look at the event first.
+    pub(crate) fn hear<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let live = self.clone();
+        Callback::from(move |told| act(&live, told))
+    }
+
+    pub(crate) fn press(&self, what: impl Fn(&mut Lab) + 'static) -> Callback<yew::MouseEvent> {
+        self.press_any(Rc::new(what))
+    }
+
+    fn press_any(&self, what: Rc<dyn Fn(&mut Lab)>) -> Callback<yew::MouseEvent> {
+        let command = Command { to: self.to, what, follows: false };
+        self.does.reform(move |_| command.clone())
+    }
+
+    /// For SVG elements that act as buttons: Enter and Space have to press them too.
+    pub(crate) fn press_or_push(
+        &self,
+        what: impl Fn(&mut Lab) + Clone + 'static,
+    ) -> (Callback<yew::MouseEvent>, Callback<KeyboardEvent>) {
+        let pushed = what.clone();
+        let pushed = move |sign: &str, _| match sign {
+            "Enter" | " " => act(pushed.clone()),
+            _ => None,
+        };
+        (self.press(what), self.keys(pushed))
+    }
+
+    pub(crate) fn enter<E: AsRef<Event> + 'static>(
+        &self,
+        what: impl Fn(&mut Lab, String) + 'static,
+    ) -> Callback<E> {
+        self.on(what).reform(|event: E| value(event.as_ref()))
+    }
+
+    /// Keys that mean something here go no further.
+    pub(crate) fn keys(
+        &self,
+        means: impl Fn(&str, bool) -> Option<Act> + 'static,
+    ) -> Callback<KeyboardEvent> {
+        self.hear(move |live, event: KeyboardEvent| {
+            let key = keystroke(&event);
+            if let Some(act) = key.find(|sign| means(sign, key.shift)) {
+                event.prevent_default();
+                event.stop_propagation();
+                live.act(act);
+            }
+        })
+    }
+}

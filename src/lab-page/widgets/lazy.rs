@@ -1,0 +1,85 @@
+//! How the first screen gets at the [tools](crate::shell::tools), which may not have arrived yet.
+
+use std::cell::Cell;
+
+use netsplit_lab::Effect;
+use netsplit_lab::page::keystroke::Keystroke;
+
+use crate::widgets::handle::Act;
+use crate::widgets::prelude::*;
+use crate::widgets::tab::View;
+
+pub(crate) struct Tools {
+    pub(crate) beside: &'static [Tab],
+    pub(crate) below: &'static [Tab],
+    pub(crate) controls: View,
+    pub(crate) compare_bar: View,
+    pub(crate) share: View,
+    pub(crate) present: View,
+    pub(crate) wall: View,
+    pub(crate) talk: View,
+    pub(crate) task: View,
+    pub(crate) strip: View,
+    pub(crate) evidence: View,
+    pub(crate) history: View,
+    pub(crate) help: View,
+    pub(crate) why: View,
+    pub(crate) why_badges: View,
+    pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
+    pub(crate) try_again: fn(&mut Lab),
+    pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
+}
+
+/// What the tools do outside of any component.
+pub(crate) trait Backstage {
+    /// For effects that the shell does not know.
+    fn perform(&mut self, effect: Effect);
+    fn paint(&mut self);
+    fn read_colours(&mut self);
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum State {
+    Missing,
+    /// Something on the screen waits for them.
+    Wanted,
+    Coming,
+    Failed,
+    Here(&'static Tools),
+}
+
+thread_local! {
+    static STATE: Cell<State> = const { Cell::new(State::Missing) };
+}
+
+pub(crate) fn state() -> State {
+    STATE.get()
+}
+
+pub(crate) fn set(state: State) {
+    STATE.set(state);
+}
+
+pub(crate) fn here() -> Option<&'static Tools> {
+    if let State::Here(tools) = STATE.get() { Some(tools) } else { None }
+}
+
+/// Like [`here`], and they are fetched if they are missing.
+pub(crate) fn wanted() -> Option<&'static Tools> {
+    if matches!(STATE.get(), State::Missing) {
+        STATE.set(State::Wanted);
+    }
+    here()
+}
+
+/// One of the tools, or a line in its place.
+pub(crate) fn show(tool: fn(&Tools) -> View, live: &Live) -> Html {
+    wanted().map_or_else(stand_in, |tools| tool(tools)(live))
+}
+
+pub(crate) fn stand_in() -> Html {
+    let has_failed = matches!(STATE.get(), State::Failed);
+    let (state, words) =
+        if has_failed { ("failed", texts::TOOLS_NOT_LOADED) } else { ("coming", texts::LOADING) };
+    html! { <p class="small" role="status" data-tools={state}>{ words }</p> }
+}

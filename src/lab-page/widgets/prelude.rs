@@ -1,0 +1,14 @@
+//! What nearly every component needs.
+
+pub(crate) use netsplit_lab::compare::To;
+pub(crate) use netsplit_lab::map::picture::Target;
+pub(crate) use netsplit_lab::page::panels::Panel;
+pub(crate) use netsplit_lab::run::selection::Selected;
+pub(crate) use netsplit_lab::{Lab, describe, units};
+pub(crate) use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId};
+pub(crate) use netsplit_sim::time::Time;
+pub(crate) use yew::prelude::*;
+
+pub(crate) use crate::texts;
+pub(crate) use crate::widgets::handle::{Live, LiveProps};
+pub(crate) use crate::widgets::tab::Tab;

@@ -1,0 +1,86 @@
+//! Operations as bars, a lane for each session. Only their order counts, so every call and every return has a column of its own.
+
+use netsplit_experiments::files::Drawn;
+use netsplit_sim::sorting::InOrder;
+use yew::prelude::*;
+
+use crate::map::px;
+
+pub(crate) struct Scale {
+    pub(crate) names: f64,
+    pub(crate) begin: f64,
+    pub(crate) lane: f64,
+    pub(crate) column: f64,
+    /// Where an event is in its column, from 0 to 1.
+    pub(crate) at: f64,
+    /// Columns left free after the last event.
+    pub(crate) rest: f64,
+}
+
+pub(crate) struct Timeline<'a> {
+    scale: &'a Scale,
+    names: &'a [String],
+    lanes: Vec<u32>,
+    events: Vec<u64>,
+}
+
+impl<'a> Timeline<'a> {
+    pub(crate) fn of(scale: &'a Scale, names: &'a [String], shown: &[&Drawn]) -> Self {
+        let mut events: Vec<u64> =
+            shown.iter().flat_map(|drawn| [Some(drawn.call), drawn.end]).flatten().collect();
+        events.put_in_order();
+        let mut lanes: Vec<u32> = shown.iter().map(|drawn| drawn.session).collect();
+        lanes.put_in_order();
+        lanes.dedup();
+        Self { scale, names, lanes, events }
+    }
+
+    pub(crate) fn place(&self, event: u64) -> f64 {
+        let column = self.events.partition_point(|other| *other < event) as f64;
+        self.scale.names + self.scale.column * (self.scale.at + column)
+    }
+
+    /// The left end of a bar, its right end, and the middle of its lane.
+    pub(crate) fn bar(&self, drawn: &Drawn) -> [f64; 3] {
+        let open = self.width() - self.scale.column * self.scale.rest / 4.0;
+        let lane = self.lanes.iter().position(|session| *session == drawn.session).unwrap_or(0);
+        [self.place(drawn.call), drawn.end.map_or(open, |end| self.place(end)), self.middle(lane)]
+    }
+
+    pub(crate) fn name(&self, session: u32) -> &str {
+        self.names.get(session as usize).map_or("", String::as_str)
+    }
+
+    fn middle(&self, lane: usize) -> f64 {
+        self.scale.lane * (0.5 + lane as f64)
+    }
+
+    fn width(&self) -> f64 {
+        self.scale.names + self.scale.column * (self.events.len() as f64 + self.scale.rest)
+    }
+
+    /// Lanes and bars. With `whole`, a screen reader is told that instead of each bar.
+    pub(crate) fn draw(&self, title: &'static str, whole: Option<String>, bars: Html) -> Html {
+        let (class, role) =
+            if whole.is_some() { ("operations tiny", Some("img")) } else { ("operations", None) };
+        let (width, height) = (self.width(), self.scale.lane * self.lanes.len() as f64);
+        let lane = |(lane, session): (usize, &u32)| {
+            let y = self.middle(lane);
+            html! {
+                <>
+                    <path class="lane" d={format!("M{} {y:.1}H{width:.1}", self.scale.begin)} />
+                    <text class="session" x="0" y={px(y + 4.0)}>{ self.name(*session).to_owned() }</text>
+                </>
+            }
+        };
+        html! {
+            <div class="scroll" tabindex="0" role="region" aria-label={title}>
+                <svg {class} {role} aria-label={whole} width={px(width)} height={px(height)}
+                    viewBox={format!("0 0 {width} {height}")}>
+                    { for self.lanes.iter().enumerate().map(lane) }
+                    { bars }
+                </svg>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,258 @@
+//! Charts over time.
+//!
+//! A chart cuts the run into windows and shows one point for each. Where nothing was measured there is a gap, never a
+//! zero. Rates are drawn only for windows that are over. Behind the lines are the times of trouble and the changes, and
+//! over them the formula, if theory has one for this run.
+
+pub mod chart;
+pub mod choice;
+pub mod formula_plot;
+pub mod latency;
+pub mod measure;
+pub mod percentiles;
+mod theory;
+pub mod visibility;
+
+use netsplit_scenario::metrics::availability::Outages;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::{Span, Time};
+
+use crate::charts::chart::axis::Axis;
+use crate::charts::chart::{Band, Cell, Figure, Form, Place, Plot, Row, Series, Table};
+use crate::charts::latency::{dots, past, places};
+use crate::charts::percentiles::{availability, spread};
+use crate::geometry::nice_at_least;
+use crate::run::Run;
+use crate::run::selection::Selected;
+use crate::texts::charts as texts;
+use crate::units;
+use choice::{Chart, Kinds};
+use measure::{Ask, Measured};
+use theory::formulas;
+
+/// The most windows in view; there are at least half as many.
+const WINDOWS: f64 = 64.0;
+
+struct Column {
+    title: String,
+    key: &'static str,
+    unit: &'static str,
+    /// Its plot and colour, if it is drawn.
+    drawn: Option<(usize, &'static str)>,
+}
+
+/// The chart to show. Through the eyes of a node, only what it knows of itself.
+pub fn shown(run: &Run) -> (Chart, Kinds) {
+    let hidden = run.ground.attention.eyes.is_some() && !run.views.charts.chart.is_own();
+    let chart = if hidden { Chart::Queue } else { run.views.charts.chart };
+    (chart, if chart.takes_kinds() { run.views.charts.kinds } else { Kinds::All })
+}
+
+/// The time in view. The whole run goes to the end of the time bar, so that the chart stays put when somebody goes
+/// back.
+pub fn view(run: &Run) -> (Time, Time) {
+    let now = run.session.now();
+    match run.views.charts.reach {
+        None => (Time::ZERO, now.max(run.session.horizon()).max(Time(1_000_000))),
+        Some(length) => (now - length, (now - length) + length),
+    }
+}
+
+/// The chosen chart. `of` is the quantity that the distribution shows.
+pub fn figure(run: &mut Run, of: &'static str) -> Figure {
+    run.session.metrics();
+    let ((chart, kinds), (from, to), now) = (shown(run), view(run), run.session.now());
+    let name = format!("chart-{}", chart.name());
+    let scenario = run.session.scenario();
+    let mut formulas = formulas(scenario, chart, kinds);
+    if chart == Chart::Distribution {
+        let measured = run.session.cached_metrics().distribution(
+            choice::quantity(of),
+            from,
+            Time(now.0.saturating_add(1)),
+        );
+        formulas.retain(|_| matches!(of, "read" | "write" | "all"));
+        let mut figure = spread(&[("", measured)], of);
+        for formula in formulas {
+            let plot = &mut figure.plots[0];
+            plot.up = Axis::from_zero(plot.up.to.max(formula.value));
+            plot.series.push(Series::level(formula.name, "", "formula", &plot.across, formula.value));
+            figure.notes.push(formula.text);
+        }
+        return Figure { name, ..figure };
+    }
+    let nodes: Vec<NodeId> = (0..run.names.nodes.len()).map(|node| NodeId(node as u16)).collect();
+    let (nodes, more) = run
+        .listed(nodes.into_iter().filter(|node| run.ground.attention.eyes.is_none_or(|eyes| eyes == *node)));
+    let more = more.filter(|_| chart.is_own());
+    let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
+    let is_split = run.session.is_sharded();
+    let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
+    let (title, titles, counts, columns) = plan(chart, &names, is_split);
+    let metrics = run.session.cached_metrics();
+    let felt = match chart {
+        Chart::Availability => metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind)),
+        _ => Outages::default(),
+    };
+    let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
+    let windows =
+        run.views.charts.windows.between(&ask, from.0.div_ceil(step.0), now.0.min(to.0) / step.0 + 1);
+
+    let operations: Vec<_> = windows.iter().flat_map(|(_, measured)| measured.dots.iter().copied()).collect();
+    let lit = match run.selected {
+        Some(Selected::Operation(op)) => vec![op],
+        _ => Vec::new(),
+    };
+    let axes = past(run, from, to);
+    let middle = |number: u64| Time(number * step.0 + step.0 / 2).as_ms();
+    // The title says everything about a single line.
+    let has_keys = columns.iter().filter(|column| column.drawn.is_some()).count() > titles.len();
+    let line = |(place, column): (usize, &Column)| {
+        let (plot, ink) = column.drawn?;
+        let point = |(number, measured): &(u64, Measured)| (middle(*number), measured.values[place]);
+        let key = if has_keys { column.key } else { "" };
+        Some((plot, Series::new(key, Form::Line, ink, windows.iter().map(point).collect())))
+    };
+    let lines: Vec<(usize, Series)> = columns.iter().enumerate().filter_map(line).collect();
+    let mut plots: Vec<Plot> = Vec::new();
+    for (place, title) in titles.iter().enumerate() {
+        let is_first = place == 0;
+        let mut series = if is_first { dots(&operations, &lit) } else { Vec::new() };
+        let formulas = formulas.iter().filter(|_| is_first);
+        // Nodes are compared, so they share an axis.
+        let alike =
+            lines.iter().filter(|(plot, _)| *plot == place || chart.is_own()).map(|(_, series)| series);
+        let values = alike.chain(&series).flat_map(Series::values);
+        let values: Vec<f64> = values.chain(formulas.clone().map(|formula| formula.value)).collect();
+        let values = values.into_iter();
+        let up = match chart {
+            Chart::Latency => Axis::log(values),
+            Chart::Availability | Chart::Utilisation => Axis::from_zero(100.0),
+            _ => Axis::from_zero(values.fold(0.0, f64::max)),
+        };
+        series.extend(lines.iter().filter(|(plot, _)| *plot == place).map(|(_, series)| series.clone()));
+        let level = |formula: &theory::Formula| {
+            Series::level(formula.name, "", "formula", &axes.across, formula.value)
+        };
+        series.extend(formulas.map(level));
+        plots.push(Plot { title: (*title).to_owned(), up, series, ..axes.clone() });
+    }
+
+    let nines = (chart == Chart::Availability).then(|| availability(run));
+    let cleared =
+        run.cleared(from).filter(|_| matches!(chart, Chart::Queue | Chart::Utilisation | Chart::Traffic));
+    let mut says = texts::each_point(units::tick(step.as_ms()));
+    let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();
+    if chart == Chart::Latency && (operations.len() as u64) < counted {
+        let (dots, all) = (units::grouped(operations.len() as f64), units::grouped(counted as f64));
+        says.push_str(&texts::some_dots(&all, &dots));
+    }
+    let row = |(number, measured): &(u64, Measured)| {
+        let (from, to) = (Time(number * step.0).as_ms(), Time((number + 1) * step.0).as_ms());
+        // Bands end at the playhead, and so may the last window.
+        let lasts = |band: &&Band| band.to > from || band.to >= now.as_ms();
+        let broken = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
+        let mut trouble: Vec<&str> = broken.map(|band| band.text.as_str()).collect();
+        trouble.dedup();
+        let count = (!counts.is_empty()).then_some((!measured.is_cleared).then_some(measured.count as f64));
+        let values = [Some(to)].into_iter().chain(count).chain(measured.values.iter().copied());
+        let mut row = Row::new(Cell::Number(Some(from)), values);
+        row.cells.push(Cell::Text(trouble.join(", ")));
+        row
+    };
+    let rows = windows.iter().map(row).collect();
+    let mut table = Table::new(says.clone(), &[(texts::FROM, "ms"), (texts::TO, "ms")], rows);
+    table.columns.extend((!counts.is_empty()).then(|| (counts.to_owned(), "")));
+    table.columns.extend(columns.iter().map(|column| (column.title.clone(), column.unit)));
+    table.columns.push((texts::MEANWHILE.to_owned(), ""));
+    let place = |(row, (number, measured)): (usize, &(u64, Measured))| Place {
+        op: measured.slowest,
+        ..Place::column(*number, middle(*number), table.words(row))
+    };
+    Figure {
+        name,
+        title: title.to_owned(),
+        spoken: texts::spoken(title, &says),
+        empty: if chart.is_own() { texts::NEEDS_WORK } else { texts::NOTHING_MEASURED },
+        plots,
+        height: 138.0,
+        places: windows.iter().enumerate().map(place).chain(places(&operations, &run.names)).collect(),
+        notes: formulas
+            .into_iter()
+            .map(|formula| formula.text)
+            .chain(nines)
+            .chain(more)
+            .chain(cleared)
+            .collect(),
+        table,
+        about: says,
+    }
+}
+
+/// The title of a chart, the titles of its plots, what is counted in each window, and its columns.
+fn plan<'a>(
+    chart: Chart,
+    nodes: &[&'a str],
+    is_split: bool,
+) -> (&'static str, Vec<&'a str>, &'static str, Vec<Column>) {
+    let of = |columns: &[(&'static str, &'static str, usize, &'static str)]| {
+        let column = |&(key, unit, plot, ink): &(&'static str, _, _, _)| Column {
+            title: key.to_owned(),
+            key,
+            unit,
+            drawn: Some((plot, ink)),
+        };
+        columns.iter().map(column).collect::<Vec<Column>>()
+    };
+    let of_node = |plot: usize, key: &'static str, unit: &'static str, ink: &'static str| Column {
+        title: format!("{} {key}", nodes[plot]).trim_end().to_owned(),
+        key,
+        unit,
+        drawn: Some((plot, ink)),
+    };
+    let both = of(&[("p50", "ms", 0, "first"), ("p99", "ms", 0, "second")]);
+    match chart {
+        // The distribution has no windows.
+        Chart::Latency | Chart::Distribution => (texts::LATENCY_MS, vec![""], texts::OPERATIONS, both),
+        Chart::Throughput => {
+            let columns = of(&[(texts::SUCCEEDED, "per s", 0, "first"), (texts::FAILED, "per s", 0, "bad")]);
+            (texts::OPERATIONS_PER_S, vec![""], texts::OPERATIONS, columns)
+        }
+        Chart::Availability => {
+            let columns =
+                of(&[(texts::OF_THE_TIME, "%", 0, "first"), (texts::OF_OPERATIONS, "%", 0, "second")]);
+            (texts::SERVED, vec![""], texts::OPERATIONS, columns)
+        }
+        Chart::Staleness => {
+            let behind = [(texts::MEAN, "versions", 0, "first"), (texts::MOST, "versions", 0, "second")];
+            let age = [(texts::AGE_P50, "ms", 1, "first"), (texts::AGE_P99, "ms", 1, "second")];
+            let plots = vec![texts::VERSIONS_BEHIND, texts::AGE_MS];
+            (texts::STALENESS, plots, texts::READS, of(&[behind, age].concat()))
+        }
+        Chart::Visible => {
+            let missing =
+                Column { title: texts::NOT_VISIBLE_YET.to_owned(), key: "", unit: "copies", drawn: None };
+            let columns = both.into_iter().chain((!is_split).then_some(missing)).collect();
+            (texts::VISIBLE_MS, vec![""], texts::WRITES, columns)
+        }
+        Chart::Queue => {
+            let both = |plot| {
+                [(texts::MEAN, "first"), (texts::MOST, "second")]
+                    .map(|(key, ink)| of_node(plot, key, "messages", ink))
+            };
+            let columns = (0..nodes.len()).flat_map(both).collect();
+            (texts::WAITING, nodes.to_vec(), "", columns)
+        }
+        Chart::Utilisation => {
+            let columns = (0..nodes.len()).map(|plot| of_node(plot, "", "%", "first")).collect();
+            (texts::BUSY, nodes.to_vec(), "", columns)
+        }
+        Chart::Traffic => {
+            let columns = of(&[(texts::SENT, "per s", 0, "first"), (texts::SENT, "kB per s", 1, "first")]);
+            (texts::SENT_BY_ALL, vec![texts::MESSAGES_PER_S, texts::KB_PER_S], texts::MESSAGES, columns)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,309 @@
+//! The comparison in words and numbers: what differs, which promises each run kept, and what each cost.
+
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::About;
+
+use super::Side;
+use super::differences::Difference;
+use super::presets::{Preset, in_words};
+use crate::charts::latency;
+use crate::charts::percentiles;
+use crate::results::checks::{self, Figure, Lamp, Trend};
+use crate::run::Run;
+use crate::run::replication_modes;
+use crate::shell::Lab;
+use crate::texts;
+use crate::units;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CompareTable {
+    pub presets: Vec<Preset>,
+    pub differs: Vec<Difference>,
+    pub verdicts: Vec<VerdictRow>,
+    pub figures: Vec<FigureRow>,
+    pub charts: [crate::charts::chart::Figure; 2],
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct VerdictRow {
+    pub lamps: [Lamp; 2],
+    pub trend: Trend,
+    pub word: &'static str,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FigureRow {
+    /// Name, unit and meaning, from a run that has it.
+    pub figure: Figure,
+    /// Of A and B; `None` where nothing was measured.
+    pub values: [Option<f64>; 2],
+    pub texts: [String; 2],
+    pub difference: Option<f64>,
+    pub text: String,
+    pub trend: Trend,
+    pub word: &'static str,
+    /// Whether it is among the important ones at the top.
+    pub first: bool,
+}
+
+/// What a comparison can be about, the weightiest first, each with the least difference that counts, as a share.
+const ABOUT: [(&str, f64); 7] = [
+    ("thrown_away_writes", 0.1),
+    ("moved.keys", 0.1),
+    ("overwritten_writes", 0.1),
+    ("availability_by_time", 0.02),
+    ("stale_reads", 0.1),
+    ("write.p50_ms", 0.1),
+    ("read.p50_ms", 0.1),
+];
+
+impl CompareTable {
+    /// The figure that the comparison is about, and its price: the weightiest one that goes the other way.
+    pub fn gist(&self) -> Vec<&FigureRow> {
+        let mut differ = ABOUT.iter().filter_map(|(name, least)| {
+            let row = self.figures.iter().find(|row| row.figure.metric.name == *name)?;
+            (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
+        });
+        let Some(first) = differ.next() else { return Vec::new() };
+        [first].into_iter().chain(differ.find(|row| row.trend != first.trend)).collect()
+    }
+}
+
+impl Lab {
+    pub fn is_same_run(&self) -> bool {
+        self.run.both().is_some_and(|[a, b]| a.session.hash() == b.session.hash())
+    }
+
+    pub fn compare_table(&mut self) -> CompareTable {
+        let presets = self.on_side(Side::A, |lab| lab.presets());
+        let Some(runs) = self.run.both_mut() else { return CompareTable::default() };
+        let [a, b] = runs.map(|Run { session, .. }| {
+            let metrics = session.metrics().list().to_vec();
+            (checks::lamps(session, None), checks::figures(&metrics, &[]))
+        });
+        CompareTable {
+            presets,
+            differs: self.differences(),
+            verdicts: verdict_rows(&a.0, &b.0),
+            figures: figure_rows(&a.1, &b.1),
+            charts: self.compared_charts().unwrap_or_default(),
+        }
+    }
+
+    fn compared_charts(&self) -> Option<[crate::charts::chart::Figure; 2]> {
+        let runs = self.run.both()?;
+        let spread = percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], self.shown.spread);
+        Some([latency::compared(runs), spread])
+    }
+
+    /// A short title for each run, such as `A: Quorum, R = 1`: its protocol and the parameters that differ. If only the
+    /// sharding or another setting differs, that is the title.
+    pub fn side_titles(&mut self) -> [String; 2] {
+        if let Some([a, b]) = self.chapter.open().map(|(scene, _)| scene.sides.as_slice()) {
+            return [a.clone(), b.clone()];
+        }
+        // For a class, runs that were given titles of their own go by those.
+        if let Some([a, b]) = self.run.both().map(|runs| runs.map(|run| &run.session.scenario().title))
+            && self.present.on
+            && a != b
+            && !a.is_empty()
+            && !b.is_empty()
+        {
+            return [format!("A: {a}"), format!("B: {b}")];
+        }
+        // The page asks at every frame.
+        let asked = self
+            .run
+            .both()
+            .map(|runs| runs.map(|run| (run.session.edit_revision(), run.session.parameters(NodeId(0)))));
+        if self.compare.titled != asked {
+            (self.compare.titles, self.compare.titled) = (self.titles(), asked);
+        }
+        self.compare.titles.clone()
+    }
+
+    fn titles(&mut self) -> [String; 2] {
+        let differences = self.differences();
+        let Some(runs) = self.run.both() else { return Default::default() };
+        let [one, other] = runs.map(|run| replication_modes::words(&run.session).1);
+        if self.speaks_of_rules() && (one != other || differences.is_empty()) {
+            return [format!("A: {one}"), format!("B: {other}")];
+        }
+        let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));
+        let schemes = runs.map(|run| run.scheme().map_or(texts::NOT_SHARDED, |about| about.title));
+        if (a.0.id, &a.1) == (b.0.id, &b.1) && schemes[0] != schemes[1] {
+            return [format!("A: {}", schemes[0]), format!("B: {}", schemes[1])];
+        }
+        if let Some(Difference { what, a, b }) =
+            differences.first().filter(|_| (a.0.id, &a.1) == (b.0.id, &b.1))
+        {
+            return [format!("A: {what} = {a}"), format!("B: {what} = {b}")];
+        }
+        let title = |side: Side, (about, values): &(About, Vec<u64>), others: &[u64]| {
+            let mut text = format!("{}: {}", side.letter(), about.title);
+            if a.0.id == b.0.id {
+                let settings = about.parameters.iter().zip(values).zip(others);
+                for ((parameter, &value), _) in settings.filter(|((_, here), there)| here != there).take(2) {
+                    let name = parameter.symbol.unwrap_or(parameter.title);
+                    text.push_str(&format!(", {name} = {}", in_words(parameter, value)));
+                }
+            }
+            text
+        };
+        [title(Side::A, &a, &b.1), title(Side::B, &b, &a.1)]
+    }
+}
+
+fn verdict_rows(a: &[Lamp], b: &[Lamp]) -> Vec<VerdictRow> {
+    let row = |a: &Lamp| {
+        let b = b.iter().find(|lamp| lamp.name == a.name)?;
+        let (trend, word) = match (a.look().0, b.look().0) {
+            (a, b) if a == b => (Trend::Same, texts::SAME),
+            (_, "broken") | ("holds", "qualified") => (Trend::Worse, texts::WORSE),
+            ("broken" | "qualified", "holds") => (Trend::Better, texts::BETTER),
+            _ => (Trend::Same, texts::CANT_TELL),
+        };
+        Some(VerdictRow { lamps: [a.clone(), b.clone()], trend, word })
+    };
+    a.iter().filter_map(row).collect()
+}
+
+/// At the top here, besides those that are at the top beside the stage.
+const FIRST_TOO: [&str; 5] =
+    ["moved.keys", "bytes_per_operation", "acknowledged_writes", "thrown_away_writes", "overwritten_writes"];
+
+/// The figures of both runs, in the order of A and then those that only B has.
+fn figure_rows(a: &[Figure], b: &[Figure]) -> Vec<FigureRow> {
+    let row = |figure: &Figure| {
+        let name = figure.metric.name.as_str();
+        let both = [a, b].map(|all| all.iter().find(|figure| figure.metric.name == name));
+        let values = both.map(|figure| figure.and_then(|figure| figure.metric.value));
+        let texts = both.map(|figure| figure.map_or(units::NO_SAMPLE, |figure| &figure.texts[1]).to_owned());
+        let difference = values[0].zip(values[1]).map(|(a, b)| b - a);
+        let (trend, word) = judged(name, figure.metric.unit, difference, values);
+        FigureRow {
+            text: difference
+                .map_or_else(|| units::NO_SAMPLE.to_owned(), |by| signed(by, figure.metric.unit, &texts)),
+            difference,
+            trend,
+            word,
+            first: figure.first || FIRST_TOO.contains(&name),
+            values,
+            texts,
+            figure: figure.clone(),
+        }
+    };
+    let only_b = b.iter().filter(|figure| a.iter().all(|known| known.metric.name != figure.metric.name));
+    // Skips what neither run has measured.
+    a.iter().chain(only_b).map(row).filter(|row| row.values != [None, None]).collect()
+}
+
+/// A difference with its sign. Shares differ by percentage points, since a per cent of a per cent misleads.
+fn signed(by: f64, unit: &str, texts: &[String; 2]) -> String {
+    let sign = if by > 0.0 { "+" } else { "−" };
+    if by == 0.0 {
+        "0".to_owned()
+    } else if unit == "share" {
+        texts::points(sign, units::three_digits(by.abs() * 100.0))
+    } else if matches!(unit, "per hour" | "per million") {
+        format!("{sign}{}", units::price(by.abs()))
+    } else if texts.iter().all(|text| !text.contains('.')) && by == libm::round(by) {
+        format!("{sign}{}", units::grouped(by.abs()))
+    } else {
+        format!("{sign}{}", units::three_digits(by.abs()))
+    }
+}
+
+/// Whether more of a figure is better for the clients; `None` if that depends.
+fn more_is_better(name: &str) -> Option<bool> {
+    let better = ["availability", "available", "nines", "throughput_per_s", "acknowledged_writes"];
+    let worse = [
+        "read.",
+        "write.",
+        "cas.",
+        "add.",
+        "insert.",
+        "remove.",
+        "visible",
+        "stale_reads",
+        "unknown_outcomes",
+        "unseen_writes",
+        "thrown_away_writes",
+        "overwritten_writes",
+        "refused",
+        "diverged_keys",
+        "siblings",
+        "messages_per_operation",
+        "bytes_per_operation",
+        "price",
+        "downtime",
+        "queue",
+        "wait",
+        "balance",
+        "moved.keys",
+        "moved.bytes",
+    ];
+    if name.ends_with(".count") || name.ends_with(".share") {
+        return None;
+    }
+    if name.ends_with(".downtime_per_year_s") || name.ends_with(".failures") || name.ends_with(".mttr_ms") {
+        return Some(false);
+    }
+    if name.ends_with(".availability") || better.iter().any(|prefix| name.starts_with(prefix)) {
+        return Some(true);
+    }
+    worse.iter().any(|prefix| name.starts_with(prefix)).then_some(false)
+}
+
+/// Smaller differences, as a share of the larger value, are not worth a word.
+const SLIGHT: f64 = 0.02;
+
+fn judged(
+    name: &str,
+    unit: &str,
+    difference: Option<f64>,
+    values: [Option<f64>; 2],
+) -> (Trend, &'static str) {
+    let most = values.into_iter().flatten().fold(0.0, |most: f64, value| most.max(value.abs()));
+    // Of an availability, the last per mille may matter.
+    let slight = |by: f64| by.abs() <= most * SLIGHT && unit != "share";
+    match (difference, more_is_better(name)) {
+        (None, _) => (Trend::Same, ""),
+        (Some(0.0), _) => (Trend::Same, texts::SAME),
+        (Some(by), Some(_)) if slight(by) => (Trend::Same, texts::ABOUT_THE_SAME),
+        (Some(by), None) => (Trend::Same, if by > 0.0 { texts::MORE } else { texts::LESS }),
+        (Some(by), Some(better)) if (by > 0.0) == better => (Trend::Better, texts::BETTER),
+        _ => (Trend::Worse, texts::WORSE),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_difference_says_which_way_is_better() {
+        let told =
+            |name: &str, a: f64, b: f64, unit: &str| judged(name, unit, Some(b - a), [Some(a), Some(b)]).1;
+        let way = |name: &str, by: f64| told(name, 1.0, 1.0 + by, "");
+        assert_eq!(way("read.p50_ms", 2.0), "worse");
+        assert_eq!(way("read.p50_ms", -2.0), "better");
+        assert_eq!(way("availability", -0.1), "worse");
+        assert_eq!(way("read.availability", 0.1), "better");
+        assert_eq!(way("availability_by_time.mttr_ms", 1.0), "worse");
+        assert_eq!(way("read.count", 3.0), "more");
+        assert_eq!(way("stale_reads", 0.0), "the same");
+        assert_eq!(told("read.p50_ms", 11.4, 11.3, ""), "about the same");
+        assert_eq!(told("availability", 0.999, 0.99, "share"), "worse");
+        assert_eq!(judged("read.p50_ms", "ms", None, [Some(1.0), None]).1, "");
+    }
+
+    #[test]
+    fn a_share_differs_by_points() {
+        let texts = |a: &str, b: &str| [a.to_owned(), b.to_owned()];
+        assert_eq!(signed(0.044, "share", &texts("1 %", "5.4 %")), "+4.40 points");
+        assert_eq!(signed(-2.5, "", &texts("10", "7.5")), "−2.50");
+        assert_eq!(signed(0.0, "", &texts("1", "1")), "0");
+        assert_eq!(signed(1_200.0, "count", &texts("51", "1,251")), "+1,200");
+    }
+}

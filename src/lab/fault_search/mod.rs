@@ -1,0 +1,82 @@
+//! The form of "Break it", and how far its hunt has got.
+
+pub(crate) mod actions;
+
+use netsplit_experiments::hunt::{Answer, Means, Quarry, Tally};
+use netsplit_sim::protocol::Promise;
+
+use crate::texts::hunt as texts;
+use crate::units;
+
+/// What a hunt may use: name and words.
+pub const MEANS: [(&str, &str); 3] =
+    [("all", texts::ALL_MEANS), ("faults", texts::ONLY_FAULTS), ("contract", texts::WITHIN_CONTRACT)];
+
+pub struct Hunting {
+    /// The name of its verdict.
+    pub promise: String,
+    /// One of [`MEANS`].
+    pub means: String,
+    pub problem: String,
+    pub chase: Option<Chase>,
+}
+
+impl Default for Hunting {
+    fn default() -> Self {
+        let promise = Promise::NoLostWrites.checker().to_owned();
+        Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), chase: None }
+    }
+}
+
+impl Hunting {
+    pub(crate) fn quarry(&self) -> Quarry {
+        let faults = Means::all()
+            .filter(|means| self.means == "faults" && means.is_everyday() && *means != Means::ByHand);
+        Quarry {
+            promises: vec![self.promise.clone()],
+            means: faults.map(|means| means.id().to_owned()).collect(),
+            within_contract: self.means == "contract",
+            ..Quarry::default()
+        }
+    }
+}
+
+pub struct Chase {
+    pub(crate) link: String,
+    pub quarry: Quarry,
+    pub tally: Tally,
+    /// What was hunted, since the stage may show something else by now.
+    pub title: String,
+    /// In how many steps the run on the stage had broken the promise, if it had.
+    pub(crate) by_hand: Option<usize>,
+    pub stage: Stage,
+}
+
+pub enum Stage {
+    Searching,
+    Answering,
+    Done(Box<Answer>),
+}
+
+impl Chase {
+    pub fn answer(&self) -> Option<&Answer> {
+        if let Stage::Done(answer) = &self.stage { Some(answer) } else { None }
+    }
+
+    pub fn progress(&self) -> String {
+        match self.tally.catch() {
+            Some(_) => texts::SHRINKING.to_owned(),
+            None => texts::runs_so_far(self.tally.counted(), units::grouped(self.quarry.runs.into())),
+        }
+    }
+
+    /// Who needed fewer steps.
+    pub fn score(&self) -> Option<String> {
+        let (own, found) = (self.by_hand?, self.answer()?.found.as_ref().map(|found| found.steps.len()));
+        Some(match found {
+            Some(found) if found < own => texts::you_took(own),
+            Some(found) if found == own => texts::A_DRAW.to_owned(),
+            _ => texts::YOU_WIN.to_owned(),
+        })
+    }
+}

@@ -1,0 +1,4 @@
+//! Background jobs, which run in workers.
+
+pub mod evidence;
+pub mod sweep;

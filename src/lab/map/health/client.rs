@@ -1,0 +1,142 @@
+//! The trouble that a client shows.
+
+use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::ids::OpId;
+use netsplit_sim::time::{Span, Time};
+
+use super::texts;
+use super::writes::{Writes, is_write};
+use crate::results::why::Subject;
+use crate::run::Run;
+
+const WAITING_AFTER: Span = Span::from_s(1);
+/// How long a stale read or a failure stays on show after the client is served properly again.
+const LINGERS: Span = Span::from_s(1);
+/// How long a failure stays on show if no later request of its kind succeeds.
+const FAILURE_LASTS: Span = Span::from_s(3);
+const LOSS_LASTS: Span = Span::from_s(8);
+/// Shorter than for a loss, because with last-write-wins it happens all the time.
+const OVERWRITE_LASTS: Span = Span::from_s(2);
+
+/// In order of priority. Each names the operation that Why? explains.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trouble {
+    TimedOut(OpId),
+    Refused(OpId),
+    Waiting { op: OpId, seconds: u64 },
+    Lost { op: OpId, writes: usize },
+    Stale(OpId),
+    Overwritten { op: OpId, writes: usize },
+}
+
+impl Trouble {
+    /// The value of `data-state`, and the class in style sheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::TimedOut(_) => "timed-out",
+            Self::Refused(_) => "refused",
+            Self::Waiting { .. } => "waiting",
+            Self::Lost { .. } => "lost",
+            Self::Stale(_) => "stale",
+            Self::Overwritten { .. } => "overwritten",
+        }
+    }
+
+    pub fn label(self) -> String {
+        match self {
+            Self::TimedOut(_) => texts::TIMED_OUT.to_owned(),
+            Self::Refused(_) => texts::REFUSED.to_owned(),
+            Self::Waiting { seconds, .. } => texts::waiting(seconds),
+            Self::Lost { writes, .. } => texts::lost(texts::writes(writes)),
+            Self::Stale(_) => texts::STALE_READ.to_owned(),
+            Self::Overwritten { writes, .. } => texts::overwritten(writes),
+        }
+    }
+
+    /// Such as `reads timed out`, if the client's other requests still succeed.
+    pub(crate) fn label_in(self, run: &Run) -> String {
+        let Subject::Unserved(op) = self.subject() else { return self.label() };
+        let (operations, now) = (&run.session.cluster().history().operations, run.session.now());
+        let unserved = &operations[op.index()];
+        let mut recent =
+            operations.iter().rev().take_while(|one| now.since(one.invoked) <= run.scaled(LINGERS * 2));
+        let is_other_kind =
+            |one: &Operation| one.client == unserved.client && is_write(one) != is_write(unserved);
+        match (recent.any(|one| is_other_kind(one) && one.outcome.is_success()), is_write(unserved)) {
+            (true, true) => texts::only_writes(self.label()),
+            (true, false) => texts::only_reads(self.label()),
+            (false, _) => self.label(),
+        }
+    }
+
+    pub fn subject(self) -> Subject {
+        match self {
+            Self::TimedOut(op) | Self::Refused(op) | Self::Waiting { op, .. } => Subject::Unserved(op),
+            Self::Lost { op, .. } => Subject::LostWrite(op),
+            Self::Stale(op) => Subject::StaleRead(op),
+            Self::Overwritten { op, .. } => Subject::OverwrittenWrite(op),
+        }
+    }
+
+    pub fn is_unserved(self) -> bool {
+        matches!(self.subject(), Subject::Unserved(_))
+    }
+}
+
+/// By client.
+pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
+    let [lingers, failure_lasts, loss_lasts, overwrite_lasts] =
+        [LINGERS, FAILURE_LASTS, LOSS_LASTS, OVERWRITE_LASTS].map(|span| run.scaled(span));
+    let (now, fates) = (run.session.now(), run.session.lost_writes());
+    let is_within = |at: Time, span: Span| now.since(at) <= span;
+    let lost = fates.discarded.iter().filter(|lost| is_within(lost.certain, loss_lasts));
+    let lost: Vec<OpId> = lost.map(|lost| lost.op).collect();
+    let overwrites: Vec<_> =
+        fates.overwritten.iter().rev().take(2_000).map(|one| (one.op, one.event)).collect();
+    let machine = run.session.cluster();
+    let is_recent =
+        |event| machine.trace().get(event).is_some_and(|event| is_within(event.at, overwrite_lasts));
+    let overwritten = overwrites.iter().rev().filter(|(_, event)| is_recent(event.index()));
+    let overwritten: Vec<OpId> = overwritten.map(|(op, _)| *op).collect();
+    let operations = &machine.history().operations;
+    let ended_within = |op: OpId, span| operations[op.index()].returned.is_some_and(|at| is_within(at, span));
+    let mut troubles = Vec::new();
+    for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
+        // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
+        let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
+        let is_news = |one: &Operation| is_within(one.invoked, WAITING_AFTER + lingers);
+        let failure = latest.failed.map(|op| &operations[op.index()]).filter(|failed| {
+            let is_last = latest.succeeded.iter().all(|succeeded| *succeeded < Some(failed.id));
+            if has_recovered(failed) {
+                is_news(failed) && ended_within(failed.id, lingers)
+            } else {
+                is_last && client.pending == 0 || ended_within(failed.id, failure_lasts)
+            }
+        });
+        let failure = failure.map(|failed| match failed.outcome {
+            Outcome::Refused(_) => Trouble::Refused(failed.id),
+            _ => Trouble::TimedOut(failed.id),
+        });
+        let waiting = || {
+            let is_old = |one: &&Operation| client.pending > 0 && !is_within(one.invoked, WAITING_AFTER);
+            let mut old = operations[writes.first_pending..].iter().take_while(is_old);
+            let oldest = old.find(|one| {
+                one.client == client.id && one.returned.is_none() && (is_news(one) || !has_recovered(one))
+            })?;
+            Some(Trouble::Waiting { op: oldest.id, seconds: now.since(oldest.invoked).0 / Span::from_s(1).0 })
+        };
+        let own = |all: &[OpId]| {
+            let mut own = all.iter().filter(|op| operations[op.index()].client == client.id);
+            Some((*own.next_back()?, own.count() + 1))
+        };
+        let stale = latest.stale.filter(|op| latest.read == Some(*op) || ended_within(*op, lingers));
+        troubles.push(
+            failure
+                .or_else(waiting)
+                .or_else(|| own(&lost).map(|(op, writes)| Trouble::Lost { op, writes }))
+                .or(stale.map(Trouble::Stale))
+                .or_else(|| own(&overwritten).map(|(op, writes)| Trouble::Overwritten { op, writes })),
+        );
+    }
+    troubles
+}

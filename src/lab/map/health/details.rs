@@ -1,0 +1,112 @@
+//! The keys and values behind a state, for the menu of a node or a client.
+
+use netsplit_sim::frame::NodeFrame;
+use netsplit_sim::history::Outcome;
+use netsplit_sim::ids::{ClientId, Key, NodeId};
+
+use super::replica::Lag;
+use super::{ReplicaState, Trouble, stores_data, texts};
+use crate::map::menu::Menu;
+use crate::run::Run;
+use crate::shell::Lab;
+use crate::{describe, units};
+
+/// The most keys that a menu lists. The Node state panel has all of them.
+const LISTED: usize = 6;
+
+impl Lab {
+    pub(crate) fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
+        if !self.present.hides() {
+            self.run.add_replica_facts(node, menu);
+        }
+    }
+
+    pub(crate) fn add_client_facts(&self, client: ClientId, menu: &mut Menu) {
+        if !self.present.hides() {
+            self.run.add_client_facts(client, menu);
+        }
+    }
+}
+
+impl Run {
+    fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
+        let Some(node) = self.frame.nodes.get(node.index()) else { return };
+        if self.ground.attention.eyes.is_some() || !stores_data(node) {
+            return;
+        }
+        let state = match self.replica_state(node.id) {
+            ReplicaState::Diverged(writes) => texts::diverged(texts::writes(writes)),
+            state => state.description(),
+        };
+        menu.fact(&texts::replica(self.names.node(node.id)), state);
+        let mut missing = vec![0; self.health.writes.keys.len()];
+        let lag = Lag::new(self, &self.health.writes, &self.health.divergence);
+        lag.missing(node, &mut |write| missing[write.call.key().0 as usize] += 1);
+        // The number of rows never changes, or the buttons below them would move while the run plays.
+        let own = (0..self.session.scenario().keys).map(Key).filter(|key| self.is_replica_of(node, *key));
+        let mut keys: Vec<(Key, usize)> =
+            own.map(|key| (key, missing.get(key.0 as usize).copied().unwrap_or(0))).collect();
+        if keys.len() > LISTED {
+            let (behind, others): (Vec<_>, Vec<_>) = keys.iter().partition(|(_, missing)| *missing > 0);
+            keys = [behind, others].concat();
+        }
+        for (key, missing) in keys.iter().take(LISTED) {
+            let value = self.value_at(node, *key);
+            let value =
+                if *missing > 0 { texts::value_behind(value, texts::writes(*missing)) } else { value };
+            menu.fact(&describe::key(*key), value);
+        }
+        if keys.len() > LISTED {
+            menu.fact(texts::OTHER_KEYS, (keys.len() - LISTED).to_string());
+        }
+        menu.leading_facts = menu.facts.len();
+    }
+
+    fn value_at(&self, node: &NodeFrame, key: Key) -> String {
+        let history = self.session.cluster().history();
+        let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == key).collect();
+        match held[..] {
+            [] => texts::NO_VALUE.to_owned(),
+            [one] => {
+                let value = describe::stored_value(history, key, one.value);
+                let write = history.operations.get(one.op.index());
+                let is_acknowledged = write.is_some_and(|write| write.outcome.is_success());
+                if is_acknowledged { value } else { texts::not_acknowledged(value) }
+            }
+            _ => describe::values(&held.iter().map(|held| held.value).collect::<Vec<_>>()),
+        }
+    }
+
+    /// A client has no count of its own: it shows the count of the replica that it talks to.
+    fn add_client_facts(&self, client: ClientId, menu: &mut Menu) {
+        let Some(home) = self.frame.clients.get(client.index()).map(|client| client.home) else { return };
+        menu.fact(texts::LAST_READ, self.last_read(client).unwrap_or_else(|| units::NO_SAMPLE.to_owned()));
+        menu.leading_facts = menu.facts.len();
+        self.add_replica_facts(home, menu);
+    }
+
+    /// The stale read that the client shows, with the value that it missed; otherwise its latest read.
+    fn last_read(&self, client: ClientId) -> Option<String> {
+        let (history, latest) =
+            (self.session.cluster().history(), self.health.writes.clients.get(client.index())?);
+        let stale = latest.stale.filter(|op| {
+            latest.read == Some(*op) || self.client_trouble(client) == Some(Trouble::Stale(*op))
+        });
+        let read = history.operations.get(stale.or(latest.read)?.index())?;
+        let key = read.call.key();
+        let got = match read.outcome {
+            Outcome::Read(Some(value)) => describe::stored_value(history, key, value),
+            Outcome::Values(values) => describe::values(history.values(values)),
+            _ => texts::NO_VALUE.to_owned(),
+        };
+        let newer = stale
+            .and(self.health.writes.of_key(key))
+            .map_or(&[][..], |writes| writes.newer_than(read.version));
+        let missed =
+            newer.iter().rfind(|write| write.at <= read.invoked).and_then(|write| write.call.writes());
+        Some(match missed {
+            Some(missed) => texts::read_instead(describe::key(key), got, describe::value(missed)),
+            None => texts::read(describe::key(key), got),
+        })
+    }
+}

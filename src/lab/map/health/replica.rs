@@ -1,0 +1,347 @@
+//! The one state that a replica shows.
+
+use netsplit_protocols::quorum::Quorum;
+use netsplit_protocols::raft::Raft;
+use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
+use netsplit_sim::frame::{NodeFrame, Status};
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Version};
+use netsplit_sim::ledger::Written;
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::time::{Span, Time};
+
+use super::texts;
+use super::writes::{Acknowledged, Writes, bit, is_write};
+use crate::run::Run;
+use crate::run::large_cluster::{is_crowd, longest_way};
+
+/// Replication always takes a moment, so a replica counts as behind only after this long.
+const BEHIND_AFTER: Span = Span::from_ms(250);
+const UNCOMMITTED_AFTER: Span = Span::from_ms(500);
+/// The most writes that are searched for those that a partition has kept from a replica.
+const LOOK_BACK: usize = 20_000;
+
+/// In order of priority. The numbers count writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReplicaState {
+    Down,
+    Paused,
+    /// It has acknowledged writes that the new primary lacks.
+    Diverged(usize),
+    /// It has not received acknowledged writes to its keys.
+    Behind(usize),
+    /// It is cut off from the leader, or from every other node.
+    Unreachable,
+    /// Its log has writes that the leader can't commit.
+    Uncommitted(usize),
+    UpToDate,
+}
+
+impl ReplicaState {
+    pub(super) fn stopped(status: Status) -> Option<Self> {
+        match status {
+            Status::Up => None,
+            Status::Down => Some(Self::Down),
+            Status::Paused => Some(Self::Paused),
+        }
+    }
+
+    /// The value of `data-state`, and the class in style sheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Down => "down",
+            Self::Paused => "paused",
+            Self::Diverged(_) => "diverged",
+            Self::Behind(_) => "behind",
+            Self::Unreachable => "unreachable",
+            Self::Uncommitted(_) => "uncommitted",
+            Self::UpToDate => "up-to-date",
+        }
+    }
+
+    pub fn writes(self) -> Option<usize> {
+        match self {
+            Self::Diverged(writes) | Self::Behind(writes) | Self::Uncommitted(writes) => Some(writes),
+            _ => None,
+        }
+    }
+
+    /// The label below the number.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Down => texts::DOWN,
+            Self::Paused => texts::PAUSED,
+            Self::Diverged(_) => texts::DIVERGED,
+            Self::Behind(1) => texts::WRITE_BEHIND,
+            Self::Behind(_) => texts::WRITES_BEHIND,
+            Self::Unreachable => texts::UNREACHABLE,
+            Self::Uncommitted(_) => texts::UNCOMMITTED,
+            Self::UpToDate => texts::UP_TO_DATE,
+        }
+    }
+
+    /// The state with its number, for menus and screen readers.
+    pub fn description(self) -> String {
+        match self {
+            Self::Diverged(writes) => texts::diverged_by(texts::writes(writes)),
+            Self::Behind(writes) => texts::behind_by(texts::writes(writes)),
+            Self::Uncommitted(writes) => texts::uncommitted(texts::writes(writes)),
+            _ => self.label().to_owned(),
+        }
+    }
+}
+
+/// The acknowledged writes that the current primary lacks. Finding them reads the whole history, so the result is kept.
+#[derive(Default)]
+pub(super) struct Divergence {
+    /// Everything that the result depends on.
+    inputs: [u64; 5],
+    /// Sorted.
+    writes: Vec<OpId>,
+    /// By node: how many of them it has.
+    held: Vec<usize>,
+}
+
+impl Divergence {
+    pub(super) fn follow(&mut self, run: &Run, writes: &Writes) {
+        let nodes = &run.frame.nodes;
+        // Only primary/backup can choose a leader that lacks acknowledged writes.
+        let Some(leader) = run.leader().filter(|leader| nodes[leader.index()].replica.is_epoch) else {
+            *self = Self::default();
+            return;
+        };
+        let mut recent = writes.acknowledged.iter().rev().take(LOOK_BACK);
+        let Some(from_old_primary) = recent.find(|write| write.version.node != leader) else {
+            *self = Self::default();
+            return;
+        };
+        let inputs = [
+            u64::from(leader.0) + 1,
+            from_old_primary.op.0.into(),
+            nodes.iter().filter_map(|node| node.replica.term).sum(),
+            nodes.iter().filter(|node| node.replica.leads).count() as u64,
+            writes.losses_seen as u64,
+        ];
+        if std::mem::replace(&mut self.inputs, inputs) == inputs {
+            return;
+        }
+        let machine = run.session.cluster();
+        self.writes = machine.lacks(leader);
+        self.writes.retain(|op| !writes.is_lost(*op));
+        let held =
+            |node: &NodeFrame| self.writes.iter().filter(|op| writes.was_applied(**op, node.id)).count();
+        self.held = nodes.iter().map(held).collect();
+    }
+}
+
+/// Decides which acknowledged writes a replica is missing.
+pub(super) struct Lag<'a> {
+    run: &'a Run,
+    writes: &'a Writes,
+    divergence: &'a Divergence,
+    /// Writes that were acknowledged after this don't count yet.
+    due: Time,
+    /// When the oldest cut began, if the protocol accepts writes on both sides of a cut.
+    cut_since: Option<Time>,
+    is_gossip: bool,
+}
+
+impl<'a> Lag<'a> {
+    pub(super) fn new(run: &'a Run, writes: &'a Writes, divergence: &'a Divergence) -> Self {
+        let (now, protocol) = (run.session.now(), run.session.about().id);
+        let is_leaderless = matches!(protocol, "quorum" | "gossip") && !run.session.is_sharded();
+        let cuts =
+            (is_leaderless && run.cut_links().next().is_some()).then(|| fault_spans(run.session.scenario()));
+        let cuts = cuts.iter().flatten().filter(|band| band.category == FaultCategory::Cut && now <= band.to);
+        Self {
+            run,
+            writes,
+            divergence,
+            due: before(run, BEHIND_AFTER),
+            cut_since: cuts.map(|band| band.from).min(),
+            is_gossip: is_leaderless && protocol == "gossip",
+        }
+    }
+
+    /// Calls `found` for every write that the replica has not received.
+    pub(super) fn missing(&self, node: &NodeFrame, found: &mut dyn FnMut(&Acknowledged)) {
+        let mut report = |write: &Acknowledged| {
+            let is_discarded =
+                self.writes.is_lost(write.op) || self.divergence.writes.binary_search(&write.op).is_ok();
+            if write.at <= self.due && !is_discarded {
+                found(write);
+            }
+        };
+        for (key, writes) in (0..).map(Key).zip(&self.writes.keys) {
+            // The versions of a set, or of a CRDT counter, say nothing about which writes it includes.
+            let has_order = !(writes.is_set || writes.accumulates && self.is_gossip);
+            if has_order && !writes.acknowledged.is_empty() && self.run.is_replica_of(node, key) {
+                let newer = writes.newer_than(held_version(node, key)).iter();
+                newer
+                    .skip_while(|write| write.at <= self.due && self.is_in_log(node, write))
+                    .for_each(&mut report);
+            }
+        }
+        self.undelivered(node, &mut report);
+    }
+
+    /// A Raft follower that loses its leader has committed writes in its log, but can't apply them until the next leader
+    /// says so. It would be wrong to show a majority as missing them.
+    fn is_in_log(&self, node: &NodeFrame, write: &Acknowledged) -> bool {
+        let session = &self.run.session;
+        let written =
+            Written { op: write.op, key: write.call.key(), version: write.version, names: Vec::new() };
+        session.about().id == "raft"
+            && !session.is_sharded()
+            && session.cluster().replica::<Raft>(node.id).is_some_and(|replica| replica.keeps(&written))
+    }
+
+    /// Without a leader, a replica's own writes can have newer versions than the writes that never reached it. So for each
+    /// other node, this finds its writes after the last one that the replica applied.
+    fn undelivered(&self, node: &NodeFrame, found: &mut dyn FnMut(&Acknowledged)) {
+        let has_crdts = self.is_gossip && self.writes.keys.iter().any(|key| key.accumulates);
+        let since = if has_crdts { Some(Time::ZERO) } else { self.cut_since };
+        let Some(since) = since.filter(|_| !is_crowd(self.run.frame.nodes.len())) else { return };
+        let is_cut_off = |from: NodeId| {
+            // Gossip also travels through other nodes.
+            let is_relayed =
+                self.is_gossip && self.run.sides.of_node(from) == self.run.sides.of_node(node.id);
+            !is_relayed && !self.run.carries(from.into(), node.id.into())
+        };
+        let origins = self.run.frame.nodes.iter().map(|origin| origin.id).filter(|origin| *origin != node.id);
+        let mut open: u64 = origins.filter(|origin| has_crdts || is_cut_off(*origin)).map(bit).sum();
+        for write in self.writes.acknowledged.iter().rev().take(LOOK_BACK) {
+            let (origin, key) = (bit(write.version.node), write.call.key());
+            if open == 0 || write.at < since {
+                break;
+            } else if open & origin == 0 {
+                continue;
+            } else if self.writes.was_applied(write.op, node.id) {
+                open &= !origin;
+                continue;
+            }
+            let is_uncounted = match write.call {
+                Call::Add { .. } | Call::Insert { .. } => true,
+                // The trace doesn't say when a removal was applied.
+                Call::Remove { .. } => false,
+                _ => Some(write.version) <= held_version(node, key),
+            };
+            if is_uncounted && self.run.is_replica_of(node, key) {
+                found(write);
+            }
+        }
+    }
+}
+
+fn held_version(node: &NodeFrame, key: Key) -> Option<Version> {
+    let keys = &node.replica.keys;
+    let last = keys[..keys.partition_point(|held| held.key <= key)].last();
+    last.filter(|held| held.key == key).map(|held| held.version)
+}
+
+/// The time before which a write should have arrived. It is now if the user sends single writes to see each one spread.
+fn before(run: &Run, longest: Span) -> Time {
+    let timer = match run.session.about().id {
+        // A follower applies an entry when the next heartbeat says that it is committed.
+        "raft" => run.parameter(NodeId(0), "heartbeat"),
+        "gossip" => run.parameter(NodeId(0), "interval").map(|interval| 3 * interval),
+        _ => None,
+    };
+    let usual = longest_way(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));
+    let patience = if run.is_by_hand() { Span::ZERO } else { run.scaled(longest).max(usual).min(longest) };
+    Time(run.session.now().0.saturating_sub(patience.0))
+}
+
+pub(super) fn states(
+    run: &Run,
+    writes: &Writes,
+    divergence: &Divergence,
+    uncommitted: &[usize],
+) -> Vec<ReplicaState> {
+    let (lag, leader) = (Lag::new(run, writes, divergence), run.leader());
+    let has_cuts = run.cut_links().next().is_some();
+    let state = |node: &NodeFrame| {
+        let mut behind = 0;
+        lag.missing(node, &mut |_| behind += 1);
+        let is_cut = |other: NodeId| !run.is_connected(node.id.into(), other.into());
+        let mut others = run.frame.nodes.iter().map(|other| other.id).filter(|other| *other != node.id);
+        let is_unreachable = has_cuts
+            && !node.replica.leads
+            && leader.map_or_else(|| run.frame.nodes.len() > 1 && others.all(is_cut), is_cut);
+        match (divergence.held.get(node.id.index()), uncommitted[node.id.index()]) {
+            (Some(&held @ 1..), _) => ReplicaState::Diverged(held),
+            _ if behind > 0 => ReplicaState::Behind(behind),
+            _ if is_unreachable => ReplicaState::Unreachable,
+            (_, writes @ 1..) => ReplicaState::Uncommitted(writes),
+            _ => ReplicaState::UpToDate,
+        }
+    };
+    run.frame.nodes.iter().map(state).collect()
+}
+
+/// By node: the overdue writes in its part of a leader's log.
+pub(super) fn uncommitted(run: &Run, writes: &Writes) -> Vec<usize> {
+    let mut counts = vec![0; run.frame.nodes.len()];
+    let (operations, due) = (&run.session.cluster().history().operations, before(run, UNCOMMITTED_AFTER));
+    let is_overdue =
+        |op: OpId| operations.get(op.index()).is_some_and(|one| is_write(one) && one.invoked <= due);
+    // Reading a log is slow, so that happens only while some write is stuck.
+    let is_stuck =
+        operations[writes.first_pending..].iter().any(|one| one.returned.is_none() && is_overdue(one.id))
+            || writes.clients.iter().any(|latest| latest.failed_write > latest.succeeded[1]);
+    for leader in run.frame.nodes.iter().filter(|node| is_stuck && node.replica.leads) {
+        let Some(log) = run.session.inspect(leader.id).log else { continue };
+        let tail = &log.entries[log.entries.partition_point(|entry| entry.index <= log.committed)..];
+        for (node, count) in run.frame.nodes.iter().zip(&mut counts).filter(|_| !tail.is_empty()) {
+            // The leader marks what it has sent to each node, and what the node has acknowledged.
+            let name = format!(" {}", Endpoint::from(node.id));
+            let marks = log.marks.iter().filter(|(mark, _)| mark.ends_with(&name));
+            let stored = marks.map(|(_, index)| *index).min().unwrap_or(0);
+            let held = tail.iter().filter(|entry| node.id == leader.id || entry.index <= stored);
+            *count = held.filter_map(|entry| entry.op).filter(|op| is_overdue(*op)).count().max(*count);
+        }
+    }
+    counts
+}
+
+impl Run {
+    /// Whether a node is supposed to store a key.
+    pub(crate) fn is_replica_of(&self, node: &NodeFrame, key: Key) -> bool {
+        let replica = &node.replica;
+        if let Some(sharding) = &replica.sharding {
+            let Some(shard) = sharding.map.owner(key).filter(|shard| shard.members.contains(&node.id)) else {
+                return false;
+            };
+            // With N below the size of the shard, only some of its members get each key.
+            let is_everywhere =
+                self.parameter(node.id, "n").is_none_or(|n| n as usize >= shard.members.len());
+            let is_proxy = sharding.copies.iter().any(|copy| copy.id == shard.id && copy.role == "proxy");
+            return is_everywhere && !is_proxy || held_version(node, key).is_some();
+        }
+        let is_quorum = self.session.about().id == "quorum" && !self.session.is_sharded();
+        let quorum = is_quorum.then(|| self.session.cluster().replica::<Quorum>(node.id)).flatten();
+        stores_data(node)
+            && replica.part.is_none_or(|part| part.has(key))
+            && quorum.is_none_or(|replica| replica.keeps_key(key))
+    }
+
+    /// The value that a node has for one of the protocol's parameters.
+    pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
+        let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;
+        self.session.parameters(node).get(place).copied()
+    }
+
+    fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.link(from, to).is_none_or(|link| !if link.a == from { link.cut_forward } else { link.cut_back })
+    }
+
+    /// Whether a request can get from one endpoint to the other, and its response back.
+    pub(crate) fn is_connected(&self, a: Endpoint, b: Endpoint) -> bool {
+        self.link(a, b).is_none_or(|link| !link.cut_forward && !link.cut_back)
+    }
+}
+
+/// A proxy only forwards requests, and a spare is not yet a member of the Raft cluster.
+pub(crate) fn stores_data(node: &NodeFrame) -> bool {
+    !matches!(node.replica.role, "proxy" | "spare")
+}

@@ -1,0 +1,287 @@
+//! The states of replicas and clients in real runs.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+use netsplit_scenario::model::{ParameterValue, Partitioning};
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Key, SiteId, Value};
+use netsplit_sim::sites::Together;
+
+use super::*;
+use crate::Lab;
+use crate::geometry::Size;
+use crate::run::selection::Target;
+use crate::shell::tests::{page, play_on, settle};
+
+/// One node and one client each in Ashburn, London and Tokyo, and a single key.
+pub(crate) fn world(protocol: &str, settings: &[(&str, &str)]) -> Scenario {
+    Scenario { keys: 1, ..with(round_robin(protocol, THREE_CONTINENTS, 3), settings) }
+}
+
+pub(crate) fn with(mut scenario: Scenario, settings: &[(&str, &str)]) -> Scenario {
+    for (name, value) in settings {
+        let value =
+            value.parse().map_or_else(|_| ParameterValue::Choice((*value).to_owned()), ParameterValue::Count);
+        scenario.protocol.parameters.insert((*name).to_owned(), value);
+    }
+    scenario
+}
+
+/// After four seconds, on a laptop's map.
+pub(crate) fn running(scenario: Scenario) -> Lab {
+    let mut lab = page("#/lab");
+    lab.resize(Size { width: 800.0, height: 525.0 });
+    assert!(lab.load(scenario), "{:?}", lab.page.notices);
+    settle(&mut lab);
+    play_on(&mut lab, 4_000);
+    lab
+}
+
+fn replicas(lab: &Lab) -> Vec<&'static str> {
+    lab.run.frame.nodes.iter().map(|node| lab.run.replica_state(node.id).id()).collect()
+}
+
+fn clients(lab: &Lab) -> Vec<&'static str> {
+    lab.run.frame.clients.iter().map(|one| lab.run.client_trouble(one.id).map_or("ok", Trouble::id)).collect()
+}
+
+fn isolate(lab: &mut Lab, site: u16) {
+    assert!(lab.act(Action::Site(SiteId(site), Together::CutOff)));
+}
+
+#[test]
+fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
+    for entry in netsplit_protocols::ALL {
+        let id = (entry.about)().id;
+        let plain = Scenario { keys: 12, ..round_robin(id, THREE_CONTINENTS, 5) };
+        let sharded = Scenario { partitioning: Some(Partitioning::new("ring")), ..plain.clone() };
+        let partial = (id == "quorum").then(|| with(plain.clone(), &[("n", "3")]));
+        for scenario in [Some(plain), entry.sharded.map(|_| sharded), partial].into_iter().flatten() {
+            let mut lab = running(scenario);
+            let mut behind = 0;
+            for _ in 0..40 {
+                play_on(&mut lab, 100);
+                behind += replicas(&lab).iter().filter(|state| **state != "up-to-date").count();
+                assert!(
+                    clients(&lab).iter().all(|state| ["ok", "stale", "overwritten"].contains(state)),
+                    "{id}"
+                );
+            }
+            // Gossip picks its peers at random, so a write sometimes takes longer than the threshold.
+            assert!(behind <= if id == "gossip" { 40 } else { 0 }, "{id}, {}: {behind}", lab.is_split());
+        }
+    }
+}
+
+#[test]
+fn synchronous_writes_stay_uncommitted_on_the_primary_and_the_backup_alike() {
+    let mut scenario = world("primary-backup", &[("acks", "2")]);
+    scenario.clients.iter_mut().for_each(|client| client.timeout = Span::from_s(5));
+    let mut lab = running(scenario);
+    lab.toggle_link(NodeId(0).into(), NodeId(1).into());
+    play_on(&mut lab, 3_900);
+    assert_eq!(replicas(&lab), ["uncommitted", "unreachable", "uncommitted"]);
+    let [primary, backup] = [0, 2].map(|node| lab.run.replica_state(NodeId(node)).writes());
+    assert!(primary > Some(5) && backup == primary, "{primary:?} {backup:?}");
+    assert_eq!(lab.run.client_trouble(ClientId(0)).map(Trouble::label).as_deref(), Some("waiting 3 s"));
+    play_on(&mut lab, 3_000);
+    assert_eq!(clients(&lab), ["timed-out"; 3]);
+    assert!(lab.stage().clients.iter().all(|client| client.latency.is_empty()));
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 7_000);
+    assert_eq!((replicas(&lab), clients(&lab)), (vec!["up-to-date"; 3], vec!["ok"; 3]));
+}
+
+#[test]
+fn an_isolated_backup_is_behind_by_as_many_writes_as_its_reads_miss() {
+    let mut lab = running(world("primary-backup", &[("acks", "0"), ("reads", "any")]));
+    isolate(&mut lab, 2);
+    play_on(&mut lab, 4_000);
+    lab.act(Action::SetPace(ClientId(0), Pace::Silent));
+    lab.act(Action::SetPace(ClientId(1), Pace::Silent));
+    play_on(&mut lab, 1_000);
+    lab.act(Action::Operate(ClientId(2), Call::Read { key: Key(0) }));
+    play_on(&mut lab, 10);
+    let read = lab.run.session.metrics().points().iter().rev().find_map(|point| point.versions_behind);
+    let missed = read.expect("Chie has read") as usize;
+    assert!(missed > 10);
+    assert_eq!(lab.run.replica_state(NodeId(2)), ReplicaState::Behind(missed));
+    for target in [NodeId(2).into(), ClientId(2).into()].map(Target::Endpoint) {
+        let facts = lab.menu_of(target).expect("it has a menu").facts;
+        let (_, value) = facts.iter().find(|(name, _)| name == "k1").expect("the key is listed");
+        assert!(value.starts_with('v') && value.ends_with(&format!(", {missed} writes behind")), "{value}");
+        let is_client = target == Target::Endpoint(ClientId(2).into());
+        assert_eq!(facts[0].1.contains(", missed v"), is_client, "{facts:?}");
+    }
+}
+
+#[test]
+fn an_old_primary_diverges_and_its_client_loses_those_writes() {
+    let mut lab = running(world("primary-backup", &[("acks", "0"), ("failover", "automatic")]));
+    isolate(&mut lab, 0);
+    play_on(&mut lab, 5_000);
+    assert_eq!(replicas(&lab), ["diverged", "up-to-date", "up-to-date"]);
+    let (_, doomed) = lab.run.doomed().expect("there are two primaries");
+    assert_eq!(lab.run.replica_state(NodeId(0)), ReplicaState::Diverged(doomed.len()));
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 4_000);
+    assert_eq!(replicas(&lab), ["up-to-date"; 3]);
+    let operations = lab.run.session.cluster().history().operations.clone();
+    let lost = lab.run.session.lost_writes().discarded.iter();
+    let of_ada = lost.filter(|lost| operations[lost.op.index()].client == ClientId(0)).count();
+    assert_eq!(
+        lab.run.client_trouble(ClientId(0)).map(Trouble::label),
+        Some(format!("lost {of_ada} writes"))
+    );
+    play_on(&mut lab, 8_000);
+    assert_eq!(clients(&lab)[0], "ok");
+}
+
+#[test]
+fn without_a_leader_both_sides_keep_falling_behind() {
+    for scenario in [world("quorum", &[("r", "1"), ("w", "1")]), world("gossip", &[])] {
+        let mut lab = running(scenario);
+        isolate(&mut lab, 2);
+        play_on(&mut lab, 2_000);
+        let mut before = 0;
+        for _ in 0..30 {
+            play_on(&mut lab, 100);
+            assert_eq!(replicas(&lab), ["behind"; 3]);
+            let behind = lab.run.replica_state(NodeId(2)).writes().expect("it has a number");
+            assert!(behind >= before, "{behind} after {before}");
+            before = behind;
+        }
+        assert!(before > 15, "{before}");
+        lab.act(Action::HealAll);
+        play_on(&mut lab, 3_000);
+        assert_eq!(replicas(&lab), ["up-to-date"; 3]);
+    }
+}
+
+#[test]
+fn a_stale_read_is_one_that_the_metrics_count() {
+    let mut lab = running(world("quorum", &[("r", "1"), ("w", "1")]));
+    isolate(&mut lab, 2);
+    let mut shown = 0;
+    for _ in 0..100 {
+        play_on(&mut lab, 100);
+        let points = lab.run.session.metrics().points().to_vec();
+        for (client, latest) in (0..).map(ClientId).zip(&lab.run.health.writes.clients) {
+            let last = points.iter().rfind(|point| point.client == client && point.versions_behind > Some(0));
+            assert_eq!(latest.stale, last.map(|point| point.op));
+        }
+        shown += usize::from(clients(&lab)[2] == "stale");
+    }
+    assert!(shown > 30, "{shown}");
+}
+
+#[test]
+fn states_follow_the_playhead_and_wait_for_the_class_to_predict() {
+    let mut lab = running(world("raft", &[]));
+    let follower = u16::from(lab.run.leader() == Some(NodeId(0)));
+    isolate(&mut lab, follower);
+    play_on(&mut lab, 4_000);
+    let late = (replicas(&lab), clients(&lab));
+    assert_eq!(late.0[usize::from(follower)], "behind");
+    for (seconds, expected) in [(3, (vec!["up-to-date"; 3], vec!["ok"; 3])), (8, late)] {
+        lab.scrub(Time::ZERO + Span::from_s(seconds));
+        settle(&mut lab);
+        assert_eq!((replicas(&lab), clients(&lab)), expected);
+    }
+    lab.present_run();
+    settle(&mut lab);
+    let stage = lab.stage();
+    assert!(stage.nodes.iter().all(|node| node.state.is_none() && !node.endpoint.spoken.contains("behind")));
+    assert!(stage.clients.iter().all(|client| client.trouble.is_none() && client.latency.is_empty()));
+}
+
+#[test]
+fn a_single_write_is_seen_to_spread() {
+    let mut scenario = world("primary-backup", &[("acks", "0")]);
+    scenario.clients.iter_mut().for_each(|client| client.pace = Pace::Silent);
+    let mut lab = running(scenario);
+    lab.act(Action::Operate(ClientId(0), Call::Write { key: Key(0), value: Value(7) }));
+    play_on(&mut lab, 40);
+    assert_eq!(replicas(&lab), ["up-to-date", "up-to-date", "behind"]);
+    let stage = lab.stage();
+    assert_eq!(
+        stage.nodes.iter().flat_map(|node| node.value.as_deref()).collect::<Vec<_>>(),
+        ["v7", "v7", "–"]
+    );
+    assert_eq!(stage.clients[0].label, "wrote v7");
+}
+
+#[test]
+fn a_request_lost_in_a_failover_is_not_shown_while_later_ones_succeed() {
+    let mut scenario = world("primary-backup", &[("acks", "0"), ("failover", "automatic")]);
+    scenario.clients.iter_mut().for_each(|client| client.timeout = Span::from_s(8));
+    let mut lab = running(scenario);
+    isolate(&mut lab, 0);
+    play_on(&mut lab, 4_000);
+    assert!(lab.run.frame.clients[1].pending > 0, "Bo still waits for the old primary");
+    for _ in 0..14 {
+        play_on(&mut lab, 500);
+        assert!(!lab.run.client_trouble(ClientId(1)).is_some_and(Trouble::is_unserved));
+    }
+}
+
+#[test]
+fn with_sharding_a_replica_is_behind_only_on_its_own_keys() {
+    let plain = with(round_robin("primary-backup", THREE_CONTINENTS, 6), &[("acks", "0")]);
+    let mut lab = running(Scenario { keys: 24, partitioning: Some(Partitioning::new("ring")), ..plain });
+    lab.act(Action::Isolate(NodeId(5).into()));
+    play_on(&mut lab, 6_000);
+    let (run, mut missing) = (&lab.run, Vec::new());
+    let node = &run.frame.nodes[5];
+    replica::Lag::new(run, &run.health.writes, &run.health.divergence)
+        .missing(node, &mut |write| missing.push(write.call.key()));
+    let map = &node.replica.sharding.as_ref().expect("it is sharded").map;
+    let holds = |key: Key| map.owner(key).is_some_and(|shard| shard.members.contains(&node.id));
+    assert!(missing.iter().all(|key| holds(*key)) && !(0..24).map(Key).all(holds));
+    assert_eq!(
+        replicas(&lab),
+        ["up-to-date", "up-to-date", "up-to-date", "up-to-date", "up-to-date", "behind"]
+    );
+}
+
+#[test]
+fn a_run_in_slow_motion_shows_its_trouble_sooner_but_not_its_usual_lag() {
+    for protocol in ["raft", "primary-backup", "quorum"] {
+        let mut lab = page("#/lab");
+        assert!(lab.load(round_robin(protocol, netsplit_scenario::edit::templates::ONE_REGION, 3)));
+        settle(&mut lab);
+        play_on(&mut lab, 300);
+        for _ in 0..40 {
+            play_on(&mut lab, 5);
+            assert_eq!(replicas(&lab), ["up-to-date"; 3], "{protocol}");
+        }
+        let follower = if lab.run.leader() == Some(NodeId(2)) { 1 } else { 2 };
+        isolate(&mut lab, follower);
+        play_on(&mut lab, 100);
+        assert_eq!(replicas(&lab)[usize::from(follower)], "behind", "{protocol}");
+    }
+}
+
+#[test]
+fn a_majority_never_seems_to_lack_a_write_that_raft_has_committed() {
+    for delay in (0..400).step_by(40) {
+        let mut lab = running(round_robin("raft", THREE_CONTINENTS, 5));
+        play_on(&mut lab, delay);
+        lab.act(Action::Crash(lab.run.leader().expect("it was elected")));
+        play_on(&mut lab, 450);
+        let states = replicas(&lab);
+        assert!(states.iter().filter(|state| **state == "behind").count() <= 2, "{states:?}");
+    }
+}
+
+#[test]
+fn a_client_says_which_kind_of_request_fails_if_the_other_kind_succeeds() {
+    let mut lab = page("#/lab");
+    assert!(lab.load(world("primary-backup", &[("acks", "2")])));
+    settle(&mut lab);
+    play_on(&mut lab, 3_000);
+    lab.toggle_link(NodeId(0).into(), NodeId(1).into());
+    play_on(&mut lab, 4_000);
+    let labels: Vec<String> = lab.stage().clients.into_iter().map(|client| client.label).collect();
+    assert_eq!(labels, ["writes timed out", "timed out", "writes timed out"]);
+}

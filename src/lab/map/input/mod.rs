@@ -1,0 +1,4 @@
+//! Pointer and keyboard input on the map.
+
+pub mod pointer;
+pub(crate) mod state;

@@ -1,0 +1,184 @@
+//! All links between two sites are drawn as one cable, and cut as one. The link between their first machines stands for it.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::LinkFrame;
+use netsplit_sim::ids::Endpoint;
+
+use crate::geometry::{Curve, Point, Rect};
+use crate::map::layout::detail::CLIENT_LINES;
+use crate::map::layout::plates::SIGN;
+use crate::run::Run;
+use crate::run::selection::{Selected, Target};
+
+/// With more sites than this, all their cables would hide the map.
+const ALL_CABLES: usize = 4;
+/// With more sites than this, there is no room for a cable to bend around one.
+const BENT_CABLES: usize = 5;
+
+impl Run {
+    /// Whether two endpoints are one end of a cable.
+    pub(crate) fn is_with(&self, one: Endpoint, other: Endpoint) -> bool {
+        one == other || self.plate_of(one).is_some_and(|site| self.plate_of(other) == Some(site))
+    }
+
+    pub(crate) fn is_cable(&self, a: Endpoint, b: Endpoint) -> bool {
+        b.node().is_some() && self.plate_of(a) != self.plate_of(b)
+    }
+
+    /// Whether an endpoint is at an end of a link or cable.
+    pub(crate) fn is_end(&self, endpoint: Endpoint, link: &LinkFrame) -> bool {
+        let is_cable = self.is_cable(link.a, link.b);
+        [link.a, link.b].into_iter().any(|end| end == endpoint || is_cable && self.is_with(end, endpoint))
+    }
+
+    /// What is drawn of a cluster with sites. Of many cables: those of the leader, of the chosen site, and what is cut.
+    pub(crate) fn cables(&self) -> Vec<LinkFrame> {
+        let mut ends: Vec<Endpoint> = Vec::new();
+        for node in self.frame.nodes.iter().map(|node| Endpoint::from(node.id)) {
+            if !ends.iter().any(|end| self.is_with(*end, node)) {
+                ends.push(node);
+            }
+        }
+        let is_few = if self.is_on_the_map() { ends.len() <= ALL_CABLES } else { !self.is_crowded() };
+        let leader = self.leader().map(Endpoint::from).or(ends.first().copied());
+        let matters = |end: Endpoint| {
+            [leader, self.chosen_endpoint()].into_iter().flatten().any(|one| self.is_with(one, end))
+                || self
+                    .plate_of(end)
+                    .is_some_and(|site| self.selected == Some(Selected::Target(Target::Site(site))))
+        };
+        let mut drawn = Vec::new();
+        for (place, &a) in ends.iter().enumerate() {
+            for &b in ends[place + 1..].iter().filter(|b| self.is_drawn(a) || self.is_drawn(**b)) {
+                if is_few || matters(a) || matters(b) || self.cut_in(a, b).next().is_some() {
+                    drawn.extend(self.cable(a, b));
+                }
+            }
+        }
+        // On a plate a link is worth drawing only when it is cut.
+        let homes =
+            self.frame.clients.iter().filter_map(|client| self.link(client.home.into(), client.id.into()));
+        drawn.extend(
+            homes.filter(|link| self.is_drawn(link.b) && !ends.iter().any(|end| self.is_with(*end, link.b))),
+        );
+        drawn.extend(self.cut_links().filter(|link| self.is_on_the_map() && self.is_with(link.a, link.b)));
+        drawn
+    }
+
+    pub(crate) fn cut_links(&self) -> impl Iterator<Item = &LinkFrame> {
+        self.frame.links.iter().filter(|link| link.cut_forward || link.cut_back)
+    }
+
+    /// The links between the machines of a cable that are cut.
+    pub(crate) fn cut_in(&self, a: Endpoint, b: Endpoint) -> impl Iterator<Item = &LinkFrame> {
+        let joins = move |one, other| self.is_with(one, a) && self.is_with(other, b);
+        self.cut_links()
+            .filter(move |link| link.b.node().is_some() && (joins(link.a, link.b) || joins(link.b, link.a)))
+    }
+
+    /// How many links between machines a cable has.
+    pub(crate) fn strands(&self, a: Endpoint, b: Endpoint) -> usize {
+        let count = |end| self.plate_of(end).map_or(1, |site| self.session.scenario().nodes_at(site).count());
+        count(a) * count(b)
+    }
+
+    /// A link, or the cable that it stands for. A cable is cut in a direction when all its links are.
+    pub(crate) fn cable(&self, a: Endpoint, b: Endpoint) -> Option<LinkFrame> {
+        let mut cable = self.link(a, b)?;
+        if self.is_cable(a, b) {
+            let is_cut_from = |end: Endpoint| {
+                let is_cut = |link: &&LinkFrame| {
+                    if self.is_with(link.a, end) { link.cut_forward } else { link.cut_back }
+                };
+                self.cut_in(a, b).filter(is_cut).count() == self.strands(a, b)
+            };
+            (cable.cut_forward, cable.cut_back) = (is_cut_from(a), is_cut_from(b));
+        }
+        Some(cable)
+    }
+
+    /// What the ends of a link or cable are called.
+    pub(crate) fn end_names(&self, a: Endpoint, b: Endpoint) -> [&str; 2] {
+        [a, b].map(|end| match self.plate_of(end) {
+            Some(site) if self.is_cable(a, b) => self.names.site(site),
+            _ => self.names.endpoint(end),
+        })
+    }
+
+    /// The line between two endpoints. It begins and ends at the edges of their cards, because nothing can be seen under them.
+    pub(crate) fn curve(&self, from: Endpoint, to: Endpoint) -> Curve {
+        let [(start, first), (end, second)] = [from, to].map(|end| {
+            let plate = self.plate_of(end).filter(|_| !self.is_with(from, to));
+            let plate = plate.and_then(|site| self.plate(site));
+            (plate.map_or_else(|| self.point_of(end), |plate| plate.centre), plate)
+        });
+        let control = first.and(second).and_then(|_| self.detour(start, end));
+        let edge = |endpoint: Endpoint, at: Point, plate: Option<Rect>, towards: Point| match plate {
+            Some(plate) => plate.edge(control.unwrap_or(towards)),
+            None if self.has_card(endpoint) => {
+                let mut card = self.cell(endpoint);
+                card.above += SIGN;
+                card.around(at).edge(towards)
+            }
+            None if endpoint.client().is_some() => at.step(towards, CLIENT_LINES.0 / 2.0),
+            None => at.step(towards, self.radius_of(endpoint) + 2.0),
+        };
+        Curve { from: edge(from, start, first, end), control, to: edge(to, end, second, start) }
+    }
+
+    /// The control point that takes a cable around a site in its way. Otherwise the cable would seem to end there.
+    fn detour(&self, start: Point, end: Point) -> Option<Point> {
+        let (layout, length, middle) = (self.layout(), start.distance(end).max(1.0), start.towards(end, 0.5));
+        let along = Point::new((end.x - start.x) / length, (end.y - start.y) / length);
+        let up = if along.x < 0.0 { Point::new(-along.y, along.x) } else { Point::new(along.y, -along.x) };
+        let plates =
+            layout.plates.iter().filter(|_| self.is_on_the_map() && layout.plates.len() <= BENT_CABLES);
+        plates.map(|plate| plate.ground).find_map(|plate| {
+            let (x, y) = (plate.centre.x - middle.x, plate.centre.y - middle.y);
+            let (share, aside) = (0.5 + (x * along.x + y * along.y) / length, x * up.x + y * up.y);
+            let room = up.x.abs() * plate.half_width + up.y.abs() * plate.half_height + 12.0;
+            if !(0.15..0.85).contains(&share) || aside.abs() >= room {
+                return None;
+            }
+            // Above the site if possible, because its clients are drawn below it.
+            let is_below = aside > room / 2.0 || plate.centre.y - plate.half_height < SIGN;
+            let clear = if is_below { aside - room - CLIENT_LINES.0 } else { aside + room };
+            let out = clear / (2.0 * share * (1.0 - share));
+            Some(Point::new(middle.x + up.x * out, middle.y + up.y * out))
+        })
+    }
+
+    /// Everybody at each end of a link or cable.
+    fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
+        [a, b].map(|end| match self.plate_of(end) {
+            Some(site) if self.is_cable(a, b) => self.session.scenario().members(site),
+            _ => vec![end],
+        })
+    }
+
+    /// Every link of a cable, also those of clients, from the side of `a`.
+    pub(crate) fn in_cable(&self, a: Endpoint, b: Endpoint) -> Vec<(Endpoint, Endpoint)> {
+        let [here, there] = self.at_ends(a, b);
+        let all = here.into_iter().flat_map(|one| there.iter().map(move |other| (one, *other)));
+        all.filter(|(one, other)| one.node().or(other.node()).is_some()).collect()
+    }
+
+    pub(crate) fn for_cable(
+        &self,
+        a: Endpoint,
+        b: Endpoint,
+        what: &dyn Fn(Endpoint, Endpoint) -> Action,
+    ) -> Vec<Action> {
+        self.in_cable(a, b).into_iter().map(|(a, b)| what(a, b)).collect()
+    }
+
+    /// What cuts or heals a link or cable: one step, unless that would heal what is cut within a site.
+    pub(crate) fn to_cut(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
+        let is_within = |link: &LinkFrame| self.is_with(link.a, link.b);
+        if self.is_cable(a, b) && self.is_on_the_map() && !self.cut_links().any(is_within) {
+            let ends = self.at_ends(a, b);
+            return vec![Action::Partition(if cuts { ends.into() } else { vec![ends.concat()] })];
+        }
+        self.for_cable(a, b, if cuts { &Action::Cut } else { &Action::Heal })
+    }
+}

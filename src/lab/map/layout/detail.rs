@@ -1,0 +1,176 @@
+//! How much of each node the map has room to show, and the space that nodes and clients take.
+
+use netsplit_sim::ids::Endpoint;
+
+use crate::geometry::{Point, Rect};
+use crate::map::layout::plates::SIGN;
+use crate::run::Run;
+pub use crate::run::large_cluster::Detail;
+use crate::run::large_cluster::{SMALL_RADIUS, is_crowd};
+
+/// The radius of a node's disc on a card.
+pub const NODE_RADIUS: f64 = 25.0;
+pub const CLIENT_RADIUS: f64 = 21.0;
+/// The width of a block with its gap, and its height, in pixels.
+pub const BLOCK: (f64, f64) = (17.0, 16.0);
+/// The height of a crown.
+pub(crate) const CROWN: f64 = 21.0;
+/// The largest fraction of the map that nodes and clients may cover. The rest is for the links.
+const COVERED: f64 = 0.39;
+/// Nodes without positions are placed in a ring, which leaves the middle of the map empty.
+const COVERED_BY_RING: f64 = 0.3;
+/// On a lower map, cards would push each other far from their true positions.
+const LOWEST_FOR_CARDS: f64 = 350.0;
+/// Without sites, this many nodes keep their names however small the map is.
+const ALWAYS_NAMED: usize = 16;
+/// The heights of the two lines of a client's label, at full size.
+pub const CLIENT_LINES: (f64, f64) = (30.0, 19.0);
+
+/// How far something reaches from its position.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Extent {
+    pub side: f64,
+    pub above: f64,
+    pub below: f64,
+}
+
+impl Extent {
+    pub fn around(self, at: Point) -> Rect {
+        let centre = Point::new(at.x, at.y + (self.below - self.above) / 2.0);
+        Rect::around(centre, self.side, f64::midpoint(self.above, self.below))
+    }
+
+    fn area(self) -> f64 {
+        2.0 * self.side * (self.above + self.below)
+    }
+}
+
+/// An estimate: the lab has no fonts to measure with.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    let em = |letter: char| match letter {
+        ' ' | 'i' | 'l' | 'j' | 't' | 'f' | 'r' | '.' | ',' | '·' | '-' | 'I' => 0.33,
+        'm' | 'w' | 'M' | 'W' | '→' => 0.88,
+        'A'..='Z' => 0.67,
+        _ => 0.54,
+    };
+    text.chars().map(em).sum::<f64>() * size
+}
+
+impl Detail {
+    pub fn radius(self) -> f64 {
+        match self {
+            Self::Cards => NODE_RADIUS,
+            Self::Discs => 15.0,
+            Self::Dots => SMALL_RADIUS,
+        }
+    }
+
+    /// The size of a client's label, relative to its full size.
+    pub fn client_scale(self) -> f64 {
+        if self == Self::Cards { 1.0 } else { 0.78 }
+    }
+
+    /// A node with its words, without a header above it.
+    fn cell(self, name: &str) -> Extent {
+        let (side, above, below): (f64, _, _) = match self {
+            Self::Cards => (53.0, 31.0, 66.0),
+            Self::Discs => (21.0, 29.0, 31.0),
+            Self::Dots => return Extent { side: 11.5, above: 13.5, below: 13.5 },
+        };
+        let name =
+            if self == Self::Cards { text_width(name, 16.0) + 14.0 } else { text_width(name, 12.0) + 4.0 };
+        Extent { side: side.max(name / 2.0), above, below }
+    }
+
+    /// With room for its longest label.
+    fn client(self, name: &str) -> Extent {
+        let (scale, (first, second)) = (self.client_scale(), CLIENT_LINES);
+        let side = (46.0 + text_width(name, 16.0) / 2.0).max(60.0);
+        Extent { side: side * scale, above: first / 2.0 * scale, below: (first / 2.0 + second) * scale }
+    }
+}
+
+impl Run {
+    /// It doesn't depend on positions, so it never changes during a drag.
+    pub fn detail(&self) -> Detail {
+        let (ground, mut nodes, mut clients) =
+            (&self.ground, self.frame.nodes.len(), self.frame.clients.len());
+        let inputs = (ground.size, ground.inside, nodes);
+        if let Some((_, detail)) = ground.detail.get().filter(|(known, _)| *known == inputs) {
+            return detail;
+        }
+        if let Some(site) = ground.inside {
+            nodes = self.session.scenario().nodes_at(site).count();
+            clients = self.session.scenario().members(site).len() - nodes;
+        }
+        let sites = if self.is_on_the_map() { self.frame.sites.len() } else { 0 };
+        let has_room = |detail: Detail, headers: usize, fraction: f64| {
+            // The layout is tried out with this detail.
+            ground.detail.set(Some((inputs, detail)));
+            let cell = detail.cell("");
+            let cell = Extent { below: cell.below + self.blocks_height(detail), ..cell };
+            let covered = nodes as f64 * cell.area()
+                + clients as f64 * detail.client("").area()
+                + headers as f64 * 100.0 * (SIGN + CROWN);
+            !is_crowd(nodes)
+                && covered <= fraction * ground.size.width * ground.size.height
+                && (sites == 0 || self.sites_fit())
+        };
+        let is_too_low = sites == 0 && nodes > 2 && ground.size.height < LOWEST_FOR_CARDS;
+        let detail =
+            if !is_too_low && has_room(Detail::Cards, if sites == 0 { nodes } else { sites }, COVERED) {
+                Detail::Cards
+            } else if has_room(Detail::Discs, sites / 2, if sites == 0 { COVERED_BY_RING } else { COVERED })
+                || sites == 0 && nodes <= ALWAYS_NAMED
+            {
+                Detail::Discs
+            } else {
+                Detail::Dots
+            };
+        ground.detail.set(Some((inputs, detail)));
+        detail
+    }
+
+    /// Whether nodes are only dots.
+    pub fn is_crowded(&self) -> bool {
+        self.detail() == Detail::Dots
+    }
+
+    /// The radius of a node's disc. A client's label is wider than this: see [`Run::footprint`].
+    pub fn radius_of(&self, endpoint: Endpoint) -> f64 {
+        if endpoint.node().is_some() { self.detail().radius() } else { CLIENT_RADIUS }
+    }
+
+    /// The room below a node for the letters of its shards.
+    fn blocks_height(&self, detail: Detail) -> f64 {
+        if detail != Detail::Dots && self.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
+    }
+
+    /// A node without its header, or a client.
+    pub(crate) fn cell(&self, endpoint: Endpoint) -> Extent {
+        let (detail, name) = (self.detail(), self.names.endpoint(endpoint));
+        if endpoint.client().is_some() {
+            return detail.client(name);
+        }
+        let cell = detail.cell(name);
+        // A shop has no role to show.
+        let role = if detail == Detail::Cards && self.has_shops() { 14.0 } else { 0.0 };
+        Extent { below: cell.below - role + self.blocks_height(detail), ..cell }
+    }
+
+    /// Whether a node has a card of its own, because it doesn't stand on the card of a site.
+    pub(crate) fn has_card(&self, endpoint: Endpoint) -> bool {
+        endpoint.node().is_some() && self.plate_of(endpoint).is_none() && self.detail() == Detail::Cards
+    }
+
+    /// A node with its own header and crown, or a client.
+    pub(crate) fn extent(&self, endpoint: Endpoint) -> Extent {
+        let cell = self.cell(endpoint);
+        Extent { above: cell.above + if self.has_card(endpoint) { SIGN + CROWN } else { 0.0 }, ..cell }
+    }
+
+    /// The area that a node or a client can cover on the map.
+    pub fn footprint(&self, endpoint: Endpoint) -> Rect {
+        self.extent(endpoint).around(self.point_of(endpoint))
+    }
+}

@@ -1,0 +1,238 @@
+//! Where nodes and clients are drawn: at their places, or side by side on the plate of their site. What would lie on something
+//! else steps aside.
+
+use std::f64::consts::{PI, TAU};
+use std::rc::Rc;
+
+use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
+
+use crate::geometry::{Point, Rect, Size};
+use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
+use crate::map::layout::plates::{Layout, Plate, SIGN, stand_in_rows, step_aside};
+use crate::run::Run;
+use crate::run::large_cluster::{is_crowd, seed};
+use crate::run::projection::on_the_map;
+
+/// Between two nodes or clients.
+const BESIDE: f64 = 12.0;
+/// Between the card of a site and its clients.
+const GAP: f64 = 5.0;
+/// The most clients in a row below a site.
+const CLIENTS_IN_ROW: usize = 3;
+/// How often neighbours give way to each other.
+const STEPS: usize = 60;
+
+/// The room that a site takes, and around the middle of that its plate and everybody there.
+struct Lot {
+    title: String,
+    room: Rect,
+    ground: Rect,
+    members: Vec<(Endpoint, Point)>,
+}
+
+impl Run {
+    pub(crate) fn lies(&self, endpoint: Endpoint) -> Point {
+        self.layout().points.get(self.number_of(endpoint)).copied().unwrap_or_default()
+    }
+
+    fn number_of(&self, endpoint: Endpoint) -> usize {
+        match endpoint.kind() {
+            EndpointKind::Node(node) => node.index(),
+            EndpointKind::Client(client) => self.frame.nodes.len() + client.index(),
+        }
+    }
+
+    /// Whether the cards of the sites fit on the map, at least in rows.
+    pub(crate) fn sites_fit(&self) -> bool {
+        let scenario = self.session.scenario();
+        let room = |site: SiteId| {
+            let own = &scenario.sites[site.index()];
+            self.lot(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
+        };
+        let mut rooms: Vec<Rect> = scenario.site_ids().map(room).collect();
+        stand_in_rows(&mut rooms, self.ground.size);
+        rooms.iter().all(|room| room.inside(self.ground.size))
+    }
+
+    pub(crate) fn layout(&self) -> Rc<Layout> {
+        let ground = &self.ground;
+        let seen = (ground.size, ground.view, ground.inside, ground.attention.moving);
+        let nodes = self.frame.nodes.iter().map(|node| node.position);
+        let places = nodes.chain(self.frame.clients.iter().map(|client| client.position));
+        let mut known = ground.layout.borrow_mut();
+        known.take_if(|known| known.seen != seen || !places.clone().eq(known.places.iter().copied()));
+        Rc::clone(known.get_or_insert_with(|| {
+            let mut points: Vec<Point> =
+                self.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
+            self.give_way(&mut points);
+            let plates = self.put_on_plates(&mut points);
+            if let Some((held, place)) = ground.attention.moving.filter(|_| !ground.attention.carries_site) {
+                points[self.number_of(held)] = ground.view.point(place);
+            }
+            Rc::new(Layout { points, plates, seen, places: places.collect() })
+        }))
+    }
+
+    /// Endpoints at the same place are spread around it, because a file without positions has all of them at one.
+    fn in_ring(&self, endpoint: Endpoint) -> Point {
+        let at = self.ground.view.point(self.place_of(endpoint));
+        let place = self.place_of(endpoint);
+        let nodes = || self.frame.nodes.iter().filter(|node| node.position == place);
+        let clients = || self.frame.clients.iter().filter(|client| client.position == place);
+        let (node_count, client_count) = (nodes().count(), clients().count());
+        if node_count + client_count < 2 {
+            return at;
+        }
+        let room = self.ground.size.width.min(self.ground.size.height) / 2.0 - 45.0;
+        if let Some(node) = endpoint.node().filter(|_| is_crowd(node_count)) {
+            let place = nodes().take_while(|one| one.id != node).count();
+            return seed(at, place, node_count, room - 50.0);
+        }
+        // The radius at which neighbours on a ring are `apart` pixels from each other.
+        let ring = |of, apart: f64| if of > 1 { apart / 2.0 / libm::sin(PI / of as f64) } else { 0.0 };
+        // Inside a site they have the stage to themselves.
+        let (apart, first) = if self.ground.inside.is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
+        let nodes_at = ring(node_count, apart);
+        let around = if node_count == 0 { 0.0 } else { nodes_at + 85.0 };
+        let clients_at = ring(client_count, 85.0).max(around);
+        let turn = match endpoint.kind() {
+            EndpointKind::Node(id) => {
+                nodes().take_while(|one| one.id != id).count() as f64 / node_count as f64
+            }
+            // Between the nodes, so that links don't cover each other.
+            EndpointKind::Client(id) => {
+                (clients().take_while(|one| one.id != id).count() as f64 + 0.5) / client_count as f64
+            }
+        };
+        let radius = if endpoint.node().is_some() { nodes_at } else { clients_at };
+        let radius = radius * (room.max(60.0) / nodes_at.max(clients_at)).min(1.0);
+        let angle = TAU * turn - if endpoint.node().is_some() { first } else { PI / 2.0 };
+        Point::new(at.x + radius * libm::cos(angle), at.y + radius * libm::sin(angle))
+    }
+
+    /// Machines a few kilometres apart would hide each other. Clients make room for machines, and nobody for what is dragged.
+    fn give_way(&self, points: &mut [Point]) {
+        let held = self.ground.attention.moving.map(|(held, _)| held);
+        let mut loose = self.names.endpoints();
+        // The theatre finds places for its own people.
+        let is_fixed = is_crowd(self.frame.nodes.len()) && self.is_crowded() || self.is_theatre();
+        loose.retain(|one| !is_fixed && self.plate_of(*one).is_none() && Some(*one) != held);
+        let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
+        let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.ground.size);
+        let mut rooms = wanted.clone();
+        for step in 0..STEPS {
+            let mut is_calm = true;
+            for one in 0..rooms.len() {
+                for other in 0..one {
+                    let (a, b) = (rooms[one], rooms[other]);
+                    let (x, y) = (a.centre.x - b.centre.x, a.centre.y - b.centre.y);
+                    let wide = a.half_width + b.half_width + BESIDE - x.abs();
+                    let high = a.half_height + b.half_height + BESIDE - y.abs();
+                    if wide.min(high) > 0.5 {
+                        let is_alike = loose[one].node().is_some() == loose[other].node().is_some();
+                        // A client that is stuck at the edge needs the nodes to make room after all.
+                        let share = if is_alike || step > STEPS / 3 { 0.5 } else { 1.0 };
+                        // Straight away from each other, so that the picture keeps its shape.
+                        let by = wide.min(high) / libm::hypot(x, y).max(1e-6);
+                        rooms[one].centre = a.centre.towards(b.centre, -by * share);
+                        rooms[other].centre = b.centre.towards(a.centre, by * (share - 1.0));
+                        is_calm = false;
+                    }
+                }
+            }
+            for (room, was) in rooms.iter_mut().zip(&wanted) {
+                // Nothing is pushed off the stage.
+                let within =
+                    |at: f64, was: f64, half: f64, whole: f64| at.clamp(was.min(half), was.max(whole - half));
+                room.centre.x = within(room.centre.x, was.centre.x, room.half_width, size.width);
+                room.centre.y = within(room.centre.y, was.centre.y, room.half_height, size.height);
+            }
+            if is_calm {
+                break;
+            }
+        }
+        for ((one, room), was) in loose.iter().zip(rooms).zip(wanted) {
+            let point = &mut points[self.number_of(*one)];
+            *point =
+                Point::new(point.x + room.centre.x - was.centre.x, point.y + room.centre.y - was.centre.y);
+        }
+    }
+
+    fn put_on_plates(&self, points: &mut [Point]) -> Vec<Plate> {
+        let inside = self.ground.inside;
+        let sites = (0..self.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
+        let lot = |site| {
+            let at = self.ground.view.point(on_the_map(self.site_shown_at(site)));
+            let title = self.site_title(site, self.site_shown_at(site));
+            if inside.is_some() { self.door(site, title, at) } else { self.lot(site, title, at) }
+        };
+        let lots: Vec<Lot> = sites.clone().map(lot).collect();
+        let mut rooms: Vec<Rect> = lots.iter().map(|lot| lot.room).collect();
+        step_aside(&mut rooms, self.ground.size);
+        let plate = |((site, lot), room): ((SiteId, Lot), Rect)| {
+            let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
+            lot.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
+            let pin = Some(lot.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
+            let ground = Rect { centre: by(lot.ground.centre), ..lot.ground };
+            let name = self.session.scenario().sites[site.index()].name.clone();
+            Plate { site, name, title: lot.title, ground, pin, side: None }
+        };
+        sites.zip(lots).zip(rooms).map(plate).collect()
+    }
+
+    /// From inside a site, another one is a sign at the edge of the stage, in its direction.
+    fn door(&self, site: SiteId, title: String, at: Point) -> Lot {
+        let Size { width, height } = self.ground.size;
+        let stage =
+            Rect::around(Point::new(width / 2.0, height / 2.0), width / 2.0, height / 2.0 - 2.5 * SIGN);
+        let ground = Rect::around(Point::default(), text_width(&title, 16.0) / 2.0 + 12.0, SIGN / 2.0);
+        let members = self.session.scenario().members(site).into_iter().map(|one| (one, Point::default()));
+        Lot {
+            title,
+            room: Rect::around(stage.edge(at), ground.half_width, SIGN),
+            ground,
+            members: members.collect(),
+        }
+    }
+
+    /// A card with the site's nodes in rows, and its clients in rows below the card.
+    fn lot(&self, site: SiteId, title: String, at: Point) -> Lot {
+        let (nodes, clients): (Vec<Endpoint>, Vec<Endpoint>) =
+            self.session.scenario().members(site).into_iter().partition(|member| member.node().is_some());
+        let widest = |all: &[Endpoint]| {
+            let cells = all.iter().map(|one| self.cell(*one));
+            cells.fold(Extent::default(), |most, cell| if cell.side > most.side { cell } else { most })
+        };
+        let (mut node, mut client, has_cards) =
+            (widest(&nodes), widest(&clients), self.detail() == Detail::Cards);
+        // The crown of a site's only node stands on the card. Where there are several, it stands on the disc.
+        let crown = if has_cards && nodes.len() == 1 { CROWN } else { 0.0 };
+        if has_cards {
+            node.above += (CROWN - crown - 4.0).max(0.0);
+        }
+        (client.side, client.above) = (client.side + GAP / 2.0, client.above + GAP);
+        let fitting =
+            |cell: Extent, part: f64| ((part * self.ground.size.width / (2.0 * cell.side)) as usize).max(1);
+        let columns = match nodes.len() {
+            few @ 0..=3 => few.max(1),
+            many => libm::ceil(libm::sqrt(if has_cards { 1.0 } else { 1.5 } * many as f64)) as usize,
+        };
+        let mut members = Vec::new();
+        let mut in_rows = |all: &[Endpoint], cell: Extent, columns: usize, top: f64| {
+            for (row, in_row) in all.chunks(columns).enumerate() {
+                let y = top + row as f64 * (cell.above + cell.below) + cell.above;
+                let x = |place: usize| (2.0 * place as f64 + 1.0 - in_row.len() as f64) * cell.side;
+                members.extend(in_row.iter().enumerate().map(|(place, one)| (*one, Point::new(x(place), y))));
+            }
+            let bottom = top + all.len().div_ceil(columns) as f64 * (cell.above + cell.below);
+            (columns.min(all.len()) as f64 * cell.side, bottom)
+        };
+        let (side, bottom) = in_rows(&nodes, node, columns.min(fitting(node, 0.95)), crown + SIGN);
+        let (front, end) = in_rows(&clients, client, CLIENTS_IN_ROW.min(fitting(client, 0.5)), bottom);
+        let side = (side + if has_cards { 0.0 } else { 4.0 }).max(text_width(&title, 16.0) / 2.0 + 8.0);
+        members.iter_mut().for_each(|(_, point)| point.y -= end / 2.0);
+        let card = Extent { side, above: -crown, below: bottom };
+        let ground = card.around(Point::new(0.0, -end / 2.0));
+        Lot { title, room: Rect::around(at, side.max(front), end / 2.0), ground, members }
+    }
+}

@@ -1,0 +1,285 @@
+//! The marks of nodes and clients on the map.
+
+use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
+use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
+
+use super::{BLOCKS, texts};
+use crate::geometry::Point;
+use crate::map::health::{self, ReplicaState, Trouble, stores_data};
+use crate::map::layout::detail::Extent;
+use crate::results::meters::numbers::milliseconds;
+use crate::run::Run;
+use crate::run::value_colours::{Seen, last_seen};
+use crate::sharding::{ShardCopy, Split};
+use crate::{describe, units};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct EndpointMark {
+    pub name: String,
+    pub at: Point,
+    pub selected: bool,
+    pub moving: bool,
+    pub tab_stop: bool,
+    pub spoken: String,
+}
+
+/// Where a node stands, which decides where its name and its crown go.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Housing {
+    /// On a card of its own, with its name in the header.
+    Card,
+    /// Alone on the card of its site.
+    Site,
+    /// Beside other nodes on the card of its site, or without a card.
+    Shared,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeMark {
+    pub node: NodeId,
+    pub endpoint: EndpointMark,
+    pub housing: Housing,
+    pub cell: Extent,
+    pub status: Status,
+    /// `None` if the viewer may not know it.
+    pub state: Option<ReplicaState>,
+    /// The state in words.
+    pub label: String,
+    /// The watched key, if there are others.
+    pub key: Option<String>,
+    /// The value of the watched key, if the disc shows that in place of the state.
+    pub value: Option<String>,
+    /// How many values of the watched key it holds.
+    pub values: usize,
+    pub leads: bool,
+    /// Such as `term 2` or `epoch 2`. A node that follows the leader of its term doesn't repeat it.
+    pub term: Option<String>,
+    /// Its role, and whether it lies or is slow.
+    pub badge: String,
+    /// Including the message that is being served.
+    pub queue: usize,
+    pub blocks: Vec<ShardCopy>,
+    pub more_blocks: usize,
+    pub standing_by: bool,
+    /// Whether it, or a shard that it holds, is pointed at.
+    pub lit: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientMark {
+    pub client: ClientId,
+    pub endpoint: EndpointMark,
+    /// Such as `156 ms`; empty while it is not served.
+    pub latency: String,
+    /// Its trouble in words, or what it last read or wrote.
+    pub label: String,
+    pub trouble: Option<Trouble>,
+    /// Whether the viewer may not know how it is doing.
+    pub concealed: bool,
+}
+
+/// The settings that all nodes and clients of one picture share.
+pub(super) struct Marks<'a> {
+    run: &'a Run,
+    watched: Key,
+    conceals: bool,
+    /// Whether single values matter: who has the seat, or where the one write has got to.
+    shows_values: bool,
+    leader_term: Option<u64>,
+}
+
+impl<'a> Marks<'a> {
+    pub(super) fn new(run: &'a Run, watched: Key, conceals: bool) -> Self {
+        let (scenario, is_guided) = (run.session.scenario(), run.ground.attention.guided);
+        let follows_writes = run.is_by_hand() || is_guided && scenario.keys == 1;
+        Self {
+            run,
+            watched,
+            conceals,
+            shows_values: run.is_theatre() || follows_writes && !run.session.is_sharded(),
+            leader_term: run.leader().and_then(|leader| run.frame.nodes[leader.index()].replica.term),
+        }
+    }
+
+    fn endpoint(&self, endpoint: Endpoint, spoken: String) -> EndpointMark {
+        let (run, attention) = (self.run, &self.run.ground.attention);
+        EndpointMark {
+            name: run.names.endpoint(endpoint).to_owned(),
+            at: run.point_of(endpoint),
+            selected: run.selected_endpoint() == Some(endpoint),
+            moving: !attention.carries_site && attention.moving.is_some_and(|(moving, _)| moving == endpoint),
+            tab_stop: attention.endpoint_stop == Some(endpoint),
+            spoken,
+        }
+    }
+
+    pub(super) fn node(&self, node: &NodeFrame) -> NodeMark {
+        let (run, id, attention) = (self.run, Endpoint::from(node.id), &self.run.ground.attention);
+        let name = run.names.node(node.id);
+        let mark = |spoken| NodeMark {
+            node: node.id,
+            endpoint: self.endpoint(id, spoken),
+            housing: match run.has_card(id) {
+                true => Housing::Card,
+                false if !run.is_crowded() && run.is_its_site(id) => Housing::Site,
+                false => Housing::Shared,
+            },
+            cell: run.cell(id),
+            status: Status::Up,
+            state: None,
+            label: texts::OUT_OF_SIGHT.to_owned(),
+            key: None,
+            value: Some("?".to_owned()),
+            values: 0,
+            leads: false,
+            term: None,
+            badge: String::new(),
+            queue: 0,
+            blocks: Vec::new(),
+            more_blocks: 0,
+            standing_by: false,
+            lit: false,
+        };
+        if attention.hides(id) {
+            return mark(texts::spoken_out_of_sight(name));
+        }
+        // No node knows whether it is behind.
+        let is_known = node.status != Status::Up || !self.conceals && attention.eyes.is_none();
+        let state = is_known.then(|| run.replica_state(node.id));
+        let (label, described) = match state {
+            Some(ReplicaState::UpToDate) if !stores_data(node) => {
+                (health::texts::NO_DATA.to_owned(), health::texts::NO_DATA.to_owned())
+            }
+            // The disc has no room for the number.
+            Some(state @ ReplicaState::Behind(_)) if self.shows_values => {
+                (state.description(), state.description())
+            }
+            Some(state) => (state.label().to_owned(), state.description()),
+            None => Default::default(),
+        };
+        let has_role = node.status != Status::Down && !attention.guided && !run.has_shops();
+        let traits = [
+            if has_role { node.replica.role } else { "" },
+            if node.lie.is_some() { texts::LIES } else { "" },
+            if node.slow > 1 { texts::SLOW } else { "" },
+        ];
+        let badge = joined(&traits, " · ");
+        // A crashed node may still have this on its disk, but it isn't leading.
+        let leads = node.replica.leads && node.status != Status::Down;
+        let term = node.replica.term.map(|term| run.term_words(term));
+        let (value, holds, values) = self.held(node);
+        let queue = if node.queue == 0 { String::new() } else { texts::in_line(node.queue) };
+        let spoken = [
+            &texts::spoken_node(name)[..],
+            &badge,
+            if leads { texts::LEADS } else { "" },
+            term.as_deref().unwrap_or_default(),
+            &described,
+            &holds,
+            &queue,
+        ];
+        let spoken = joined(&spoken, ", ");
+        let is_news = node.replica.term > Some(0) && (leads || node.replica.term != self.leader_term);
+        NodeMark {
+            status: node.status,
+            state,
+            label,
+            key: (run.session.scenario().keys > 1 || run.is_theatre()).then(|| run.shown_key(self.watched)),
+            value: self.shows_values.then_some(value),
+            values,
+            leads,
+            term: term.filter(|_| is_news),
+            badge,
+            queue: node.queue,
+            ..mark(spoken)
+        }
+    }
+
+    /// The node's value of the watched key: for the disc, for screen readers, and the number of values.
+    fn held(&self, node: &NodeFrame) -> (String, String, usize) {
+        let (run, watched) = (self.run, self.watched);
+        let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == watched).collect();
+        let (values, key): (Vec<_>, _) =
+            (held.iter().map(|held| held.value).collect(), run.shown_key(watched));
+        let single = |value: String| (texts::is_value(&key, &value), value);
+        let (spoken, value) = match values[..] {
+            _ if run.is_theatre() => single(run.holder(held.last().map(|held| held.op))),
+            [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
+            [one] => single(describe::stored_value(run.session.cluster().history(), watched, one)),
+            _ => {
+                let count = values.len();
+                (texts::has_values(&key, count, describe::values(&values)), texts::several_values(count))
+            }
+        };
+        (value, spoken, values.len())
+    }
+
+    pub(super) fn client(&self, client: &ClientFrame) -> ClientMark {
+        let run = self.run;
+        let hidden = run.ground.attention.hides(client.id.into());
+        let concealed = hidden || self.conceals;
+        let trouble = run.client_trouble(client.id).filter(|_| !concealed);
+        let is_served = !concealed && !trouble.is_some_and(Trouble::is_unserved);
+        let latency = run.meters.client_latency_ms(client.id).filter(|_| is_served && !run.is_theatre());
+        let latency = latency.map_or_else(String::new, |latency| texts::ms(milliseconds(latency)));
+        let saw = if hidden { String::new() } else { self.saw(client.id) };
+        let label = match trouble {
+            // The response about the seat is the point of that run.
+            Some(Trouble::Stale(_)) if run.is_theatre() && !saw.is_empty() => texts::stale(&saw),
+            Some(trouble) => trouble.label_in(run),
+            None if self.shows_values => saw.clone(),
+            None => String::new(),
+        };
+        let spoken = [
+            &texts::spoken_client(run.names.client(client.id), run.names.node(client.home))[..],
+            latency.as_str(),
+            &trouble.map(|trouble| trouble.label_in(run)).unwrap_or_default(),
+            &if saw.is_empty() { saw } else { texts::last(saw) },
+        ];
+        let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));
+        ClientMark { client: client.id, endpoint, latency, label, trouble, concealed }
+    }
+
+    /// The outcome of the client's last operation on the watched key.
+    fn saw(&self, client: ClientId) -> String {
+        let (run, history) = (self.run, self.run.session.cluster().history());
+        match last_seen(history, client, self.watched) {
+            Seen::Nothing => String::new(),
+            seen if run.is_theatre() && seen.is_certain() => run.told(seen).to_owned(),
+            Seen::Empty => texts::READ_NOTHING.to_owned(),
+            Seen::Read(value) => texts::read(describe::stored_value(history, self.watched, value)),
+            Seen::Several(found) => match history.values(found) {
+                few if few.len() <= 2 => texts::read(describe::values(few)),
+                many => texts::read_values(many.len()),
+            },
+            Seen::Wrote(value) => texts::wrote(describe::value(value)),
+            Seen::Changed(kind) => texts::done(describe::call_kind(kind)),
+            Seen::Refused => health::texts::REFUSED.to_owned(),
+            Seen::Unanswered => health::texts::TIMED_OUT.to_owned(),
+        }
+    }
+}
+
+/// Joins the parts that are not empty.
+pub fn joined(parts: &[&str], separator: &str) -> String {
+    parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
+}
+
+pub(super) fn add_copies(mark: &mut NodeMark, split: &Split<'_>) {
+    let mut copies = split.copies(mark.node);
+    let held: Vec<&str> = copies.iter().map(|copy| copy.label.as_str()).collect();
+    if !held.is_empty() {
+        mark.endpoint.spoken.push_str(&texts::holds_shards(held.join(", ")));
+    }
+    mark.standing_by = !split.map.nodes.contains(&mark.node);
+    if mark.standing_by {
+        mark.endpoint.spoken.push_str(texts::STANDS_BY);
+        if mark.status == Status::Up {
+            (mark.badge, mark.label) = (texts::STANDBY.to_owned(), health::texts::NO_DATA.to_owned());
+        }
+    }
+    mark.lit = split.is_node_lit(mark.node);
+    mark.more_blocks = copies.len().saturating_sub(BLOCKS);
+    copies.truncate(BLOCKS);
+    mark.blocks = copies;
+}

@@ -1,0 +1,59 @@
+//! The ground of each side of a partition.
+
+use netsplit_sim::ids::Endpoint;
+
+use crate::geometry::{Point, Size};
+use crate::map::layout::plates::Plate;
+use crate::run::Run;
+
+/// The ground during a partition.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Lands {
+    /// Polygons, each with the number of its side.
+    pub pieces: Vec<(u8, Vec<Point>)>,
+    /// The borders between different sides.
+    pub rifts: Vec<[Point; 2]>,
+}
+
+/// Around each plate, or each node. There is none if the partition runs through a plate or a crowd.
+pub(super) fn lands(run: &Run, plates: &[Plate]) -> Lands {
+    let loose = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
+    let loose = loose.filter(|node| run.plate_of(*node).is_none() && !run.is_crowded());
+    let mut owners: Vec<_> =
+        loose.filter_map(|node| Some((run.side_of(node)?, run.point_of(node)))).collect();
+    owners.extend(plates.iter().filter_map(|plate| Some((plate.side?, plate.ground.centre))));
+    let mut lands = Lands::default();
+    if owners.iter().all(|(side, _)| *side == owners[0].0) {
+        return lands;
+    }
+    for &(side, at) in &owners {
+        let corners = land(at, owners.iter().map(|(_, at)| *at), run.ground.size);
+        for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+            let middle = from.towards(to, 0.5);
+            let is_as_near = |other: Point| (other.distance(middle) - at.distance(middle)).abs() < 0.01;
+            if owners.iter().any(|(other, place)| *other > side && is_as_near(*place)) {
+                lands.rifts.push([from, to]);
+            }
+        }
+        lands.pieces.push((side, corners));
+    }
+    lands
+}
+
+/// The corners of the part of the stage that is nearer to a point than to any of the others: its Voronoi cell, cut out with one
+/// half-plane after another (Sutherland and Hodgman).
+fn land(at: Point, others: impl Iterator<Item = Point>, Size { width, height }: Size) -> Vec<Point> {
+    let stage = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point::new(x, y));
+    others.fold(stage.into(), |corners: Vec<Point>, other| {
+        let half = at.towards(other, 0.5);
+        let beyond =
+            |point: Point| (point.x - half.x) * (other.x - at.x) + (point.y - half.y) * (other.y - at.y);
+        let mut kept = Vec::new();
+        for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+            let (first, second) = (beyond(from), beyond(to));
+            kept.extend((first <= 0.0).then_some(from));
+            kept.extend((first * second < 0.0).then(|| from.towards(to, first / (first - second))));
+        }
+        kept
+    })
+}

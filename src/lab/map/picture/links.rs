@@ -1,0 +1,243 @@
+//! The links on the map, their labels, and the round trip that limits writes.
+
+use netsplit_sim::frame::LinkFrame;
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::sorting::InOrder;
+
+use super::{Cut, shown_links, texts};
+use crate::geometry::{Curve, Line, Point, Rect, place_labels};
+use crate::map::layout::detail::{CROWN, Detail, text_width};
+use crate::map::round_trip::RoundTrip;
+use crate::results::meters::numbers::milliseconds as ms;
+use crate::run::Run;
+use crate::run::large_cluster::is_crowd;
+use crate::units;
+
+/// With more links than this, only those of the selected endpoint have labels.
+pub const LABELLED_LINKS: usize = 16;
+/// The font size of a label, and half its height.
+const LABEL: (f64, f64) = (14.0, 9.0);
+/// A shorter round trip stays within a data centre, and distance is not what limits it.
+const LOCAL_MS: f64 = 0.5;
+/// Positions along a link, the best first.
+const SPOTS: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkMark {
+    pub a: Endpoint,
+    pub b: Endpoint,
+    /// Such as `n1-n2`.
+    pub id: String,
+    pub curve: Curve,
+    pub cut: Cut,
+    /// Where a link that is cut in both directions is crossed out.
+    pub cross: Option<Point>,
+    /// Whether it represents all links to a site, and whether only some of those are cut.
+    pub is_cable: bool,
+    pub frayed: bool,
+    pub label: Option<(Point, String)>,
+    pub limit: Option<LimitMark>,
+    /// Whether it belongs to the endpoint that is dragged or selected.
+    pub lit: bool,
+    pub tab_stop: bool,
+    pub spoken: String,
+}
+
+/// The label of the round trip that limits writes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LimitMark {
+    /// `None` if the label would hide a node.
+    pub area: Option<Rect>,
+    /// Such as `109 ms`, or `109 → 155 ms` during a drag and just after it.
+    pub time: String,
+    pub font_size: f64,
+    /// Empty if there is no room.
+    pub caption: &'static str,
+}
+
+pub(super) fn links(run: &Run, shows_limit: bool) -> Vec<LinkMark> {
+    let (mut shown, chosen) = (shown_links(run), run.chosen_endpoint());
+    // The one that Tab goes to may be out of sight.
+    let ends = |link: &LinkFrame| (link.a, link.b);
+    let stop = run.ground.attention.link_stop.filter(|stop| shown.iter().any(|link| ends(link) == *stop));
+    let stop = stop.or(shown.first().map(ends));
+    let trip = (shows_limit && !is_crowd(run.frame.nodes.len())).then(|| run.limiting_trip(None)).flatten();
+    let trip = trip.filter(|trip| trip.ms >= LOCAL_MS);
+    let limit = trip.and_then(|trip| Some((place_among(run, trip, &mut shown)?, trip)));
+    let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(run, link, chosen, stop)).collect();
+    if run.is_crowded() && !run.is_on_the_map() {
+        marks.iter_mut().for_each(|mark| mark.label = None);
+        return marks;
+    }
+    let mut taken = obstacles(run);
+    if let Some((place, trip)) = limit {
+        let mark = &mut marks[place];
+        let limit = limit_mark(run, trip, mark.curve, &taken);
+        mark.spoken.push_str(texts::LIMITS_WRITES);
+        mark.label.take_if(|_| !mark.frayed && limit.area.is_some());
+        taken.extend(limit.area);
+        mark.limit = Some(limit);
+    }
+    let is_busy = marks.len() > LABELLED_LINKS;
+    for mark in marks.iter_mut().filter(|mark| mark.cut == Cut::Both && (!is_busy || mark.is_cable)) {
+        let spots = SPOTS.map(|share| Rect::around(mark.curve.at(share), 12.0, 12.0));
+        let free = spots.into_iter().find(|spot| covered(spot, &taken) == 0.0);
+        mark.cross = free.map(|spot| spot.centre);
+        taken.extend(free);
+    }
+    label(&mut marks, run, taken);
+    marks
+}
+
+/// Finds the link that carries a round trip, and adds it if it is not drawn yet. A trip within a site has no link on the map.
+fn place_among(run: &Run, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
+    let first_at_site = |end| run.plate_of(end).and_then(|site| run.session.scenario().nodes_at(site).next());
+    let [a, b] = <[Endpoint; 2]>::from(trip.ends).map(|end| first_at_site(end).map_or(end, Endpoint::from));
+    let link = run.cable(a, b).filter(|_| run.is_drawn(a) || run.is_drawn(b))?;
+    shown.iter().position(|one| (one.a, one.b) == (link.a, link.b)).or_else(|| {
+        shown.push(link);
+        Some(shown.len() - 1)
+    })
+}
+
+fn mark(
+    run: &Run,
+    link: &LinkFrame,
+    chosen: Option<Endpoint>,
+    stop: Option<(Endpoint, Endpoint)>,
+) -> LinkMark {
+    let (a, b, km) = (link.a, link.b, run.km(link));
+    let (length, delay) = (units::km(km), link.quality.floor(km));
+    let round_trip = texts::ms(ms(2.0 * delay.as_ms()));
+    let (cut, is_cable, [one, other]) = (Cut::of(run, link), run.is_cable(a, b), run.end_names(a, b));
+    let lit = chosen.is_some_and(|endpoint| run.is_end(endpoint, link));
+    let torn = if is_cable && cut == Cut::No { run.cut_in(a, b).count() } else { 0 };
+    let one_way = |from, to| (texts::cut_one_way(from, to), texts::spoken_cut_one_way(from, to));
+    let (label, state) = match cut {
+        Cut::No if torn > 0 => {
+            let some = texts::some_are_cut(torn, run.strands(a, b));
+            (some.clone(), some)
+        }
+        // A guided run has no highlighted trip whose label would say what the times are.
+        Cut::No if lit && !is_cable || run.ground.attention.guided => {
+            (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_WHOLE.to_owned())
+        }
+        Cut::No => (round_trip.clone(), texts::LINK_IS_WHOLE.to_owned()),
+        Cut::Both => (texts::LINK_CUT.to_owned(), texts::LINK_IS_CUT.to_owned()),
+        Cut::Forward => one_way(one, other),
+        Cut::Back => one_way(other, one),
+    };
+    let curve = run.curve(a, b);
+    LinkMark {
+        a,
+        b,
+        id: run.names.link(a, b),
+        curve,
+        cut,
+        cross: None,
+        is_cable,
+        frayed: torn > 0,
+        label: Some((curve.at(0.5), label)),
+        limit: None,
+        lit,
+        tab_stop: stop == Some((a, b)),
+        spoken: texts::spoken_link(one, other, &length, units::span(delay), &round_trip, &state),
+    }
+}
+
+fn covered(area: &Rect, taken: &[Rect]) -> f64 {
+    taken.iter().map(|other| area.overlap(other)).sum()
+}
+
+/// The largest form of the label that fits on the link or beside it.
+fn limit_mark(run: &Run, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> LimitMark {
+    let (is_estimate, now) = (run.drag().is_some(), ms(trip.ms));
+    let before = run.recent_drag().and_then(|drag| run.limiting_trip(Some(drag))).map(|trip| ms(trip.ms));
+    let time = match before.filter(|before| *before != now) {
+        Some(before) => texts::changed_ms(before, now),
+        None => texts::ms(now),
+    };
+    let caption = match (trip.is_replication, is_estimate) {
+        (true, false) => texts::LIMITING_TRIP,
+        (true, true) => texts::LIMITING_TRIP_ESTIMATE,
+        (false, false) => texts::CLIENT_TRIP,
+        (false, true) => texts::CLIENT_TRIP_ESTIMATE,
+    };
+    let brief = if is_estimate { texts::ESTIMATE } else { "" };
+    let mut best = (f64::MAX, Rect::default(), 0.0, "");
+    'forms: for (font_size, caption, lifts) in [
+        (23.0, caption, &[0.0, -1.0][..]),
+        (20.0, brief, &[0.0]),
+        (16.0, brief, &[0.0, -1.0, 1.0, -2.5, 2.5, -4.0, 4.0, -5.5, 5.5]),
+    ] {
+        // The button for the link's menu is at the right end.
+        let half_width = (text_width(&time, font_size) + 40.0).max(text_width(caption, 13.5) + 18.0) / 2.0;
+        let half_height = (font_size + if caption.is_empty() { 11.0 } else { 27.0 }) / 2.0;
+        for lift in lifts {
+            for on in SPOTS.map(|share| curve.at(share)) {
+                let area = Rect::around(Point::new(on.x, on.y + lift * half_height), half_width, half_height);
+                let cost = covered(&area, taken) + if area.inside(run.ground.size) { 0.0 } else { 1e6 };
+                if cost < best.0 {
+                    best = (cost, area, font_size, caption);
+                }
+                if cost == 0.0 {
+                    break 'forms;
+                }
+            }
+        }
+    }
+    let is_shown = is_estimate || best.0 < best.1.half_width * best.1.half_height;
+    LimitMark { area: is_shown.then_some(best.1), time, font_size: best.2, caption: best.3 }
+}
+
+/// Finds places for the labels, first for links of the selected endpoint, then for links between nodes. If a label has no
+/// room, the time alone may fit.
+fn label(marks: &mut [LinkMark], run: &Run, mut taken: Vec<Rect>) {
+    let is_busy = marks.len() > LABELLED_LINKS;
+    let mut order: Vec<usize> = (0..marks.len()).filter(|&i| marks[i].lit || !is_busy).collect();
+    order
+        .put_in_order_by_key(|&i| (!marks[i].lit, marks[i].cut == Cut::No, marks[i].b.client().is_some(), i));
+    let is_moving = run.ground.attention.moving.is_some();
+    let mut texts: Vec<Option<String>> =
+        marks.iter_mut().map(|mark| mark.label.take().map(|(_, text)| text)).collect();
+    let ways: Vec<(Point, Point)> = marks.iter().map(|mark| mark.curve.middle_part()).collect();
+    let half_width = |text: &str| text_width(text, LABEL.0) / 2.0 + 3.0;
+    for short in [false, true] {
+        for &i in order.iter().filter(|_| short) {
+            texts[i] = texts[i].take().and_then(|text| {
+                Some(text.split(" · ").nth(1)?.trim_end_matches(texts::ROUND_TRIP).to_owned())
+            });
+        }
+        let todo: Vec<usize> = order.iter().copied().filter(|&i| texts[i].is_some()).collect();
+        let line = |&i: &usize| Line {
+            from: ways[i].0,
+            to: ways[i].1,
+            half_width: half_width(texts[i].as_deref().unwrap_or_default()),
+            half_height: LABEL.1,
+            must: marks[i].lit && is_moving && !marks[i].is_cable
+                || marks[i].frayed
+                || marks[i].is_cable && marks[i].cut != Cut::No && marks[i].cross.is_none(),
+        };
+        let lines: Vec<Line> = todo.iter().map(line).collect();
+        for (&i, place) in todo.iter().zip(place_labels(&lines, &ways, &taken, run.ground.size)) {
+            let Some(at) = place else { continue };
+            if let Some(text) = texts[i].take() {
+                taken.push(Rect::around(at, half_width(&text), LABEL.1));
+                marks[i].label = Some((at, text));
+            }
+        }
+    }
+}
+
+/// The areas that labels may not cover.
+fn obstacles(run: &Run) -> Vec<Rect> {
+    let mut endpoints = run.names.endpoints();
+    endpoints.retain(|one| run.is_drawn(*one) && (one.client().is_some() || run.plate_of(*one).is_none()));
+    let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| run.footprint(one)).collect();
+    for plate in &run.layout().plates {
+        let (ground, has_crown) = (plate.ground, run.detail() == Detail::Cards);
+        let above = Point::new(ground.centre.x, ground.centre.y - ground.half_height);
+        taken.extend([ground].into_iter().chain(has_crown.then(|| Rect::around(above, 16.0, CROWN))));
+    }
+    taken
+}

@@ -1,0 +1,189 @@
+//! What the stage shows of a small cluster.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::{Client, Node};
+use netsplit_sim::frame::{KeyView, ReplicaView, Status};
+use netsplit_sim::ids::{OpId, Value, Version};
+use netsplit_sim::setup::Position;
+
+use super::*;
+use crate::geometry::{Margin, Rect, View};
+
+/// Three nodes and a client; n1 holds a value, n2 is down.
+fn run() -> Run {
+    let at = |x_km, y_km| Position { x_km, y_km };
+    let nodes = [("n1", at(0, 0)), ("n2", at(800, 0)), ("n3", at(400, 600))];
+    let nodes = nodes.map(|(name, place)| Node::new(name, place)).into();
+    let clients = vec![Client::new("c1", at(-300, 300))];
+    let size = Size { width: 600.0, height: 560.0 };
+    let scenario = Scenario { nodes, clients, ..Scenario::empty("primary-backup") };
+    let mut run = Run::new(scenario, size).expect("it is valid");
+    run.session.frame(&mut run.frame);
+    let margin = Margin { side: 72.0, top: 84.0, bottom: 84.0 };
+    run.ground.view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin);
+    let version = Version { counter: 1, node: NodeId(0) };
+    let held = KeyView { key: Key(0), value: Value(5), version, op: OpId(0) };
+    run.frame.nodes[1].status = Status::Down;
+    for (n, node) in run.frame.nodes.iter_mut().enumerate() {
+        node.replica = ReplicaView {
+            role: "backup",
+            leads: n != 2,
+            term: (n != 2).then_some(3),
+            keys: if n == 0 { vec![held] } else { vec![] },
+            ..ReplicaView::default()
+        };
+    }
+    run
+}
+
+fn lay_out(run: &Run) -> Stage {
+    stage(run, Key(0), false)
+}
+
+#[test]
+fn a_client_is_joined_to_its_home_only() {
+    let ids: Vec<_> = lay_out(&run()).links.into_iter().map(|link| link.id).collect();
+    assert_eq!(ids, ["n1-n2", "n1-n3", "c1-n1", "n2-n3"]);
+}
+
+#[test]
+fn a_node_shows_its_state_and_tells_screen_readers_its_value() {
+    let stage = lay_out(&run());
+    assert_eq!((stage.nodes[0].label.as_str(), &stage.nodes[0].value), ("up to date", &None));
+    assert_eq!((stage.nodes[1].label.as_str(), stage.nodes[1].values), ("crashed", 0));
+    assert_eq!(stage.nodes[0].endpoint.spoken, "Node n1, backup, leads, term 3, up to date, k1 is v5");
+}
+
+#[test]
+fn two_values_of_a_key_are_both_seen() {
+    let mut run = run();
+    let mut other = run.frame.nodes[0].replica.keys[0];
+    other.value = Value(8);
+    run.frame.nodes[0].replica.keys.push(other);
+    let node = &lay_out(&run).nodes[0];
+    assert_eq!(node.values, 2);
+    assert!(node.endpoint.spoken.ends_with("k1 has 2 values: v5 and v8"), "{}", node.endpoint.spoken);
+}
+
+#[test]
+fn only_a_running_node_wears_the_leaders_mark() {
+    let mut run = run();
+    run.frame.nodes[2].lie = Some(netsplit_sim::action::Lie::TwoFaced);
+    let stage = lay_out(&run);
+    let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term.as_deref())).collect();
+    assert_eq!(leads, [(true, Some("term 3")), (false, None), (false, None)]);
+    assert_eq!(stage.nodes[2].badge, "backup · lies");
+}
+
+#[test]
+fn a_endpoint_in_the_hand_carries_its_links_along_live() {
+    let n2 = Endpoint::from(NodeId(1));
+    let mut run = run();
+    run.ground.attention.moving = Some((n2, Position { x_km: 2_000, y_km: 0 }));
+    let stage = lay_out(&run);
+    let link = &stage.links[0];
+    assert_eq!(link.label.as_ref().expect("a moving link is labelled").1, "2,000 km · 20 ms round trip");
+    assert!(stage.nodes[1].endpoint.moving);
+}
+
+#[test]
+fn a_swipe_crosses_the_links_between_its_ends() {
+    let stage = lay_out(&run());
+    let (n1, n2) = (stage.nodes[0].endpoint.at, stage.nodes[1].endpoint.at);
+    let middle = n1.towards(n2, 0.5);
+    let above = Point::new(middle.x, middle.y - 40.0);
+    let below = Point::new(middle.x, middle.y + 40.0);
+    assert_eq!(crossed(&stage, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
+    assert_eq!(crossed(&stage, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
+}
+
+#[test]
+fn a_one_way_cut_says_its_direction() {
+    let mut run = run();
+    run.frame.links[0].cut_back = true;
+    let stage = lay_out(&run);
+    assert_eq!(stage.links[0].cut, Cut::Back);
+    assert_eq!(stage.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
+}
+
+#[test]
+fn each_protocol_has_its_own_word_for_a_term() {
+    use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+    for (protocol, word) in [("raft", "term"), ("primary-backup", "epoch")] {
+        let mut lab = crate::shell::tests::page("");
+        assert!(lab.load(round_robin(protocol, THREE_CONTINENTS, 3)));
+        assert_eq!(lab.run.term_word(), word);
+    }
+}
+
+#[test]
+fn nothing_covers_anything_up_to_32_nodes() {
+    use netsplit_scenario::edit::templates::{
+        ONE_CITY, ONE_REGION, THE_WORLD, THREE_CONTINENTS, round_robin,
+    };
+    let mut problems = Vec::new();
+    // A laptop, and a phone's 390 by 330 and 390 by 250 pixels at their scales.
+    for size in [(800.0, 525.0), (500.0, 423.0), (557.0, 357.0)].map(|(width, height)| Size { width, height })
+    {
+        for cities in [&[][..], ONE_CITY, ONE_REGION, THREE_CONTINENTS, THE_WORLD] {
+            for nodes in [3, 4, 5, 6, 7, 9, 12, 16, 24, 32].into_iter().filter(|nodes| *nodes >= cities.len())
+            {
+                let scenario = if cities.is_empty() {
+                    let nodes =
+                        (1..=nodes).map(|n| Node::new(format!("n{n}"), Position::default())).collect();
+                    Scenario {
+                        nodes,
+                        clients: vec![Client::new("c1", Position::default())],
+                        ..Scenario::empty("raft")
+                    }
+                } else {
+                    round_robin("raft", cities, nodes)
+                };
+                let mut lab = crate::shell::tests::page("#/lab");
+                lab.resize(size);
+                assert!(lab.load(scenario));
+                let (run, stage) = (&lab.run, lab.stage());
+                let own = run
+                    .names
+                    .endpoints()
+                    .into_iter()
+                    .filter(|one| one.client().is_some() || cities.is_empty());
+                let mut areas: Vec<Rect> = own
+                    .map(|one| {
+                        let (is_dot, radius) = (one.node().is_some() && run.is_crowded(), run.radius_of(one));
+                        if is_dot {
+                            Rect::around(run.point_of(one), radius, radius)
+                        } else {
+                            run.footprint(one)
+                        }
+                    })
+                    .collect();
+                areas.extend(stage.plates.iter().map(|plate| plate.ground));
+                let is_bad = |(place, area): (usize, &Rect)| {
+                    !area.inside(size) || areas[..place].iter().any(|other| other.overlap(area) > 1.0)
+                };
+                let is_too_terse = nodes == 3 && stage.detail != Detail::Cards
+                    || size.width > 600.0 && stage.detail == Detail::Dots;
+                let bad = areas.iter().enumerate().find(|one| is_bad(*one));
+                if bad.is_some() || is_too_terse {
+                    problems
+                        .push(format!("{nodes} nodes, {cities:?}, {size:?}: {:?}, {bad:?}", stage.detail));
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn a_cable_bends_around_a_site_in_its_way() {
+    use netsplit_scenario::edit::templates::round_robin;
+    let lab = crate::map::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
+    let stage = lab.stage();
+    let (curve, london) = (stage.links[1].curve, stage.plates[1].ground);
+    assert!(london.meets(stage.plates[0].ground.centre, stage.plates[2].ground.centre));
+    assert!((0..=20).map(|step| curve.at(f64::from(step) / 20.0)).all(|at| !london.meets(at, at)));
+    let top = curve.at(0.5);
+    let swiped = crossed(&stage, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
+    assert_eq!(swiped, [(NodeId(0).into(), NodeId(2).into())]);
+}

@@ -1,0 +1,114 @@
+//! Predictions against real runs.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+use netsplit_scenario::model::Partitioning;
+use netsplit_scenario::model::cities::City;
+use netsplit_sim::history::CallKind;
+use netsplit_sim::ids::SiteId;
+
+use super::*;
+use crate::Lab;
+use crate::map::health::tests::{running, with, world};
+use crate::run::projection::on_the_map;
+use crate::run::selection::Target;
+use crate::shell::tests::play_on;
+
+/// Drags Tokyo to Singapore, and returns the function that drops it.
+fn drag_tokyo(lab: &mut Lab) -> impl Fn(&mut Lab) + use<> {
+    let point = |city| lab.run.ground.view.point(on_the_map(City::find(city).expect("it is known").place));
+    let (from, to) = (point("Tokyo"), point("Singapore"));
+    lab.press(Some(Target::Site(SiteId(2))), from, false);
+    lab.moved(to);
+    move |lab| lab.release(to)
+}
+
+/// The mean of the clients' mean write latencies, over the next seconds.
+fn measured_write_ms(lab: &mut Lab) -> f64 {
+    play_on(lab, 2_000);
+    let from = lab.run.session.now();
+    play_on(lab, 20_000);
+    let points = lab.run.session.metrics().points();
+    let of_client = |client: usize| {
+        let own = points.iter().filter(|point| point.ended > from && point.client.index() == client);
+        mean(&mut own.filter(|point| point.kind == CallKind::Write).map(|point| point.latency_ms))
+    };
+    mean(&mut (0..3).filter_map(of_client)).expect("they write")
+}
+
+#[test]
+fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
+    let many = |protocol, nodes, settings| with(round_robin(protocol, THREE_CONTINENTS, nodes), settings);
+    let mut scenarios: Vec<Scenario> =
+        netsplit_protocols::ALL.iter().map(|entry| world((entry.about)().id, &[])).collect();
+    scenarios.extend([
+        world("primary-backup", &[("acks", "2")]),
+        world("primary-backup", &[("acks", "0")]),
+        world("quorum", &[("r", "1"), ("w", "1")]),
+        many("raft", 5, &[("routing", "redirect")]),
+        many("masking", 5, &[]),
+        many("quorum", 9, &[("n", "9"), ("writes", "local-quorum")]),
+        many("quorum", 9, &[("n", "9"), ("writes", "each-quorum")]),
+        Scenario {
+            keys: 24,
+            partitioning: Some(Partitioning::new("ring")),
+            ..many("primary-backup", 5, &[])
+        },
+    ]);
+    for (number, scenario) in scenarios.into_iter().enumerate() {
+        let mut lab = running(scenario);
+        assert_eq!(lab.run.estimated_write_ms(), None);
+        let drop = drag_tokyo(&mut lab);
+        let estimate = lab.run.estimated_write_ms().expect("a site is being dragged");
+        drop(&mut lab);
+        assert_eq!(lab.run.estimated_write_ms(), None);
+        let measured = measured_write_ms(&mut lab);
+        // Jitter and service times add a little, and with sharding the keys are drawn at random.
+        let tolerance = 4.0 + if lab.is_split() { 0.08 * measured } else { 0.0 };
+        assert!((estimate - measured).abs() < tolerance, "scenario {number}: {estimate} and {measured}");
+    }
+}
+
+fn highlighted(lab: &Lab) -> Option<(String, String, &'static str)> {
+    let mut links = lab.stage().links.into_iter();
+    links.find_map(|link| link.limit.map(|limit| (link.id, limit.time, limit.caption)))
+}
+
+#[test]
+fn each_protocol_highlights_the_round_trip_that_its_writes_wait_for() {
+    for (scenario, link) in [
+        (world("primary-backup", &[("acks", "2")]), Some("n1-n3")),
+        (world("primary-backup", &[("acks", "1")]), Some("n1-n2")),
+        (world("primary-backup", &[("acks", "0")]), Some("n1-n3")),
+        (world("quorum", &[("w", "2")]), Some("n2-n3")),
+        (world("abd", &[]), Some("n2-n3")),
+        (world("masking", &[]), Some("n2-n3")),
+        (world("quorum", &[("w", "1")]), None),
+        (world("gossip", &[]), None),
+    ] {
+        let protocol = scenario.protocol.clone();
+        assert_eq!(highlighted(&running(scenario)).map(|(id, ..)| id).as_deref(), link, "{protocol:?}");
+    }
+    let mut blocked = running(world("primary-backup", &[("acks", "2")]));
+    blocked.toggle_link(NodeId(0).into(), NodeId(1).into());
+    assert_eq!(highlighted(&blocked), None, "no write can commit");
+}
+
+#[test]
+fn a_drag_shows_the_old_and_the_new_time_and_renames_the_site() {
+    let mut lab = running(world("primary-backup", &[("acks", "2")]));
+    assert_eq!(highlighted(&lab).expect("it is there").1, "109 ms");
+    let drop = drag_tokyo(&mut lab);
+    let (_, time, caption) = highlighted(&lab).expect("it is there");
+    assert!(time.starts_with("109 → 15") && caption.contains("estimate"), "{time} {caption}");
+    assert!(lab.stage().hint.contains("clients"));
+    drop(&mut lab);
+    play_on(&mut lab, 1_000);
+    let (stage, (_, after, caption)) = (lab.stage(), highlighted(&lab).expect("it is there"));
+    assert!(after == time && !caption.contains("estimate"), "{after} {caption}");
+    assert_eq!(stage.ghost.expect("it stays for a while").label, "was Tokyo");
+    assert_eq!([&stage.plates[2].name, &stage.plates[2].title], ["Tokyo", "Singapore"]);
+    assert_eq!(lab.run.names.sites[2], "Singapore");
+    play_on(&mut lab, 8_000);
+    assert!(lab.stage().ghost.is_none() && !highlighted(&lab).expect("it is there").1.contains('→'));
+}

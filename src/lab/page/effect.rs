@@ -1,0 +1,71 @@
+//! What the page has to do after a change. Nothing else leaves the lab.
+
+use netsplit_experiments::work::Task;
+
+use crate::page::job_queue::Desk;
+use crate::run::selection::Target;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Effect {
+    Copy(String),
+    Announce(String),
+    Focus(Target),
+    /// The focus goes to this on stage B.
+    FocusB(Target),
+    /// Scroll to the element with this id and give it the focus.
+    Show(&'static str),
+    Apply(Theme),
+    Store(&'static str, String),
+    Work(Desk, Task),
+    /// End this worker, whatever it is doing.
+    Stop(Desk),
+    Fetch(String),
+    Save {
+        name: String,
+        text: String,
+    },
+    SavePixels {
+        name: String,
+        /// The picture, with all that it needs.
+        svg: String,
+        width: f64,
+        height: f64,
+    },
+    /// The new address, from `#` on.
+    Address(String),
+    /// Whether to use large type and high contrast.
+    Projector(bool),
+    FullScreen,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    #[default]
+    Auto,
+    Light,
+    Dark,
+}
+
+impl Theme {
+    /// Its name in storage and in `data-theme`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Auto => "auto",
+            Self::Light => "light",
+            Self::Dark => "dark",
+        }
+    }
+
+    /// `Auto` if no theme has that name.
+    pub fn find(name: &str) -> Self {
+        [Self::Light, Self::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
+    }
+
+    pub fn next(self) -> Self {
+        match self {
+            Self::Auto => Self::Light,
+            Self::Light => Self::Dark,
+            Self::Dark => Self::Auto,
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! Presenting to a class: a prepared list, and how much of its current entry is revealed.
+//!
+//! Each run has three steps: the outcome is hidden, then the question is asked, then the run plays, from one bookmark to
+//! the next. The remote control goes through them and on to the next run, and back the same way. Scenes and guided runs
+//! have steps of their own.
+
+pub mod list;
+pub(crate) mod remote;
+pub mod shelf;
+pub mod views;
+
+use list::{ANSWERS, Hidden, Kind, Slide, View};
+use netsplit_scenario::model::{Bookmark, Scenario};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
+
+/// The key of the list in the browser's storage.
+pub const STORED: &str = "netsplit.present";
+/// The key of what is on the wall, which this tab keeps for a reload: the place in the list, a space, and the list. Without a
+/// list: a dash and the beginning in nanoseconds, a space, and the question.
+pub const ON_THE_WALL: &str = "netsplit.wall";
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Step {
+    #[default]
+    Hidden,
+    /// The question is shown, and the outcome still hidden.
+    Asked,
+    Revealed,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Present {
+    pub preparing: bool,
+    pub list: Vec<Slide>,
+    /// Whether the list came with a link and is unchanged, so that the stored list is another one.
+    pub lent: bool,
+    /// The list as it is stored.
+    pub(crate) stored: String,
+    pub on: bool,
+    pub at: Option<usize>,
+    pub step: Step,
+    /// The question about a run that is on no list.
+    pub question: String,
+    pub blank: bool,
+    pub showing: Showing,
+    /// Counts the entries that were put on the wall: a scene that begins again gets a new frame.
+    pub shown: u32,
+}
+
+/// How far the run on the wall has got.
+#[derive(Clone, Debug, Default)]
+pub struct Showing {
+    pub view: View,
+    /// The lecturer's estimate of the hands for each answer.
+    pub tally: [u8; ANSWERS],
+    /// The bookmarks after its beginning, and the one that it stands at or plays to.
+    pub stops: Vec<Bookmark>,
+    pub(crate) stop: usize,
+    pub(crate) begins: Time,
+    /// As it was prepared, and whether somebody has changed it at the wall.
+    pub(crate) planned: Option<Scenario>,
+    pub is_live: bool,
+    /// Until then a press does not end the bet: a remote that bounces would give the answer away.
+    pub(crate) bets_until_ms: Option<f64>,
+    /// Of each run at its beginning: the last entry that every node knew to be committed, and the owner of each key.
+    pub(crate) committed: [u64; 2],
+    pub(crate) owners: [Vec<NodeId>; 2],
+    /// A scene plays in the theatre's page: the keys that were passed on to it, and whether it has told of its end.
+    pub scene_keys: Vec<&'static str>,
+    pub(crate) is_scene_through: bool,
+}
+
+impl Present {
+    /// Whether the reveal is still to come.
+    pub fn waits(&self) -> bool {
+        self.on && self.step != Step::Revealed
+    }
+
+    pub fn hides(&self) -> bool {
+        self.waits() && self.hidden() != Hidden::Nothing
+    }
+
+    pub fn hides_run(&self) -> bool {
+        self.waits() && self.hidden() == Hidden::Run
+    }
+
+    fn hidden(&self) -> Hidden {
+        self.entry().map(|slide| slide.hidden).unwrap_or_default()
+    }
+
+    pub fn kind(&self) -> Kind<'_> {
+        self.entry().filter(|_| self.on).map(Slide::kind).unwrap_or_default()
+    }
+
+    /// Whether something else stands in place of the stages.
+    pub fn has_other_view(&self) -> bool {
+        self.on && self.showing.view != View::Cluster || self.kind() == Kind::Three
+    }
+
+    pub fn has_bet(&self) -> bool {
+        self.entry().is_some_and(Slide::has_bet)
+    }
+
+    /// Whether captions, tickets or a table tell the outcome.
+    fn is_scripted(&self) -> bool {
+        self.on && (!self.showing.stops.is_empty() || self.has_bet() || self.kind() == Kind::Three)
+    }
+
+    /// Whether the question stands beside the stage.
+    pub fn talks(&self) -> bool {
+        self.waits() || self.is_scripted()
+    }
+
+    /// Whether what the clients saw stands there.
+    pub fn tells_outcome(&self) -> bool {
+        !self.hides() && (self.showing.is_live || !self.is_scripted())
+    }
+
+    /// With nothing to hide and no bet, the question stands there from the start.
+    pub fn first_step(&self) -> Step {
+        let is_open = self.hidden() == Hidden::Nothing && !self.has_bet() && !self.question().is_empty();
+        if is_open { Step::Asked } else { Step::Hidden }
+    }
+
+    pub fn entry(&self) -> Option<&Slide> {
+        self.list.get(self.at?)
+    }
+
+    pub fn question(&self) -> &str {
+        self.entry().map_or(&self.question, |entry| &entry.question)
+    }
+
+    pub fn is_guarded(&self) -> bool {
+        self.on && self.showing.bets_until_ms.is_some()
+    }
+
+    /// Where the run stops by itself.
+    pub(crate) fn stop(&self) -> Option<&Bookmark> {
+        self.showing
+            .stops
+            .get(self.showing.stop)
+            .filter(|_| self.on && !self.waits() && !self.showing.is_live)
+    }
+
+    pub fn next_run(&self) -> Option<usize> {
+        self.at.map(|at| at + 1).filter(|next| *next < self.list.len())
+    }
+
+    /// Takes in the stored list, from the last visit or from another tab.
+    pub fn remember(&mut self, stored: &str) {
+        stored.clone_into(&mut self.stored);
+        if self.lent {
+            return;
+        }
+        let shown = self.entry().map(|entry| entry.code.clone());
+        self.list = list::read(stored).0;
+        // The entry on the wall stays, even if its place has changed. It may be on the list twice.
+        let is_shown = |one: &Slide| Some(&one.code) == shown.as_ref();
+        if !self.entry().is_some_and(is_shown) {
+            self.at = self.list.iter().position(is_shown).or(self.at);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! Views for the back row: the logs of all nodes below each other, their timers and votes, and the keys with those that have moved.
+
+use std::f64::consts::TAU;
+
+use netsplit_sim::frame::{NodeFrame, Status};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Span;
+
+use crate::geometry::Point;
+use crate::run::Run;
+use crate::sharding::space::{points, turn};
+use crate::sharding::{Pointed, Split};
+use crate::shell::Lab;
+use crate::texts;
+use crate::views::replicas::log::{Logs, Page, State};
+
+/// As many logs and entries as can be read from afar.
+const LOGS: usize = 7;
+const ENTRIES: usize = 10;
+
+/// What a node's row begins with.
+pub struct Head {
+    pub node: String,
+    /// Empty without sites.
+    pub site: String,
+    pub role: &'static str,
+    /// Such as `term 2`.
+    pub term: Option<String>,
+    pub side: Option<u8>,
+}
+
+pub struct Voter {
+    pub head: Head,
+    pub is_down: bool,
+    pub leads: bool,
+    /// What is left of its election timer, also as a share of the longest, and whether it still hears the leader.
+    pub timer: Option<(Span, f64, bool)>,
+    pub voted_for: Option<(NodeId, String)>,
+    /// The votes that have reached it, and how many win.
+    pub votes: Option<(u32, u32)>,
+}
+
+pub struct Log {
+    pub head: Head,
+    /// `None` where it has no entry.
+    pub cells: Vec<Option<Cell>>,
+}
+
+pub struct Cell {
+    pub term: Option<u64>,
+    /// As far as this node knows.
+    pub is_committed: bool,
+    pub is_doomed: bool,
+}
+
+/// Places are between -1 and 1.
+pub struct Keys {
+    pub says: String,
+    /// Each key's place, its owner, and whether that is another than at the beginning.
+    pub keys: Vec<(Point, NodeId, bool)>,
+    /// The places of the nodes on a ring; empty for other schemes, whose keys stand in rows.
+    pub points: Vec<(Point, NodeId)>,
+}
+
+fn owners(run: &Run) -> Vec<NodeId> {
+    let Some(Split { map, .. }) = Split::of(&run.frame, Pointed::default()) else { return Vec::new() };
+    let owner = |shard: &u16| map.shards.get(usize::from(*shard))?.members.first().copied();
+    map.owners.iter().map(|shard| owner(shard).unwrap_or(NodeId(0))).collect()
+}
+
+fn listed(run: &Run) -> Vec<&NodeFrame> {
+    run.frame.nodes.iter().take(LOGS).collect()
+}
+
+fn head(run: &Run, node: &NodeFrame) -> Head {
+    Head {
+        node: run.names.node(node.id).to_owned(),
+        site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
+        role: if node.status == Status::Down { texts::runs::CRASHED } else { node.replica.role },
+        term: node.replica.term.map(|term| run.term_words(term)),
+        side: run.side_of(node.id.into()),
+    }
+}
+
+impl Lab {
+    pub(crate) fn note_the_beginning(&mut self) {
+        self.on_each_side(|lab| {
+            lab.run.session.resume(u64::MAX);
+            lab.refresh();
+            let (side, logs) = (lab.run.meant as usize, Logs::of(&lab.run, &listed(&lab.run)));
+            lab.present.showing.committed[side] = logs.each().map(|log| log.committed).min().unwrap_or(0);
+            lab.present.showing.owners[side] = owners(&lab.run);
+        });
+        self.check_opening();
+    }
+
+    /// The index of the first entry that is shown, and the logs from there. It stays the same, so that entries are seen to change.
+    pub fn wall_logs(&self) -> (usize, Vec<Log>) {
+        let (run, nodes) = (&self.run, listed(&self.run));
+        let logs = Logs::of(run, &nodes);
+        let from = self.present.showing.committed[run.meant as usize].saturating_sub(2) as usize;
+        let listed = from + ENTRIES / run.all().count();
+        let rows: Vec<_> = logs.rows(Page { from, listed, follows: false }).collect();
+        let all = nodes.iter().zip(logs.each()).enumerate().map(|(place, (node, log))| {
+            let cells = rows.iter().map(|(index, cells)| {
+                cells[place].map(|(entry, state)| Cell {
+                    term: entry.term,
+                    is_committed: *index <= log.committed,
+                    is_doomed: state == State::Doomed && !self.present.hides(),
+                })
+            });
+            Log { head: head(run, node), cells: cells.collect() }
+        });
+        (from + 1, all.collect())
+    }
+
+    /// Empty if the protocol has no elections.
+    pub fn wall_voters(&self) -> Vec<Voter> {
+        let run = &self.run;
+        let voter = |node: &NodeFrame| {
+            let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
+            let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
+                let due = run.session.cluster().timer_due_at(timer)?;
+                // The timer of a paused node is overdue.
+                let left = due.since(run.session.now().min(due));
+                Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))
+            });
+            Some(Voter {
+                head: head(run, node),
+                is_down,
+                leads: node.replica.leads && !is_down,
+                timer,
+                voted_for: ballot.voted_for.map(|node| (node, run.names.node(node).to_owned())),
+                votes: ballot.votes,
+            })
+        };
+        listed(run).into_iter().filter_map(voter).collect()
+    }
+
+    /// `None` if the data isn't sharded.
+    pub fn wall_keys(&self) -> Option<Keys> {
+        let map = Split::of(&self.run.frame, Pointed::default())?.map;
+        let (now, before) = (owners(&self.run), &self.present.showing.owners[self.run.meant as usize]);
+        let on_ring = |share: f64| Point::new(libm::sin(TAU * share), -libm::cos(TAU * share));
+        let columns = (libm::ceil(libm::sqrt(now.len() as f64)) as usize).max(2);
+        let in_row = |place: usize| 2.0 * place as f64 / (columns - 1) as f64 - 1.0;
+        let key = |(key, owner): (usize, &NodeId)| {
+            let at = match map.picture.places.get(key).filter(|_| !map.picture.points.is_empty()) {
+                // In three lanes, since hash values come in clumps.
+                Some(place) => {
+                    Point::default().towards(on_ring(turn(*place)), 0.86 - 0.14 * (key % 3) as f64)
+                }
+                None => Point::new(in_row(key % columns), in_row(key / columns)),
+            };
+            (at, *owner, before.get(key).is_some_and(|before| before != owner))
+        };
+        let keys: Vec<_> = now.iter().enumerate().map(key).collect();
+        Some(Keys {
+            says: texts::keys_moved(keys.iter().filter(|(.., has_moved)| *has_moved).count(), keys.len()),
+            keys,
+            points: points(map).into_iter().map(|(share, node, _)| (on_ring(share), node)).collect(),
+        })
+    }
+}

@@ -1,0 +1,208 @@
+//! The checkers' results, and the table of metrics.
+
+use netsplit_checkers::Verdict;
+use netsplit_scenario::{Metric, Session};
+use netsplit_sim::ids::OpId;
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+
+use crate::charts::chart::Cell;
+use crate::run::Run;
+use crate::texts::runs as texts;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Lamp {
+    /// Its stable name, such as `read-your-writes-by-clock`.
+    pub name: &'static str,
+    pub title: &'static str,
+    pub explanation: &'static str,
+    /// `holds`, `broken` or `unknown`.
+    pub state: &'static str,
+    /// Whether it holds although acknowledged writes were overwritten, which a green light would hide.
+    pub is_qualified: bool,
+    /// Whether the protocol promises it in this run.
+    pub promised: bool,
+    /// The same in words, and what ends the promise.
+    pub terms: &'static str,
+    /// How it is broken, or why it is unknown; empty if it holds.
+    pub sentence: String,
+    pub at: Option<Time>,
+    pub operations: Vec<OpId>,
+    pub open: bool,
+}
+
+impl Lamp {
+    /// Its class in style sheets, and its state in words.
+    pub fn look(&self) -> (&'static str, &'static str) {
+        if self.is_qualified { ("qualified", texts::BUT_OVERWRITTEN) } else { (self.state, self.state) }
+    }
+}
+
+/// All verdicts. `open` is the one whose witness is shown.
+pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<Lamp> {
+    let terms = session.guarantee_status();
+    let has_overwritten = !session.lost_writes().overwritten.is_empty();
+    let lamp = |(name, verdict): &(&'static str, Verdict)| {
+        let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == *name)?;
+        let (promised, terms) = terms(name);
+        let witness = if let Verdict::Broken(witness) = verdict { Some(witness) } else { None };
+        Some(Lamp {
+            name,
+            title: checker.title,
+            explanation: checker.explanation,
+            state: verdict.name(),
+            is_qualified: has_overwritten && *name == "no-lost-writes" && matches!(verdict, Verdict::Holds),
+            promised,
+            terms,
+            sentence: verdict.sentence().to_owned(),
+            at: witness.and_then(|witness| witness.at),
+            operations: witness.map_or_else(Vec::new, |witness| witness.operations.clone()),
+            open: open == Some(name),
+        })
+    };
+    session.check_results().iter().filter_map(lamp).collect()
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Figure {
+    pub metric: Metric,
+    /// The unit behind the label; empty if the value has it.
+    pub unit: &'static str,
+    pub recent: Option<f64>,
+    /// The recent value and the whole run's, as text.
+    pub texts: [String; 2],
+    /// Whether it is among the important ones at the top.
+    pub first: bool,
+}
+
+/// The important figures, in this order. A name that ends in a dot stands for one figure of each node.
+const FIRST: [&str; 18] = [
+    "read.p50_ms",
+    "read.p99_ms",
+    "write.p50_ms",
+    "write.p99_ms",
+    "cas.p50_ms",
+    "visible.",
+    "visible_everywhere.p50_ms",
+    "visible_everywhere.p99_ms",
+    "stale_reads",
+    "availability_by_time",
+    "availability",
+    "unknown_outcomes",
+    "refused",
+    "diverged_keys",
+    "messages_per_operation",
+    "throughput_per_s",
+    "price_per_hour",
+    "price_per_million_operations",
+];
+
+fn rank(name: &str) -> Option<usize> {
+    FIRST.iter().position(|first| match first.strip_suffix('.') {
+        Some(prefix) => {
+            name.strip_prefix(prefix).is_some_and(|rest| rest.starts_with('.') && rest.ends_with(".p50_ms"))
+        }
+        None => name == *first,
+    })
+}
+
+/// Joins the figures of the whole run with those since the last change.
+pub fn figures(whole: &[Metric], recent: &[Metric]) -> Vec<Figure> {
+    // Kinds of operations that nobody used would only fill the table with dashes.
+    let rare = ["cas.", "add.", "insert.", "remove."];
+    // Old names of figures that are listed under new ones.
+    let again = ["availability_by_time.nines", "availability_by_time.downtime_per_year_s"];
+    let unused = |metric: &Metric| {
+        again.contains(&metric.name.as_str())
+            || rare.iter().any(|kind| metric.name.starts_with(kind))
+                && metric.value.is_none_or(|value| value == 0.0)
+    };
+    let mut figures: Vec<Figure> = whole
+        .iter()
+        .filter(|metric| !unused(metric))
+        .map(|metric| {
+            let now = recent.iter().find(|other| other.name == metric.name).and_then(|other| other.value);
+            Figure {
+                unit: match metric.unit {
+                    unit @ ("ms" | "bytes" | "per s" | "per hour" | "per million") => unit,
+                    _ => "",
+                },
+                recent: now,
+                texts: [now, metric.value].map(|value| text(value, metric.unit)),
+                first: rank(&metric.name).is_some(),
+                metric: metric.clone(),
+            }
+        })
+        .collect();
+    // The sort is stable: figures of one rank keep their order.
+    figures.put_in_order_by(|a, b| {
+        let place = |figure: &Figure| rank(&figure.metric.name).unwrap_or(FIRST.len());
+        place(a).cmp(&place(b))
+    });
+    figures
+}
+
+pub fn text(value: Option<f64>, unit: &str) -> String {
+    // A metric without a unit is a ratio, not a count.
+    Cell::Number(value).text(if unit.is_empty() { "ratio" } else { unit })
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trend {
+    /// About the same, or not comparable.
+    Same,
+    Worse,
+    Better,
+}
+
+/// The metrics of the whole run, beside those since its last change.
+pub fn changed(run: &Run) -> Vec<Figure> {
+    let (now, metrics) = (run.session.now(), run.session.cached_metrics());
+    let changed = run.marks().iter().map(|mark| mark.at).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
+    // A window excludes its end, but what happens now counts.
+    figures(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn metric(name: &str, unit: &'static str, value: Option<f64>) -> Metric {
+        Metric { name: name.to_owned(), title: name.to_owned(), unit, value, meaning: "" }
+    }
+
+    #[test]
+    fn a_figure_without_sample_is_a_dash_and_not_a_zero() {
+        let whole = [metric("write.p50_ms", "ms", Some(12.34)), metric("cas.p50_ms", "ms", None)];
+        let rows = figures(&whole, &[]);
+        assert_eq!(rows.len(), 1, "nobody asked for a compare-and-set");
+        assert_eq!(rows[0].texts, ["–".to_owned(), "12.3".to_owned()]);
+    }
+
+    #[test]
+    fn overwritten_writes_take_the_green_from_no_lost_writes() {
+        let scenario = r#"protocol = { name = "quorum", r = 1, w = 1 }
+            nodes = [{ name = "n1" }, { name = "n2", x_km = 9000 }]
+            clients = [{ name = "c1" }, { name = "c2", x_km = 9000 }]"#;
+        let mut session = Session::new(netsplit_scenario::format::text::parse(scenario).expect("a scenario"))
+            .expect("valid");
+        let mut look = |at: Time| {
+            session.advance(at, u64::MAX);
+            let lamp = lamps(&mut session, None).into_iter().find(|lamp| lamp.name == "no-lost-writes");
+            lamp.map(|lamp| (lamp.state, lamp.look().0))
+        };
+        assert_eq!(look(Time::ZERO), Some(("holds", "holds")));
+        assert_eq!(look(Time(5_000_000_000)), Some(("holds", "qualified")));
+    }
+
+    #[test]
+    fn every_checker_has_a_lamp() {
+        let mut session = Session::new(crate::examples::ALL[1].scenario()).expect("a scenario");
+        let promises = session.guarantees();
+        let lamps = lamps(&mut session, Some("converges"));
+        assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
+        let promised = lamps.iter().filter(|lamp| lamp.promised).count();
+        assert!(promised > 0 && promised <= promises.len() && promised < lamps.len());
+        assert_eq!(lamps.iter().filter(|lamp| lamp.open).count(), 1);
+    }
+}

@@ -1,0 +1,277 @@
+//! The large number of each meter, and the number that it is compared with.
+
+use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, Window};
+
+use super::strips::Source;
+use super::texts;
+use super::timeline::Windows;
+use crate::compare::Side;
+use crate::results::why::Subject;
+use crate::units;
+
+/// A change is shown if it is larger than this many standard errors.
+const SIGNIFICANT: f64 = 2.0;
+/// However exactly it is measured, a smaller relative change of latency is not worth an arrow.
+const NOTICEABLE: f64 = 0.05;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Latency { of_writes: bool },
+    Consistency,
+    Availability,
+}
+
+impl Kind {
+    /// Its name in `data-meter`, its title, and what its number measures.
+    pub fn words(self) -> [&'static str; 3] {
+        match self {
+            Self::Latency { of_writes: true } => ["latency", texts::LATENCY, texts::MEAN_OF_WRITES],
+            Self::Latency { of_writes: false } => ["latency", texts::LATENCY, texts::MEAN_OF_READS],
+            Self::Consistency => ["consistency", texts::CONSISTENCY, texts::FRESH_READS],
+            Self::Availability => ["availability", texts::AVAILABILITY, texts::SERVED],
+        }
+    }
+}
+
+/// A metric of one window, ready to be shown.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Number {
+    /// Its name in `netsplit run --window`.
+    pub metric: String,
+    pub estimate: Option<Estimate>,
+    pub window: Window,
+    pub text: String,
+    pub unit: &'static str,
+    /// The class of its colour: `latency`, `good`, `stale`, `failed`, or `none` without a value.
+    pub tone: &'static str,
+}
+
+impl Number {
+    fn of(kind: Kind, reading: &Reading) -> Self {
+        let (metric, estimate, trouble) = match kind {
+            Kind::Latency { of_writes } => {
+                let number = Self::latency(reading, of_writes, "", &|_| true);
+                let unserved = reading.unserved_clients(of_writes);
+                // The window may still have a mean, from before the outage.
+                let is_stalled = unserved > 0 && unserved == reading.active_clients(of_writes);
+                return if is_stalled {
+                    Self { text: texts::STALLED.to_owned(), unit: "", tone: "failed", ..number }
+                } else {
+                    number
+                };
+            }
+            Kind::Consistency => ("meters.fresh_reads", reading.fresh_reads(), "stale"),
+            Kind::Availability => ("meters.availability", reading.availability(None), "failed"),
+        };
+        let (text, unit, tone) = match estimate {
+            Some(Estimate { value, .. }) => (percent(value), "%", if value < 1.0 { trouble } else { "good" }),
+            None => (units::NO_SAMPLE.to_owned(), "", "none"),
+        };
+        Self { metric: metric.to_owned(), estimate, window: reading.window, text, unit, tone }
+    }
+
+    /// `suffix` names the clients, such as `.client.Ada`.
+    pub(super) fn latency(
+        reading: &Reading,
+        of_writes: bool,
+        suffix: &str,
+        includes: &dyn Fn(netsplit_sim::ids::ClientId) -> bool,
+    ) -> Self {
+        let estimate = reading.latency_ms(of_writes, includes);
+        let (text, unit, tone) = match estimate {
+            Some(Estimate { value, .. }) => (milliseconds(value), "ms", "latency"),
+            None => (units::NO_SAMPLE.to_owned(), "", "none"),
+        };
+        let metric = format!("meters.{}_ms{suffix}", if of_writes { "write" } else { "read" });
+        Self { metric, estimate, window: reading.window, text, unit, tone }
+    }
+
+    pub fn value(&self) -> Option<f64> {
+        self.estimate.map(|estimate| estimate.value)
+    }
+
+    /// Whether the two differ by more than sampling noise.
+    fn differs_from(&self, other: &Self, kind: Kind) -> bool {
+        let is_stalled = |number: &Self| number.text == texts::STALLED;
+        if self.text == other.text || is_stalled(self) || is_stalled(other) {
+            return self.text != other.text;
+        }
+        let (Some(a), Some(b)) = (self.estimate, other.estimate) else { return true };
+        let noise = if let Kind::Latency { .. } = kind {
+            (SIGNIFICANT * libm::sqrt(a.variance + b.variance)).max(NOTICEABLE * b.value)
+        } else {
+            // The two-proportion z-test.
+            let (n, m) = (f64::from(a.samples), f64::from(b.samples));
+            let pooled = (a.value * n + b.value * m) / (n + m);
+            SIGNIFICANT * libm::sqrt(pooled * (1.0 - pooled) * (1.0 / n + 1.0 / m))
+        };
+        (a.value - b.value).abs() > noise
+    }
+}
+
+pub fn milliseconds(value: f64) -> String {
+    if value < 9.95 { format!("{value:.1}") } else { units::grouped(value) }
+}
+
+/// Rounds neither up to 100 nor down to 0.
+fn percent(share: f64) -> String {
+    let value = share * 100.0;
+    format!("{:.0}", if share > 0.0 && share < 1.0 { value.clamp(1.0, 99.0) } else { value })
+}
+
+pub struct Headline {
+    pub kind: Kind,
+    pub number: Number,
+    /// Shown to the left of the number, with its label: `before Heal`, `old protocol` or `A`.
+    pub other: Option<(Number, String)>,
+    /// Shown in place of `other`, or above the number beside it: `no change`, `measuring…`, `B`.
+    pub status: &'static str,
+    /// Whether the window still includes the time before the last change.
+    pub is_measuring: bool,
+    /// A warning about requests that the number leaves out, such as `1 client unserved`.
+    pub warning: String,
+    /// The latest request that made the number worse.
+    pub why: Option<(Side, Subject)>,
+    /// The readings behind the number: this run's, and in a comparison A's before it.
+    pub(super) readings: Vec<Reading>,
+}
+
+/// Latency, consistency and availability of one run.
+pub(super) fn headlines(
+    source: &Source,
+    clients: usize,
+    windows: &Windows,
+    of_writes: bool,
+) -> [Headline; 3] {
+    let [recent, trailing] =
+        [windows.recent, windows.trailing].map(|window| Reading::of(&source.requests, clients, window));
+    [Kind::Latency { of_writes }, Kind::Consistency, Kind::Availability].map(|kind| {
+        let has_everyone = recent.measured_clients(of_writes) >= trailing.active_clients(of_writes).max(1);
+        let is_measuring = !(windows.is_settled || matches!(kind, Kind::Latency { .. }) && has_everyone);
+        let reading = if is_measuring { &trailing } else { &recent };
+        let mut number = Number::of(kind, reading);
+        // The first requests of a run are still in flight, which is no outage.
+        let is_starting = is_measuring && reading.window.from.0 == 0 && number.estimate.is_none();
+        if is_starting {
+            (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
+        }
+        let status = match kind {
+            _ if is_measuring => texts::MEASURING,
+            _ if number.tone != "none" => "",
+            Kind::Latency { of_writes: true } => texts::NO_WRITES,
+            Kind::Latency { of_writes: false } => texts::NO_READS,
+            Kind::Consistency => texts::NO_CHECKED_READS,
+            Kind::Availability => texts::NO_REQUESTS,
+        };
+        let warning = if is_starting { String::new() } else { warning(kind, reading) };
+        let why = culprit(kind, &source.requests, reading.window)
+            .filter(|_| matches!(number.tone, "stale" | "failed"));
+        let why = why.map(|subject| (source.side, subject));
+        Headline {
+            kind,
+            number,
+            other: None,
+            status,
+            is_measuring,
+            warning,
+            why,
+            readings: vec![reading.clone()],
+        }
+    })
+}
+
+fn warning(kind: Kind, reading: &Reading) -> String {
+    let share = |of_writes| reading.availability(Some(of_writes)).map(|estimate| estimate.value);
+    match (kind, share(true).zip(share(false))) {
+        (Kind::Latency { of_writes }, _) => match reading.unserved_clients(of_writes) {
+            0 if reading.has_failures(of_writes) => texts::WITHOUT_FAILURES.to_owned(),
+            0 => String::new(),
+            clients => texts::unserved(units::count(clients as u64, texts::CLIENT)),
+        },
+        (Kind::Availability, Some((writes, reads))) if writes.min(reads) < 1.0 => {
+            texts::by_kind(percent(writes), percent(reads))
+        }
+        _ => String::new(),
+    }
+}
+
+fn culprit(kind: Kind, requests: &[Request], window: Window) -> Option<Subject> {
+    let is_unserved = |request: &&Request| match request.ended {
+        Some(ended) => !request.succeeded || ended.since(request.called) > DEADLINE,
+        None => window.to.since(request.called) >= DEADLINE,
+    };
+    let mut latest = requests.iter().rev().filter(|request| request.overlaps(window));
+    match kind {
+        Kind::Consistency => {
+            latest.find(|read| read.versions_behind > Some(0)).map(|read| Subject::StaleRead(read.op))
+        }
+        _ => latest.find(is_unserved).map(|request| Subject::Unserved(request.op)),
+    }
+}
+
+impl Headline {
+    pub(super) fn compare_with(&mut self, before: &Reading, label: &str) {
+        let before = Number::of(self.kind, before);
+        if self.is_measuring || before.tone == "none" || self.number.tone == "none" {
+            return;
+        }
+        if self.number.differs_from(&before, self.kind) {
+            self.other = Some((before, label.to_owned()));
+        } else {
+            self.status =
+                if self.number.text == before.text { texts::NO_CHANGE } else { texts::ABOUT_THE_SAME };
+        }
+    }
+
+    /// Makes this the B of a comparison.
+    pub(super) fn put_beside(&mut self, mut a: Self) {
+        let sides = [(Side::A, &a.warning), (Side::B, &self.warning)].into_iter();
+        let warnings = sides.filter(|(_, warning)| !warning.is_empty());
+        self.warning = warnings
+            .map(|(side, warning)| texts::of_side(side.letter(), warning))
+            .collect::<Vec<_>>()
+            .join("; ");
+        (self.other, self.status) = (Some((a.number, Side::A.letter().to_owned())), Side::B.letter());
+        self.why = self.why.or(a.why);
+        a.readings.append(&mut self.readings);
+        self.readings = a.readings;
+    }
+
+    /// While a node is dragged, the latency that its new position would give.
+    pub(super) fn predict(&mut self, estimate_ms: f64, before: Option<&Reading>) {
+        let measured = before.map_or_else(|| self.number.clone(), |before| Number::of(self.kind, before));
+        let text = format!("≈{}", milliseconds(estimate_ms));
+        self.number =
+            Number { metric: String::new(), estimate: None, text, unit: "ms", tone: "latency", ..measured };
+        (self.other, self.status, self.is_measuring) =
+            (Some((measured, texts::BEFORE.to_owned())), texts::ESTIMATE, false);
+    }
+}
+
+/// The lost or the overwritten writes of a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Count {
+    pub metric: &'static str,
+    pub count: usize,
+    /// Such as `12 lost`.
+    pub text: String,
+    pub side: Side,
+    /// The latest of them.
+    pub why: Subject,
+}
+
+pub(super) fn counts(side: Side, gone: &[Subject]) -> Vec<Count> {
+    let count = |is_lost: bool| {
+        let of_kind =
+            || gone.iter().filter(move |subject| matches!(subject, Subject::LostWrite(_)) == is_lost);
+        let (count, why) = (of_kind().count(), *of_kind().next_back()?);
+        let number = units::grouped(count as f64);
+        let (metric, text) = if is_lost {
+            ("thrown_away_writes", texts::lost(number))
+        } else {
+            ("overwritten_writes", texts::overwritten(number))
+        };
+        Some(Count { metric, count, text, side, why })
+    };
+    [true, false].into_iter().filter_map(count).collect()
+}

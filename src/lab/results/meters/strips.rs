@@ -1,0 +1,451 @@
+//! The strip of each meter: the clients' requests over time, as SVG paths in a box of 100 by 100.
+//!
+//! Requests are summed up in slots that are fixed in the run's time, and a request is drawn when its outcome is known. So the
+//! strip scrolls, but its past doesn't change. The exception is a lost write, which is drawn where it was acknowledged.
+
+use std::fmt::Write;
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
+use netsplit_sim::ids::ClientId;
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::{Span, Time};
+
+use super::numbers::{Count, Headline, Number};
+use super::texts;
+use super::timeline::{Flag, position, round_trip_ms, round_up};
+use crate::compare::Side;
+use crate::results::why::Subject;
+use crate::units;
+
+/// Along the axis.
+const SLOTS: u64 = 50;
+const SLOT_WIDTH: f64 = 100.0 / SLOTS as f64;
+/// With more clients than this, there is a row for each site.
+const CLIENT_ROWS: usize = 4;
+/// With more rows than this, there is one row for all clients.
+const MOST_ROWS: usize = 9;
+/// A latency line is interrupted after this many slots without a success.
+const LONGEST_GAP: usize = 9;
+const LONGEST_NAME: usize = 7;
+/// The height of a label, in percent of the latency strip.
+const LABEL_HEIGHT: f64 = 17.0;
+
+/// The data of one run.
+pub(super) struct Source {
+    pub(super) side: Side,
+    pub(super) requests: Vec<Request>,
+    /// The lost and overwritten writes that are in view.
+    pub(super) gone: Vec<(Request, Subject)>,
+    pub(super) counts: Vec<Count>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Strip {
+    /// From back to front: a class, and the data of a path.
+    pub paths: Vec<(&'static str, String)>,
+    /// To the right of the strip.
+    pub labels: Vec<Label>,
+    /// Inside the strip: x, y, a class and a text.
+    pub notes: Vec<(f64, f64, &'static str, String)>,
+    marks: Vec<(f64, f64, Side, Subject)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    pub y: f64,
+    pub name: String,
+    pub number: Option<Number>,
+}
+
+impl Strip {
+    /// The stale read, lost write or unserved request near a point.
+    pub fn mark_at(&self, x: f64, y: f64) -> Option<(Side, Subject)> {
+        let distance = |mark: &(f64, f64, Side, Subject)| (mark.0 - x).abs() + (mark.1 - y).abs() / 4.0;
+        let near = self.marks.iter().filter(|mark| distance(mark) < 10.0);
+        near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|mark| (mark.2, mark.3))
+    }
+
+    pub fn has_marks(&self) -> bool {
+        !self.marks.is_empty()
+    }
+
+    fn path(&mut self, class: &'static str) -> &mut String {
+        let index = self.paths.iter().position(|(known, _)| *known == class).unwrap_or_else(|| {
+            self.paths.push((class, String::new()));
+            self.paths.len() - 1
+        });
+        &mut self.paths[index].1
+    }
+
+    fn point(&mut self, class: &'static str, joins: bool, x: f64, y: f64) {
+        // Points are joined by steps, and a line of no length is a dot. Writing to a string can't fail.
+        let path = self.path(class);
+        let _ = if joins { write!(path, "H{x:.1}V{y:.1}") } else { write!(path, "M{x:.1} {y:.1}h0") };
+    }
+
+    fn rect(&mut self, class: &'static str, x: f64, y: f64, width: f64, height: f64) {
+        let _ = write!(self.path(class), "M{x:.1} {y:.1}H{:.1}v{height:.1}H{x:.1}z", x + width);
+    }
+}
+
+/// A client, the clients of a site, or all clients.
+struct Group {
+    name: String,
+    /// The end of its metrics' names.
+    suffix: String,
+    clients: Vec<ClientId>,
+}
+
+fn groups(scenario: &Scenario) -> Vec<Group> {
+    let clients = || (0..).map(ClientId).zip(&scenario.clients);
+    let named = |kind: &str, name: &str, clients| Group {
+        name: shortened(name),
+        suffix: format!(".{kind}.{name}"),
+        clients,
+    };
+    let mut groups: Vec<Group> = if scenario.clients.len() <= CLIENT_ROWS || scenario.sites.len() < 2 {
+        // This client only sells seats before the run begins.
+        let shown = clients().filter(|(_, client)| {
+            scenario.seat.is_none() || client.name != netsplit_scenes::theatre::recorder::OTHERS
+        });
+        shown.map(|(id, client)| named("client", &client.name, vec![id])).collect()
+    } else {
+        let at = |site| {
+            clients().map(|(id, _)| id).filter(|id| scenario.site_of((*id).into()) == Some(site)).collect()
+        };
+        scenario.site_ids().zip(&scenario.sites).map(|(id, site)| named("site", &site.name, at(id))).collect()
+    };
+    groups.retain(|group| !group.clients.is_empty());
+    if groups.len() > MOST_ROWS { vec![everyone(texts::ALL_CLIENTS, scenario)] } else { groups }
+}
+
+fn shortened(name: &str) -> String {
+    if name.chars().count() > LONGEST_NAME {
+        name.chars().take(LONGEST_NAME - 1).chain(['…']).collect()
+    } else {
+        name.to_owned()
+    }
+}
+
+fn everyone(name: &str, scenario: &Scenario) -> Group {
+    let clients = (0..).map(ClientId).take(scenario.clients.len()).collect();
+    Group { name: name.to_owned(), suffix: String::new(), clients }
+}
+
+/// The requests of one group in one slot. Pairs hold reads, then writes.
+#[derive(Clone, Copy, Default)]
+struct Slot {
+    /// Of successful requests: the sum of their latencies, and their number.
+    latency: [(f64, u32); 2],
+    unserved: [Option<Subject>; 2],
+    /// Whether a request had taken much longer than usual, but was not yet overdue.
+    is_waiting: [bool; 2],
+    has_fresh: bool,
+    stalest: Option<(u32, Subject)>,
+    gone: Option<Subject>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Served,
+    Waiting,
+    Unserved,
+}
+
+pub(super) struct Drawing<'a> {
+    pub(super) axis: Window,
+    pub(super) now: Time,
+    pub(super) of_writes: bool,
+    pub(super) scenario: &'a Scenario,
+    pub(super) flags: &'a [Flag],
+}
+
+impl Drawing<'_> {
+    /// `previous`: the requests under the previous protocol.
+    pub(super) fn draw(&self, sources: &[Source], previous: &[Request], latency: &Headline) -> [Strip; 3] {
+        let groups = groups(self.scenario);
+        let (mut consistency, mut availability) = (Strip::default(), Strip::default());
+        let (is_comparing, mut labels) = (sources.len() > 1, Vec::new());
+        let whole = [everyone("", self.scenario)];
+        let rows = if is_comparing && groups.len() > CLIENT_ROWS { &whole[..] } else { &groups };
+        let block = 100.0 / sources.len() as f64;
+        for (index, source) in sources.iter().enumerate() {
+            // In a comparison, a gap separates the two runs.
+            let (start, used) = (index as f64 * block, if is_comparing { 0.85 * block } else { block });
+            let height = used / rows.len() as f64;
+            for (row, group) in rows.iter().enumerate() {
+                let (top, slots) =
+                    (start + row as f64 * height, self.slots(&source.requests, &source.gone, group));
+                self.consistency_row(&mut consistency, source.side, &slots, top, height);
+                self.availability_row(&mut availability, source.side, &slots, top, height);
+                if !is_comparing {
+                    labels.push(Label { y: top + height / 2.0, name: group.name.clone(), number: None });
+                }
+            }
+            if is_comparing {
+                labels.push(Label {
+                    y: start + used / 2.0,
+                    name: source.side.letter().to_owned(),
+                    number: None,
+                });
+            }
+        }
+        (consistency.labels, availability.labels) = (labels.clone(), labels);
+        let mut strips = [self.latency(sources, previous, &groups, latency), consistency, availability];
+        for strip in &mut strips {
+            for flag in self.flags {
+                let class = if flag.is_election { "election" } else { "gesture" };
+                strip.point(class, false, flag.x, 0.0);
+                strip.point(class, true, flag.x, 100.0);
+            }
+        }
+        strips
+    }
+
+    fn slot_ns(&self) -> u64 {
+        (self.axis.to.since(self.axis.from).0 / SLOTS).max(1)
+    }
+
+    /// The slots begin before the axis does, so that a row starts in the state that earlier requests left.
+    fn first_slot(&self) -> u64 {
+        (self.axis.from.0 / self.slot_ns()).saturating_sub(SLOTS / 2)
+    }
+
+    /// The left edge and the width of a slot. The last one ends at the playhead.
+    fn extent(&self, index: usize) -> (f64, f64) {
+        let x = position(self.axis, Time((self.first_slot() + index as u64) * self.slot_ns()));
+        (x, SLOT_WIDTH.min(position(self.axis, self.now) - x))
+    }
+
+    fn slots(&self, requests: &[Request], gone: &[(Request, Subject)], group: &Group) -> Vec<Slot> {
+        let (size, first) = (self.slot_ns(), self.first_slot());
+        let index = |at: Time| (at.0 / size).checked_sub(first).map(|index| index as usize);
+        let mut slots = vec![Slot::default(); index(self.now).unwrap_or(0) + 1];
+        // By kind: the latency of the latest request that was served.
+        let mut usual = [DEADLINE; 2];
+        for request in requests.iter().filter(|request| group.clients.contains(&request.client)) {
+            let (kind, ended) =
+                (usize::from(request.is_write), request.ended.filter(|ended| *ended <= self.now));
+            let Some(last) = index(ended.unwrap_or(self.now)) else { continue };
+            let (end, overdue) = (ended.unwrap_or(self.now), request.called + DEADLINE);
+            if end > overdue || ended.is_some() && !request.succeeded {
+                let waiting = &mut slots[index(overdue.min(end)).unwrap_or(0)..=last];
+                waiting.iter_mut().for_each(|slot| slot.unserved[kind] = Some(Subject::Unserved(request.op)));
+            }
+            let slow = request.called + Span(size.max(2 * usual[kind].0));
+            if end > slow {
+                slots[index(slow).unwrap_or(0)..=last]
+                    .iter_mut()
+                    .for_each(|slot| slot.is_waiting[kind] = true);
+            }
+            if ended.is_some() && request.succeeded {
+                if end <= overdue {
+                    usual[kind] = end.since(request.called);
+                }
+                let slot = &mut slots[last];
+                slot.latency[kind].0 += end.since(request.called).as_ms();
+                slot.latency[kind].1 += 1;
+                match request.versions_behind {
+                    Some(0) => slot.has_fresh = true,
+                    Some(behind) if slot.stalest.is_none_or(|(most, _)| behind > most) => {
+                        slot.stalest = Some((behind, Subject::StaleRead(request.op)));
+                    }
+                    _ => {}
+                }
+            }
+        }
+        for (write, subject) in gone.iter().filter(|(write, _)| group.clients.contains(&write.client)) {
+            if let Some(slot) = write.ended.and_then(index).and_then(|index| slots.get_mut(index)) {
+                // Lost writes come first in the list, and matter more than overwritten ones.
+                slot.gone.get_or_insert(*subject);
+            }
+        }
+        slots
+    }
+
+    /// A dot for a fresh read, a bar for a stale one (taller is staler), a tile for a lost or overwritten write.
+    fn consistency_row(&self, strip: &mut Strip, side: Side, slots: &[Slot], top: f64, height: f64) {
+        let middle = top + height / 2.0;
+        strip.point("guide", false, 0.0, middle);
+        strip.point("guide", true, 100.0, middle);
+        for (index, slot) in slots.iter().enumerate() {
+            let (x, width) = (self.extent(index).0, SLOT_WIDTH * 0.85);
+            if x < -SLOT_WIDTH {
+                continue;
+            }
+            let mut bar = |class, from: f64, size: f64, subject| {
+                strip.rect(class, x, top + height * from, width, height * size);
+                strip.marks.push((x + width / 2.0, top + height * (from + size / 2.0), side, subject));
+            };
+            if let Some((behind, subject)) = slot.stalest {
+                let size = (0.4 + 0.12 * libm::log2(f64::from(behind))).min(0.86);
+                bar("stale", 0.93 - size, size, subject);
+            }
+            match slot.gone {
+                Some(subject @ Subject::LostWrite(_)) => bar("lost", 0.07, 0.86, subject),
+                Some(subject) => bar("lost", 0.07, 0.25, subject),
+                None if slot.has_fresh && slot.stalest.is_none() => {
+                    strip.point("fresh", false, x + width / 2.0, middle);
+                }
+                None => {}
+            }
+        }
+    }
+
+    /// Writes above, reads below. Each half keeps the colour of its latest request.
+    fn availability_row(&self, strip: &mut Strip, side: Side, slots: &[Slot], top: f64, height: f64) {
+        let states = [0, 1].map(|kind| states(slots, kind));
+        for (kind, name) in [(1, texts::WRITES), (0, texts::READS)] {
+            let (y, size) = (top + height * if kind == 1 { 0.06 } else { 0.5 }, height * 0.44);
+            // Until it has a request of its own, a half follows the other one.
+            let state = |index: usize| {
+                let is_unused = states[kind].last() == Some(&None);
+                states[kind][index]
+                    .or(states[1 - kind][index].filter(|other| *other == State::Served || is_unused))
+            };
+            let (mut start, mut is_named) = (0, false);
+            for index in 0..slots.len() {
+                let (x, width) = self.extent(index);
+                if let Some(subject) = slots[index].unserved[kind].filter(|_| x >= 0.0) {
+                    strip.marks.push((x + width / 2.0, y + size / 2.0, side, subject));
+                }
+                if index + 1 < slots.len() && state(index + 1) == state(index) {
+                    continue;
+                }
+                let from = self.extent(std::mem::replace(&mut start, index + 1)).0.max(0.0);
+                let Some(state) = state(index).filter(|_| x + width > from) else { continue };
+                strip.rect(
+                    ["served", "waiting", "unserved"][state as usize],
+                    from,
+                    y,
+                    x + width - from,
+                    size,
+                );
+                let has_room = x + width - from > 14.0 && height > 24.0 && states[kind][index].is_some();
+                if state == State::Unserved && has_room && !std::mem::replace(&mut is_named, true) {
+                    strip.notes.push((from, y + size / 2.0, "kind", name.to_owned()));
+                }
+            }
+        }
+    }
+
+    fn latency(
+        &self,
+        sources: &[Source],
+        previous: &[Request],
+        groups: &[Group],
+        headline: &Headline,
+    ) -> Strip {
+        let (kind, mut strip) = (usize::from(self.of_writes), Strip::default());
+        let last = sources.last().map_or(&[][..], |source| &source.requests);
+        let other = if sources.len() > 1 { &sources[0].requests } else { previous };
+        let (mut points, mut is_out) = (Vec::new(), Vec::new());
+        for (class, requests) in [("other", other), ("line", last)] {
+            is_out.clear();
+            for group in groups {
+                let slots = self.slots(requests, &[], group);
+                let states = states(&slots, kind);
+                is_out.resize(slots.len(), None);
+                let mut joins_until = 0;
+                for (index, slot) in slots.iter().enumerate() {
+                    let ((sum, count), (x, width)) = (slot.latency[kind], self.extent(index));
+                    if let Some(state) = states[index] {
+                        is_out[index] =
+                            Some(is_out[index] != Some(false) && state == State::Unserved && count == 0);
+                    }
+                    if count > 0 {
+                        points.push((class, index < joins_until, x + width / 2.0, sum / f64::from(count)));
+                        joins_until = index + LONGEST_GAP;
+                    } else if states[index] != Some(State::Served) {
+                        joins_until = 0;
+                    }
+                }
+            }
+        }
+        self.outages(&mut strip, &is_out);
+
+        let mut numbers = Vec::new();
+        for (reading, source) in headline.readings.iter().zip(sources) {
+            let whole = [everyone(source.side.letter(), self.scenario)];
+            for group in if sources.len() > 1 { &whole[..] } else { groups } {
+                let includes = |client| group.clients.contains(&client);
+                numbers.push((
+                    group.name.clone(),
+                    Number::latency(reading, self.of_writes, &group.suffix, &includes),
+                ));
+            }
+        }
+        // A few requests that waited through an outage would flatten everything else, so they are drawn at the top edge.
+        let mut values: Vec<f64> =
+            points.iter().filter(|point| point.2 >= 0.0).map(|point| point.3).collect();
+        values.put_in_order_by(f64::total_cmp);
+        let typical = values.get(values.len() * 9 / 10).copied().unwrap_or(0.0);
+        // Local latencies are a flat line at the bottom, instead of their jitter filling the strip.
+        let least = round_trip_ms(self.scenario, ClientId(0)).max(typical).max(0.1);
+        let highest = numbers.iter().filter_map(|(_, number)| number.value()).fold(least, f64::max);
+        let step = round_up(highest / 3.5);
+        let ceiling = step * libm::ceil(highest * 1.05 / step);
+        let y = |ms: f64| 97.0 - 88.0 * (ms / ceiling).min(1.0);
+        for line in (0..).map(|count| f64::from(count) * step).take_while(|line| *line <= ceiling * 1.001) {
+            strip.point("guide", false, 0.0, y(line));
+            strip.point("guide", true, 100.0, y(line));
+        }
+        strip.notes.push((0.0, y(ceiling), "scale", format!("{} ms", units::tick(ceiling))));
+        for (class, joins, x, ms) in points {
+            strip.point(class, joins, x, y(ms));
+        }
+        let label = |(name, number): (String, Number)| Label {
+            y: y(number.value().unwrap_or(0.0)),
+            name,
+            number: Some(number),
+        };
+        strip.labels = spread(numbers.into_iter().map(label).collect());
+        strip
+    }
+
+    /// A band where no client gets through.
+    fn outages(&self, strip: &mut Strip, is_out: &[Option<bool>]) {
+        let mut start = 0;
+        for run in is_out.chunk_by(|a, b| a == b) {
+            let (from, (x, width)) = (self.extent(start).0.max(0.0), self.extent(start + run.len() - 1));
+            start += run.len();
+            if run[0] == Some(true) && x + width > from {
+                strip.rect("outage", from, 0.0, x + width - from, 100.0);
+                if x + width - from > 18.0 {
+                    strip.notes.push((from, 16.0, "outage", texts::OUTAGE.to_owned()));
+                }
+            }
+        }
+    }
+}
+
+/// For each slot, the state of the latest reads (0) or writes (1); `None` before the first one.
+fn states(slots: &[Slot], kind: usize) -> Vec<Option<State>> {
+    let mut state = None;
+    let next = |slot: &Slot| {
+        if slot.unserved[kind].is_some() {
+            state = Some(State::Unserved);
+        } else if slot.latency[kind].1 > 0 {
+            state = Some(State::Served);
+        } else if slot.is_waiting[kind] && state != Some(State::Unserved) {
+            state = Some(State::Waiting);
+        }
+        state
+    };
+    slots.iter().map(next).collect()
+}
+
+/// Moves labels apart. Of many, only the slowest and the fastest are kept.
+fn spread(mut labels: Vec<Label>) -> Vec<Label> {
+    labels.put_in_order_by(|a, b| a.y.total_cmp(&b.y));
+    if labels.len() > CLIENT_ROWS {
+        labels.drain(1..labels.len() - 1);
+    }
+    let (count, mut free) = (labels.len(), LABEL_HEIGHT / 2.0);
+    for (index, label) in labels.iter_mut().enumerate() {
+        label.y = label.y.min(100.0 - LABEL_HEIGHT * ((count - index) as f64 - 0.5)).max(free);
+        free = label.y + LABEL_HEIGHT;
+    }
+    labels
+}

@@ -1,0 +1,258 @@
+//! The meters in real runs.
+
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::model::ParameterValue::Count as Setting;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::sites::Together;
+
+use super::numbers::Number;
+use super::*;
+use crate::examples;
+use crate::shell::tests::{lab, play_on, settle};
+
+const ASHBURN: SiteId = SiteId(0);
+const TOKYO: SiteId = SiteId(2);
+
+fn three_cities(protocol: &str, settings: &[(&str, u64)]) -> Scenario {
+    let mut scenario = templates::round_robin(protocol, templates::THREE_CONTINENTS, 3);
+    scenario
+        .protocol
+        .parameters
+        .extend(settings.iter().map(|(id, value)| ((*id).to_owned(), Setting(*value))));
+    scenario
+}
+
+fn playing(scenario: Scenario) -> Lab {
+    let mut lab = lab();
+    assert!(lab.load(scenario));
+    settle(&mut lab);
+    play_on(&mut lab, 8_000);
+    lab
+}
+
+fn synchronous() -> Lab {
+    playing(three_cities("primary-backup", &[("acks", 2)]))
+}
+
+fn after(lab: &mut Lab, action: Action, ms: u64) -> MetersView {
+    assert!(lab.act(action));
+    play_on(lab, ms);
+    lab.meters()
+}
+
+fn path<'v>(meter: &'v Meter, class: &str) -> &'v str {
+    meter.strip.paths.iter().find(|(known, _)| *known == class).map_or("", |(_, data)| data)
+}
+
+fn all_numbers(view: &MetersView) -> Vec<&Number> {
+    let of_meter = |meter| {
+        let Meter { headline, strip, .. }: &Meter = meter;
+        let labels = strip.labels.iter().filter_map(|label| label.number.as_ref());
+        labels.chain([&headline.number]).chain(headline.other.iter().map(|(number, _)| number))
+    };
+    view.meters.iter().flat_map(of_meter).collect()
+}
+
+#[test]
+fn every_number_is_a_metric_of_its_window_under_every_protocol() {
+    for entry in netsplit_protocols::ALL {
+        for cities in [templates::THREE_CONTINENTS, &templates::THE_WORLD[..5]] {
+            let id = (entry.about)().id;
+            let mut lab = playing(templates::round_robin(id, cities, 5));
+            for action in [Action::Site(ASHBURN, Together::CutOff), Action::HealAll] {
+                let view = after(&mut lab, action, 4_000);
+                // A separate session, as on the command line.
+                let mut replay = Session::new(lab.run.session.scenario().clone()).expect("it is valid");
+                replay.advance(lab.run.session.now(), u64::MAX);
+                for number in all_numbers(&view) {
+                    let metrics = replay.window_metrics(number.window);
+                    let metric =
+                        metrics.iter().find(|metric| metric.name == number.metric).expect(&number.metric);
+                    assert_eq!(metric.value, number.value(), "{id}: {}", number.metric);
+                }
+                for count in &view.counts {
+                    assert_eq!(replay.metrics().value(count.metric), Some(count.count as f64), "{id}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_example_fills_its_strips_with_valid_paths() {
+    for (index, example) in examples::ALL.iter().enumerate() {
+        let mut lab = lab();
+        lab.choose_example(index);
+        settle(&mut lab);
+        assert!(!lab.meters().ticks.is_empty(), "{}", example.title);
+        play_on(&mut lab, 3 * example.ms_per_second);
+        for meter in lab.meters().meters {
+            let paths: String = meter.strip.paths.iter().map(|(_, data)| data.as_str()).collect();
+            assert!(!paths.contains("NaN") && !paths.contains("inf"), "{}", example.title);
+        }
+    }
+}
+
+#[test]
+fn moving_a_replica_away_changes_only_the_latency() {
+    let mut lab = synchronous();
+    let singapore = netsplit_scenario::model::cities::City::find("singapore").expect("a city").site().place;
+    let MetersView { meters: [latency, consistency, availability], flags, .. } =
+        after(&mut lab, Action::Site(TOKYO, Together::Move(singapore)), 5_000);
+    let before = latency.headline.other.expect("it changed").0.value();
+    assert!(latency.headline.number.value() > before.map(|ms| ms + 40.0));
+    assert_eq!([consistency.headline.status, availability.headline.status], [texts::NO_CHANGE; 2]);
+    assert_eq!(flags.iter().map(|flag| flag.label.as_str()).collect::<Vec<_>>(), ["Move to Singapore"]);
+    let chie = latency
+        .strip
+        .labels
+        .iter()
+        .find(|label| label.name == "Chie")
+        .and_then(|label| label.number.as_ref());
+    assert_eq!(chie.and_then(Number::value), lab.run.meters.client_latency_ms(ClientId(2)));
+}
+
+#[test]
+fn a_change_within_the_noise_gets_no_arrow() {
+    let mut lab = playing(three_cities("quorum", &[("r", 1), ("w", 1)]));
+    let view = after(&mut lab, Action::HealAll, 5_000);
+    assert!(
+        view.meters.iter().all(|meter| meter.headline.other.is_none() && !meter.headline.status.is_empty())
+    );
+}
+
+#[test]
+fn an_outage_of_writes_is_stalled_and_not_fast() {
+    let mut lab = synchronous();
+    let cut = Action::Cut(NodeId(0).into(), NodeId(1).into());
+    assert!(after(&mut lab, cut, 100).meters.iter().all(|meter| meter.headline.is_measuring));
+    play_on(&mut lab, 3_000);
+    let view = lab.meters();
+    let [latency, _, availability] = &view.meters;
+    assert_eq!(
+        (latency.headline.number.text.as_str(), latency.headline.warning.as_str()),
+        ("stalled", "3 clients unserved")
+    );
+    assert!(
+        availability.headline.warning.starts_with("writes 0%")
+            && availability.headline.number.tone == "failed"
+    );
+    assert!(!path(latency, "outage").is_empty() && !path(availability, "unserved").is_empty());
+    assert!(!path(availability, "waiting").is_empty(), "the first second is not green");
+    assert_eq!(availability.headline.other.as_ref().map(|(_, label)| label.as_str()), Some("before Cut"));
+    assert!(matches!(availability.headline.why, Some((Side::A, Subject::Unserved(_)))));
+    assert!(view.spoken.starts_with("Latency: stalled"), "{}", view.spoken);
+}
+
+#[test]
+fn a_mean_that_improves_because_a_client_is_blocked_says_so() {
+    let mut lab = playing(three_cities("primary-backup", &[("acks", 0)]));
+    let [latency, ..] = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000).meters;
+    assert!(latency.headline.number.value() < latency.headline.other.and_then(|(before, _)| before.value()));
+    assert_eq!(latency.headline.warning, "1 client unserved");
+}
+
+#[test]
+fn a_click_on_a_stale_read_asks_about_that_read() {
+    let mut lab = playing(three_cities("quorum", &[("r", 1), ("w", 1)]));
+    let view = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 5_000);
+    let Some((_, Subject::StaleRead(op))) = view.meters[1].strip.mark_at(90.0, 50.0) else {
+        panic!("no stale read")
+    };
+    let point = *lab.run.session.metrics().points().iter().find(|point| point.op == op).expect("it ended");
+    assert!(
+        point.versions_behind > Some(0) && (timeline::position(view.axis, point.ended) - 90.0).abs() < 12.0
+    );
+}
+
+#[test]
+fn the_past_of_a_strip_is_not_redrawn() {
+    let mut lab = lab();
+    assert!(lab.load(three_cities("primary-backup", &[("acks", 2)])));
+    settle(&mut lab);
+    play_on(&mut lab, 2_000);
+    let early = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000);
+    let late = after(&mut lab, Action::HealAll, 3_000);
+    assert_eq!(early.axis, late.axis);
+    let starts = |view: &MetersView| {
+        let rectangles = path(&view.meters[2], "unserved").split('M');
+        rectangles.filter_map(|one| Some(one.split_once('H')?.0.to_owned())).collect::<Vec<_>>()
+    };
+    assert!(!starts(&early).is_empty() && starts(&early).iter().all(|start| starts(&late).contains(start)));
+}
+
+#[test]
+fn after_a_switch_the_meters_compare_with_the_old_protocol_until_the_next_gesture() {
+    let mut lab = synchronous();
+    let old = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000);
+    let mut scenario = lab.run.session.scenario().clone();
+    scenario.protocol = three_cities("quorum", &[("r", 1), ("w", 1)]).protocol;
+    assert!(lab.edit(scenario));
+    settle(&mut lab);
+    let new = lab.meters();
+    assert_eq!(
+        new.meters[2].headline.other,
+        Some((old.meters[2].headline.number.clone(), texts::OLD_PROTOCOL.to_owned()))
+    );
+    assert!(!path(&new.meters[0], "other").is_empty());
+    assert!(path(&after(&mut lab, Action::HealAll, 100).meters[0], "other").is_empty());
+}
+
+#[test]
+fn a_comparison_has_both_runs_on_the_same_axes() {
+    let mut lab = synchronous();
+    lab.begin_comparison();
+    lab.on_side(Side::B, |lab| assert!(lab.edit(three_cities("primary-backup", &[("acks", 0)]))));
+    settle(&mut lab);
+    let [latency, consistency, _] = lab.meters().meters;
+    let (a, label) = latency.headline.other.clone().expect("A");
+    assert!(label == "A" && a.value() > latency.headline.number.value().map(|b| b + 50.0));
+    assert!(!path(&latency, "other").is_empty() && !path(&latency, "line").is_empty());
+    assert_eq!(
+        consistency.strip.labels.iter().map(|label| label.name.as_str()).collect::<Vec<_>>(),
+        ["A", "B"]
+    );
+}
+
+#[test]
+fn many_clients_are_grouped_by_site_and_elections_are_flagged() {
+    let mut scenario = three_cities("raft", &[]);
+    for copy in 0..3 {
+        let client = scenario.clients[copy].clone();
+        scenario.clients.push(netsplit_scenario::model::Client { name: format!("guest{copy}"), ..client });
+    }
+    let view = playing(scenario).meters();
+    let names: Vec<&str> = view.meters[2].strip.labels.iter().map(|label| label.name.as_str()).collect();
+    assert_eq!(names, ["Ashburn", "London", "Tokyo"]);
+    assert!(view.flags.iter().any(|flag| flag.is_election && flag.title.starts_with("Election: ")));
+}
+
+#[test]
+fn labels_of_flags_give_way_to_later_ones() {
+    let flag = |x: f64, title: &str| Flag {
+        x,
+        title: title.to_owned(),
+        label: String::new(),
+        is_election: false,
+        is_raised: false,
+    };
+    let mut flags = vec![
+        flag(40.0, "Cut Ashburn–London"),
+        flag(77.0, "Pause n2"),
+        flag(78.0, "Crash n1"),
+        flag(80.0, "Isolate Tokyo"),
+    ];
+    timeline::fit_labels(&mut flags);
+    let placed: Vec<_> = flags.iter().map(|flag| (flag.label.as_str(), flag.is_raised)).collect();
+    assert_eq!(placed, [("Isolate Tokyo", false), ("Crash n1", true), ("", false), ("Cut", false)]);
+}
+
+#[test]
+fn screen_readers_hear_nothing_new_while_the_numbers_only_jitter() {
+    let mut lab = synchronous();
+    let first = lab.meters().spoken;
+    assert!(first.contains("Consistency: 100%") && first.contains("Availability: 100%"), "{first}");
+    play_on(&mut lab, 3_000);
+    assert_eq!(lab.meters().spoken, first);
+}

@@ -1,0 +1,89 @@
+//! Replays under another protocol, and their comparisons.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
+
+use crate::compare::To;
+use crate::results::status::tests::said;
+use crate::results::why::tests::{SYNCHRONOUS, TOKYO, failed_over, heal, isolate, three_cities};
+use crate::run::replication_modes;
+use crate::shell::tests::{play_on, settle};
+use crate::{Effect, Lab};
+
+fn switch(lab: &mut Lab, protocol: &str) {
+    lab.group += 1;
+    lab.follow_rule(
+        replication_modes::RULES.iter().find(|rule| rule.protocol == protocol).expect("it is on the menu"),
+    );
+}
+
+/// Runs frames until the run stands still, and counts them.
+fn frames_to_the_end(lab: &mut Lab) -> usize {
+    (0..2_000)
+        .take_while(|_| {
+            lab.is_playing() && {
+                lab.tick(20.0, &mut || true);
+                true
+            }
+        })
+        .count()
+}
+
+fn after_a_loss() -> (Lab, usize, Time) {
+    let mut lab = failed_over();
+    heal(&mut lab, 2_000);
+    lab.page.reduced_motion = false;
+    let (lost, now) = (lab.lost_count(), lab.run.session.now());
+    (lab, lost, now)
+}
+
+#[test]
+fn a_switch_plays_from_just_before_the_first_fault_and_ends_on_the_comparison() {
+    let (mut lab, lost, now) = after_a_loss();
+    switch(&mut lab, "raft");
+    assert!(said(&mut lab).starts_with("Replaying the same faults with"), "{}", said(&mut lab));
+    assert!((2_000.0..3_000.0).contains(&lab.run.session.seek_target().as_ms()));
+    let frames = frames_to_the_end(&mut lab);
+    assert!((200..=310).contains(&frames), "about six seconds: {frames}");
+    assert_eq!(lab.run.session.now(), now);
+    let text = said(&mut lab);
+    assert!(text.contains(&format!(": {lost} lost writes → 0; ")), "{text}");
+    lab.act(Action::Crash(NodeId(0)));
+    lab.tick(20.0, &mut || true);
+    assert!(!said(&mut lab).contains('→'), "a new fault is news");
+}
+
+#[test]
+fn a_second_switch_during_a_replay_still_covers_the_whole_run() {
+    let (mut lab, _, now) = after_a_loss();
+    switch(&mut lab, "raft");
+    (0..50).for_each(|_| drop(lab.tick(20.0, &mut || true)));
+    lab.choose_protocol("abd");
+    frames_to_the_end(&mut lab);
+    assert_eq!(lab.run.session.now(), now);
+}
+
+#[test]
+fn with_reduced_motion_the_comparison_comes_immediately_and_names_the_price() {
+    let mut lab = three_cities(SYNCHRONOUS);
+    isolate(&mut lab, TOKYO, 3_000);
+    switch(&mut lab, "gossip");
+    assert!(!lab.is_playing());
+    settle(&mut lab);
+    let text = said(&mut lab);
+    assert!(text.contains("unserved requests → 0") && text.contains("0 overwritten writes → "), "{text}");
+}
+
+#[test]
+fn reset_clears_the_faults_and_back_leads_to_the_old_run() {
+    let mut lab = failed_over();
+    play_on(&mut lab, 20_000);
+    let now = lab.run.session.now();
+    assert!(lab.can_reset());
+    let effects = lab.does(To::Page, &Lab::reset);
+    settle(&mut lab);
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Address(_))));
+    assert!(lab.run.session.scenario().script.is_empty() && lab.run.session.now() < now);
+    assert!(!lab.can_reset() && lab.lost_count() == 0);
+}

@@ -1,0 +1,18 @@
+//! The words of a replay. See [`crate::page::emphasis`] for the brackets.
+
+use netsplit_texts::texts;
+
+texts! {
+    replaying(protocol) = "«Replaying the same faults» with {protocol}…";
+    compared(protocol, changes) = "⟦With {protocol}: ⟧{changes}.";
+    unchanged(protocol) = "With {protocol}, the same run has about the same results.";
+    change(before, after) = "«{before} → {after}»";
+    optional(change) = "⟦; {change}⟧";
+    other_leader(node) = "this time {node} was leading";
+    latency(before) = "write latency {before}";
+    LOST_WRITE = "lost write";
+    OVERWRITTEN_WRITE = "overwritten write";
+    STALE_READ = "stale read";
+    UNSERVED_REQUEST = "unserved request";
+    WAS_RESET = "The faults are cleared, and the run starts again. The browser’s Back button returns to the old run.";
+}

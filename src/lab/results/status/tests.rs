@@ -1,0 +1,177 @@
+//! The status line, checked against what the clients see.
+
+use netsplit_scenario::model::cities::City;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::sites::Together;
+
+use crate::page::emphasis::{Screens, pieces, plain};
+use crate::results::why::Subject;
+use crate::results::why::tests::{
+    ASHBURN, ONE, RAFT, SYNCHRONOUS, TOKYO, all_faults, all_protocols, failed_over, heal, isolate,
+    three_cities,
+};
+use crate::shell::tests::{lab, play_on, settle};
+use crate::{Lab, examples};
+
+/// The most characters that fit in two lines of a phone, beside two buttons.
+const TWO_LINES: usize = 74;
+
+pub(crate) fn said(lab: &mut Lab) -> String {
+    plain(&lab.status().expect("the status line is shown").text)
+}
+
+#[test]
+fn it_invites_a_gesture_and_then_names_the_backup_that_stops_writes() {
+    let mut lab = lab();
+    lab.choose_example(examples::place_of(examples::WELCOME));
+    assert_eq!(said(&mut lab), "Drag a node or click a link to cut it, and watch the three meters.");
+    lab.act(Action::Cut(NodeId(0).into(), NodeId(1).into()));
+    play_on(&mut lab, 2_000);
+    assert_eq!(
+        said(&mut lab),
+        "No write can commit, because the primary waits for every backup and can’t reach London."
+    );
+    assert!(
+        lab.can_heal() && matches!(lab.status().and_then(|status| status.why), Some(Subject::Unserved(_)))
+    );
+    heal(&mut lab, 5_000);
+    assert!(said(&mut lab).contains("waits for") && !lab.can_heal(), "{}", said(&mut lab));
+}
+
+#[test]
+fn a_link_that_the_primary_does_not_use_changes_nothing() {
+    let mut lab = three_cities(SYNCHRONOUS);
+    lab.act(Action::Cut(NodeId(1).into(), NodeId(2).into()));
+    play_on(&mut lab, 3_000);
+    assert_eq!(said(&mut lab), "London–Tokyo is cut, but the primary doesn’t need that link.");
+}
+
+#[test]
+fn a_leaderless_partition_has_stale_reads_and_then_overwritten_writes() {
+    let mut lab = three_cities(ONE);
+    isolate(&mut lab, TOKYO, 3_000);
+    assert_eq!(
+        said(&mut lab),
+        "Every replica keeps responding, but writes can’t cross the partition, so reads are stale."
+    );
+    heal(&mut lab, 2_000);
+    assert!(said(&mut lab).contains("overwritten by concurrent writes"), "{}", said(&mut lab));
+}
+
+#[test]
+fn lost_writes_are_counted_by_their_cause() {
+    let mut lab = failed_over();
+    let doomed = lab.lost_count();
+    assert!(said(&mut lab).starts_with(&format!("{doomed} acknowledged writes will be lost")));
+    heal(&mut lab, 2_000);
+    let text = said(&mut lab);
+    let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
+    assert!(text.contains("to replication lag") && text.contains("to the old primary"), "{text}");
+    assert_eq!([numbers[0], numbers[1] + numbers[2]], [lab.run.session.lost_writes().discarded.len(); 2]);
+}
+
+#[test]
+fn it_says_why_there_is_no_leader() {
+    let mut lab = three_cities(RAFT);
+    isolate(&mut lab, ASHBURN, 0);
+    isolate(&mut lab, TOKYO, 3_000);
+    assert_eq!(said(&mut lab), "There’s no working leader: no node can reach a majority (2 of 3).");
+}
+
+#[test]
+fn it_gives_nothing_away_before_the_reveal_or_through_a_nodes_eyes() {
+    let mut lab = failed_over();
+    lab.see_through(Some(NodeId(0)));
+    assert_eq!(lab.status(), None);
+    lab.see_through(None);
+    lab.present_run();
+    assert_eq!(lab.status(), None);
+}
+
+/// The sentence's claims are checked against what the clients then see.
+#[test]
+fn it_is_true_and_short_for_every_protocol_and_fault() {
+    for scenario in all_protocols() {
+        for fault in all_faults() {
+            let mut lab = lab();
+            assert!(lab.load(scenario.clone()));
+            play_on(&mut lab, 2_500);
+            for action in [None, Some(fault.clone()), Some(Action::HealAll)] {
+                action.clone().map(|action| lab.act(action));
+                play_on(&mut lab, 3_000);
+                settle(&mut lab);
+                let (status, now) = (lab.status().expect("it is shown"), lab.run.session.now());
+                let (text, about) =
+                    (plain(&status.text), format!("{:?}, {fault:?}: {status:?}", scenario.protocol));
+                let short = pieces(&status.text).into_iter().filter(|piece| piece.screens != Screens::Wide);
+                assert!(short.map(|piece| piece.text.chars().count()).sum::<usize>() <= TWO_LINES, "{about}");
+                let operations = &lab.run.session.cluster().history().operations;
+                let recent = || operations.iter().filter(|one| now.since(one.invoked).as_ms() < 2_000.0);
+                let commits = recent().any(|one| one.call.writes().is_some() && one.outcome.is_success());
+                let fails = recent().any(|one| one.returned.is_some() && !one.outcome.is_success());
+                assert!(!(commits && text.starts_with("No write can commit")), "{about}");
+                assert!(commits || !text.contains("can still commit"), "{about}");
+                assert!(!fails || status.why.is_some(), "{about}");
+                if let Some(subject) = status.why {
+                    lab.open_why_here(subject);
+                    assert!(lab.explanation().is_some(), "{about}");
+                    lab.close_why();
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_example_keeps_its_note_in_sight() {
+    for number in (0..examples::ALL.len()).filter(|number| *number != examples::place_of(examples::WELCOME)) {
+        let mut lab = lab();
+        lab.choose_example(number);
+        play_on(&mut lab, 20);
+        let (note, text) = (lab.note().to_owned(), said(&mut lab));
+        assert!(text == note || lab.long_note() == Some(&note), "{note}: {text}");
+    }
+}
+
+#[test]
+fn every_example_has_a_sentence_and_an_explanation_under_faults() {
+    for number in 0..examples::ALL.len() {
+        let mut lab = lab();
+        lab.choose_example(number);
+        settle(&mut lab);
+        let node = |number| NodeId(number).into();
+        for action in [None, None, None, Some(Action::Isolate(node(0))), Some(Action::HealAll)] {
+            action.clone().map(|action| lab.act(action));
+            play_on(&mut lab, 2_200);
+            let status = lab.status().expect("it is shown");
+            assert!(!status.text.is_empty());
+            if let Some(subject) = status.why {
+                lab.open_why_here(subject);
+                let why = lab.explanation().unwrap_or_else(|| panic!("example {number}: {status:?}"));
+                assert!(!why.terms.contains("bug"), "example {number}: {why:?}");
+                lab.close_why();
+            }
+        }
+    }
+}
+
+#[test]
+fn a_retry_storm_is_blamed_on_the_queue_after_its_trigger_is_over() {
+    let mut lab = lab();
+    lab.choose_example(examples::place_of(crate::texts::examples::RETRY_STORM));
+    play_on(&mut lab, 6_600);
+    assert!(said(&mut lab).ends_with("because n1 is overloaded."), "{}", said(&mut lab));
+}
+
+#[test]
+fn a_move_changes_the_round_trip_that_writes_wait_for() {
+    let mut lab = three_cities(SYNCHRONOUS);
+    assert_eq!(said(&mut lab), "Every write waits for the farthest backup, Tokyo: a 109 ms round trip.");
+    let singapore = City::find("Singapore").expect("it is known").place;
+    lab.act(Action::Site(TOKYO, Together::Move(singapore)));
+    play_on(&mut lab, 1_000);
+    assert!(said(&mut lab).contains(": a 15"), "{}", said(&mut lab));
+    let mut lab = three_cities(RAFT);
+    assert!(said(&mut lab).starts_with("A write needs only a majority"), "{}", said(&mut lab));
+}

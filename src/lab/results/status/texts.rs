@@ -1,0 +1,86 @@
+//! The sentences of the status line. See [`crate::page::emphasis`] for the brackets. The short form of each has to fit in two
+//! lines of a phone.
+
+use netsplit_texts::texts;
+
+texts! {
+    INVITATION = "«Drag a node» or «click a link to cut it», and watch the three meters.";
+    PRIMARY = "primary";
+    BACKUP = "backup";
+    EVERY_BACKUP = "every backup";
+    ACKNOWLEDGED_WRITE = "⟦acknowledged ⟧write";
+    IS = "is";
+    ARE = "are";
+
+    // Lost and overwritten writes
+    will_be_lost(writes, will, role, leader) = "«{writes} {will} be lost», because the new {role}⟦, {leader},⟧ lacks the data.";
+    are_lost(writes, are, cause) = "«{writes} {are} lost»: {cause}.";
+    lagged(new, role) = "{new} was lagging⟦ behind⟧ when it became {role}";
+    kept_accepting(old, new, role) = "{old} kept accepting writes⟦ after {new} became {role}⟧";
+    both_causes(lagged, afterwards, role) = "{lagged} to ⟦replication ⟧lag, {afterwards} to the old {role}⟦, which kept accepting writes after the failover⟧";
+    was_overwritten(write) = "«{write} was overwritten» by a concurrent write⟦, because the last write wins⟧.";
+    were_overwritten(writes) = "«{writes} were overwritten» by concurrent writes⟦, because the last write wins⟧.";
+
+    // No write can commit
+    no_write_commits(backups, missing) = "«No write can commit»⟦, because⟧⦃:⦄ the primary ⟦waits for {backups} and ⟧can’t reach {missing}.";
+    no_majority(role, needed, members) = "«There’s no working {role}»: no node can reach a majority⟦ ({needed} of {members})⟧.";
+    old_log(node, newer) = "«There’s no leader»: {node}⟦ can reach a majority, but it⟧ has an older log than {newer}.";
+    holds_on(leader) = "«{leader} has no majority», but it doesn’t step down⟦, so its followers elect no new leader⟧.";
+    leader_is_cut_off(leader) = "«The leader, {leader}, can’t reach a majority.»⟦ The other nodes can elect a new leader.⟧";
+    split_vote(one, other) = "«There’s no leader yet»: {one} and {other} both want votes⟦ in the same term⟧.";
+    ELECTION = "«There’s no leader yet», so writes wait for an election.";
+    taking_over(node) = "«There’s no working primary yet»: {node} is taking over.";
+    yields(node, to) = "«There’s no primary»: {node} ⟦could take over, but it ⟧is waiting for {to}.";
+    PROMOTE_A_BACKUP = "«There’s no working primary.» Promote a backup to continue.";
+    in_doubt(nodes, coordinator) = "«Keys stay locked»: {nodes} ⟦voted yes and ⟧can’t reach the coordinator⟦, {coordinator}, to learn the decision⟧.";
+
+    // Two leaders
+    two_primaries(old, new) = "«There are two primaries», {old} and {new}⟦, because neither has stepped down⟧.";
+    replaced_leader(new, old) = "{new} is the new leader. «{old} can’t commit»⟦ anything, because it has no majority⟧.";
+
+    // Unserved requests
+    is_unserved(client, reason) = "«{client} isn’t being served»⟦, because⟧⦃:⦄ {reason}.";
+    some_are_unserved(reason) = "«Some requests aren’t served»⟦, because⟧⦃:⦄ {reason}.";
+    was_unserved(client) = "«A request from {client} failed or took over a second.»";
+    FAULT_IS_OVER = "The fault is over, but some requests failed or were late.";
+    fault_and_unserved(fault) = "{fault}, and «some requests aren’t served».";
+
+    // Faults that let writes commit
+    STALE_BUT_AVAILABLE = "⟦Every replica keeps responding, but writes⟧⦃Writes⦄ can’t cross the partition, so «reads are stale».";
+    STALE_IN_PARTITION = "Writes can’t cross the partition, so «reads are stale».";
+    stale_without_leader(nodes, role) = "«Reads are stale», because {nodes} can’t reach the {role}.";
+    fault_and_stale(fault) = "{fault}, and «some reads are stale».";
+    leader_commits_without(role, nodes) = "«The {role} can’t reach {nodes}», but it can still commit⟦ writes⟧.";
+    link_is_unused(fault, role) = "{fault}, but the {role} doesn’t need that link.";
+    PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
+    fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
+
+    // Nothing is broken
+    STALE_FROM_LAG = "«Some reads are stale»: writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄.";
+    STALE_FROM_LOSS = "«Some reads are stale», because a newer write was lost.";
+    STALE_FROM_CACHE = "«Some reads are stale», because a client’s cache serves them.";
+    waits_for_farthest(node, time) = "Every write waits for ⟦the farthest backup, ⟧{node}: a «{time}» round trip.";
+    waits_for_backup(node, time) = "The primary waits for {node}: a «{time}» round trip.";
+    waits_for_majority(node, time) = "⟦A write needs only a majority, so the⟧⦃The⦄ leader waits for {node}: a «{time}» round trip.";
+    waits_for_replica(from, to, time) = "Writes from {from} wait for {to}: a «{time}» round trip.";
+    travels_to_leader(from, role, time) = "Writes from {from} go to the {role}: a «{time}» round trip.";
+    SHARDED = "Each request goes to the nodes that hold its key.";
+    ONE_REPLICA = "One node holds all the data, so every request goes to that node.";
+    ANY_REPLICA = "Any replica acknowledges a write without waiting for the others.";
+    QUORUM = "There’s no leader: each request waits for a quorum of replicas.";
+    MAJORITY = "The leader commits a write once a majority has stored it.";
+    ASYNCHRONOUS = "The primary acknowledges writes without waiting for its backups.";
+    SYNCHRONOUS = "The primary waits for backups before it acknowledges a write.";
+
+    // The seat
+    is_free(seat) = "Nobody has bought {seat} yet. Click a person, then “Buy”.";
+    has_bought(name, seat, took) = "{name} has bought {seat}, after waiting {took}.";
+    have_bought(names, seat) = "{names} were each sold {seat}.";
+    waits(name) = "{name} is waiting for an answer.";
+    got_no_ticket(name) = "{name} got no ticket: the shop couldn’t confirm the sale.";
+    went_through(name) = "A shop has recorded the sale to {name} anyway. Not hearing back doesn’t mean that the sale failed.";
+    SHOPS_DISAGREE = "Each shop has sold the same seat to a different buyer. Who keeps it once they compare their lists?";
+    has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free. Try buying it there.";
+    shops_agree(name) = "The shops agree: the seat is {name}’s.";
+    loses(name, winner) = "{name} has a ticket and no seat. These shops keep whichever sale is newer, here {winner}’s, and nobody told {name}.";
+}

@@ -1,0 +1,102 @@
+//! Lays out the bars of an explanation. They begin and end in the right order, but not to scale: a partition lasts a thousand
+//! times longer than a read.
+
+use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::time::Time;
+
+use super::texts;
+use crate::run::Run;
+use crate::run::causes::faults::Fault;
+use crate::units;
+
+/// The least width of a bar, as a multiple of the gap between two moments.
+const WIDTH: f64 = 10.0;
+/// The least distance between two labels of the time axis, as a fraction of its length.
+const LABEL_GAP: f64 = 0.2;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Look {
+    #[default]
+    Plain,
+    Fault,
+    /// No fault, only replication that takes time.
+    Lag,
+    Stale,
+    Lost,
+    Failed,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Bar {
+    /// A client or a node, which is the subject of `text`. Empty for a fault.
+    pub who: String,
+    /// With the marks of [`crate::page::emphasis`].
+    pub text: String,
+    pub look: Look,
+    pub(crate) from: Time,
+    /// [`Time::MAX`] if it doesn't end.
+    pub(crate) to: Time,
+    /// Where its number appears on the map: between two endpoints, or at one that is named twice.
+    pub(crate) place: Option<[Endpoint; 2]>,
+    /// Its left and right edges, as fractions of the width.
+    pub edges: [f64; 2],
+}
+
+impl Bar {
+    pub(super) fn of_fault(Fault { from, to, text, place }: Fault) -> Self {
+        Self { text, look: Look::Fault, from, to, place, ..Self::default() }
+    }
+
+    pub(super) fn of_node(run: &Run, node: NodeId, look: Look, from: Time, text: String) -> Self {
+        let (who, place) = (run.place_name(node.into()).to_owned(), Some([node.into(); 2]));
+        Self { who, text, look, from, to: Time::MAX, place, ..Self::default() }
+    }
+
+    /// The name of its row.
+    pub fn row(&self) -> &str {
+        match self.look {
+            Look::Fault => texts::FAULT,
+            Look::Lag => texts::NO_FAULT,
+            _ => &self.who,
+        }
+    }
+}
+
+/// Sorts the bars and sets their edges. What lies after `now` isn't known yet.
+pub(super) fn arrange(bars: &mut [Bar], now: Time) {
+    bars.put_in_order_by_key(|bar| (bar.from, !bar.who.is_empty()));
+    let mut moments = Vec::new();
+    for bar in bars.iter_mut() {
+        // An operation that takes no time still needs room.
+        bar.to = if bar.to > now { Time::MAX } else { bar.to.max(Time(bar.from.0 + 1)) };
+        moments.extend([bar.from, bar.to]);
+    }
+    moments.put_in_order();
+    moments.dedup();
+    let rank = |at: Time| moments.partition_point(|moment| *moment < at);
+    let mut positions: Vec<f64> = (0..moments.len()).map(|rank| rank as f64).collect();
+    for end in 0..moments.len() {
+        for bar in bars.iter().filter(|bar| rank(bar.to) == end) {
+            let lacking = (WIDTH - positions[end] + positions[rank(bar.from)]).max(0.0);
+            positions[end..].iter_mut().for_each(|position| *position += lacking);
+        }
+    }
+    for bar in bars {
+        bar.edges = [bar.from, bar.to].map(|at| positions[rank(at)] / positions[moments.len() - 1]);
+    }
+}
+
+/// The labels of the time axis, each with its position. There are as many as fit.
+pub fn ticks(bars: &[Bar]) -> Vec<(f64, String)> {
+    let mut ticks: Vec<(f64, String)> = Vec::new();
+    for (at, position) in bars.iter().flat_map(|bar| [(bar.from, bar.edges[0]), (bar.to, bar.edges[1])]) {
+        // The axis ends with “not to scale”.
+        if position < 1.0 - 1.5 * LABEL_GAP
+            && ticks.iter().all(|(other, _)| (position - other).abs() >= LABEL_GAP)
+        {
+            ticks.push((position, units::playhead(at)));
+        }
+    }
+    ticks
+}

@@ -1,0 +1,74 @@
+//! Two logs at the entry where they diverge. They are still shown after the partition heals, so that the old entries are seen to go.
+
+use netsplit_sim::frame::NodeFrame;
+use netsplit_sim::ids::NodeId;
+
+use crate::shell::Lab;
+use crate::texts::aftermath as texts;
+use crate::views::replicas::log::{Logs, Page, State};
+use crate::{describe, units};
+
+/// How many entries are shown, from the last one that both logs share.
+const ENTRIES: usize = 6;
+/// The most logs that are searched.
+const FEW: usize = 4;
+
+pub struct Parting {
+    pub says: String,
+    /// The log that gives way, then the leader's, each with the name of its node.
+    pub logs: [(String, Vec<Entry>); 2],
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct Entry {
+    pub term: Option<u64>,
+    /// A dash if it holds no value.
+    pub value: String,
+    pub is_doomed: bool,
+}
+
+impl Lab {
+    pub fn parting(&mut self) -> Option<Parting> {
+        let run = &mut *self.run;
+        let (leader, now) = (run.leader().filter(|_| !self.clock.rebuilding)?, run.session.now());
+        let node = |id: NodeId| &run.frame.nodes[id.index()];
+        let logs = |id: NodeId| Logs::of(run, &[node(id), node(leader)]);
+        let behind = run.frame.nodes.iter().filter(|other| other.replica.term < node(leader).replica.term);
+        let parts = |other: &NodeFrame| {
+            let logs = logs(other.id);
+            Some((logs.disputed().1, other.id, logs.part()?))
+        };
+        let found = behind.take(FEW).filter_map(parts).min_by_key(|(doomed, ..)| std::cmp::Reverse(*doomed));
+        let parted = found.map(|(_, id, index)| (now, id, index)).or(run.parted);
+        let (_, other, index) = parted.filter(|(seen, other, _)| *seen <= now && *other != leader)?;
+        let (logs, from) = (logs(other), (index as usize).saturating_sub(2));
+        let operations = &run.session.cluster().history().operations;
+        let mut rows = [other, leader].map(|id| (run.place_name(id.into()).to_owned(), Vec::new()));
+        for (_, cells) in logs.rows(Page { from, listed: from + ENTRIES, follows: false }) {
+            for ((_, row), cell) in rows.iter_mut().zip(cells) {
+                row.extend(cell.map(|(entry, state)| {
+                    let value = entry.op.and_then(|op| operations.get(op.index())?.call.writes());
+                    Entry {
+                        term: entry.term,
+                        value: value.map_or_else(|| units::NO_SAMPLE.to_owned(), describe::value),
+                        is_doomed: state == State::Doomed,
+                    }
+                }));
+            }
+        }
+        let says = match logs.disputed() {
+            (0, 0) => texts::has_dropped(&rows[0].0, &rows[1].0),
+            (_, 0) => return None,
+            (_, 1) => texts::will_drop(&rows[0].0, texts::ONE_ENTRY, &rows[1].0, run.doom()),
+            (_, doomed) => texts::will_drop(
+                &rows[0].0,
+                texts::entries(units::grouped(doomed as f64)),
+                &rows[1].0,
+                run.doom(),
+            ),
+        };
+        run.parted = parted;
+        // A snapshot may have taken their place.
+        logs.each().all(|log| log.compacted <= from as u64).then_some(Parting { says, logs: rows })
+    }
+}

@@ -1,0 +1,207 @@
+//! Looks up what was broken while an operation ran, who the leader was, and where a write was first applied.
+
+use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::{Endpoint, EventId, NodeId, OpId};
+use netsplit_sim::sites::Together;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
+
+use crate::results::why::texts;
+use crate::run::Run;
+use crate::units;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Fault {
+    pub(crate) from: Time,
+    /// [`Time::MAX`] if it never ends.
+    pub(crate) to: Time,
+    /// Such as `The Ashburn–Tokyo link is cut`.
+    pub(crate) text: String,
+    /// The ends of a link, or a node twice. `None` if the whole network is affected.
+    pub(crate) place: Option<[Endpoint; 2]>,
+}
+
+impl Fault {
+    pub(crate) fn is_cut(&self) -> bool {
+        self.place.is_some_and(|[a, b]| a != b)
+    }
+}
+
+/// The faults that were in force at some moment of a period.
+pub(crate) struct Faults<'a> {
+    run: &'a Run,
+    from: Time,
+    to: Time,
+    bands: Vec<FaultSpan>,
+}
+
+impl<'a> Faults<'a> {
+    pub(crate) fn during(run: &'a Run, from: Time, to: Time) -> Self {
+        let mut bands = fault_spans(run.session.scenario());
+        bands.retain(|band| band.from <= to && band.to > from);
+        Self { run, from, to, bands }
+    }
+
+    /// The fault that stops messages between two endpoints: one of them is down or paused, or their link is cut.
+    pub(crate) fn between(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
+        let stopped = self.bands.iter().find(|band| {
+            matches!(band.fault, fault_spans::Fault::Down | fault_spans::Fault::Paused)
+                && [Some(a), Some(b)].contains(&band.endpoint)
+        });
+        stopped.map(|band| self.of_band(band)).or_else(|| self.cut(a, b))
+    }
+
+    /// A fault that lets messages through, such as a slow node or message loss.
+    pub(crate) fn degradation(&self) -> Option<Fault> {
+        let stops = [fault_spans::Fault::Cut, fault_spans::Fault::Down, fault_spans::Fault::Paused];
+        self.bands.iter().rfind(|band| !stops.contains(&band.fault)).map(|band| self.of_band(band))
+    }
+
+    /// The fault that began last.
+    pub(crate) fn latest(&self) -> Option<Fault> {
+        self.bands.iter().max_by_key(|band| band.from).map(|band| self.of_band(band))
+    }
+
+    fn of_band(&self, band: &FaultSpan) -> Fault {
+        let node = band.endpoint.map_or("", |node| self.run.place_name(node));
+        let text = match band.fault {
+            fault_spans::Fault::Cut => texts::LINKS_ARE_CUT.to_owned(),
+            fault_spans::Fault::Down => texts::is_down(node),
+            fault_spans::Fault::Paused => texts::is_paused(node),
+            fault_spans::Fault::Slow => texts::is_slow(node),
+            fault_spans::Fault::Clock => texts::has_wrong_clock(node),
+            fault_spans::Fault::Lies => texts::is_byzantine(node),
+            fault_spans::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
+            fault_spans::Fault::Duplicate => texts::DUPLICATES_MESSAGES.to_owned(),
+            fault_spans::Fault::Reorder => texts::REORDERS_MESSAGES.to_owned(),
+        };
+        Fault { from: band.from, to: band.to, text, place: band.endpoint.map(|node| [node; 2]) }
+    }
+
+    fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
+        let (mut since, mut until) = (None, Time::MAX);
+        for step in self.run.session.scenario().script.iter().filter(|_| a != b) {
+            match (self.cuts(&step.action, a, b), since) {
+                (Some(true), None) if step.at <= self.to => since = Some(step),
+                (Some(false), Some(_)) if step.at <= self.from => since = None,
+                (Some(false), Some(_)) => {
+                    until = step.at;
+                    break;
+                }
+                _ => {}
+            }
+        }
+        let (step, [one, other]) = (since?, [a.min(b), a.max(b)].map(|end| self.run.place_name(end)));
+        let text = match step.action {
+            StepAction::Do(Action::Isolate(endpoint)) => texts::is_isolated(self.run.place_name(endpoint)),
+            StepAction::Do(Action::Site(site, _)) => texts::is_isolated(self.run.names.site(site)),
+            _ => texts::link_is_cut(one, other),
+        };
+        Some(Fault { from: step.at, to: until, text, place: Some([a, b]) })
+    }
+
+    /// Whether a step cuts a link or heals it. `None` if it does neither.
+    fn cuts(&self, step: &StepAction, a: Endpoint, b: Endpoint) -> Option<bool> {
+        let StepAction::Do(action) = step else { return None };
+        let is_link = |one: Endpoint, other: Endpoint| [(a, b), (b, a)].contains(&(one, other));
+        match *action {
+            Action::Cut(one, other) | Action::CutOneWay(one, other) => is_link(one, other).then_some(true),
+            Action::Heal(one, other) => is_link(one, other).then_some(false),
+            Action::HealAll => Some(false),
+            Action::Isolate(one) => (one == a || one == b).then_some(true),
+            Action::Partition(ref groups) => {
+                let group = |end| groups.iter().position(|group| group.contains(&end));
+                Some(group(a)? != group(b)?)
+            }
+            Action::Site(site, what @ (Together::CutOff | Together::Rejoin)) => {
+                let is_there = |end| self.run.site_of(end) == Some(site);
+                (is_there(a) != is_there(b)).then_some(what == Together::CutOff)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Run {
+    pub(crate) fn operation(&self, op: OpId) -> Option<&Operation> {
+        self.session.cluster().history().operations.get(op.index())
+    }
+
+    pub(crate) fn time_of(&self, event: EventId) -> Time {
+        let mut events = self.session.cluster().trace().numbered(event.index());
+        events.next().map_or(self.session.now(), |(_, event)| event.at)
+    }
+
+    /// A site's only node goes by the site's name, as it does on the map.
+    pub(crate) fn place_name(&self, endpoint: Endpoint) -> &str {
+        let is_alone = |site: &_| self.session.scenario().nodes_at(*site).map(Endpoint::from).eq([endpoint]);
+        self.site_of(endpoint)
+            .filter(is_alone)
+            .map_or(self.names.endpoint(endpoint), |site| self.names.site(site))
+    }
+
+    /// One or two names, a site, or a count: short enough for the status line.
+    pub(crate) fn place_names(&self, nodes: &[NodeId]) -> String {
+        let site = nodes.first().and_then(|first| self.site_of((*first).into()));
+        let is_whole = |site: &_| self.session.scenario().nodes_at(*site).eq(nodes.iter().copied());
+        match (nodes, site.filter(is_whole)) {
+            (_, Some(site)) => self.names.site(site).to_owned(),
+            ([one], _) => self.place_name((*one).into()).to_owned(),
+            ([one, other], _) => {
+                texts::both(self.place_name((*one).into()), self.place_name((*other).into()))
+            }
+            _ => units::count(nodes.len() as u64, texts::NODE),
+        }
+    }
+
+    /// The protocol's name for the node that orders writes. `None` if it has no such node, or one for each shard.
+    pub(crate) fn leader_word(&self) -> Option<&'static str> {
+        match self.session.about().id {
+            _ if self.session.is_sharded() => None,
+            "raft" => Some(texts::LEADER),
+            "primary-backup" => Some(texts::PRIMARY),
+            "single" => Some(texts::ONLY_REPLICA),
+            _ => None,
+        }
+    }
+
+    /// Each time a node became the leader or primary, the latest first.
+    pub(crate) fn takeovers(&self) -> Vec<(Time, NodeId)> {
+        let notes = &self.session.about().notes;
+        let took_over = notes.iter().position(|note| matches!(note.name, "became leader" | "became primary"));
+        let events = self.moments.latest(self.session.cluster().trace());
+        let takeovers = events.filter_map(|(_, event)| match event.kind {
+            EventKind::Noted { node, note } if Some(note.into()) == took_over => Some((event.at, node)),
+            _ => None,
+        });
+        takeovers.collect()
+    }
+
+    /// The node that had taken over last. Only Raft starts without one.
+    pub(crate) fn leader_at(&self, at: Time) -> Option<NodeId> {
+        let first = (self.leader_word()? != texts::LEADER).then_some(NodeId(0));
+        self.takeovers().iter().find(|(since, _)| *since <= at).map(|(_, node)| *node).or(first)
+    }
+
+    pub(crate) fn is_before_first_leader(&self, at: Time) -> bool {
+        self.leader_word().is_some() && self.leader_at(at).is_none()
+    }
+
+    /// When and where a write was applied, in order, until a moment.
+    pub(crate) fn applied(&self, write: &Operation, until: Time) -> impl Iterator<Item = (Time, NodeId)> {
+        let events = self.session.cluster().trace().since(write.invoked_event.index()).iter();
+        events.take_while(move |event| event.at <= until).filter_map(|event| match event.kind {
+            EventKind::Visible { node, op, .. } if op == write.id => Some((event.at, node)),
+            _ => None,
+        })
+    }
+
+    /// When and where an acknowledged write was first applied.
+    pub(crate) fn origin(&self, write: &Operation) -> Option<(Time, NodeId)> {
+        let acknowledged = write.returned?;
+        self.applied(write, acknowledged).next().or(write.node.map(|node| (acknowledged, node)))
+    }
+}

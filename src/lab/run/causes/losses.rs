@@ -1,0 +1,65 @@
+//! Finds out why an acknowledged write was lost, or is about to be.
+
+use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::ledger::How;
+use netsplit_sim::time::Time;
+
+use crate::results::why::texts;
+use crate::run::Run;
+
+/// The node that accepted a write was replaced by one that didn't have the write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Failover {
+    pub(crate) old: NodeId,
+    pub(crate) new: NodeId,
+    pub(crate) at: Time,
+    /// Whether the old primary accepted the write after the failover. Otherwise the cause is replication lag.
+    pub(crate) accepted_afterwards: bool,
+}
+
+impl Run {
+    /// `lost` is `None` for a write that the leader lacks, but that some disk still has. `None` if no failover is to blame.
+    pub(crate) fn failover(
+        &self,
+        write: &Operation,
+        lost: Option<&LostWrite>,
+        takeovers: &[(Time, NodeId)],
+    ) -> Option<Failover> {
+        if lost.is_some_and(|lost| {
+            lost.cause != LossCause::Gone(How::Replaced) || self.wiped_node(lost).is_some()
+        }) {
+            return None;
+        }
+        let (applied, old) = self.origin(write)?;
+        let end = lost.map_or(Time::MAX, |lost| self.time_of(lost.event));
+        let before = takeovers.iter().take_while(|(at, node)| *node != old || *at > applied);
+        let &(at, new) = before.filter(|(at, node)| *node != old && *at <= end).last()?;
+        Some(Failover { old, new, at, accepted_afterwards: applied > at })
+    }
+
+    /// A node whose disk was wiped between a write and its loss.
+    fn wiped_node(&self, lost: &LostWrite) -> Option<NodeId> {
+        let period = self.operation(lost.op)?.invoked_event..=lost.event;
+        self.session.cluster().wipes().iter().find(|(_, at)| period.contains(at)).map(|(node, _)| *node)
+    }
+
+    /// The event that destroyed the last replica of a write, as a clause.
+    pub(crate) fn loss_reason(&self, lost: &LostWrite) -> String {
+        let node = self.place_name(lost.node.into());
+        match (lost.cause, self.wiped_node(lost)) {
+            (LossCause::Gone(How::Wiped), _) => texts::disk_was_wiped(node),
+            (LossCause::Gone(How::Replaced), Some(wiped)) => {
+                texts::resynced_after_wipe(self.place_name(wiped.into()), node)
+            }
+            (LossCause::Gone(How::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
+                texts::gave_way(node)
+            }
+            (LossCause::Gone(How::Replaced), None) => texts::resynced(node),
+            (LossCause::Gone(How::Unsynced), _) => texts::crashed_before_flush(node),
+            (LossCause::Gone(How::NeverKept), _) => texts::never_stored(node),
+            (LossCause::Outdated, _) => texts::kept_older_value(node),
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! The sentence's first phrase: how many nodes are in the cluster.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::ids::{NodeId, SiteId};
+
+use super::{Change, Choice};
+use crate::run::Run;
+use crate::shell::Lab;
+use crate::texts::headline as texts;
+
+const SIZES: [(usize, &str, &str, &str); 4] = [
+    (3, "3", texts::NODES_3_EXPLAINED, texts::NODES_3_SYSTEM),
+    (5, "5", texts::NODES_5_EXPLAINED, texts::NODES_5_SYSTEM),
+    (9, "9", texts::NODES_9_EXPLAINED, texts::NODES_9_SYSTEM),
+    (32, "32", texts::NODES_32_EXPLAINED, texts::NODES_32_SYSTEM),
+];
+
+pub(super) fn counted(nodes: usize) -> String {
+    if nodes == 1 { texts::ONE_NODE.to_owned() } else { texts::nodes(nodes) }
+}
+
+pub(super) fn phrase(run: &Run) -> String {
+    match run.members().len() {
+        1 if run.has_shops() => texts::ONE_SHOP.to_owned(),
+        shops if run.has_shops() => texts::shops(shops),
+        nodes => counted(nodes),
+    }
+}
+
+pub(super) fn choices(run: &Run) -> Vec<Choice> {
+    let (scenario, members) = (run.session.scenario(), run.members().len());
+    let is_used = |site: &SiteId| scenario.nodes_at(*site).any(|node| !scenario.nodes[node.index()].spare);
+    let sites = scenario.site_ids().filter(is_used).count();
+    let choice = |(count, id, explains, system)| Choice {
+        says: counted(count),
+        ..Choice::new(id, ["", explains, system], count == members, Change::Machines(count))
+    };
+    SIZES.into_iter().filter(|(count, ..)| *count >= sites).map(choice).collect()
+}
+
+impl Lab {
+    /// Replays the run with this many nodes from its start.
+    pub(super) fn resize_cluster(&mut self, count: usize) {
+        let mut scenario = self.run.session.scenario().clone();
+        forget_membership_changes(&mut scenario);
+        scenario.spread_nodes(count);
+        self.keep_rule(&mut scenario);
+        self.edit_from_start(scenario);
+    }
+}
+
+/// Removes joins and leaves, and the nodes and sites that were added for a join.
+fn forget_membership_changes(scenario: &mut Scenario) {
+    scenario.script.retain(|step| {
+        !matches!(
+            step.action,
+            StepAction::Do(Action::Reshape(Reshape::Join(_) | Reshape::Leave(_) | Reshape::Remove(_)))
+        )
+    });
+    while scenario.nodes.last().is_some_and(|node| node.spare) {
+        let last = scenario.nodes.len() - 1;
+        // Moving the node away removes its site, if nothing else is there.
+        scenario.relocate(NodeId(last as u16).into(), SiteId(0));
+        scenario.resize_nodes(last);
+    }
+    scenario.nodes.iter_mut().for_each(|node| node.spare = false);
+}

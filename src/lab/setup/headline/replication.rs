@@ -1,0 +1,50 @@
+//! The sentence's third phrase: how keys are replicated. The choices themselves are in [`crate::run::replication_modes`].
+
+use super::{Change, Choice};
+use crate::run::Run;
+use crate::run::replication_modes::{self, Rule};
+use crate::texts::headline as texts;
+
+/// Whether each key has one replica, which leaves a replication protocol nothing to do.
+fn is_unreplicated(run: &Run) -> bool {
+    match run.shard_map() {
+        // A directory can give single shards more replicas than the settings do.
+        Some(map) => map.shards.iter().all(|shard| shard.members.len() == 1),
+        None => replication_modes::replication_factor(&run.session) == 1 && !run.session.about().transactions,
+    }
+}
+
+fn entry(rule: &'static Rule, is_chosen: bool) -> Choice {
+    Choice::new(rule.id, [rule.says, rule.explains, rule.system], is_chosen, Change::Rule(rule))
+}
+
+/// Describes the present settings, whether the menu offers them or not.
+pub(super) fn current(run: &Run) -> Choice {
+    let session = &run.session;
+    if is_unreplicated(run) {
+        return Choice::new("single", replication_modes::NO_REPLICATION, true, Change::Nothing);
+    }
+    let Some(mut rule) = replication_modes::current(session) else {
+        return Choice::custom(session.about().title.to_owned(), session.about().summary, "");
+    };
+    let setting = |id| replication_modes::setting(session, id);
+    // With a replication factor of 1, “every backup” is none. A shard that has a backup anyway doesn't wait for it.
+    if setting("acks") == Some(0) && rule.id == "synchronous" {
+        rule = replication_modes::RULES.iter().find(|rule| rule.id == "asynchronous").unwrap_or(rule);
+    }
+    match ["r", "w", "reads", "writes"].map(setting) {
+        [Some(r), Some(w), Some(0), Some(0)] if rule.id == "custom-quorums" => {
+            let replicas = replication_modes::replication_factor(session);
+            Choice { says: texts::quorums(r.min(replicas), w.min(replicas)), ..entry(rule, true) }
+        }
+        _ => entry(rule, true),
+    }
+}
+
+pub(super) fn choices(run: &Run) -> Vec<Choice> {
+    let chosen = current(run).id;
+    replication_modes::offered(run.session.scenario())
+        .into_iter()
+        .map(|rule| entry(rule, rule.id == chosen))
+        .collect()
+}

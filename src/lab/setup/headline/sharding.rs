@@ -1,0 +1,114 @@
+//! The sentence's last phrase: how keys are spread over the nodes.
+
+use netsplit_protocols::partitioning;
+use netsplit_scenario::Scenario;
+use netsplit_scenario::model::ParameterValue;
+
+use super::{Change, Choice, nodes};
+use crate::run::Run;
+use crate::run::key_owners::VIRTUAL_NODES;
+use crate::run::replication_modes;
+use crate::setup::sharding::change_scheme;
+use crate::shell::Lab;
+use crate::texts::headline as texts;
+
+/// Enough keys to spread over a few nodes, and few enough to count on the map.
+const KEYS: u32 = 24;
+
+const OFF: [&str; 3] = [texts::NO_SHARDING, texts::NO_SHARDING_EXPLAINED, texts::NO_SHARDING_SYSTEM];
+
+/// By the id of the scheme, the best known first.
+static SCHEMES: [(&str, [&str; 3]); 8] = [
+    ("ring", [texts::RING, texts::RING_EXPLAINED, texts::RING_SYSTEM]),
+    ("modulo", [texts::MODULO, texts::MODULO_EXPLAINED, texts::MODULO_SYSTEM]),
+    ("range", [texts::RANGE, texts::RANGE_EXPLAINED, texts::RANGE_SYSTEM]),
+    ("rendezvous", [texts::RENDEZVOUS, texts::RENDEZVOUS_EXPLAINED, texts::RENDEZVOUS_SYSTEM]),
+    ("jump", [texts::JUMP, texts::JUMP_EXPLAINED, texts::JUMP_SYSTEM]),
+    ("bounded", [texts::BOUNDED, texts::BOUNDED_EXPLAINED, texts::BOUNDED_SYSTEM]),
+    ("round-robin", [texts::ROUND_ROBIN, texts::ROUND_ROBIN_EXPLAINED, texts::ROUND_ROBIN_SYSTEM]),
+    ("directory", [texts::DIRECTORY, texts::DIRECTORY_EXPLAINED, texts::DIRECTORY_SYSTEM]),
+];
+
+fn can_shard(run: &Run) -> bool {
+    netsplit_protocols::find(run.session.about().id).is_some_and(|entry| entry.sharded.is_some())
+}
+
+/// Describes the present settings, whether the menu offers them or not.
+pub(super) fn current(run: &Run) -> Choice {
+    let session = &run.session;
+    if let Some(scheme) = run.scheme() {
+        return match SCHEMES.iter().find(|(id, _)| *id == scheme.id) {
+            Some((id, texts)) => Choice::new(id, *texts, true, Change::Nothing),
+            None if scheme.id == "none" => {
+                Choice::custom(texts::ONE_SHARD.to_owned(), texts::ONE_SHARD_EXPLAINED, "")
+            }
+            None => Choice::custom(scheme.title.to_owned(), scheme.summary, ""),
+        };
+    }
+    let replicas = replication_modes::replication_factor(session) as usize;
+    if session.about().transactions {
+        Choice::custom(texts::SHARD_PER_NODE.to_owned(), texts::SHARD_PER_NODE_EXPLAINED, "")
+    } else if !can_shard(run) {
+        Choice::custom(texts::NO_SHARDING.to_owned(), texts::CANNOT_SHARD, "")
+    } else if replicas < run.frame.nodes.len() {
+        Choice::custom(texts::keys_on(nodes::counted(replicas)), texts::KEYS_ON_EXPLAINED, texts::RING_SYSTEM)
+    } else {
+        Choice::new("off", OFF, true, Change::Nothing)
+    }
+}
+
+pub(super) fn choices(run: &Run) -> Vec<Choice> {
+    if !can_shard(run) {
+        return Vec::new();
+    }
+    let chosen = current(run).id;
+    let mut choices = vec![Choice::new("off", OFF, chosen == "off", Change::Sharding(None))];
+    for (id, texts) in &SCHEMES {
+        choices.push(Choice::new(id, *texts, chosen == *id, Change::Sharding(Some(id))));
+    }
+    choices
+}
+
+impl Lab {
+    /// Replays the run with another sharding scheme, or without sharding.
+    pub(super) fn shard_by(&mut self, scheme: Option<&str>) {
+        let mut scenario = self.run.session.scenario().clone();
+        let was_sharded = scenario.partitioning.is_some();
+        change_scheme(&mut scenario, scheme.and_then(partitioning::find));
+        if !was_sharded {
+            forget_quorum_placement(&mut scenario, scheme.is_none());
+        }
+        if let Some(chosen) = &mut scenario.partitioning {
+            let mut default = |id: &str, value| {
+                if !chosen.parameters.contains_key(id) {
+                    chosen.parameters.insert(id.to_owned(), value);
+                }
+            };
+            if matches!(scheme, Some("ring" | "bounded")) {
+                default("virtual_nodes", ParameterValue::Count(VIRTUAL_NODES));
+            }
+            if !was_sharded {
+                let replicas =
+                    replication_modes::current(&self.run.session).map_or(2, |rule| rule.least_replicas);
+                default("replicas", ParameterValue::Count(replicas.into()));
+                default("placement", ParameterValue::Choice("spread".to_owned()));
+                scenario.keys = scenario.keys.max(KEYS);
+            }
+        }
+        scenario.clamp_counts();
+        self.keep_rule(&mut scenario);
+        if self.edit_from_start(scenario) {
+            self.example = None;
+            // The map needs room for the count of moved keys.
+            self.fit();
+        }
+    }
+}
+
+/// The quorum protocol can keep each key on only N nodes by itself. Both a sharding scheme and “no sharding” replace that.
+fn forget_quorum_placement(scenario: &mut Scenario, on_every_node: bool) {
+    scenario.protocol.parameters.remove("n");
+    if on_every_node {
+        scenario.sites.iter_mut().for_each(|site| site.replicas = 0);
+    }
+}

@@ -1,0 +1,208 @@
+//! The sentence is true of any settings, and each menu entry leads to what it says.
+
+use netsplit_protocols::partitioning;
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::model::cities::City;
+use netsplit_scenario::model::{Lock, ParameterValue, Partitioning};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::sites::Together;
+
+use super::*;
+use crate::examples::{ALL, BEGINNINGS, WELCOME, place_of};
+use crate::run::selection::Target;
+use crate::shell::Tone;
+use crate::shell::tests::{lab, play_on, settle};
+
+const WORDS: [Word; 4] = [Word::Machines, Word::Places, Word::Rule, Word::Sharding];
+
+pub(crate) fn begun(title: &str, ms: u64) -> Lab {
+    let mut lab = lab();
+    lab.choose_example(place_of(title));
+    play_on(&mut lab, ms);
+    lab
+}
+
+/// Chooses the menu entry with this id, and waits for the replay.
+pub(crate) fn choose(lab: &mut Lab, word: Word, id: &str) {
+    let found = lab.choices(word).iter().position(|choice| choice.id == id);
+    lab.choose_word(word, found.unwrap_or_else(|| panic!("{word:?} has no entry {id}")));
+    settle(lab);
+}
+
+fn opened(scenario: Scenario) -> Lab {
+    let mut lab = lab();
+    assert!(lab.load(scenario), "{:?}", lab.page.notices);
+    lab
+}
+
+fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
+    let mut scenario = templates::round_robin(protocol, templates::THREE_CONTINENTS, 5);
+    for (id, count) in counts {
+        scenario.protocol.parameters.insert((*id).to_owned(), ParameterValue::Count(*count));
+    }
+    scenario
+}
+
+#[test]
+fn every_entry_of_every_example_leads_to_its_phrase() {
+    for example in ALL {
+        let start = begun(example.title, 100);
+        for word in start.headline().iter().filter_map(|part| part.word) {
+            let choices = start.choices(word);
+            assert_eq!(choices.iter().filter(|choice| choice.is_chosen).count(), 1, "{}", example.title);
+            for choice in choices {
+                let mut lab = begun(example.title, 100);
+                choose(&mut lab, word, choice.id);
+                play_on(&mut lab, 100);
+                let sentence = lab.sentence();
+                assert!(
+                    sentence.contains(&choice.says),
+                    "{}: no {} in {sentence}",
+                    example.title,
+                    choice.says
+                );
+                assert!(lab.page.notices.iter().all(|notice| notice.tone != Tone::Bad), "{sentence}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_offered_entry_has_an_explanation_and_a_system() {
+    let lab = begun(WELCOME, 0);
+    for choice in WORDS.into_iter().flat_map(|word| lab.choices(word)) {
+        assert!(choice.explains.ends_with('.') && !choice.system.is_empty(), "{}", choice.says);
+    }
+    let eventual =
+        lab.choices(Word::Rule).into_iter().filter(|one| one.explains.contains("Eventually consistent"));
+    assert_eq!(eventual.map(|choice| choice.id).collect::<Vec<_>>(), ["read-replicas", "one", "gossip"]);
+    // “No sharding” replaces the scheme with a single shard.
+    assert_eq!(lab.choices(Word::Sharding).len(), partitioning::ALL.len());
+}
+
+#[test]
+fn every_protocol_has_its_phrases() {
+    let cases = [
+        ("single", &[][..], "no replication, no sharding."),
+        ("primary-backup", &[("acks", 4)], "synchronous replication, no sharding."),
+        ("primary-backup", &[("acks", 2)], "semisynchronous replication, no sharding."),
+        ("primary-backup", &[("acks", 0)], "asynchronous replication, no sharding."),
+        ("quorum", &[("r", 3), ("w", 3)], "leaderless (majority quorums), no sharding."),
+        ("quorum", &[("r", 1), ("w", 1)], "leaderless (R = W = 1), no sharding."),
+        ("quorum", &[("r", 1), ("w", 5)], "leaderless (R = 1, W = 5), no sharding."),
+        ("quorum", &[("n", 3)], "leaderless (majority quorums), each key on 3 nodes."),
+        ("quorum", &[("n", 1), ("r", 1), ("w", 1)], "no replication, each key on 1 node."),
+        ("abd", &[], "atomic register (ABD), no sharding."),
+        ("gossip", &[], "gossip with CRDTs, no sharding."),
+        ("raft", &[], "Raft consensus, no sharding."),
+        ("masking", &[], "Byzantine quorums, no sharding."),
+        ("two-phase-commit", &[], "two-phase commit, one shard per node."),
+    ];
+    for (protocol, counts, phrases) in cases {
+        assert_eq!(
+            opened(five_nodes(protocol, counts)).sentence(),
+            format!("5 nodes on three continents, {phrases}")
+        );
+    }
+    for entry in netsplit_protocols::ALL {
+        assert!(cases.iter().any(|(protocol, ..)| *protocol == (entry.about)().id));
+    }
+    let one_shard = Scenario { partitioning: Some(Partitioning::new("none")), ..five_nodes("raft", &[]) };
+    assert!(opened(one_shard).sentence().ends_with("Raft consensus, a single shard."));
+}
+
+#[test]
+fn examples_without_sites_have_a_true_sentence() {
+    for (title, sentence) in [
+        (BEGINNINGS[0], "2 ticket shops in London and Tokyo, leaderless (R = W = 1), no sharding."),
+        ("A fifth node joins: the ring", "km, no replication, hash ring sharding."),
+        (
+            "Shard and replicate: A, B and C",
+            "2 nodes within 900 km, asynchronous replication, directory sharding.",
+        ),
+    ] {
+        let said = begun(title, 10).sentence().replace(['\u{a0}', '\u{202f}'], " ");
+        assert!(said.ends_with(sentence), "{said}");
+    }
+}
+
+#[test]
+fn a_protocol_that_cannot_be_sharded_says_why() {
+    for protocol in ["masking", "two-phase-commit"] {
+        let choices = opened(five_nodes(protocol, &[])).choices(Word::Sharding);
+        assert!(matches!(&choices[..], [only] if only.explains.ends_with("protocol first.")), "{protocol}");
+    }
+}
+
+#[test]
+fn changing_one_phrase_keeps_the_others_and_the_faults() {
+    let mut lab = begun(WELCOME, 500);
+    assert_eq!(lab.sentence(), "3 nodes on three continents, synchronous replication, no sharding.");
+    lab.act(Action::Site(SiteId(2), Together::CutOff));
+    let faults = lab.run.session.scenario().script.clone();
+    for (word, id, sentence) in [
+        (Word::Sharding, "ring", "3 nodes on three continents, synchronous replication, hash ring sharding."),
+        (Word::Machines, "5", "5 nodes on three continents, synchronous replication, hash ring sharding."),
+        (Word::Sharding, "off", "5 nodes on three continents, synchronous replication, no sharding."),
+        (Word::Sharding, "range", "5 nodes on three continents, synchronous replication, range sharding."),
+        (Word::Rule, "raft", "5 nodes on three continents, Raft consensus, range sharding."),
+    ] {
+        choose(&mut lab, word, id);
+        assert_eq!(lab.sentence(), sentence);
+        assert_eq!(lab.run.session.scenario().script, faults);
+    }
+    assert_eq!(lab.run.session.group_size(), 3, "Raft needs three replicas to survive a failure");
+    choose(&mut lab, Word::Places, "europe");
+    assert_eq!(lab.sentence(), "5 nodes across Europe, Raft consensus, range sharding.");
+}
+
+#[test]
+fn the_placement_follows_the_nodes() {
+    let mut scenario = templates::round_robin("raft", templates::THREE_CONTINENTS, 3);
+    scenario.relocate(NodeId(0).into(), SiteId(1));
+    assert_eq!(scenario.sites.len(), 3, "a client stays in Ashburn");
+    assert!(opened(scenario).sentence().starts_with("3 nodes in London and Tokyo,"));
+    let mut lab = begun(WELCOME, 0);
+    lab.act(Action::Site(SiteId(2), Together::Move(City::find("paris").expect("a city").place)));
+    assert!(lab.sentence().starts_with("3 nodes at 3 sites,"), "{}", lab.sentence());
+}
+
+#[test]
+fn a_backup_without_a_primary_offers_its_promotion() {
+    let mut lab = begun(WELCOME, 500);
+    let offer = |lab: &Lab, node| {
+        let menu = lab.menu_of(Target::Endpoint(NodeId(node).into())).expect("the node exists");
+        menu.items.into_iter().find(|item| item.name == "fail-over")
+    };
+    assert_eq!(offer(&lab, 1), None);
+    lab.act(Action::Site(SiteId(0), Together::CutOff));
+    assert_eq!(offer(&lab, 0), None);
+    lab.carry_out(&offer(&lab, 1).expect("n2 can't reach n1").does);
+    play_on(&mut lab, 500);
+    assert_eq!(lab.run.leader(), Some(NodeId(1)));
+    assert_eq!(offer(&lab, 2), None);
+}
+
+#[test]
+fn no_word_gets_around_a_lock() {
+    let mut lab = begun(WELCOME, 0);
+    let locked = Scenario { locked: Lock::ALL.into_iter().collect(), ..lab.run.session.scenario().clone() };
+    lab.load(locked.clone());
+    for word in WORDS {
+        lab.choose_word(word, 1);
+        assert!(*lab.run.session.scenario() == locked, "{word:?}");
+    }
+}
+
+#[test]
+fn backups_serve_reads_only_under_the_entry_that_says_so() {
+    let mut lab = begun(WELCOME, 0);
+    for (id, reads) in [("read-replicas", 1), ("synchronous", 0), ("read-replicas", 1), ("asynchronous", 0)] {
+        let index = lab.choices(Word::Rule).iter().position(|choice| choice.id == id).expect("it is offered");
+        lab.choose_word(Word::Rule, index);
+        crate::shell::tests::settle(&mut lab);
+        assert_eq!(replication_modes::setting(&lab.run.session, "reads"), Some(reads), "{id}");
+        assert_eq!(replication_modes::current(&lab.run.session).map(|rule| rule.id), Some(id));
+    }
+}

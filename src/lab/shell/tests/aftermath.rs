@@ -1,0 +1,180 @@
+//! What the page says of a cut is what then happens.
+
+use netsplit_scenario::Scenario;
+use netsplit_scenario::edit::templates;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{NodeId, OpId};
+
+use super::{c, lab, n, play_on, press_item, settle};
+use crate::compare::To;
+use crate::examples::{BEGINNINGS, place_of};
+use crate::map::picture::Target;
+use crate::run::replication_modes;
+use crate::{Effect, Lab};
+
+fn begun(number: usize) -> Lab {
+    let mut lab = lab();
+    lab.choose_example(place_of(BEGINNINGS[number]));
+    lab
+}
+
+fn isolate_the_leader(lab: &mut Lab) {
+    let site = lab.run.site_of(lab.run.leader().map_or(n(1), Into::into)).expect("it is at a site");
+    lab.act(Action::Site(site, netsplit_sim::sites::Together::CutOff));
+}
+
+/// Under every rule the leader's city is cut off, and where a person can, one makes another node the primary.
+#[test]
+fn exactly_the_writes_that_will_be_lost_are_lost() {
+    let mut foreseen = 0;
+    for rule in replication_modes::RULES
+        .iter()
+        .filter(|rule| matches!(rule.protocol, "primary-backup" | "raft" | "quorum" | "gossip"))
+    {
+        for seed in 0..25 {
+            let mut lab = lab();
+            let cluster =
+                templates::round_robin("single-copy", templates::THREE_CONTINENTS, 3 + seed as usize % 3);
+            assert!(lab.load(Scenario { seed, ..rule.over(&cluster).0 }));
+            play_on(&mut lab, 2_000 + 37 * seed);
+            isolate_the_leader(&mut lab);
+            play_on(&mut lab, 300);
+            let menu = lab.menu_of(Target::Endpoint(n(2))).expect("n2 exists");
+            if let Some(promote) = menu.items.iter().find(|item| item.name == "fail-over") {
+                lab.carry_out(&promote.does);
+            }
+            let mut doomed: Vec<OpId> = Vec::new();
+            for step in 0..60 {
+                if step == 20 {
+                    lab.act(Action::HealAll);
+                }
+                play_on(&mut lab, 100);
+                doomed.extend(lab.run.doomed().into_iter().flat_map(|(_, writes)| writes));
+                let says_will = lab.lost(false).is_some_and(|lost| lost.title.contains("will be"));
+                assert!(!says_will || lab.run.is_doom_certain());
+            }
+            if !lab.run.is_doom_certain() {
+                continue;
+            }
+            let machine = lab.run.session.cluster();
+            let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);
+            assert!(doomed.iter().all(is_lost), "{}, seed {seed}", rule.system);
+            // What is confirmed and lost between two looks can't have been foreseen.
+            for loss in machine.losses().iter().filter(|loss| !doomed.contains(&loss.op)) {
+                let told = machine.history().operations[loss.op.index()].returned.expect("acknowledged");
+                assert!(loss.certain.since(told).as_ms() < 100.0, "{}, seed {seed}", rule.system);
+            }
+            assert!(rule.protocol != "raft" || doomed.is_empty());
+            foreseen += machine.losses().len();
+        }
+    }
+    assert!(foreseen > 100, "{foreseen}");
+}
+
+#[test]
+fn the_list_stays_after_the_repair() {
+    let mut lab = begun(1);
+    assert!(lab.lost(false).is_none() && lab.stage().lands.pieces.is_empty());
+    play_on(&mut lab, 3_000);
+    let stage = lab.stage();
+    assert_eq!(stage.plates.iter().map(|plate| plate.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
+    let coming = lab.lost(false).expect("there are two primaries");
+    assert!(coming.title.ends_with("writes will be lost"), "{}", coming.title);
+    let (who, values) = coming.list(&lab.run)[0].1[0].clone();
+    assert_eq!((&who[..3], values.split(", ").count()), ("Ada", coming.count));
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 3_000);
+    let lost = lab.lost(false).expect("they stay lost");
+    assert!(lost.title.ends_with("writes lost") && lost.list(&lab.run)[0].1[0].1.starts_with(&values));
+    lab.present_run();
+    assert!(lab.lost(false).is_none(), "the class guesses first");
+}
+
+#[test]
+fn one_cut_cable_of_three_makes_no_sides() {
+    let mut lab = begun(2);
+    lab.toggle_link(n(1), n(3));
+    assert_eq!(lab.run.sides.of_node(NodeId(2)), None);
+    lab.toggle_link(n(2), n(3));
+    assert_eq!(lab.run.sides.of_node(NodeId(2)), Some(1));
+}
+
+#[test]
+fn the_entries_of_a_leader_that_was_cut_off_are_seen_to_go() {
+    let mut lab = begun(2);
+    isolate_the_leader(&mut lab);
+    play_on(&mut lab, 3_000);
+    let [(_, old), (_, new)] = lab.parting().expect("the logs part").logs;
+    assert!(old[0] == new[0] && old[1].is_doomed && old[1].term < new[1].term, "{old:?} {new:?}");
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 1_000);
+    let [(_, replaced), _] = lab.parting().expect("they stay in sight").logs;
+    assert_eq!(replaced, new);
+    assert!(lab.lost(false).is_none());
+}
+
+#[test]
+fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
+    let mut lab = begun(0);
+    let said = |lab: &mut Lab| lab.status().expect("it is shown").text;
+    lab.toggle_link(n(1), n(2));
+    for person in [c(2), c(1)] {
+        lab.open_menu(Target::Endpoint(person));
+        press_item(&mut lab, "write", 0);
+        play_on(&mut lab, 2_000);
+    }
+    assert!(said(&mut lab).starts_with("Ada and Chie were each sold seat 7. Each shop"));
+    lab.toggle_link(n(1), n(2));
+    play_on(&mut lab, 2_000);
+    assert!(
+        said(&mut lab).contains("the seat is Ada’s. Chie has a ticket and no seat"),
+        "{}",
+        said(&mut lab)
+    );
+    lab.follow_rule(&replication_modes::RULES[0]);
+    settle(&mut lab);
+    assert!(said(&mut lab).contains("Chie got no ticket"), "{}", said(&mut lab));
+}
+
+#[test]
+fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
+    let mut lab = begun(1);
+    play_on(&mut lab, 3_000);
+    lab.act(Action::HealAll);
+    play_on(&mut lab, 3_000);
+    lab.begin_comparison();
+    assert_eq!(lab.side_titles()[1], "B: PostgreSQL, asynchronous");
+    lab.does(To::Page, &|lab| lab.make_preset(0));
+    settle(&mut lab);
+    assert_eq!(lab.side_titles(), ["A: PostgreSQL, asynchronous", "B: PostgreSQL, all standbys synchronous"]);
+    let table = lab.compare_table();
+    let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
+    assert_eq!(gist, ["thrown_away_writes", "availability_by_time"]);
+}
+
+#[test]
+fn a_saved_picture_says_what_it_shows() {
+    let mut lab = begun(2);
+    lab.caption_moment(lab.run.session.now(), "Before <the> cut");
+    let effects = lab.does(To::Page, &|lab| lab.save_diagram("svg"));
+    let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
+    assert!(
+        text.contains(">Raft over three continents at 7.700 s</text>")
+            && text.contains("Before &lt;the&gt; cut")
+    );
+}
+
+#[test]
+fn an_examples_description_goes_once_the_run_differs_from_it() {
+    let mut lab = lab();
+    lab.choose_example(place_of(crate::texts::examples::MAJORITY));
+    play_on(&mut lab, 3_000);
+    lab.act(Action::HealAll);
+    assert!(lab.note().starts_with("n1 crashes"), "it asks for this step");
+    let mut scenario = lab.run.session.scenario().clone();
+    scenario.script.remove(0);
+    assert!(lab.edit(scenario));
+    assert_eq!(lab.note(), "");
+    lab.undo();
+    assert!(lab.note().starts_with("n1 crashes"));
+}

@@ -1,0 +1,129 @@
+//! How long links are. `--nocapture` prints the figures of `docs/develop/links.md`.
+
+use netsplit_scenario::link;
+use netsplit_scenario::model::cities::CITIES;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{ClientId, NodeId, SiteId};
+use netsplit_sim::sites::Together;
+use netsplit_sim::time::Time;
+
+use super::{drag, page, play_to, settle};
+use crate::geometry::Point;
+use crate::map::picture::Target;
+use crate::setup::controls::{Entry, Field};
+use crate::setup::headline::Word;
+use crate::setup::settings::Settings;
+use crate::{Lab, examples};
+
+/// A lecturer whose choices are left to chance.
+struct Lecturer {
+    lab: Lab,
+    luck: u64,
+}
+
+impl Lecturer {
+    /// Writes the lab's sentence, moves a machine to another city, turns three settings and makes six gestures. Every
+    /// third one names the run.
+    fn builds(number: u64) -> Lab {
+        let mut lecturer = Self { lab: page("#/lab"), luck: number };
+        lecturer.lab.welcome("");
+        for word in [Word::Places, Word::Machines, Word::Rule] {
+            let choice = lecturer.picks(lecturer.lab.choices(word).len());
+            lecturer.lab.choose_word(word, choice);
+            settle(&mut lecturer.lab);
+        }
+        let (node, city) = (lecturer.node(), CITIES[lecturer.picks(CITIES.len())]);
+        lecturer.lab.put(Target::Endpoint(node.into()), city.name);
+        for of in [Settings::Protocol, Settings::Network, Settings::Client(ClientId(0))] {
+            lecturer.waits();
+            lecturer.turns(of);
+        }
+        for _ in 0..6 {
+            lecturer.waits();
+            lecturer.acts();
+        }
+        if number.is_multiple_of(3) {
+            let titles = ["Week 5: who can still write?", "Losing a data centre", "Split brain, part two"];
+            lecturer.lab.retitle(titles[number as usize / 3 % 3]);
+        }
+        lecturer.waits();
+        lecturer.lab
+    }
+
+    fn picks(&mut self, among: usize) -> usize {
+        self.luck = self.luck.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.luck >> 33) as usize % among
+    }
+
+    fn node(&mut self) -> NodeId {
+        NodeId(self.picks(self.lab.run.names.nodes.len()) as u16)
+    }
+
+    /// A hand stops at any nanosecond.
+    fn waits(&mut self) {
+        settle(&mut self.lab);
+        let until = Time(self.lab.run.session.now().0 + self.picks(100_000_000) as u64);
+        play_to(&mut self.lab, until);
+    }
+
+    fn turns(&mut self, of: Settings) {
+        let mut controls = self.lab.controls(of);
+        let control = controls.swap_remove(self.picks(controls.len()));
+        let entry = match control.field {
+            Field::Choice { of, .. } => Entry::Choice(of[self.picks(of.len())].0.clone()),
+            Field::Number { least, reach, step, .. } => {
+                let notches = self.picks(((reach - least) / step) as usize + 1) as f64;
+                // As a slider writes it.
+                Entry::Number(((least + notches * step) * 1e3).round() / 1e3)
+            }
+        };
+        self.lab.enter(&control.name, &entry, true);
+    }
+
+    fn acts(&mut self) {
+        let (node, other) = (self.node(), self.node());
+        let site = SiteId(self.picks(self.lab.run.names.sites.len()) as u16);
+        match self.picks(6) {
+            0 if node != other => self.lab.toggle_link(node.into(), other.into()),
+            1 => _ = self.lab.act(Action::Site(site, Together::CutOff)),
+            2 => _ = self.lab.act(Action::Site(site, Together::Lose)),
+            3 => {
+                let from = self.lab.run.point_of(node.into());
+                let to = Point::new(from.x + self.picks(80) as f64 - 40.0, from.y + 30.0);
+                drag(&mut self.lab, Some(Target::Site(site)), from, to);
+            }
+            4 if self.lab.run.cut_links().next().is_some() => _ = self.lab.act(Action::HealAll),
+            4 => self.lab.undo(),
+            _ => _ = self.lab.act(Action::Crash(node)),
+        }
+    }
+}
+
+/// The characters of their links, with the moment and the run's hash; the shortest first.
+fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
+    let length = |lab: Lab| {
+        let code = lab.run.session.link().expect("short enough");
+        let shared = link::decode(&code).expect("it opens");
+        assert!(shared.scenario == *lab.run.session.scenario() && shared.hash.is_some());
+        code.len()
+    };
+    let mut all: Vec<usize> = labs.map(length).collect();
+    all.sort_unstable();
+    all
+}
+
+#[test]
+fn links_fit_a_code_for_the_back_row() {
+    let presets = lengths((0..examples::ALL.len()).map(|number| {
+        let mut lab = page("#/lab");
+        lab.choose_example(number);
+        settle(&mut lab);
+        play_to(&mut lab, Time(4_321_987_654));
+        lab
+    }));
+    let built = lengths((0..30).map(Lecturer::builds));
+    println!("presets: {presets:?}\nbuilt: {built:?}");
+    // The beginnings are frozen, so a preset that is new or reworded is longer; that is no fault.
+    assert!(presets[presets.len() / 2] <= 60, "{presets:?}");
+    assert!(built[15] <= 170 && built[26] <= 220, "{built:?}");
+}

@@ -1,0 +1,169 @@
+//! Moving through a run, forks, bookmarks, zooming, and announcements.
+
+use netsplit_scenario::session::Stride;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::random::{Purpose, stream};
+
+use super::*;
+use crate::page::announcer::Telling;
+use crate::run::selection::Selected;
+
+#[test]
+fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
+    for seed in 0..12 {
+        let mut lab = lab();
+        let mut random = stream(seed, Purpose::Faults, 5, 6);
+        let first = lab.run.session.scenario().clone();
+        for _ in 0..25 {
+            let node = NodeId(random.below(3) as u16);
+            match random.below(8) {
+                0 => _ = lab.act(Action::Crash(node)),
+                1 => _ = lab.act(Action::Restart(node)),
+                2 => _ = lab.act(Action::Isolate(node.into())),
+                3 => _ = lab.act(Action::HealAll),
+                4 => lab.step(),
+                5 => lab.step_back(),
+                6 => lab.fork(),
+                _ => {
+                    let at = lab.run.session.now();
+                    lab.run.session.bookmark(at, "look").expect("there is room");
+                    continue;
+                }
+            }
+            settle(&mut lab);
+            play(&mut lab, 200);
+        }
+        let now = lab.run.session.now();
+        while lab.run.session.can_undo() {
+            lab.undo();
+            settle(&mut lab);
+        }
+        assert_eq!(lab.run.session.scenario(), &first, "seed {seed}");
+        let mut plain = netsplit_scenario::Session::new(first).expect("valid");
+        plain.advance(now, u64::MAX);
+        assert_eq!(lab.run.session.hash(), plain.hash(), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_branch_keeps_its_run_its_name_and_its_undo() {
+    let mut lab = lab();
+    play(&mut lab, 1_000);
+    let at = lab.run.session.now();
+    lab.fork();
+    settle(&mut lab);
+    lab.act_by_menu(Action::Crash(NodeId(1)));
+    play(&mut lab, 1_000);
+    let (hash, now) = (lab.run.session.hash(), lab.run.session.now());
+    lab.branches.rename(1, "  without n2 ");
+    lab.switch_branch(0);
+    settle(&mut lab);
+    assert_eq!(lab.run.session.now(), at);
+    assert!(lab.run.session.scenario().script.is_empty());
+    lab.switch_branch(1);
+    settle(&mut lab);
+    assert_eq!((lab.run.session.hash(), lab.run.session.now()), (hash, now));
+    let tree = lab.branches.tree();
+    let names: Vec<_> = tree.iter().map(|(branch, depth)| (branch.name.as_str(), *depth)).collect();
+    assert_eq!((names.as_slice(), lab.branches.current), (&[("First run", 0), ("without n2", 1)][..], 1));
+    lab.undo();
+    settle(&mut lab);
+    assert!(lab.run.session.scenario().script.is_empty(), "undo is the branch's own");
+    assert!(lab.branches.remove(1).is_none(), "not while it is on the stage");
+    assert!(lab.branches.remove(0).is_some());
+    let tree = lab.branches.tree();
+    assert_eq!(tree.iter().map(|(branch, depth)| (branch.number, *depth)).collect::<Vec<_>>(), [(1, 0)]);
+}
+
+#[test]
+fn there_is_a_most_to_branches_and_it_is_said() {
+    let mut lab = lab();
+    for _ in 0..crate::workspace::branches::MOST + 3 {
+        lab.fork();
+        settle(&mut lab);
+    }
+    assert!(lab.page.notices.iter().any(|notice| notice.text.contains("There can be at most")));
+}
+
+#[test]
+fn slowing_down_when_something_happens_goes_on_after_a_moment() {
+    let mut plain = lab();
+    let mut easy = lab();
+    easy.clock.easing.toggle();
+    for lab in [&mut plain, &mut easy] {
+        play(lab, 300);
+        lab.act_by_menu(Action::Crash(NodeId(2)));
+        lab.toggle_play();
+        frames(lab, 1_000);
+    }
+    assert!(
+        easy.run.session.now() < plain.run.session.now(),
+        "{:?} and {:?}",
+        easy.run.session.now(),
+        plain.run.session.now()
+    );
+    let slow = easy.run.session.now();
+    frames(&mut easy, 4_000);
+    assert!(easy.run.session.now().since(slow) > Span::from_ms(30), "it goes on");
+}
+
+#[test]
+fn a_closer_look_keeps_what_is_under_the_pointer() {
+    let mut lab = lab();
+    let at = place(&lab, n(2));
+    let other = place(&lab, n(1));
+    lab.zoom(at, 2.0);
+    let moved = place(&lab, n(2));
+    assert!(moved.distance(at) < 1e-6);
+    assert!((place(&lab, n(1)).distance(moved) / other.distance(at) - 2.0).abs() < 1e-6);
+    for nonsense in [0.0, -1.0, f64::NAN, f64::INFINITY] {
+        lab.zoom(at, nonsense);
+        assert!(place(&lab, n(2)).distance(at) < 1e-6, "{nonsense}");
+    }
+    lab.pan(Point::new(10.0, -5.0));
+    assert!(place(&lab, n(2)).distance(Point::new(at.x + 10.0, at.y - 5.0)) < 1e-6);
+    lab.fit();
+    assert!(place(&lab, n(2)).distance(at) < 1e-6);
+}
+
+#[test]
+fn what_is_told_is_what_was_chosen() {
+    let mut told = [0, 0, 0];
+    for (count, level) in told.iter_mut().zip([Telling::Own, Telling::Operations, Telling::Everything]) {
+        let mut lab = lab();
+        lab.page.announcer.level = level;
+        lab.toggle_play();
+        for _ in 0..400 {
+            let effects = lab.tick(10.0, &mut || true);
+            *count += effects.iter().filter(|effect| matches!(effect, Effect::Announce(_))).count();
+        }
+    }
+    assert_eq!(told[0], 0);
+    assert!(told[1] >= 2 && told[1] <= 4, "once a second at most: {told:?}");
+    assert!(told[2] >= 3 && told[2] <= 4, "{told:?}");
+}
+
+#[test]
+fn what_is_selected_is_forgotten_when_the_run_has_another_past() {
+    let mut lab = lab();
+    play(&mut lab, 1_500);
+    lab.select(Some(Selected::Event(netsplit_sim::ids::EventId(0))));
+    // Events have other numbers then.
+    lab.act_by_menu(Action::HealAll);
+    lab.undo();
+    assert_eq!(lab.run.selected, None);
+}
+
+#[test]
+fn strides_are_chosen() {
+    let mut lab = lab();
+    lab.clock.stride = Stride::Operation;
+    lab.step();
+    let operations = lab.run.session.cluster().history().operations.len();
+    assert!(operations > 0);
+    let here = lab.run.session.hash();
+    lab.step();
+    lab.step_back();
+    assert_eq!(lab.run.session.hash(), here);
+}

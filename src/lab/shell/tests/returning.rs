@@ -1,0 +1,385 @@
+//! The Back button, and reloading the page.
+
+use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::read;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+
+use super::*;
+use crate::compare::Side;
+use crate::guided::Visit;
+use crate::workspace::saved_runs::{OPEN, StoredRuns};
+
+/// A browser with one tab. It remembers addresses with the numbers of their runs, and what the page stores.
+struct Tab {
+    lab: Lab,
+    past: Vec<(String, Option<u64>)>,
+    number: Option<u64>,
+    runs: String,
+}
+
+impl Tab {
+    fn new() -> Self {
+        let mut tab = Self { lab: lab(), past: Vec::new(), number: None, runs: String::new() };
+        tab.load("#/lab");
+        tab
+    }
+
+    /// Carries out effects. `here` is the address before them.
+    fn take(&mut self, effects: Vec<Effect>, here: (String, Option<u64>)) {
+        for effect in effects {
+            match effect {
+                Effect::Store(OPEN, number) => self.number = number.parse().ok(),
+                Effect::Address(_) => self.past.push(here.clone()),
+                Effect::Fetch(_) => {
+                    let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
+                    let scenes = read::pack(folder.as_ref(), Stage::Cluster).expect("the scenes can be read");
+                    self.does(|lab| lab.take_scenes(Some(&scenes)));
+                }
+                _ => {}
+            }
+        }
+        self.settle();
+    }
+
+    /// Draws frames until no replay goes on.
+    fn settle(&mut self) {
+        self.lab.tick(16.0, &mut || true);
+        settle(&mut self.lab);
+    }
+
+    fn does(&mut self, what: impl Fn(&mut Lab)) {
+        let here = (self.address(), self.number);
+        let effects = self.lab.does(To::Page, &what);
+        self.take(effects, here);
+    }
+
+    fn play(&mut self, wall_ms: u32) {
+        play(&mut self.lab, wall_ms);
+    }
+
+    fn address(&mut self) -> String {
+        let route = self.lab.own_route().expect("short");
+        if self.lab.page.route.is_lab() { route.print() } else { self.lab.page.route.print() }
+    }
+
+    fn follow(&mut self, link: &str) {
+        let here = (self.address(), self.number);
+        self.past.push(here);
+        self.does(|lab| lab.navigate(link));
+    }
+
+    fn back(&mut self) {
+        let (address, number) = self.past.pop().expect("a past");
+        self.does(|lab| lab.come_back(&address, number));
+    }
+
+    fn store(&mut self) {
+        self.runs = self.lab.runs_to_store().expect("something has changed");
+        assert!(self.lab.runs_to_store().is_none(), "nothing has changed since");
+    }
+
+    fn reload(&mut self) {
+        let address = self.address();
+        self.load(&address);
+    }
+
+    fn load(&mut self, address: &str) {
+        let left = StoredRuns { runs: self.runs.clone(), number: self.number, unused: 0 };
+        self.lab = Lab::new(BASE, address, &Preferences { reduced_motion: true, left, ..Default::default() });
+        let effects = std::mem::take(&mut self.lab.effects);
+        self.take(effects, (address.to_owned(), self.number));
+    }
+
+    fn scripts(&mut self) -> [usize; 2] {
+        Side::BOTH.map(|side| self.lab.on_side(side, |lab| script(lab).len()))
+    }
+
+    fn both(&mut self) -> [u64; 2] {
+        Side::BOTH.map(|side| self.lab.on_side(side, |lab| lab.run.session.hash()))
+    }
+
+    /// Presses the first button this many times, and watches each time.
+    fn walk(&mut self, times: usize) {
+        for _ in 0..times {
+            let (scene, guide) = self.lab.chapter.open().expect("a scene is open");
+            let press = guide.dialogue(scene).buttons(Vec::new())[0].press;
+            self.does(|lab| lab.go_on(press));
+            while self.lab.clock.playing {
+                frames(&mut self.lab, 20);
+            }
+        }
+    }
+
+    fn visit(&self) -> Visit {
+        self.lab.chapter.visit.clone()
+    }
+
+    /// What a person would miss.
+    fn seen(&mut self) -> (u64, Time, Time, bool, bool, Vec<(String, usize)>) {
+        let session = &self.lab.run.session;
+        let tree = self.lab.branches.tree();
+        let tree = tree.iter().map(|(branch, depth)| (branch.name.clone(), *depth)).collect();
+        (session.hash(), session.now(), session.horizon(), session.can_undo(), session.can_redo(), tree)
+    }
+}
+
+/// A crash, a fork, and a cut that is undone.
+fn build(tab: &mut Tab) {
+    tab.play(400);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(1))));
+    tab.play(400);
+    tab.does(Lab::fork);
+    tab.does(|lab| _ = lab.act(Action::Isolate(NodeId(2).into())));
+    tab.does(|lab| _ = lab.act(Action::HealAll));
+    tab.does(Lab::undo);
+}
+
+#[test]
+fn the_way_back_leads_to_the_run_as_it_was() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    let first = tab.seen();
+    tab.does(|lab| lab.choose_example(2));
+    assert!(!tab.lab.run.session.can_undo() && tab.lab.branches.tree().is_empty());
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    let second = tab.seen();
+    let link = lab().own_route().expect("short").print();
+    tab.follow(&link);
+    tab.follow("#/evidence");
+    tab.back();
+    tab.back();
+    assert_eq!(tab.seen(), second);
+    tab.back();
+    assert_eq!(tab.seen(), first);
+    tab.does(Lab::redo);
+    assert!(matches!(script(&tab.lab)[..], [_, _, StepAction::Do(Action::HealAll)]));
+    tab.does(|lab| lab.switch_branch(0));
+    assert_eq!(script(&tab.lab).len(), 1);
+}
+
+#[test]
+fn an_example_that_is_chosen_again_is_another_run() {
+    let mut tab = Tab::new();
+    tab.does(Lab::fork);
+    let first = tab.seen();
+    tab.does(|lab| lab.choose_example(0));
+    assert!(tab.lab.branches.tree().is_empty());
+    tab.back();
+    assert_eq!(tab.seen(), first);
+}
+
+#[test]
+fn a_comparison_comes_back_with_both_runs_and_their_undo() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    tab.does(Lab::begin_comparison);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    assert_eq!(tab.scripts(), [3, 3]);
+    tab.follow("#/chapter/1");
+    assert!(!tab.lab.is_comparing());
+    tab.follow("#/evidence");
+    tab.back();
+    tab.back();
+    assert!(tab.lab.is_comparing());
+    tab.does(Lab::undo);
+    assert_eq!(tab.scripts(), [2, 2]);
+    tab.does(|lab| lab.end_comparison(Side::A));
+    assert_eq!(tab.lab.branches.tree().len(), 2);
+    assert!(tab.lab.run.session.can_undo());
+}
+
+#[test]
+fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
+    for keep in Side::BOTH {
+        let mut tab = Tab::new();
+        build(&mut tab);
+        tab.does(Lab::begin_comparison);
+        tab.does(|lab| lab.make_preset(0));
+        tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+        let before = tab.both();
+        tab.does(|lab| lab.end_comparison(keep));
+        assert!(!tab.lab.is_comparing());
+        assert_eq!(tab.lab.run.session.hash(), before[usize::from(keep == Side::B)]);
+        tab.does(|lab| _ = lab.act(Action::HealAll));
+        let stays = tab.seen();
+        let address = tab.address();
+        let number = tab.number;
+        tab.back();
+        assert!(tab.lab.is_comparing());
+        assert_eq!(tab.both(), before);
+        tab.does(Lab::undo);
+        assert_eq!(tab.scripts(), [2, 2]);
+        tab.does(|lab| lab.come_back(&address, number));
+        assert!(!tab.lab.is_comparing() && tab.seen() == stays);
+    }
+}
+
+#[test]
+fn a_branch_that_is_shown_instead_of_a_comparison_leaves_it_behind() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    tab.does(Lab::begin_comparison);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    tab.does(|lab| lab.switch_branch(0));
+    assert!(!tab.lab.is_comparing() && script(&tab.lab).len() == 1);
+    tab.back();
+    assert_eq!(tab.scripts(), [3, 3]);
+}
+
+#[test]
+fn a_comparison_is_there_after_a_reload_with_its_undo() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    tab.does(Lab::begin_comparison);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    tab.does(|lab| lab.make_preset(0));
+    tab.does(|lab| _ = lab.act(Action::Restart(NodeId(0))));
+    tab.does(Lab::undo);
+    tab.store();
+    // The address follows the playhead, and the stored runs do not.
+    tab.play(200);
+    let before = tab.both();
+    tab.reload();
+    assert_eq!(tab.both(), before);
+    assert!(!tab.lab.page.notices.iter().any(|notice| notice.tone == Tone::Bad), "the replay is verified");
+    tab.does(Lab::redo);
+    assert_eq!(tab.scripts(), [4, 4]);
+    assert!(!tab.lab.can_redo());
+    tab.does(Lab::undo);
+    tab.does(Lab::undo);
+    assert!(tab.scripts() == [3, 3] && tab.lab.is_same_run(), "only B was changed");
+    tab.does(Lab::undo);
+    assert_eq!(tab.scripts(), [2, 2]);
+    assert!(!tab.lab.can_undo(), "what A was before is no part of the comparison");
+    // What only the address knows is one more thing to undo.
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(2))));
+    tab.reload();
+    assert_eq!(tab.scripts(), [3, 3]);
+    tab.does(|lab| lab.end_comparison(Side::B));
+    assert!(tab.lab.run.session.can_undo());
+}
+
+const FIRST: &str = "#/chapter/1/light-floor";
+const SECOND: &str = "#/chapter/1/busy-and-slow";
+
+#[test]
+fn each_guided_run_is_as_it_was_left() {
+    let mut tab = Tab::new();
+    tab.follow(FIRST);
+    let untouched = tab.visit();
+    tab.walk(3);
+    let done = (tab.visit(), tab.seen());
+    assert_ne!(done.0, untouched);
+    tab.follow(SECOND);
+    tab.walk(1);
+    let other = tab.visit();
+    tab.back();
+    assert_eq!((tab.visit(), tab.seen()), done, "by Back");
+    tab.follow(SECOND);
+    assert_eq!(tab.visit(), other);
+    tab.follow(FIRST);
+    assert_eq!((tab.visit(), tab.seen()), done, "by its address");
+    tab.store();
+    tab.reload();
+    assert_eq!((tab.visit(), tab.seen().0), (done.0.clone(), done.1.0), "after a reload");
+    tab.follow(SECOND);
+    assert_eq!(tab.visit(), other);
+}
+
+#[test]
+fn the_lab_has_its_own_run_again_after_a_look_at_the_chapter() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    let own = tab.seen();
+    tab.follow(FIRST);
+    // The runs in between take no place among the saved ones.
+    tab.walk(4);
+    let guided = (tab.visit(), tab.seen());
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), own);
+    tab.does(Lab::redo);
+    tab.does(Lab::undo);
+    tab.back();
+    assert_eq!((tab.visit(), tab.seen()), guided);
+    tab.store();
+    tab.reload();
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), own, "after a reload");
+    // In the lab the guided run goes on, and Back leads to the scene.
+    tab.back();
+    tab.does(Lab::open_in_lab);
+    assert!(tab.lab.page.route.is_lab() && tab.seen().0 == guided.1.0);
+    tab.back();
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), own, "nothing was done to the other");
+    tab.back();
+    tab.does(Lab::open_in_lab);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    tab.back();
+    assert_eq!((tab.visit(), tab.seen().0), (guided.0, guided.1.0));
+}
+
+#[test]
+fn a_lab_without_a_run_of_its_own_has_the_guided_one() {
+    let mut tab = Tab::new();
+    tab.load(FIRST);
+    tab.walk(2);
+    let guided = (tab.visit(), tab.seen());
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), guided.1);
+    tab.follow(SECOND);
+    let other = tab.seen();
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), other, "to look is not to build");
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    let own = tab.seen();
+    tab.follow(FIRST);
+    assert_eq!((tab.visit(), tab.seen()), guided);
+    tab.follow("#/lab");
+    assert_eq!(tab.seen(), own);
+}
+
+#[test]
+fn a_page_that_is_loaded_anew_has_its_runs_again() {
+    let mut tab = Tab::new();
+    build(&mut tab);
+    let first = tab.seen();
+    tab.does(|lab| lab.choose_example(2));
+    tab.play(200);
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    tab.store();
+    tab.play(200);
+    let second = tab.seen();
+    tab.reload();
+    assert_eq!(tab.seen(), second);
+    assert!(!tab.lab.page.notices.iter().any(|notice| notice.tone == Tone::Bad), "the replay is verified");
+    tab.does(Lab::undo);
+    assert!(script(&tab.lab).is_empty());
+    tab.back();
+    assert_eq!(tab.seen(), first);
+}
+
+#[test]
+fn whatever_is_newer_counts_the_address_or_what_was_stored() {
+    let mut tab = Tab::new();
+    tab.play(200);
+    let old = tab.address();
+    tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
+    tab.store();
+    let crashed = tab.seen();
+    tab.load(&old);
+    assert_eq!(tab.seen(), crashed, "the address had not followed yet");
+    tab.does(|lab| _ = lab.act(Action::Restart(NodeId(0))));
+    tab.reload();
+    assert_eq!(script(&tab.lab).len(), 2, "what is stored had not followed yet");
+    tab.does(Lab::undo);
+    assert_eq!(tab.seen().0, crashed.0);
+    // If storage is forbidden or holds something else, the address has to do.
+    for runs in ["", "run", "run 1 0 0 nonsense\n"] {
+        tab.runs = runs.to_owned();
+        tab.reload();
+        assert_eq!(tab.seen().0, crashed.0);
+        assert!(!tab.lab.run.session.can_undo());
+    }
+}

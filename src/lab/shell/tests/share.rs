@@ -1,0 +1,100 @@
+//! Links and locks without a browser.
+
+use netsplit_scenario::link;
+use netsplit_scenario::model::Lock;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{Endpoint, NodeId};
+
+use super::*;
+
+/// The first example, opened from a link with these locks.
+fn locked(locks: &[Lock]) -> Lab {
+    let mut lab = lab();
+    lab.toggle_play();
+    frames(&mut lab, 1_000);
+    let code = lab.run.session.link_with(locks.iter().copied().collect()).expect("short");
+    let opened = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
+    assert_eq!(opened.run.session.hash(), lab.run.session.hash(), "locks are no part of the hash");
+    opened
+}
+
+type Doing<'a> = &'a dyn Fn(&mut Lab);
+
+#[test]
+fn what_is_locked_is_refused_in_a_sentence_and_the_rest_is_not() {
+    let n1 = Endpoint::from(NodeId(0));
+    let n2 = Endpoint::from(NodeId(1));
+    let place = netsplit_sim::setup::Position { x_km: 7, y_km: 7 };
+    let each: [(Lock, Doing<'_>); 8] = [
+        (Lock::Time, &|lab| lab.scrub(Time(1))),
+        (Lock::Move, &|lab| {
+            lab.act(Action::Move(n1, place));
+        }),
+        (Lock::Faults, &|lab| {
+            lab.act(Action::Cut(n1, n2));
+        }),
+        (Lock::Faults, &|lab| lab.add_faults()),
+        (Lock::Faults, &|lab| lab.add_wear()),
+        (Lock::Workload, &|lab| lab.enter("think_ms", &Entry::Number(3.0), true)),
+        (Lock::Protocol, &|lab| lab.enter("base_ms", &Entry::Number(3.0), true)),
+        (Lock::Protocol, &|lab| lab.choose_protocol("quorum")),
+    ];
+    for (lock, _) in &each {
+        for (other, does) in &each {
+            let mut lab = locked(&[*lock]);
+            let before = (lab.run.session.scenario().clone(), lab.run.session.now());
+            does(&mut lab);
+            let after = (lab.run.session.scenario().clone(), lab.run.session.now());
+            let said = lab.page.notices.iter().any(|notice| notice.text.contains("has locked"));
+            assert_eq!((before == after, said), (lock == other, lock == other), "{lock:?} and {other:?}");
+        }
+    }
+}
+
+#[test]
+fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
+    let mut lab = locked(&[Lock::Faults, Lock::Move]);
+    let node = Target::Endpoint(NodeId(0).into());
+    lab.open_menu(node);
+    let menu = menu(&lab).expect("it is open");
+    let crash = menu.items.iter().find(|item| item.name == "crash").expect("it is listed");
+    assert_eq!(crash.does.lock(), Some(Lock::Faults));
+    lab.close_menu();
+    let before = lab.run.session.scenario().clone();
+    lab.push(node, crate::page::keystroke::StageKey::Enter, false);
+    lab.push(node, crate::page::keystroke::StageKey::Left, false);
+    lab.push(node, crate::page::keystroke::StageKey::Enter, false);
+    assert_eq!(*lab.run.session.scenario(), before);
+}
+
+#[test]
+fn a_replay_that_differs_is_accounted_for() {
+    let mut lab = lab();
+    lab.toggle_play();
+    frames(&mut lab, 500);
+    lab.pause();
+    let payload = lab.run.session.link().expect("short");
+    let shared = link::decode(&payload).expect("it opens");
+    let open = |hash: Option<u64>| {
+        let code = link::encode(&link::SharedRun { hash, ..shared.clone() }).expect("short");
+        let lab = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
+        lab.page.notices.last().map(|notice| notice.text.clone()).unwrap_or_default()
+    };
+    assert_eq!(open(shared.hash), "");
+    let differs = open(Some(1));
+    for part in ["hash 0000000000000001", &crate::share::hex(lab.run.session.hash()), "another version"] {
+        assert!(differs.contains(part), "{differs}");
+    }
+    assert!(open(None).contains("has no hash"));
+}
+
+#[test]
+fn an_address_on_this_computer_is_not_for_handing_out() {
+    let warns = |address| crate::share::only_here(address).is_some();
+    assert!(
+        ["http://127.0.0.1:8080/lab.html", "http://localhost/", "file:///E:/netsplit.html"]
+            .into_iter()
+            .all(warns)
+    );
+    assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
+}

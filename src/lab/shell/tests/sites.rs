@@ -1,0 +1,243 @@
+//! Sites on the stage: what is done to one is done to everybody there.
+
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::link::{SharedRun, encode};
+use netsplit_scenario::model::cities::CITIES;
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{Endpoint, SiteId};
+use netsplit_sim::time::Time;
+
+use super::{c, cut, drag, n, page, place, press_item, push, script};
+use crate::Lab;
+use crate::geometry::{Point, Rect, Size};
+use crate::map::picture::{Cut, Target};
+use crate::page::keystroke::StageKey;
+
+const LONDON: Target = Target::Site(SiteId(1));
+
+/// n1 and n2 are in Ashburn, n3 and n4 in London, and n5 is in Tokyo; each city has a client.
+fn lab() -> Lab {
+    over(&[("ashburn", 2), ("london", 2), ("tokyo", 1)])
+}
+
+fn over(cities: &[(&str, usize)]) -> Lab {
+    let shared = SharedRun { scenario: templates::with_sites("raft", cities), until: Time::ZERO, hash: None };
+    let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
+    lab.resize(Size { width: 880.0, height: 560.0 });
+    lab.fit();
+    lab
+}
+
+fn up(lab: &Lab) -> Vec<bool> {
+    lab.run.frame.nodes.iter().map(|node| node.status == Status::Up).collect()
+}
+
+#[test]
+fn a_site_is_dragged_as_one() {
+    let mut lab = lab();
+    // So wide that no card has to step aside.
+    lab.resize(Size { width: 1_400.0, height: 800.0 });
+    let places = |lab: &Lab| [n(3), n(4), c(2)].map(|endpoint| place(lab, endpoint));
+    let label = |lab: &Lab| lab.stage().links[0].spoken.clone();
+    let (before, far) = (places(&lab), label(&lab));
+    let (from, to) = (before[0], Point::new(before[0].x + 60.0, before[0].y - 40.0));
+    drag(&mut lab, Some(LONDON), from, to);
+    let after = places(&lab);
+    for (before, after) in before.iter().zip(after) {
+        assert!(Point::new(before.x + 60.0, before.y - 40.0).distance(after) < 2.0, "{before:?}, {after:?}");
+    }
+    assert!(label(&lab) != far, "{far}");
+    assert_eq!(script(&lab).len(), 1);
+    lab.undo();
+    super::settle(&mut lab);
+    assert_eq!(places(&lab), before);
+}
+
+#[test]
+fn what_is_put_back_is_where_it_was() {
+    let mut lab = lab();
+    for key in [StageKey::Enter, StageKey::Right, StageKey::Escape] {
+        push(&mut lab, Target::Endpoint(n(5)), key);
+    }
+    assert!(script(&lab).is_empty(), "{:?}", script(&lab));
+}
+
+#[test]
+fn a_cable_is_all_links_between_two_sites() {
+    let mut lab = lab();
+    assert_eq!(lab.stage().links.iter().filter(|link| link.b.node().is_some()).count(), 3);
+    lab.toggle_link(n(1), n(3));
+    assert_eq!(script(&lab).len(), 1);
+    assert_eq!([cut(&lab, n(1), n(3)), cut(&lab, n(1), n(5))], [Cut::Both, Cut::No]);
+    let carries =
+        |lab: &Lab, a: Endpoint, b: Endpoint| lab.run.link(a, b).is_some_and(|link| !link.cut_forward);
+    assert!(!carries(&lab, n(2), n(4)) && !carries(&lab, n(4), c(1)) && carries(&lab, n(1), n(2)));
+    lab.toggle_link(n(1), n(3));
+    assert_eq!(cut(&lab, n(1), n(3)), Cut::No);
+    assert!(carries(&lab, n(2), n(4)) && carries(&lab, n(4), c(1)));
+    // A link within a site that is cut stays cut.
+    lab.act(Action::Cut(n(1), n(2)));
+    lab.toggle_link(n(1), n(3));
+    assert!(!carries(&lab, n(1), n(2)) && !carries(&lab, n(2), n(4)));
+}
+
+#[test]
+fn a_site_is_lost_and_comes_back_as_one() {
+    let mut lab = lab();
+    let mut menu = |name: &str| {
+        lab.open_menu(LONDON);
+        press_item(&mut lab, name, 0);
+        (up(&lab), script(&lab).len(), [n(1), n(3)].map(|other| cut(&lab, other, n(5))))
+    };
+    let whole = [Cut::No, Cut::No];
+    assert_eq!(menu("lose-site"), (vec![true, true, false, false, true], 1, whole));
+    assert_eq!(menu("bring-site-back"), (vec![true; 5], 2, whole));
+    assert_eq!(menu("cut-site-off"), (vec![true; 5], 3, [Cut::No, Cut::Both]));
+    assert_eq!(menu("rejoin-site"), (vec![true; 5], 4, whole));
+}
+
+/// Also where cities are near each other.
+#[test]
+fn plates_make_room_for_each_other() {
+    let near = [("paris", 2), ("london", 2), ("frankfurt", 1)];
+    let nine: Vec<(&str, usize)> = CITIES.iter().step_by(8).take(9).map(|city| (city.name, 4)).collect();
+    for (cities, width, height) in
+        [(&near[..], 390.0, 359.0), (&near, 880.0, 560.0), (&nine, 880.0, 560.0), (&nine, 390.0, 420.0)]
+    {
+        let mut lab = over(cities);
+        lab.resize(Size { width, height });
+        lab.fit();
+        let plates: Vec<Rect> = lab.stage().plates.iter().map(|plate| plate.ground).collect();
+        assert_eq!(plates.len(), cities.len());
+        for (place, plate) in plates.iter().enumerate() {
+            assert!(plate.inside(lab.run.ground.size), "{plate:?}");
+            assert!(
+                plates[..place].iter().all(|other| other.overlap(plate) == 0.0),
+                "{cities:?}: {plates:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_link_that_is_cut_shows_on_its_cable() {
+    let mut lab = lab();
+    lab.open_menu(Target::Link(n(1), n(3)));
+    press_item(&mut lab, "cut-one", 3);
+    let cable = &lab.stage().links[0];
+    assert!(cable.frayed && cable.cut == Cut::No);
+    assert_eq!(cable.label.as_ref().expect("it must be shown").1, "1 of 4 links cut");
+    assert_eq!(lab.run.cut_links().map(|link| (link.a, link.b)).collect::<Vec<_>>(), [(n(2), n(4))]);
+    lab.open_menu(Target::Link(n(1), n(3)));
+    press_item(&mut lab, "cut-back", 0);
+    assert_eq!(cut(&lab, n(1), n(3)), Cut::Back);
+}
+
+#[test]
+fn a_machine_moves_to_another_site_and_shares_its_fate() {
+    let mut lab = lab();
+    lab.toggle_link(n(1), n(3));
+    let mut carry = |one, to: &dyn Fn(&Lab) -> Point| {
+        let (from, to) = (place(&lab, one), to(&lab));
+        drag(&mut lab, Some(Target::Endpoint(one)), from, to);
+        super::play_on(&mut lab, 1);
+        (lab.run.site_of(one), lab.run.link(n(1), one).is_some_and(|link| link.cut_forward))
+    };
+    assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
+    let city = crate::run::projection::on_the_map(
+        netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
+    );
+    assert_eq!(carry(n(2), &|lab| lab.run.ground.view.point(city)), (Some(SiteId(3)), false));
+    assert_eq!(lab.run.names.sites[3], "Delhi");
+}
+
+#[test]
+fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
+    let mut lab = lab();
+    let london_to_tokyo_ms = |lab: &Lab| lab.run.link(n(3), n(5)).expect("there").floor.as_ms();
+    let straight = london_to_tokyo_ms(&lab);
+    for (name, factor) in [("realistic-cables", 1.7), ("straight-cables", 1.0)] {
+        let item = lab.cable_lengths();
+        assert!(item.name == name && item.hint.contains("1.7 times"), "{item:?}");
+        lab.carry_out(&item.does);
+        super::play_on(&mut lab, 1);
+        assert!((london_to_tokyo_ms(&lab) / straight - factor).abs() < 0.01, "{name}");
+    }
+}
+
+#[test]
+fn a_site_that_everybody_has_left_is_gone() {
+    let mut lab = lab();
+    for site in [0, 2] {
+        lab.open_menu(Target::Site(SiteId(site)));
+        press_item(&mut lab, "lose-site", 0);
+    }
+    [n(1), n(2), c(1)].into_iter().for_each(|one| lab.put(Target::Endpoint(one), "London"));
+    super::play_on(&mut lab, 1);
+    assert_eq!(lab.run.names.sites, ["London", "Tokyo"]);
+    assert_eq!(up(&lab), [true, true, true, true, false]);
+}
+
+#[test]
+fn inside_a_site_machines_are_to_scale_and_have_their_own_cables() {
+    let mut lab = lab();
+    lab.go_inside(Some(SiteId(1)));
+    let stage = lab.stage();
+    assert_eq!((stage.nodes.len(), stage.clients.len(), stage.plates.len(), stage.map), (2, 1, 2, None));
+    let (from, middle) = (lab.run.point_of(n(4)), lab.run.ground.view.point(lab.run.place_of(n(4))));
+    let to = Point::new(middle.x + 20.0 * lab.run.ground.view.scale, middle.y);
+    drag(&mut lab, Some(Target::Endpoint(n(4))), from, to);
+    assert_eq!(lab.run.link(n(3), n(4)).expect("there").distance_km, 20.0);
+    lab.toggle_link(n(1), n(4));
+    lab.go_inside(None);
+    assert_eq!(lab.run.cut_in(n(1), n(3)).count(), 2);
+}
+
+#[test]
+fn names_change_nothing_else_and_bad_ones_are_refused() {
+    let mut lab = lab();
+    super::play_on(&mut lab, 500);
+    let hash = lab.run.session.hash();
+    lab.rename(Target::Endpoint(n(1)), " pg main ");
+    lab.rename(LONDON, "dc2");
+    lab.retitle("Last Friday");
+    for bad in ["", "n2", "<b>"] {
+        lab.page.notices.clear();
+        lab.rename(Target::Endpoint(c(1)), bad);
+        assert_eq!(lab.page.notices.len(), 1, "{bad}");
+    }
+    super::settle(&mut lab);
+    let opened = page(&lab.own_route().expect("short").print());
+    let names = &opened.run.names;
+    assert_eq!([&names.nodes[0], &names.sites[1], &names.clients[0]], ["pg-main", "dc2", "c1"]);
+    assert_eq!(
+        (opened.run.session.scenario().title.as_str(), opened.run.session.hash()),
+        ("Last Friday", hash)
+    );
+}
+
+#[test]
+fn machines_without_sites_step_aside() {
+    let mut lab = super::lab();
+    lab.act(Action::Move(n(2), netsplit_sim::setup::Position { x_km: 5, y_km: 0 }));
+    assert!(place(&lab, n(1)).distance(place(&lab, n(2))) > 2.0 * crate::map::picture::NODE_RADIUS);
+}
+
+#[test]
+fn a_link_has_its_own_speed() {
+    let (abroad, mut other) = (lab(), super::lab());
+    assert!(abroad.clock.speed > other.clock.speed);
+    other.choose_speed(0);
+    other.navigate(&abroad.own_route().expect("short").print());
+    assert_eq!(other.clock.speed, abroad.clock.speed);
+}
+
+#[test]
+fn on_a_phone_every_cable_has_room_for_a_finger() {
+    let mut lab = lab();
+    lab.resize(Size { width: 390.0, height: 390.0 });
+    for cable in lab.stage().links {
+        assert!(cable.curve.from.distance(cable.curve.to) >= 43.0, "{cable:?}");
+    }
+}

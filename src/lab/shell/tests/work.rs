@@ -1,0 +1,98 @@
+//! Crashes by wear, and measurements while a run goes on.
+
+use super::*;
+use crate::charts::chart::Cell;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+
+#[test]
+fn crashes_by_wear_go_into_the_script_and_out_again() {
+    let mut lab = lab();
+    for (control, value) in [("plan_mtbf_ms", 400.0), ("plan_mttr_ms", 100.0), ("plan_length_ms", 5_000.0)] {
+        lab.enter(control, &Entry::Number(value), true);
+    }
+    let comes_to = lab.plan.wear_comes_to(lab.run.session.now());
+    assert!(comes_to.starts_with("Each node is up 80"), "{comes_to}");
+    lab.add_wear();
+    let count = |lab: &Lab, wanted: fn(&StepAction) -> bool| {
+        lab.run.session.scenario().script.iter().filter(|step| wanted(&step.action)).count()
+    };
+    let crashes = count(&lab, |action| {
+        matches!(action, StepAction::Do(Action::Crash(..)) | StepAction::Do(Action::CrashUnsynced(..)))
+    });
+    let restarts = count(&lab, |action| matches!(action, StepAction::Do(Action::Restart(..))));
+    // Three nodes, five seconds, one crash in half a second: about thirty.
+    assert!((12..=60).contains(&crashes) && restarts == crashes, "{crashes} {restarts}");
+    lab.undo();
+    assert!(lab.run.session.scenario().script.is_empty(), "one undo");
+    lab.enter("plan_region_mtbf_ms", &Entry::Number(900.0), true);
+    let comes_to = lab.plan.wear_comes_to(lab.run.session.now());
+    assert!(comes_to.starts_with("Each node is up 72") && comes_to.contains("its region"), "{comes_to}");
+}
+
+#[test]
+fn a_region_fails_and_comes_back_as_one() {
+    let mut lab = lab();
+    let mut scenario = lab.run.session.scenario().clone();
+    let status = |lab: &Lab| -> Vec<Status> { lab.stage().nodes.iter().map(|node| node.status).collect() };
+    lab.open_menu(Target::Endpoint(n(1)));
+    let names = |lab: &Lab| -> Vec<&str> {
+        let menu = menu(lab).expect("it is open");
+        menu.groups.iter().flat_map(|group| &group.items).map(|item| item.name).collect()
+    };
+    assert!(!names(&lab).contains(&"crash-region"), "there is only one");
+    (scenario.nodes[0].region, scenario.nodes[1].region) = (4, 4);
+    assert!(lab.load(scenario));
+    lab.open_menu(Target::Endpoint(n(1)));
+    press_item(&mut lab, "crash-region", 0);
+    assert_eq!(status(&lab), [Status::Down, Status::Down, Status::Up]);
+    lab.open_menu(Target::Endpoint(n(2)));
+    press_item(&mut lab, "restart-region", 0);
+    assert_eq!(status(&lab), [Status::Up; 3]);
+    assert_eq!(script(&lab).len(), 4);
+    lab.undo();
+    assert_eq!(script(&lab).len(), 2, "one undo");
+}
+
+#[test]
+fn percentiles_and_seconds_are_those_of_the_run() {
+    let mut lab = lab();
+    lab.change_speed(4);
+    lab.toggle_play();
+    frames(&mut lab, 4_000);
+    let spread = |lab: &mut Lab, id| {
+        lab.run.session.metrics();
+        crate::charts::percentiles::of_runs(&[("", &lab.run)], id)
+    };
+    for (id, title) in crate::charts::choice::SPREADS {
+        let figure = spread(&mut lab, id);
+        assert_eq!(figure.title, title);
+        assert_eq!(figure.is_empty(), figure.table.rows.is_empty(), "{id}");
+    }
+    let figure = spread(&mut lab, "write");
+    let metrics = lab.run.session.metrics();
+    let exact = metrics.value("write.p50_ms").expect("there are writes");
+    let median = figure.table.rows.iter().find(|row| row.cells[0] == Cell::Text("p50".to_owned()));
+    let Some(Cell::Number(Some(median))) = median.map(|row| row.cells[1].clone()) else { panic!("a median") };
+    assert!((median - exact).abs() <= exact * 0.01, "{median} and {exact}");
+    let count = metrics.value("write.count").expect("there are writes");
+    assert!(
+        figure.about.contains(&format!("Samples: {}.", crate::units::grouped(count))),
+        "{}",
+        figure.about
+    );
+    for node in 1..=3 {
+        lab.act_by_menu(Action::Crash(NodeId(node - 1)));
+    }
+    frames(&mut lab, 8_000);
+    lab.run.session.metrics();
+    lab.run.views.charts.chart = crate::charts::choice::Chart::Availability;
+    let figure = crate::charts::figure(&mut lab.run, "all");
+    assert!(
+        figure.notes[0].contains("of the time") && figure.notes[0].contains("nines"),
+        "{:?}",
+        figure.notes
+    );
+    let last = figure.plots[0].series[0].points.iter().rev().find_map(|point| point.1);
+    assert_eq!(last, Some(0.0), "while nothing is up nobody is served");
+}

@@ -1,0 +1,174 @@
+//! The events in the list: all up to the playhead, or those that match a filter. Only the events in view are put into
+//! words.
+//!
+//! A batch of events is searched at a time, within what a frame may cost. So the record may hold a million events, and
+//! the page stays smooth while it is searched.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenario::Session;
+use netsplit_scenario::claims::measure::is_visible_to;
+use netsplit_sim::history::History;
+use netsplit_sim::ids::{Endpoint, EventId, NodeId};
+use netsplit_sim::trace::{Event, EventKind, Trace};
+
+use crate::describe::{self, Names};
+use crate::texts::runs as texts;
+use crate::units;
+use crate::views::causality::endpoint_of;
+
+const BATCH: usize = 256;
+/// The most rows of the list, because browsers can't scroll a taller one. The newest stay.
+const ROWS: usize = 300_000;
+
+/// The kinds of events that can be hidden: the name in `data-kind`, and the text on the button.
+pub const KINDS: [(&str, &str); 8] = [
+    ("sent", texts::SENT),
+    ("handled", texts::HANDLED),
+    ("lost", texts::LOST),
+    ("timer", texts::TIMERS),
+    ("operation", texts::OPERATIONS),
+    ("visible", texts::VISIBLE),
+    ("note", texts::NOTES),
+    ("action", texts::ACTIONS),
+];
+
+pub fn kind(event: EventKind) -> &'static str {
+    match event {
+        EventKind::Sent { .. } => "sent",
+        EventKind::Delivered { .. } => "handled",
+        EventKind::Dropped { .. } => "lost",
+        EventKind::TimerFired { .. } => "timer",
+        EventKind::Invoked { .. }
+        | EventKind::Retried { .. }
+        | EventKind::Returned { .. }
+        | EventKind::Asked { .. }
+        | EventKind::Told { .. } => "operation",
+        EventKind::Visible { .. } => "visible",
+        EventKind::Noted { .. } | EventKind::Started { .. } | EventKind::Hiccup { .. } => "note",
+        EventKind::Acted { .. } | EventKind::Held { .. } | EventKind::Released { .. } => "action",
+    }
+}
+
+/// The endpoints that an event is about, first where it happened.
+pub fn endpoints(event: EventKind, history: &History) -> [Option<Endpoint>; 2] {
+    match event {
+        EventKind::Sent { from, to, .. } => [Some(from), Some(to)],
+        EventKind::Delivered { from, to, .. } | EventKind::Dropped { from, to, .. } => [Some(to), Some(from)],
+        EventKind::Retried { node, .. } => [endpoint_of(event, history), Some(node.into())],
+        _ => [endpoint_of(event, history), None],
+    }
+}
+
+pub fn event_words(id: EventId, session: &Session, names: &Names) -> String {
+    let machine = session.cluster();
+    if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
+        && let Some(step) = session.step_of(index)
+    {
+        return describe::with_reason(texts::action(session.describe_step(step)), id, machine);
+    }
+    describe::event(id, machine, session.about(), names)
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Filter {
+    /// Without these kinds.
+    pub hidden: BTreeSet<&'static str>,
+    pub endpoint: Option<Endpoint>,
+    /// Only those with this in their words.
+    pub search: String,
+    /// Only those that this node notices.
+    pub eyes: Option<NodeId>,
+}
+
+impl Filter {
+    /// `search` is in lower case.
+    fn lists(&self, (id, event): (EventId, &Event), search: &str, session: &Session, names: &Names) -> bool {
+        let is_there =
+            |endpoint| endpoints(event.kind, session.cluster().history()).contains(&Some(endpoint));
+        !self.hidden.contains(kind(event.kind))
+            && self.endpoint.is_none_or(is_there)
+            && self.eyes.is_none_or(|eyes| is_visible_to(event, eyes))
+            && (search.is_empty() || event_words(id, session, names).to_lowercase().contains(search))
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Happened {
+    pub filter: Filter,
+    /// The filter that the matches belong to.
+    done: Filter,
+    pub known: usize,
+    /// How far the record was thinned when they were found.
+    whole_from: usize,
+    pub matches: Vec<u32>,
+    /// Whether the result of a search still has to be announced.
+    searching: bool,
+}
+
+impl Happened {
+    pub(crate) fn forget(&mut self) {
+        self.known = 0;
+        self.matches.clear();
+    }
+
+    /// Events that the record lost may come back as others.
+    pub(crate) fn saw(&mut self, trace: &Trace) {
+        if std::mem::replace(&mut self.whole_from, trace.whole_from()) != trace.whole_from() {
+            self.forget();
+        }
+        let length = trace.len();
+        self.known = self.known.min(length);
+        self.matches.truncate(self.matches.partition_point(|id| (*id as usize) < length));
+    }
+
+    /// Searches new events while there is time. Returns the result of a search once it is complete.
+    pub(crate) fn follow(
+        &mut self,
+        session: &Session,
+        names: &Names,
+        has_time: &mut dyn FnMut() -> bool,
+    ) -> Option<String> {
+        if self.filter != self.done {
+            self.done = self.filter.clone();
+            self.forget();
+            self.searching = true;
+        }
+        let length = session.cluster().trace().len();
+        let search = self.done.search.trim().to_lowercase();
+        while self.known < length {
+            let mut events = session.cluster().trace().numbered(self.known);
+            let batch =
+                events.by_ref().take(BATCH).filter(|event| self.done.lists(*event, &search, session, names));
+            self.matches.extend(batch.map(|(id, _)| id.0));
+            self.known = events.next().map_or(length, |(id, _)| id.index());
+            if !has_time() {
+                break;
+            }
+        }
+        let is_found = self.searching && self.known == length;
+        self.searching &= !is_found;
+        is_found.then(|| self.count(length))
+    }
+
+    pub fn listed(&self) -> &[u32] {
+        &self.matches[self.matches.len().saturating_sub(ROWS)..]
+    }
+
+    pub fn count(&self, length: usize) -> String {
+        let mut count = units::count(self.known as u64, texts::EVENT);
+        if self.done != Filter::default() {
+            count = texts::matching(units::grouped(self.matches.len() as f64), count);
+        }
+        if self.known < length {
+            let share = self.known as f64 / length as f64;
+            count = texts::so_far(&count, units::percent(libm::floor(share * 100.0) / 100.0));
+        } else if self.matches.len() > ROWS {
+            count = texts::last_listed(&count, units::grouped(ROWS as f64));
+        }
+        count
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,151 @@
+//! The list of events, compared with the record.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
+
+use super::*;
+use crate::Lab;
+use crate::page::panels::Panel;
+use crate::run::selection::Selected;
+use crate::shell::tests::played;
+
+/// The first example after some milliseconds, with the list open.
+fn open(ms: u64) -> Lab {
+    let mut lab = played(ms);
+    lab.shown.dock = Some(Panel::EVENTS);
+    settle(&mut lab);
+    lab
+}
+
+/// Finishes the search in short frames and returns the number of matches.
+fn settle(lab: &mut Lab) -> usize {
+    for _ in 0..100_000 {
+        lab.tick(1.0, &mut || false);
+        if !lab.is_searching() {
+            return lab.run.views.happened.matches.len();
+        }
+    }
+    panic!("the search never ends");
+}
+
+#[test]
+fn closed_it_costs_nothing() {
+    let mut lab = open(50);
+    lab.shown.dock = None;
+    lab.run.session.advance(Time(90_000_000), u64::MAX);
+    let known = lab.run.views.happened.known;
+    lab.tick(1.0, &mut || true);
+    assert_eq!(lab.run.views.happened.known, known);
+    assert!(!lab.is_searching());
+}
+
+#[test]
+fn the_list_is_as_long_as_the_record() {
+    let mut lab = open(2_000);
+    let length = lab.run.session.cluster().trace().len();
+    assert!(length > 500, "{length}");
+    assert_eq!(lab.run.views.happened.listed().len(), length);
+    lab.go_to(EventId(100));
+    let shorter = settle(&mut lab);
+    assert_eq!(shorter, lab.run.session.cluster().trace().len());
+    assert!(shorter <= 130 && lab.run.views.happened.listed().contains(&100));
+}
+
+#[test]
+fn filters_and_search_find_what_is_there_and_nothing_else() {
+    let mut lab = open(1_500);
+    let trace = lab.run.session.cluster().trace().kept().to_vec();
+    for (name, _) in KINDS {
+        lab.run.views.happened.filter.hidden = [name].into();
+        let left = trace.iter().filter(|event| kind(event.kind) != name).count();
+        assert_eq!(settle(&mut lab), left, "{name}");
+    }
+    let endpoint = Some(Endpoint::from(NodeId(0)));
+    lab.run.views.happened.filter = Filter { endpoint, ..Filter::default() };
+    let history = lab.run.session.cluster().history();
+    let there = trace.iter().filter(|event| endpoints(event.kind, history).contains(&endpoint)).count();
+    assert_eq!(settle(&mut lab), there);
+    lab.run.views.happened.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
+    let words = (0..trace.len() as u32)
+        .filter(|id| lab.run.event_words(EventId(*id)).to_lowercase().contains("write"));
+    let words: Vec<u32> = words.collect();
+    settle(&mut lab);
+    assert_eq!(lab.run.views.happened.listed(), words);
+    assert!(!words.is_empty() && words.len() < trace.len());
+    lab.run.views.happened.filter.search = "no such thing".repeat(50);
+    assert_eq!(settle(&mut lab), 0);
+}
+
+#[test]
+fn a_search_is_done_in_slices_and_says_how_far_it_is() {
+    let mut lab = open(3_000);
+    let length = lab.run.session.cluster().trace().len();
+    lab.run.views.happened.filter.search = "sent".to_owned();
+    lab.tick(1.0, &mut || false);
+    assert!(lab.is_searching());
+    assert!(lab.run.views.happened.count(length).contains("so far"));
+    assert_eq!(lab.run.views.happened.known, BATCH);
+    settle(&mut lab);
+    assert!(lab.run.views.happened.count(length).ends_with(" found"));
+}
+
+#[test]
+fn what_changed_while_the_list_was_closed_is_looked_through_again() {
+    let mut lab = open(1_000);
+    lab.run.views.happened.filter.hidden = ["sent"].into();
+    settle(&mut lab);
+    lab.shown.dock = None;
+    lab.go_to(EventId(100));
+    lab.act_by_menu(Action::Crash(NodeId(1)));
+    lab.run.session.advance(Time(2_000_000_000), u64::MAX);
+    lab.refresh();
+    lab.shown.dock = Some(Panel::EVENTS);
+    settle(&mut lab);
+    let trace = lab.run.session.cluster().trace().kept().iter().enumerate();
+    let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);
+    assert!(lab.run.views.happened.listed().iter().copied().eq(left));
+}
+
+#[test]
+fn another_run_is_another_list() {
+    let mut lab = open(1_000);
+    lab.choose_example(1);
+    for _ in 0..2_000 {
+        lab.tick(16.0, &mut || true);
+    }
+    assert_eq!(settle(&mut lab), lab.run.session.cluster().trace().len());
+}
+
+#[test]
+fn nothing_is_listed_that_the_eyes_cannot_see() {
+    let mut lab = open(1_000);
+    let all = lab.run.views.happened.matches.len();
+    lab.run.ground.attention.eyes = Some(NodeId(0));
+    lab.tick(1.0, &mut || true);
+    let seen = settle(&mut lab);
+    assert!(seen < all && seen > 0);
+    let trace = lab.run.session.cluster().trace().kept();
+    assert!(lab.run.views.happened.listed().iter().all(|id| lab.run.is_in_sight(&trace[*id as usize])));
+}
+
+#[test]
+fn keys_move_the_selection() {
+    let mut lab = open(500);
+    let last = lab.run.views.happened.matches.len() as u32 - 1;
+    let mut walk = |by| {
+        lab.walk_events(by);
+        lab.selected_event().map(|(id, _)| id.0)
+    };
+    assert_eq!(walk(-1), Some(last), "from below the list");
+    assert_eq!(walk(-1), Some(last - 1));
+    assert_eq!(walk(-10), Some(last - 11));
+    assert_eq!(walk(isize::MAX), Some(last));
+    assert_eq!(walk(1), Some(last));
+    assert_eq!(walk(isize::MIN), Some(0));
+    assert_eq!(walk(10), Some(10));
+    lab.search_events("no such thing".to_owned());
+    settle(&mut lab);
+    lab.walk_events(1);
+    assert_eq!(lab.run.selected, Some(Selected::Event(EventId(10))), "nowhere to go");
+}

@@ -1,0 +1,134 @@
+//! The timeline of the operations, compared with runs.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::history::{CallKind, Outcome};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Time;
+
+use super::bars::{Bars, bars};
+use super::card::explained;
+use super::*;
+use crate::Lab;
+use crate::shell::tests::{lab, play_on};
+use crate::views::time_window::WindowIntent;
+
+fn opened(ms: u64) -> Lab {
+    let mut lab = lab();
+    play(&mut lab, ms);
+    lab
+}
+
+fn play(lab: &mut Lab, ms: u64) {
+    play_on(lab, ms);
+    let run = &mut *lab.run;
+    run.views.operations.follow(&mut run.session, run.names.clients.len());
+    run.views.spacetime.window.update(WindowIntent::ShowedAll, run.session.now());
+}
+
+fn history(lab: &Lab) -> &[Operation] {
+    &lab.run.session.cluster().history().operations
+}
+
+fn is_called_stale(lab: &Lab, read: &Operation) -> bool {
+    explained(&lab.run, read).0.iter().any(|line| line.contains("out of date"))
+}
+
+#[test]
+fn every_operation_is_a_bar_from_its_call_to_its_answer() {
+    let lab = opened(600);
+    let Bars { lanes, bars, left_out, .. } = bars(&lab.run, None);
+    assert_eq!((bars.len(), left_out), (history(&lab).len(), 0));
+    let window = lab.run.views.spacetime.window;
+    for bar in &bars {
+        let operation = &history(&lab)[bar.op.index()];
+        assert!((bar.from - window.x(operation.invoked)).abs() < 3.1, "{bar:?}");
+        let (top, bottom) = lanes[operation.client.index()];
+        assert!((top..bottom).contains(&bar.y));
+        for other in bars.iter().filter(|other| other.op < bar.op && other.y == bar.y) {
+            assert!(other.to <= bar.from + 3.1, "bars of one row do not cover each other");
+        }
+    }
+}
+
+#[test]
+fn a_linearizable_history_has_a_moment_on_every_answered_bar() {
+    let lab = opened(600);
+    assert_eq!(lab.run.views.operations.linearizable, Some(true));
+    let bars = bars(&lab.run, None).bars;
+    let is_done = |op: OpId| history(&lab)[op.index()].outcome.is_success();
+    let done: Vec<_> = bars.iter().filter(|bar| is_done(bar.op)).collect();
+    assert!(done.len() > 5);
+    for bar in done {
+        let point = bar.point.expect("an answered operation took effect");
+        assert!((bar.from..=bar.to).contains(&point), "{bar:?}");
+    }
+}
+
+#[test]
+fn a_read_of_an_old_value_is_marked_and_explained() {
+    let mut lab = opened(0);
+    // Reads go to any replica, and writes wait for none.
+    lab.choose_example(1);
+    play(&mut lab, 3_000);
+    let operations = &lab.run.views.operations;
+    assert_eq!((operations.linearizable, operations.points.len()), (Some(false), 0));
+    let witness = history(&lab).iter().rfind(|op| operations.is_witness(op.id)).expect("a witness");
+    let drawn = bars(&lab.run, None).bars;
+    assert!(drawn.iter().any(|bar| bar.op == witness.id));
+    // A read is called out of date exactly if the history proves it, by trying every write.
+    let mut stale = 0;
+    for read in history(&lab) {
+        let Outcome::Read(value) = read.outcome else { continue };
+        let source = history(&lab).iter().find(|op| op.call.writes() == value && value.is_some());
+        let is_stale = history(&lab).iter().any(|write| {
+            write.call.kind() == CallKind::Write
+                && write.outcome == Outcome::Written
+                && write.call.key() == read.call.key()
+                && write.returned_event < read.invoked_event
+                && source.is_none_or(|source| {
+                    source.returned.is_some() && source.returned_event < write.invoked_event
+                })
+        });
+        assert_eq!(is_called_stale(&lab, read), is_stale, "{read:?}");
+        stale += usize::from(is_stale);
+    }
+    assert!(stale > 0, "somebody read an old value");
+}
+
+#[test]
+fn a_fresh_read_is_not_called_out_of_date() {
+    let lab = opened(1_500);
+    assert_eq!(lab.run.views.operations.linearizable, Some(true));
+    let reads = || history(&lab).iter().filter(|op| matches!(op.outcome, Outcome::Read(_)));
+    assert!(reads().count() > 3 && lab.run.views.operations.broken.is_empty());
+    assert!(!reads().any(|read| is_called_stale(&lab, read)));
+}
+
+#[test]
+fn keys_lead_to_the_operations_of_a_client_and_to_the_next() {
+    let lab = opened(800);
+    let history = lab.run.session.cluster().history();
+    let beside = |from: &Operation, on, down| {
+        lab.run.views.operations.beside(from, on, down, history).map(|op| &history.operations[op.index()])
+    };
+    let last = history.operations.last().expect("somebody asked");
+    let before = beside(last, -1, 0).expect("it is not the first");
+    assert!(before.id < last.id && before.client == last.client);
+    assert_eq!(beside(before, 1, 0), Some(last));
+    assert_eq!(beside(last, 1, 0), None);
+    let by = if last.client.0 == 0 { 1 } else { -1 };
+    assert_eq!(beside(last, 0, by).map(|other| other.client.0 as isize), Some(last.client.0 as isize + by));
+    assert_eq!(beside(last, 0, 100), None);
+}
+
+#[test]
+fn a_history_that_lost_its_end_is_followed() {
+    let mut lab = opened(900);
+    lab.scrub(Time(200_000_000));
+    lab.act_by_menu(Action::Crash(NodeId(0)));
+    play(&mut lab, 1_500);
+    let after = bars(&lab.run, None);
+    lab.run.views.operations.forget();
+    play(&mut lab, 0);
+    assert_eq!(after, bars(&lab.run, None));
+}

@@ -1,0 +1,126 @@
+//! The space-time diagram (Lamport, 1978): a line for every node and client with time to the right, an arrow for every
+//! message, and a dot for every event. Selecting an event shows what could have influenced it, what may depend on it,
+//! and what is concurrent.
+//!
+//! The picture is plain data in pixels ([`picture`]). It is drawn on a canvas in every frame, or into a file
+//! ([`drawing`]). An index of the record ([`index`]) also decides what is routine and can be hidden. The timeline of
+//! the operations shows the same window of time ([`crate::views::time_window`]).
+//!
+//! The record ends at the playhead, so the future of an event is its future so far. Through the eyes of a node only its
+//! own events are shown, without arrows: a node does not know where its messages go.
+
+pub mod drawing;
+pub mod narration;
+pub mod picture;
+pub(crate) mod select;
+
+mod bands;
+mod index;
+
+use std::collections::BTreeSet;
+
+use netsplit_scenario::Session;
+use netsplit_sim::frame::Frame;
+use netsplit_sim::ids::{EventId, NodeId};
+
+use self::bands::EndpointTrouble;
+use self::index::Index;
+use crate::geometry::Size;
+use crate::run::large_cluster::longest_way;
+use crate::run::selection::{Selected, Target};
+use crate::views::causality::Causality;
+use crate::views::time_window::Window;
+
+pub const NAMES: f64 = 46.0;
+pub const MARGIN: f64 = 8.0;
+/// The size until the page has measured the view.
+const USUAL: Size = Size { width: 600.0, height: 190.0 };
+/// The first window is this many times as long as a message takes on the longest link.
+const SUITS: f64 = 12.0;
+
+#[derive(Clone, Debug, Default)]
+pub struct SpaceTime {
+    pub(crate) index: Index,
+    pub window: Window,
+    /// `None` until the page has measured it.
+    pub size: Option<Size>,
+    pub unfolded: bool,
+    pub hidden: BTreeSet<u8>,
+    troubles: Vec<EndpointTrouble>,
+    troubles_of: Option<usize>,
+    /// The past and future of what is selected: one for an event, two for an operation that has returned.
+    pub causality: Vec<Causality>,
+    pub revealed: Option<Selected>,
+}
+
+impl SpaceTime {
+    pub(crate) fn forget(&mut self) {
+        self.index = Index::default();
+        self.causality.clear();
+        self.troubles_of = None;
+    }
+
+    pub(crate) fn follow(
+        &mut self,
+        session: &Session,
+        frame: &Frame,
+        selected: Option<Selected>,
+        eyes: Option<NodeId>,
+    ) {
+        let (scenario, trace, history) =
+            (session.scenario(), session.cluster().trace(), session.cluster().history());
+        if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
+            self.causality.clear();
+        }
+        if self.troubles_of != Some(scenario.script.len()) {
+            self.troubles = bands::troubles(scenario);
+            self.troubles_of = Some(scenario.script.len());
+        }
+        self.follow_window(session, frame, selected);
+
+        let mut anchors: Vec<EventId> = match selected {
+            _ if eyes.is_some() => Vec::new(),
+            Some(Selected::Event(event)) => vec![event],
+            Some(Selected::Message(message) | Selected::Target(Target::Message(message))) => {
+                self.index.sent(message).into_iter().collect()
+            }
+            Some(Selected::Operation(op)) => {
+                let operation = history.operations.get(op.index());
+                operation.map_or_else(Vec::new, |op| vec![op.invoked_event, op.returned_event])
+            }
+            _ => Vec::new(),
+        };
+        anchors.retain(|anchor| (trace.whole_from()..trace.len()).contains(&anchor.index()));
+        if !self.causality.iter().map(|known| known.anchor).eq(anchors.iter().copied()) {
+            let count = self.index.of_line.len();
+            self.causality = anchors.into_iter().map(|anchor| Causality::new(anchor, count)).collect();
+        }
+        self.causality.iter_mut().for_each(|causality| causality.follow(trace, &self.index.lines));
+    }
+
+    /// Updates only the window, which the timeline of the operations shares.
+    pub(crate) fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
+        let longest = longest_way(session, frame).0 as f64;
+        self.window.lay_out(NAMES, self.size.unwrap_or(USUAL).width - NAMES - MARGIN);
+        self.window.suit((longest * SUITS).clamp(20e6, 4e9));
+        self.window.place(session.now());
+        if self.revealed == selected {
+            return;
+        }
+        self.revealed = selected;
+        let machine = session.cluster();
+        let at = match selected {
+            Some(Selected::Event(event)) => machine.trace().get(event.index()).map(|event| event.at),
+            Some(Selected::Operation(op)) => {
+                machine.history().operations.get(op.index()).map(|op| op.invoked)
+            }
+            _ => None,
+        };
+        if let Some(at) = at {
+            self.window.reveal(at);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

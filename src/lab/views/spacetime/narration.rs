@@ -1,0 +1,108 @@
+//! The space-time diagram in words: what is in view, what is selected, and how that relates to the rest.
+
+use netsplit_sim::ids::EventId;
+use netsplit_sim::sorting::InOrder;
+
+use super::picture::{Picture, Role, Shape};
+use crate::describe;
+use crate::run::Run;
+use crate::run::selection::{Selected, Target};
+use crate::texts::runs as texts;
+use crate::units::{count, grouped, playhead};
+
+/// The most events that are put into words: the latest in view, or those around the selected one.
+const TOLD: usize = 24;
+
+pub fn whole(run: &Run, picture: &Picture) -> String {
+    [summary(run, picture), selected(run), causes(run, picture), note(run, picture)].join(" ")
+}
+
+pub fn summary(run: &Run, picture: &Picture) -> String {
+    let lines = count(picture.lines.len() as u64, texts::LINE);
+    let messages = count(picture.arrows.len() as u64, texts::MESSAGE);
+    let events = count(picture.dots.len() as u64, texts::EVENT);
+    texts::drawn(run.views.spacetime.window.words(), &lines, &events, &messages)
+}
+
+/// What is left out, or out of sight for a node; empty if nothing is.
+pub fn note(run: &Run, picture: &Picture) -> String {
+    if let Some(eyes) = run.ground.attention.eyes {
+        let node = run.names.node(eyes);
+        return texts::through_the_eyes(node);
+    }
+    if run.session.cluster().trace().is_empty() {
+        return texts::PLAY_THE_RUN.to_owned();
+    }
+    if picture.left_out > 0 {
+        let messages = count(picture.left_out as u64, texts::MORE_MESSAGE);
+        return texts::not_drawn(&messages);
+    }
+    run.cleared(run.views.spacetime.window.from()).unwrap_or_default()
+}
+
+/// The selected event, message or operation; empty if there is none.
+pub fn selected(run: &Run) -> String {
+    let machine = run.session.cluster();
+    let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_in_sight(event));
+    let told = match run.selected {
+        Some(Selected::Event(id)) if id.index() >= machine.trace().len() => {
+            Some(texts::AFTER_THE_PLAYHEAD.to_owned())
+        }
+        Some(Selected::Event(id)) => seen(id).map(|_| event(run, id)),
+        Some(Selected::Message(message) | Selected::Target(Target::Message(message))) => {
+            let index = &run.views.spacetime.index;
+            index.sent(message).filter(|sent| seen(*sent).is_some()).map(|sent| {
+                let last = index.ends(message).last().map(|end| event(run, EventId(end)));
+                let last = last.unwrap_or_else(|| texts::NOT_HANDLED_YET.to_owned());
+                format!("{} {last}", event(run, sent))
+            })
+        }
+        Some(Selected::Operation(op)) if run.ground.attention.eyes.is_none() => {
+            machine.history().operations.get(op.index()).map(|operation| {
+                let words = describe::outcome(operation, machine.history(), &run.names);
+                texts::at(playhead(operation.invoked), &words)
+            })
+        }
+        _ => None,
+    };
+    told.unwrap_or_default()
+}
+
+fn event(run: &Run, id: EventId) -> String {
+    let machine = run.session.cluster();
+    let at = machine.trace().get(id.index()).map(|event| playhead(event.at)).unwrap_or_default();
+    texts::at(&at, describe::event(id, machine, run.session.about(), &run.names))
+}
+
+/// What could have influenced the selected event, what may depend on it, and what is concurrent. For an operation, what
+/// lies between its call and its answer.
+pub fn causes(run: &Run, picture: &Picture) -> String {
+    match run.views.spacetime.causality.as_slice() {
+        [] => String::new(),
+        [_] if matches!(run.selected, Some(Selected::Operation(_))) => texts::NO_ANSWER_YET.to_owned(),
+        [one] => texts::causes(
+            count(one.before as u64, texts::EVENT),
+            grouped(one.after as f64),
+            grouped(one.concurrent as f64),
+            if one.concurrent == 1 { texts::IS } else { texts::ARE },
+        ),
+        _ => {
+            let between = picture.dots.iter().filter(|dot| dot.role == Role::Between).count();
+            texts::between(count(between as u64, texts::EVENT))
+        }
+    }
+}
+
+/// Some events in view, in the order of the record.
+pub fn events(run: &Run, picture: &Picture) -> Vec<(EventId, String)> {
+    let has_room = picture.dots.len() <= 4 * TOLD;
+    let told = picture.dots.iter().filter(|dot| has_room || dot.shape != Shape::Speck);
+    let mut events: Vec<EventId> = told.map(|dot| dot.event).collect();
+    events.put_in_order();
+    let place = match run.selected {
+        Some(Selected::Event(chosen)) => events.partition_point(|event| *event < chosen),
+        _ => events.len(),
+    };
+    let end = (place + TOLD / 2).min(events.len());
+    events[end.saturating_sub(TOLD)..end].iter().map(|id| (*id, event(run, *id))).collect()
+}

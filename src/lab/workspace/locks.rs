@@ -1,0 +1,112 @@
+//! What the author of a link has locked. Locked actions are refused with one sentence, and their controls are disabled.
+//! This is for teaching, not for security: the page also offers the run without locks.
+
+use netsplit_scenario::Scenario;
+pub use netsplit_scenario::model::{Lock, Locks};
+use netsplit_sim::action::Action;
+use netsplit_sim::sites::Together;
+
+use crate::shell::{Lab, Tone};
+use crate::texts;
+
+pub const REASON: &str = texts::LOCKED;
+
+pub fn title(lock: Lock) -> &'static str {
+    match lock {
+        Lock::Move => texts::LOCKS_MOVING,
+        Lock::Faults => texts::LOCKS_FAULTS,
+        Lock::Workload => texts::LOCKS_WORKLOAD,
+        Lock::Protocol => texts::LOCKS_PROTOCOL,
+        Lock::Time => texts::LOCKS_TIME,
+    }
+}
+
+pub(crate) fn lock_of(action: &Action) -> Lock {
+    match action {
+        Action::Move(..) | Action::Site(_, Together::Move(_)) => Lock::Move,
+        Action::Operate(..) | Action::Ask(..) | Action::SetPace(..) => Lock::Workload,
+        Action::Command(..)
+        | Action::SetLink(..)
+        | Action::SetNetwork(..)
+        | Action::Reshape(..)
+        | Action::Configure(..) => Lock::Protocol,
+        Action::Cut(..)
+        | Action::CutOneWay(..)
+        | Action::Heal(..)
+        | Action::HealAll
+        | Action::Partition(..)
+        | Action::Isolate(..)
+        | Action::Site(..)
+        | Action::Crash(..)
+        | Action::CrashUnsynced(..)
+        | Action::Wipe(..)
+        | Action::Restart(..)
+        | Action::Pause(..)
+        | Action::Resume(..)
+        | Action::Slow(..)
+        | Action::SetClock(..)
+        | Action::Lie(..)
+        | Action::DropMessage(..)
+        | Action::DuplicateMessage(..)
+        | Action::HoldMessage(..)
+        | Action::ReleaseMessage(..) => Lock::Faults,
+    }
+}
+
+fn locks_of_change(old: &Scenario, new: &Scenario) -> Locks {
+    let placeless = |scenario: &Scenario| {
+        let (mut nodes, mut clients) = (scenario.nodes.clone(), scenario.clients.clone());
+        nodes.iter_mut().for_each(|node| node.position = Default::default());
+        clients.iter_mut().for_each(|client| client.position = Default::default());
+        (nodes, clients)
+    };
+    let fixed = |scenario: &Scenario| {
+        let Scenario { protocol, partitioning, network, links, seed, keys, sites, .. } = scenario.clone();
+        (protocol, partitioning, network, links, seed, keys, sites)
+    };
+    let ((old_nodes, old_clients), (new_nodes, new_clients)) = (placeless(old), placeless(new));
+    let (same_nodes, same_clients) = (old_nodes == new_nodes, old_clients == new_clients);
+    let same_protocol = same_nodes && fixed(old) == fixed(new);
+    let moved = (same_nodes && old.nodes != new.nodes) || (same_clients && old.clients != new.clients);
+    let touched = [
+        (Lock::Protocol, !same_protocol),
+        (Lock::Workload, !same_clients),
+        (Lock::Move, moved),
+        (Lock::Faults, same_protocol && same_clients && old.script != new.script),
+    ];
+    touched.into_iter().filter(|(_, touched)| *touched).map(|(lock, _)| lock).collect()
+}
+
+impl Lab {
+    pub fn locks(&self) -> &Locks {
+        &self.run.session.scenario().locked
+    }
+
+    pub fn is_locked(&self, lock: Lock) -> bool {
+        self.locks().contains(&lock)
+    }
+
+    /// Whether this is allowed. If not, the person is told.
+    pub fn allows(&mut self, lock: Lock) -> bool {
+        if !self.is_locked(lock) {
+            return true;
+        }
+        self.notice(Tone::Plain, texts::is_locked(title(lock)));
+        false
+    }
+
+    pub(crate) fn allows_action(&mut self, action: &Action) -> bool {
+        self.is_free(action) && self.allows(lock_of(action))
+    }
+
+    pub(crate) fn allows_change(&mut self, new: &Scenario) -> bool {
+        if self.locks().is_empty() && !self.page.route.is_chapter() {
+            return true;
+        }
+        let locks = locks_of_change(self.run.session.scenario(), new);
+        if self.page.route.is_chapter() {
+            return locks.is_empty();
+        }
+        locks.into_iter().all(|lock| self.allows(lock))
+    }
+}
