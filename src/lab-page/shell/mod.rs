@@ -11,7 +11,7 @@ pub(crate) mod layout;
 pub(crate) mod overview;
 pub(crate) mod panels;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub(crate) mod tools;
 
 use gloo::events::EventListener;

@@ -18,7 +18,7 @@ fn an_event_has_its_code_or_says_why_not() {
             assert!(html.contains("data-function=") && html.contains("because: "), "{html}");
         } else {
             without += 1;
-            assert!(html.contains(asked::why_none(event.kind)), "{html}");
+            assert!(html.contains(netsplit_lab::views::code::event::why_none(event.kind)), "{html}");
             assert_eq!(html.contains(texts::CAUSED_BY_BEGINNING), event.cause != EventId::NONE, "{event:?}");
         }
     }

@@ -4,11 +4,10 @@ use netsplit_lab::geometry::Point;
 use netsplit_lab::views::spacetime::picture::Shape;
 
 use super::*;
-use crate::shell::tests;
 
 #[test]
 fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
-    let mut lab = tests::lab_at(400);
+    let mut lab = crate::shell::tests::lab_at(400);
     let dots = lab.diagram().dots;
     let dot = dots.iter().find(|dot| dot.shape == Shape::Return).expect("one");
     lab.press_diagram(Point::new(dot.at.x + 2.0, dot.at.y - 2.0), false);
@@ -18,7 +17,7 @@ fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
     assert!(before > 0 && sum < lab.run().session.cluster().trace().len());
     let roles: Vec<Role> = lab.diagram().dots.iter().map(|dot| dot.role).collect();
     assert!(roles.contains(&Role::Past) && roles.contains(&Role::Selected), "{roles:?}");
-    let (_, html) = tests::picture(lab, "spacetime");
+    let (_, html) = crate::shell::tests::picture(lab, "spacetime");
     assert!(html.contains(&format!("{before} events could have influenced it")), "{html}");
     assert!(html.contains(&format!("data-before=\"{before}\"")), "{html}");
     assert!(html.contains(&format!("<li data-event=\"{}\" aria-current=\"true\">", dot.event.0)), "{html}");
