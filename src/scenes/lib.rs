@@ -17,6 +17,7 @@ pub mod course;
 pub mod dialogue;
 mod drawings;
 pub mod markup;
+mod runs;
 pub mod scene;
 pub mod terms;
 mod texts;

@@ -146,6 +146,7 @@ texts! {
     NOT_KNOWN = "not known";
     term_is_there(slug) = "there is already a term at #/term/{slug}";
     nothing_is_called(name, near) = "nothing is called {name}{near}";
+    two_runs_have_the_id(one, other) = "{one} and {other} have the same id; rename one of them";
     claim_is_false(values) = "this is not true at that moment: {values}";
 }
 

@@ -9,19 +9,19 @@ use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::files::{FileProblem, read_folder};
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::Value;
+use netsplit_sim::time::Time;
 
 use crate::catalogue::slide::{ANSWERS, Slide, View, WORDS, write};
 use crate::markup::escaped;
+use crate::runs::Moment;
 use crate::scene::read::{items_of, texts as list_of_texts};
-use crate::terms::pack::{Places, hold_at, one};
+use crate::terms::pack::Places;
 use crate::texts;
 
-/// The page for a folder of lessons. They can use the runs in its `runs`, and those of the index beside it.
+/// The page for a folder of lessons. Besides the usual [runs](crate::runs), they can use those in `terms/runs` next to it.
 pub fn page(folder: &Path) -> Result<String, Vec<FileProblem>> {
-    let (mut places, terms) = (Places::around(folder)?, folder.with_file_name("terms"));
-    if terms.is_dir() {
-        places.runs.extend(Places::around(&terms)?.runs);
-    }
+    let mut places = Places::around(folder)?;
+    places.runs.add_own(&folder.with_file_name("terms"))?;
     let lessons = read_folder(folder, "toml", |_, text| {
         let (tree, reader) = (toml_tree::read(text)?, Reader::default());
         let mut fields = reader.table("", &tree);
@@ -98,32 +98,29 @@ fn question(fields: &mut Fields<'_>, places: &Places) -> Option<(Slide, String)>
         [("run", Some(fields.require("run", texts::A_RUN_OR_SCENE)?)), ("beside", fields.get("beside"))];
     let mut sessions = Vec::new();
     for (field, tree) in runs.into_iter().filter_map(|(field, tree)| Some((field, tree?))) {
-        let mut scenario = one(fields, field, tree, &places.runs, |(name, _)| name)?.1.clone();
+        let mut scenario = places.runs.read(fields, field, tree)?;
         scenario.bookmarks.clear();
-        sessions.push(RefCell::new(Session::new(scenario).ok()?));
+        sessions.push(Session::new(scenario).ok()?);
     }
     let begins = fields.require_time("at_ms");
     let line = fields.require("stops", texts::WHAT_TO_SEE)?.line;
+    let sessions = RefCell::new(sessions);
     let said = tables(fields, "stops", |fields| {
-        let (at, say) = (
-            fields.require_time("at_ms"),
-            fields.require_value("say", &texts::at_most_characters(WORDS), short)?,
-        );
-        let line = fields.require("claims", texts::CLAIMS)?.line;
-        if at <= begins.max(sessions[0].borrow().now()) {
-            fields.reader().add(line, &fields.path("at_ms"), texts::STOP_TOO_EARLY.to_owned());
+        let limit = texts::at_most_characters(WORDS);
+        let stop = Moment::read(fields, |fields, name| fields.require_value(name, &limit, short))?;
+        let mut sessions = sessions.borrow_mut();
+        if stop.at <= begins.max(sessions[0].now()) {
+            fields.reader().add(stop.line, &fields.path("at_ms"), texts::STOP_TOO_EARLY.to_owned());
         }
-        for (field, session) in ["claims", "claims_beside"].into_iter().zip(&sessions) {
-            hold_at(fields, field, &mut session.borrow_mut(), at);
-        }
-        sessions[0].borrow_mut().bookmark(at, &say).ok()?;
-        Some(escaped(&say))
+        stop.check(fields, &mut sessions, Time::ZERO);
+        sessions[0].bookmark(stop.at, &stop.caption).ok()?;
+        Some(escaped(&stop.caption))
     });
     let link = |mut session: Session| {
         session.seek(begins, u64::MAX);
         session.link().map_err(|problem| fields.reader().add(line, &fields.path("run"), problem.message)).ok()
     };
-    let code = sessions.into_iter().map(RefCell::into_inner).map(link).collect::<Option<Vec<_>>>()?.join("!");
+    let code = sessions.into_inner().into_iter().map(link).collect::<Option<Vec<_>>>()?.join("!");
     let (question, mistake) = (question?, words(fields, "mistake"));
     let (asked, answer) = (escaped(&question), escaped(&answers[right]));
     let notes = format!(

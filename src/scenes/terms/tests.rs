@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template::Value;
 use netsplit_scenario::format::fields::Reader;
+use netsplit_scenario::format::files::read_folder;
 use netsplit_scenario::format::{text, toml_tree};
 use netsplit_scenario::{Scenario, Session, link};
 use netsplit_sim::time::{Span, Time};
@@ -251,7 +252,7 @@ fn a_related_name_finds_its_own_entry_first_and_otherwise_the_term_that_lists_it
 /// FLP is about delays. A run in which only symmetry keeps a leader from being elected would teach something else.
 #[test]
 fn the_run_for_flp_elects_no_leader_with_any_seed_until_its_network_is_fast() {
-    let run = std::fs::read_to_string(folder("terms/runs/flp.toml")).expect("a run");
+    let run = std::fs::read_to_string(folder("runs/consensus/flp.toml")).expect("a run");
     let elects = |run: &str, seed| {
         let scenario = Scenario { seed, ..text::parse(run).expect("a scenario") };
         let mut session = Session::new(scenario).expect("it is valid");
@@ -304,15 +305,16 @@ fn every_term_is_complete_and_its_runs_open_at_their_moments() {
         .filter(|see| see.is_moment())
         .map(|see| link::decode(&see.address[RUN.len()..]).expect("a link").scenario.title)
         .collect();
-    let runs = std::fs::read_dir(folder("terms/runs")).expect("runs").count();
-    assert_eq!(shown.len(), runs, "a run has the title of another, or no term leads to it");
+    let files =
+        read_folder(&folder("terms"), "toml", |_, text| Ok(text.to_owned())).expect("readable").concat();
+    let runs: BTreeSet<&str> =
+        files.split("run = \"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+    assert_eq!(shown.len(), runs.len(), "two runs have the same title");
 }
 
 #[test]
 fn what_is_wrong_is_told_with_its_line_and_its_field() {
-    let run = std::fs::read_to_string(folder("terms/runs/stale-read.toml")).expect("a run");
-    let run = ("stale-read".to_owned(), text::parse(&run).expect("a scenario"));
-    let places = Places { scenes: Vec::new(), runs: vec![run] };
+    let places = Places::around(&folder("terms")).expect("runs and scenes");
     let problems = |see: &str| {
         let file = format!("topic = \"Reads\"\n[[terms]]\nname = \"stale read\"\nsays = \"Old.\"\n{see}");
         let (tree, reader) = (toml_tree::read(&file).expect("TOML"), Reader::default());
