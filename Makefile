@@ -24,6 +24,8 @@ PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 
 # With the folders themselves, so that a deleted file counts as a change too.
 CODE := Cargo.toml Cargo.lock $(shell find src -path src/tools -prune -o -not -name '*.md' -print)
+# The lab's examples are compiled in.
+CODE += static/examples.toml $(shell find static/runs)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \

@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn the_picture_of_a_sharded_cluster_has_its_keys_and_its_ring() {
         let mut lab = fresh();
-        lab.choose_example(netsplit_lab::examples::place_of("A fifth node joins: the ring"));
+        lab.choose_example(netsplit_lab::examples::place_of("fifth-node-ring"));
         lab.resize(Size { width: 800.0, height: 540.0 });
         let svg = svg(&lab.stage(), &[]);
         // Each key is on its node and on the ring.

@@ -124,7 +124,7 @@ impl Lab {
 
     /// An example has a speed. Any other run plays so that its longest way takes a quarter of a second, or quicker.
     pub(crate) fn play_at_its_speed(&mut self) {
-        let example = examples::ALL.iter().find(|example| example.describes(self.run.session.scenario()));
+        let example = examples::origin(self.run.session.scenario());
         // On the map it is twice as fast, because there the meters matter more than single messages.
         let ways_per_second = if self.run.has_sites() { 8.0 } else { 4.0 };
         let by_distance =

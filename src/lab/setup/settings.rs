@@ -258,7 +258,7 @@ impl Lab {
         let (mut scenario, dropped) = self.run.session.scenario().with_protocol(id);
         // An example's note is wrong for another protocol.
         let about = netsplit_protocols::find(id).map(|entry| (entry.about)());
-        if let Some(about) = about.filter(|_| examples::ALL.iter().any(|one| one.describes(&scenario))) {
+        if let Some(about) = about.filter(|_| examples::origin(&scenario).is_some()) {
             (scenario.title, scenario.note) = (about.title.to_owned(), about.summary.to_owned());
         }
         if !self.edit(scenario) {

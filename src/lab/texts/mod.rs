@@ -1,8 +1,7 @@
-//! The words that people read in the lab. Charts, examples, menus and what is said of runs have files of their own.
+//! The words that people read in the lab. Charts, menus and what is said of runs have files of their own.
 
 pub(crate) mod aftermath;
 pub(crate) mod charts;
-pub(crate) mod examples;
 pub(crate) mod headline;
 pub(crate) mod hunt;
 pub(crate) mod menus;

@@ -8,7 +8,6 @@ use netsplit_sim::time::Time;
 use super::*;
 use crate::Preferences;
 use crate::examples::place_of;
-use crate::texts::examples;
 
 fn lab(example: &str) -> Lab {
     let mut lab = Lab::new("", "#/lab", &Preferences { cores: 3, ..Preferences::default() });
@@ -42,7 +41,7 @@ fn chase(lab: &Lab) -> &Chase {
 
 #[test]
 fn the_reader_tries_first_and_the_hunt_shows_its_own() {
-    let mut lab = lab(examples::POSTGRES);
+    let mut lab = lab("postgresql");
     assert_eq!(lab.own_try(), texts::TRY_IT);
     let (primary, standby) = (NodeId(0), NodeId(1));
     let force = lab
@@ -78,7 +77,7 @@ fn the_reader_tries_first_and_the_hunt_shows_its_own() {
 
 #[test]
 fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
-    let mut lab = lab(examples::POSTGRES);
+    let mut lab = lab("postgresql");
     lab.choose_means("faults".to_owned());
     lab.begin_hunt();
     work(&mut lab, 30);
@@ -87,7 +86,7 @@ fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
 
 #[test]
 fn a_hunt_that_is_stopped_says_how_far_it_held() {
-    let mut lab = lab(examples::LEADER);
+    let mut lab = lab("leader-and-followers");
     lab.begin_hunt();
     work(&mut lab, 4);
     lab.stop_hunt();
@@ -97,7 +96,7 @@ fn a_hunt_that_is_stopped_says_how_far_it_held() {
 
 #[test]
 fn what_is_not_promised_has_no_contract_to_break() {
-    let mut lab = lab(examples::POSTGRES);
+    let mut lab = lab("postgresql");
     lab.choose_means("contract".to_owned());
     lab.choose_promise("linearizable".to_owned());
     lab.begin_hunt();

@@ -59,7 +59,7 @@ impl Lab {
         let replay = self.prepare_replay();
         let (mut scenario, dropped) = rule.over(self.run.session.scenario());
         // An example's description is no longer true. A description that the user wrote stays.
-        if let Some(example) = examples::ALL.iter().find(|example| example.describes(&scenario)) {
+        if let Some(example) = examples::origin(&scenario) {
             scenario.note.clear();
             if scenario.title == example.title {
                 scenario.title.clear();

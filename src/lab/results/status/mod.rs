@@ -91,7 +91,7 @@ impl Lab {
         {
             return None;
         }
-        if examples::ALL[examples::place_of(examples::WELCOME)].describes(scenario) {
+        if examples::origin(scenario).is_some_and(|example| example.id == examples::WELCOME) {
             return Some(Status::new(Tone::Plain, texts::INVITATION));
         }
         (!note.is_empty() && self.long_note().is_none()).then(|| Status::new(Tone::Plain, note))

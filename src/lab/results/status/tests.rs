@@ -159,7 +159,7 @@ fn every_example_has_a_sentence_and_an_explanation_under_faults() {
 #[test]
 fn a_retry_storm_is_blamed_on_the_queue_after_its_trigger_is_over() {
     let mut lab = lab();
-    lab.choose_example(examples::place_of(crate::texts::examples::RETRY_STORM));
+    lab.choose_example(examples::place_of("retry-storm"));
     play_on(&mut lab, 6_600);
     assert!(said(&mut lab).ends_with("because n1 is overloaded."), "{}", said(&mut lab));
 }

@@ -105,12 +105,11 @@ impl Lab {
     /// An example's description goes once the run differs from it, and a hint once something has happened.
     pub fn note(&self) -> &str {
         let scenario = self.run.session.scenario();
-        let mut hints = examples::BEGINNINGS.into_iter().chain([examples::WELCOME]);
-        let is_hint = hints.any(|title| examples::ALL[examples::place_of(title)].describes(scenario));
+        let Some(example) = examples::origin(scenario) else { return &scenario.note };
+        let is_hint = example.id == examples::WELCOME || examples::BEGINNINGS.contains(&example.id);
         let has_happened =
             scenario.script.first().is_some_and(|step| step.at <= self.run.session.seek_target());
-        let is_outdated =
-            examples::ALL.iter().any(|one| one.describes(scenario) && !one.is_true_of(scenario));
+        let is_outdated = !example.is_true_of(scenario);
         if is_outdated || is_hint && has_happened { "" } else { &scenario.note }
     }
 

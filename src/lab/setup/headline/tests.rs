@@ -16,9 +16,9 @@ use crate::shell::tests::{lab, play_on, settle};
 
 const WORDS: [Word; 4] = [Word::Machines, Word::Places, Word::Rule, Word::Sharding];
 
-pub(crate) fn begun(title: &str, ms: u64) -> Lab {
+pub(crate) fn begun(example: &str, ms: u64) -> Lab {
     let mut lab = lab();
-    lab.choose_example(place_of(title));
+    lab.choose_example(place_of(example));
     play_on(&mut lab, ms);
     lab
 }
@@ -47,12 +47,12 @@ fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
 #[test]
 fn every_entry_of_every_example_leads_to_its_phrase() {
     for example in ALL {
-        let start = begun(example.title, 100);
+        let start = begun(example.id, 100);
         for word in start.headline().iter().filter_map(|part| part.word) {
             let choices = start.choices(word);
             assert_eq!(choices.iter().filter(|choice| choice.is_chosen).count(), 1, "{}", example.title);
             for choice in choices {
-                let mut lab = begun(example.title, 100);
+                let mut lab = begun(example.id, 100);
                 choose(&mut lab, word, choice.id);
                 play_on(&mut lab, 100);
                 let sentence = lab.sentence();
@@ -114,15 +114,12 @@ fn every_protocol_has_its_phrases() {
 
 #[test]
 fn examples_without_sites_have_a_true_sentence() {
-    for (title, sentence) in [
+    for (example, sentence) in [
         (BEGINNINGS[0], "2 ticket shops in London and Tokyo, leaderless (R = W = 1), no sharding."),
-        ("A fifth node joins: the ring", "km, no replication, hash ring sharding."),
-        (
-            "Shard and replicate: A, B and C",
-            "2 nodes within 900 km, asynchronous replication, directory sharding.",
-        ),
+        ("fifth-node-ring", "km, no replication, hash ring sharding."),
+        ("three-shards", "2 nodes within 900 km, asynchronous replication, directory sharding."),
     ] {
-        let said = begun(title, 10).sentence().replace(['\u{a0}', '\u{202f}'], " ");
+        let said = begun(example, 10).sentence().replace(['\u{a0}', '\u{202f}'], " ");
         assert!(said.ends_with(sentence), "{said}");
     }
 }

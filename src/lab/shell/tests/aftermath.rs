@@ -167,7 +167,7 @@ fn a_saved_picture_says_what_it_shows() {
 #[test]
 fn an_examples_description_goes_once_the_run_differs_from_it() {
     let mut lab = lab();
-    lab.choose_example(place_of(crate::texts::examples::MAJORITY));
+    lab.choose_example(place_of("majority-without-a-leader"));
     play_on(&mut lab, 3_000);
     lab.act(Action::HealAll);
     assert!(lab.note().starts_with("n1 crashes"), "it asks for this step");

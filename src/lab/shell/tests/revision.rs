@@ -8,13 +8,12 @@ use netsplit_sim::time::{Span, Time};
 use super::{page, settle};
 use crate::compare::To;
 use crate::examples::{ALL, place_of};
-use crate::texts::examples::LEADER;
 
 const UNTIL: Time = Time(Span::from_s(4).0);
 
 /// A link to Raft with redirects, and the run's hash.
 fn shared(revision: Revision) -> (String, u64) {
-    let scenario = Scenario { revision, ..ALL[place_of(LEADER)].scenario() };
+    let scenario = Scenario { revision, ..ALL[place_of("leader-and-followers")].scenario() };
     let mut session = Session::new(scenario.clone()).expect("valid");
     session.advance(UNTIL, u64::MAX);
     let hash = session.hash();

@@ -1,0 +1,106 @@
+//! Compiles the lab's examples into the crate, so that the lab opens with one without a download or a TOML parser.
+//!
+//! It reads `static/examples.toml` and the runs listed there, and writes the array that `examples/mod.rs` includes.
+//! It only converts TOML to the subset that the lab can read. Validating a scenario here would compile the simulator a
+//! second time for the host, so the tests do that instead.
+
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use toml::Spanned;
+use toml::de::{DeTable, DeValue};
+
+const LIST: &str = "../../static/examples.toml";
+const RUNS: &str = "../../static/runs";
+
+fn main() {
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets OUT_DIR"));
+    match examples() {
+        Ok(code) => fs::write(out.join("examples.rs"), code).expect("OUT_DIR is writable"),
+        Err(message) => message.lines().for_each(|line| println!("cargo::error={line}")),
+    }
+}
+
+/// The Rust source of the array of examples.
+fn examples() -> Result<String, String> {
+    let text = read(Path::new(LIST))?;
+    let list = DeTable::parse(&text).map_err(|error| format!("{LIST}: {error}"))?;
+    let entries = list.get_ref().get("examples").and_then(|entries| entries.get_ref().as_array());
+    let entries = entries.ok_or(format!("{LIST}: expected [[examples]]"))?;
+    let mut code = format!("static EXAMPLES: [Example; {}] = [\n", entries.len());
+    for entry in entries.iter() {
+        let line = text[..entry.span().start].matches('\n').count() + 1;
+        code += &example(entry.get_ref()).map_err(|error| format!("{LIST}: line {line}: {error}"))?;
+    }
+    Ok(code + "];\n")
+}
+
+fn example(entry: &DeValue<'_>) -> Result<String, String> {
+    let field = |name| entry.get(name).map(Spanned::get_ref);
+    let id = field("run").and_then(DeValue::as_str).ok_or("run: expected the id of a run")?;
+    let speed = field("ms_per_second").and_then(DeValue::as_integer);
+    let speed = speed.and_then(|speed| u64::from_str_radix(speed.as_str(), speed.radix()).ok());
+    let speed = speed.filter(|speed| *speed > 0).ok_or("ms_per_second: expected a whole number above 0")?;
+    let path = match &files_named(Path::new(RUNS), &format!("{id}.toml"))[..] {
+        [path] => path.clone(),
+        paths => return Err(format!("run: expected one file {id}.toml in {RUNS}, found {}", paths.len())),
+    };
+    let text = read(&path)?;
+    let mut run = DeTable::parse(&text).map_err(|error| format!("{}: {error}", path.display()))?.into_inner();
+    let mut take_text = |name| {
+        let text = run.remove(name).and_then(|value| value.get_ref().as_str().map(str::to_owned));
+        text.ok_or(format!("{}: {name}: missing; an example needs a title and a note", path.display()))
+    };
+    let (title, note) = (take_text("title")?, take_text("note")?);
+    // At the top level, the plain format allows tables only as sections. Inside a section they can be inline.
+    let mut packed = String::from("[run]\n");
+    for (name, value) in &run {
+        writeln!(packed, "{} = {}", name.get_ref(), inline(value.get_ref())).expect("a string can grow");
+    }
+    Ok(format!("Example::new({id:?}, {title:?}, {note:?}, {speed}, {packed:?}),\n"))
+}
+
+fn read(path: &Path) -> Result<String, String> {
+    println!("cargo::rerun-if-changed={}", path.display());
+    fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// Searches a folder and its subfolders.
+fn files_named(folder: &Path, name: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let folders = entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
+    let nested = folders.flat_map(|entry| files_named(&entry.path(), name));
+    nested.chain(Some(folder.join(name)).filter(|path| path.is_file())).collect()
+}
+
+/// A value on one line, as `netsplit_scenario::format::plain` reads it.
+fn inline(value: &DeValue<'_>) -> String {
+    match value {
+        DeValue::String(text) => quoted(text),
+        DeValue::Integer(number) => i128::from_str_radix(number.as_str(), number.radix())
+            .map_or_else(|_| quoted(number.as_str()), |number| number.to_string()),
+        DeValue::Float(number) => number.as_str().to_owned(),
+        DeValue::Boolean(value) => value.to_string(),
+        DeValue::Datetime(date) => quoted(&date.to_string()),
+        DeValue::Array(items) => {
+            let items: Vec<String> = items.iter().map(|item| inline(item.get_ref())).collect();
+            format!("[{}]", items.join(", "))
+        }
+        DeValue::Table(table) if table.is_empty() => "{}".to_owned(),
+        DeValue::Table(table) => {
+            let fields =
+                table.iter().map(|(name, value)| format!("{} = {}", name.get_ref(), inline(value.get_ref())));
+            format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
+        }
+    }
+}
+
+fn quoted(text: &str) -> String {
+    let escape = |letter: char| match letter {
+        '"' | '\\' => format!("\\{letter}"),
+        _ if letter.is_control() => format!("\\u{:04X}", u32::from(letter)),
+        _ => letter.to_string(),
+    };
+    format!("\"{}\"", text.chars().map(escape).collect::<String>())
+}

@@ -1,0 +1,168 @@
+//! Tests the packing of the examples, and the statements in their notes that a condition can't express. The other
+//! statements are `checks` in `static/examples.toml`.
+
+use std::fs;
+use std::path::Path;
+
+use netsplit_scenario::format::text;
+use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::{Frame, Leaderless, Status};
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::{Span, Time};
+use netsplit_sim::trace::EventKind;
+
+use super::{ALL, BEGINNINGS, WELCOME, origin, place_of};
+use crate::geometry::Size;
+use crate::{Lab, Preferences};
+
+fn scenario(id: &str) -> Scenario {
+    ALL[place_of(id)].scenario()
+}
+
+#[test]
+fn every_example_equals_its_file_and_has_a_note_of_its_own() {
+    let runs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/runs");
+    let topics = fs::read_dir(&runs).expect("a folder").map(|entry| entry.expect("an entry").path());
+    let folders: Vec<_> = topics.chain([runs.clone()]).collect();
+    for example in ALL {
+        let mut files = folders.iter().map(|folder| folder.join(format!("{}.toml", example.id)));
+        let file =
+            files.find_map(|path| fs::read_to_string(path).ok()).expect("its file is in a topic's folder");
+        let scenario = example.scenario();
+        assert_eq!(text::parse(&file).as_ref(), Ok(&scenario), "{}", example.id);
+        assert!(scenario.note.ends_with(['.', '?']), "{}", example.id);
+        assert!(origin(&scenario).is_some_and(|found| std::ptr::eq(found, example)), "{}", example.id);
+        assert!(origin(&Scenario { note: "My own.".to_owned(), ..scenario }).is_none());
+    }
+}
+
+#[test]
+fn the_ids_in_the_code_exist() {
+    for id in BEGINNINGS.into_iter().chain([WELCOME]) {
+        assert_eq!(ALL[place_of(id)].id, id);
+    }
+}
+
+#[test]
+#[should_panic = "no example has the id three-citys"]
+fn a_wrong_id_is_an_error() {
+    place_of("three-citys");
+}
+
+#[test]
+fn on_a_phone_nothing_covers_anything() {
+    let mut lab = Lab::new("", "#/lab", &Preferences::default());
+    lab.resize(Size { width: 390.0, height: 359.0 });
+    let mut covered = Vec::new();
+    for (number, example) in ALL.iter().enumerate() {
+        lab.choose_example(number);
+        lab.fit();
+        let (run, endpoints) = (&lab.run, lab.run.names.endpoints());
+        for (place, one) in endpoints.iter().enumerate() {
+            for other in &endpoints[..place] {
+                if run.footprint(*one).overlap(&run.footprint(*other)) > 1.0 {
+                    let [one, other] = [one, other].map(|endpoint| run.names.endpoint(*endpoint));
+                    covered.push(format!("{}: {other} covers {one}", example.title));
+                }
+            }
+        }
+    }
+    assert!(covered.is_empty(), "{}", covered.join("\n"));
+}
+
+#[test]
+fn a_majority_has_no_leader_until_the_links_are_healed() {
+    let mut session = Session::new(scenario("majority-without-a-leader")).expect("an example is valid");
+    let mut frame = Frame::default();
+    let mut why = |ms| {
+        session.seek(Time::ZERO + Span::from_ms(ms), u64::MAX);
+        session.frame(&mut frame);
+        let leads = frame.nodes.iter().any(|node| node.replica.leads && node.status == Status::Up);
+        (leads, frame.leaderless)
+    };
+    assert_eq!(why(900), (true, None));
+    let no_majority = Leaderless::NoMajority { reached: 1, needed: 3, members: 5 };
+    assert_eq!(why(1_900), (false, Some(no_majority)));
+    let old = Leaderless::OldLog { node: NodeId(0), newer: NodeId(1) };
+    for ms in (2_100..5_000).step_by(100) {
+        assert_eq!(why(ms), (false, Some(old)), "at {ms} ms");
+    }
+    assert_eq!(why(6_500), (true, None));
+}
+
+#[test]
+fn healthy_participants_wait_for_a_crashed_coordinator() {
+    let mut session = Session::new(scenario("coordinator-lost")).expect("an example is valid");
+    let mut frame = Frame::default();
+    let mut why = |ms| {
+        session.seek(Time::ZERO + Span::from_ms(ms), u64::MAX);
+        session.frame(&mut frame);
+        frame.leaderless
+    };
+    let [coordinator, node, other] = [0, 1, 2].map(NodeId);
+    let stuck = Some(Leaderless::InDoubt { node, other: Some(other), coordinator });
+    assert_eq!([68, 70, 399, 480].map(&mut why), [None, stuck, stuck, None]);
+}
+
+#[test]
+fn a_synchronous_primary_waits_for_its_backups_and_failover_is_manual() {
+    let why = |action| {
+        let mut session = Session::new(scenario("every-copy")).expect("an example is valid");
+        session.seek(Time(500_000_000), u64::MAX);
+        session.act(action).expect("possible");
+        let mut frame = Frame::default();
+        session.frame(&mut frame);
+        frame.leaderless
+    };
+    let (n1, n3) = (NodeId(0), NodeId(2));
+    assert_eq!(why(Action::Crash(n1)), Some(Leaderless::ByHand));
+    assert_eq!(why(Action::Crash(n3)), Some(Leaderless::Waits { leader: n1, reached: 1, needed: 2 }));
+    assert_eq!(
+        why(Action::Cut(n1.into(), n3.into())),
+        Some(Leaderless::Waits { leader: n1, reached: 1, needed: 2 })
+    );
+    assert_eq!(why(Action::Cut(NodeId(1).into(), n3.into())), None);
+}
+
+#[test]
+fn a_leader_that_was_cut_off_discards_its_uncommitted_entries() {
+    for cut_ms in (1_000..2_000).step_by(100) {
+        let mut session = Session::new(scenario("leader-and-followers")).expect("an example is valid");
+        session.seek(Time::ZERO + Span::from_ms(cut_ms), u64::MAX);
+        let mut frame = Frame::default();
+        session.frame(&mut frame);
+        let leader = frame.nodes.iter().find(|node| node.replica.leads).expect("elected").id;
+        for other in frame.nodes.iter().filter(|node| node.id != leader) {
+            session.act(Action::Cut(leader.into(), other.id.into())).expect("possible");
+        }
+        session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_000), u64::MAX);
+        session.act(Action::HealAll).expect("possible");
+        session.seek(Time::ZERO + Span::from_ms(cut_ms + 1_500), u64::MAX);
+        let notes = &session.cluster().about().notes;
+        let cuts_off = |kind| {
+            matches!(kind, EventKind::Noted { node, note }
+            if node == leader && notes[usize::from(note)].name == "cut off a conflict")
+        };
+        assert!(
+            session.cluster().trace().kept().iter().any(|event| cuts_off(event.kind)),
+            "cut at {cut_ms} ms"
+        );
+    }
+}
+
+#[test]
+fn etcd_starts_an_election_after_one_to_two_seconds() {
+    let first_leader_ms = |seed| {
+        let mut session = Session::new(Scenario { seed, ..scenario("etcd") }).expect("an example is valid");
+        let mut frame = Frame::default();
+        (0..5_000).step_by(50).find(|ms| {
+            session.seek(Time::ZERO + Span::from_ms(*ms), u64::MAX);
+            session.frame(&mut frame);
+            frame.nodes.iter().any(|node| node.replica.leads)
+        })
+    };
+    let times: Vec<u64> = (1..=12).map(|seed| first_leader_ms(seed).expect("a leader")).collect();
+    assert!(times.iter().all(|ms| (1_000..=2_100).contains(ms)), "{times:?}");
+    assert!(times.iter().any(|ms| *ms > 1_400), "{times:?}");
+}
