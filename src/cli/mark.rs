@@ -38,6 +38,20 @@ mod tests {
 
     use crate::tests::{netsplit, with_files};
 
+    /// Students may have submitted these already, so their grades must never change.
+    #[test]
+    fn tokens_of_the_first_form_keep_their_grades() {
+        let files = [
+            ("task.txt", include_str!("fixtures/old-task.txt")),
+            ("answers.txt", include_str!("fixtures/old-answers.txt")),
+        ];
+        let reply = with_files(&["mark", "task.txt", "answers.txt"], &files);
+        assert_eq!(
+            reply.out.lines().collect::<Vec<_>>(),
+            include_str!("fixtures/old-marks.csv").lines().collect::<Vec<_>>()
+        );
+    }
+
     #[test]
     fn marking_reports_what_it_cannot_grade_and_continues() {
         let link = netsplit(&["link", "a.toml"]).out.trim().to_owned();
