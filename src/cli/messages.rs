@@ -5,8 +5,9 @@
 //! where nobody has written down what the literature says), and of each write `between_nodes`, `requests` and `answers`;
 //! `background_per_s`; `writes`.
 
+use netsplit_protocols::profile::{Counted, WriteCost};
 use netsplit_scenario::Problem;
-use netsplit_scenario::metrics::message_cost::{Cost, Counted, SETTINGS, Setting, measure, measure_setting};
+use netsplit_scenario::metrics::message_cost::{Cost, describe_counted, measure};
 use serde_json::{Value, json};
 
 use crate::json;
@@ -15,7 +16,7 @@ use crate::reply::{Reply, table, wrapped};
 struct Row {
     protocol: &'static str,
     /// `None` for a protocol of which nobody has written down what the literature says.
-    setting: Option<&'static Setting>,
+    setting: Option<&'static WriteCost>,
     cost: Cost,
 }
 
@@ -46,17 +47,21 @@ pub(crate) fn messages(nodes: u16, as_json: bool) -> Result<Reply, String> {
 
 fn rows(nodes: u16) -> Result<Vec<Row>, Problem> {
     let mut rows = Vec::new();
-    for setting in SETTINGS {
-        if let Some(cost) = measure_setting(setting, nodes) {
-            rows.push(Row { protocol: setting.protocol, setting: Some(setting), cost: cost? });
-        }
-    }
     for entry in netsplit_protocols::ALL {
-        let protocol = (entry.about)().id;
-        if SETTINGS.iter().all(|setting| setting.protocol != protocol) {
+        let (protocol, published) = ((entry.about)().id, entry.profile().write_costs);
+        for setting in published {
+            rows.push(Row {
+                protocol,
+                setting: Some(setting),
+                cost: measure(entry, nodes, setting.parameters)?,
+            });
+        }
+        if published.is_empty() {
             rows.push(Row { protocol, setting: None, cost: measure(entry, nodes, &[])? });
         }
     }
+    // Rows without a published cost come last.
+    rows.sort_by_key(|row| row.setting.is_none());
     Ok(rows)
 }
 
@@ -90,7 +95,7 @@ impl Row {
     /// Which messages are counted, and who says how many there should be.
     fn note(&self) -> String {
         let source = self.setting.map_or_else(String::new, |setting| format!("; {}", setting.source));
-        format!("{}{source}", self.counted().words())
+        format!("{}{source}", describe_counted(self.counted()))
     }
 
     fn json(&self, nodes: u16) -> Value {
@@ -99,7 +104,7 @@ impl Row {
             "protocol": self.protocol,
             "setting": self.setting.map(|setting| setting.title),
             "nodes": nodes,
-            "counted": self.counted().words(),
+            "counted": describe_counted(self.counted()),
             "formula": self.setting.map(|setting| setting.formula),
             "expected": expected,
             "measured": measured,

@@ -35,6 +35,7 @@ mod disk;
 mod flaws;
 mod message;
 mod portable;
+pub(crate) mod profile;
 mod view;
 
 use netsplit_watch_macro::watched;

@@ -57,6 +57,7 @@ mod exchange;
 pub mod flaws;
 pub mod message;
 mod portable;
+pub(crate) mod profile;
 pub mod rumor;
 mod view;
 

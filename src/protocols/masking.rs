@@ -24,6 +24,7 @@
 mod about;
 mod contract;
 mod flaws;
+pub(crate) mod profile;
 mod view;
 mod weighing;
 

@@ -71,6 +71,7 @@ mod leaderless;
 mod leading;
 mod message;
 mod portable;
+pub(crate) mod profile;
 mod shipping;
 mod takeover;
 mod view;

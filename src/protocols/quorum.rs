@@ -61,6 +61,7 @@ mod handing;
 mod levels;
 mod message;
 mod portable;
+pub(crate) mod profile;
 mod reading;
 mod ring;
 mod rules;

@@ -56,6 +56,7 @@ mod leaderless;
 mod membership;
 mod message;
 mod portable;
+pub(crate) mod profile;
 mod reads;
 mod replication;
 mod view;

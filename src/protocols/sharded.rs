@@ -59,10 +59,11 @@ pub use about::{about, note};
 use asking::Query;
 pub use contract::contract;
 pub use flaws::{Correct, Flaws};
+pub(crate) use member::Family;
 
 use collecting::{Collecting, Sealing};
 use disk::{Disk, State};
-use member::{Family, Member, MemberEffects};
+use member::{Member, MemberEffects};
 use message::{Job, Message};
 
 /// The node that keeps the shard map.

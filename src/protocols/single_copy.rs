@@ -16,6 +16,7 @@ mod contract;
 mod disk;
 mod flaws;
 mod portable;
+pub(crate) mod profile;
 
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;

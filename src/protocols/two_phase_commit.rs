@@ -34,6 +34,7 @@ mod disk;
 mod flaws;
 mod message;
 mod participating;
+pub(crate) mod profile;
 mod view;
 
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};

@@ -234,7 +234,7 @@ impl Manual {
                 fields
             };
             let action = read::ACTIONS.split_whitespace().nth(place).unwrap_or_default();
-            let said = describe::step(&names, about, &step.action);
+            let said = describe::step(&names, about, &step.action, describe::Phrasing::Past);
             let _ = writeln!(rows, "| `{action}` | {} | {} |", fields.join("<br>"), said.replace('|', "\\|"));
         }
         rows

@@ -1,6 +1,6 @@
 //! What a hunt came to, in words.
 
-use netsplit_scenario::describe::units;
+use netsplit_scenario::describe::{self, Phrasing, units};
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::{Bookmark, StepAction};
 use netsplit_scenario::{Scenario, Session, link};
@@ -101,7 +101,7 @@ impl Hunt {
 /// A message's number says nothing, so its kind and its way are named.
 fn words(session: &Session, step: &StepAction) -> String {
     let (names, about) = (session.names(), session.about());
-    let message = |id| netsplit_scenario::describe::message(session.cluster().trace(), id, about, names);
+    let message = |id| describe::message(session.cluster().trace(), id, about, names);
     match *step {
         StepAction::Do(Action::DropMessage(id)) => texts::dropped(message(id)),
         StepAction::Do(Action::DuplicateMessage(id)) => texts::duplicated(message(id)),
@@ -117,6 +117,6 @@ fn words(session: &Session, step: &StepAction) -> String {
             };
             texts::cut_off(side(0), side(1))
         }
-        _ => netsplit_scenario::describe::step(names, about, step),
+        _ => describe::step(names, about, step, Phrasing::Past),
     }
 }

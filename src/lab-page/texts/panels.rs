@@ -43,67 +43,34 @@ pub(crate) const STORY_TAB: TabTexts =
 pub(crate) const WORDS_TAB: TabTexts =
     ["Words", "What the words mean", "Versions, terms, quorums and the rest, in a sentence each."];
 
-/// The protocol that it belongs to (none: every run has it), a word, and what it means. Words in brackets are in the index.
-pub(crate) const WORDS: &[(&str, &str, &str)] = &[
-    ("", "k1, k2, …", "Keys: the names under which values are stored."),
-    ("", "[replica]", "A copy of the data on one node."),
-    ("", "[partition](network-partition)", "A cut in the network: some nodes can’t reach the others."),
+/// The glossary terms of every run, with their definitions. A protocol's profile adds its own. Terms in brackets link to the
+/// full glossary.
+pub(crate) const WORDS: &[(&str, &str)] = &[
+    ("k1, k2, …", "Keys: the names under which values are stored."),
+    ("[replica]", "A copy of the data on one node."),
+    ("[partition](network-partition)", "A cut in the network: some nodes can’t reach the others."),
     (
-        "",
         "v5",
         "The value written by the run’s fifth request, counting reads too. A higher number isn’t always the newer value.",
     ),
-    ("", "acknowledged", "The client was told that its write is done."),
+    ("acknowledged", "The client was told that its write is done."),
     (
-        "",
         "[stale](stale-read)",
         "An old answer: a newer write of that key was acknowledged before the read began.",
     ),
     (
-        "",
         "[linearizable]",
         "Each operation takes effect at one instant, as if there were a single copy of the data.",
     ),
     (
-        "",
         "by the clock",
         "Judged by when requests began and ended, not only by the order in which each client made them.",
     ),
-    ("", "[convergence]", "Once writes stop, all replicas end up with the same values."),
+    ("[convergence]", "Once writes stop, all replicas end up with the same values."),
     (
-        "",
         "[p50, p99](tail-latency)",
         "Half of all requests finish within the p50 time, and 99 % within the p99 time.",
     ),
-    (
-        "primary-backup",
-        "[primary, backup](primary-backup)",
-        "The primary takes all writes and sends them to the backups in order.",
-    ),
-    (
-        "primary-backup",
-        "[epoch]",
-        "Goes up with each new primary. A node that hears of a higher epoch stops following the old primary.",
-    ),
-    ("quorum", "[N, R, W](r-w-n)", "Each key has N replicas. A write waits for W of them, a read for R."),
-    ("quorum", "[sibling]", "One of several values whose writers did not know of each other. All are kept."),
-    (
-        "quorum",
-        "[hint](hinted-handoff)",
-        "A write kept for a node that does not answer, and handed over later.",
-    ),
-    (
-        "raft",
-        "[term]",
-        "Counts the elections. A term has at most one leader, and a node that hears of a higher term adopts it.",
-    ),
-    ("raft", "[log]", "The writes, in the order in which every replica applies them."),
-    (
-        "raft",
-        "[committed]",
-        "An entry from the leader’s current term is committed once a majority has stored it, and so is everything before it. Every later leader has it.",
-    ),
-    ("raft", "applied", "The node has carried out the write, so reads see it."),
 ];
 
 texts! {

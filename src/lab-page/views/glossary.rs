@@ -1,4 +1,4 @@
-//! What the words on the page mean: those of every run, and those of its protocol.
+//! The glossary panel: the terms that apply to every run, followed by those from the profile of the run's protocol.
 
 use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
@@ -7,11 +7,11 @@ pub(crate) const PANEL: Tab = Tab::new::<Words>(Panel("words"), texts::WORDS_TAB
 
 #[component]
 fn Words(LiveProps { live }: &LiveProps) -> Html {
-    let runs = live.look(|lab| lab.run().session.about().id);
-    let known = texts::WORDS.iter().filter(|(of, ..)| of.is_empty() || *of == runs);
+    let of_protocol = live.look(|lab| lab.run().session.profile().glossary);
+    let known = texts::WORDS.iter().chain(of_protocol);
     html! {
         <div class="contract">
-            <dl>{ for known.map(|(_, word, meaning)| html! { <div><dt>{ linked(word) }</dt><dd>{ *meaning }</dd></div> }) }</dl>
+            <dl>{ for known.map(|(word, meaning)| html! { <div><dt>{ linked(word) }</dt><dd>{ *meaning }</dd></div> }) }</dl>
         </div>
     }
 }
@@ -30,20 +30,13 @@ mod tests {
         let index = terms::unpack(&terms::pack(&folder).expect("no mistakes")).expect("what was packed");
         let verdicts = netsplit_checkers::ALL.iter().map(|checker| terms::address(checker.name));
         let protocols = netsplit_protocols::ALL.iter().map(|entry| terms::address((entry.about)().id));
-        let words = texts::WORDS
-            .iter()
-            .flat_map(|(_, word, _)| terms::linked(word))
+        let words = (texts::WORDS.iter())
+            .chain(netsplit_protocols::ALL.iter().flat_map(|entry| entry.profile().glossary))
+            .flat_map(|(word, _)| terms::linked(word))
             .filter_map(|(_, address)| address);
         for address in verdicts.chain(protocols).chain(words) {
             let name = address.rsplit('/').next().unwrap_or_default();
             assert!(terms::called(&index, name).is_some(), "{name} is not in the index");
-        }
-    }
-
-    #[test]
-    fn every_word_belongs_to_a_protocol_that_there_is() {
-        for (of, word, _) in texts::WORDS {
-            assert!(of.is_empty() || netsplit_protocols::find(of).is_some(), "{word}: {of}");
         }
     }
 }

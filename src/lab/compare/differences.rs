@@ -172,7 +172,12 @@ fn scripts(a: &(Scenario, About), b: &(Scenario, About)) -> Option<Difference> {
         let mut words: Vec<String> = own
             .iter()
             .take(NAMED)
-            .map(|step| texts::step_at(describe::step(&names, about, &step.action), units::playhead(step.at)))
+            .map(|step| {
+                texts::step_at(
+                    describe::step(&names, about, &step.action, describe::Phrasing::Past),
+                    units::playhead(step.at),
+                )
+            })
             .collect();
         if own.len() > NAMED {
             words.push(texts::more(own.len() - NAMED));

@@ -1,181 +1,58 @@
-//! The replication choices of the sentence: each is a protocol with the settings that people know it by.
+//! The replication menu of the headline. It collects the presets from every protocol's profile, applies one to a scenario,
+//! and finds the one that describes a run.
 
+use std::sync::LazyLock;
+
+use netsplit_protocols::profile::{Offered, Preset, PresetValue};
+use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
+use netsplit_sim::sorting::InOrder;
 
-use crate::texts::headline as texts;
-
-/// What a parameter is set to in a cluster of any size.
-#[derive(Clone, Copy, Debug)]
-enum To {
-    Exactly(u64),
-    /// As many as it can be.
-    All,
-    /// Of a key's replicas, which may be fewer than the nodes.
-    Majority,
-}
-
+/// A [`Preset`] together with its protocol.
 #[derive(Debug)]
 pub(crate) struct Rule {
     /// The value of `data-choice` in the menu.
     pub(crate) id: &'static str,
     pub(crate) protocol: &'static str,
-    settings: &'static [(&'static str, To)],
-    /// The phrase in the sentence, such as `synchronous replication`.
+    /// The phrase in the headline, such as `synchronous replication`.
     pub(crate) says: &'static str,
     pub(crate) explains: &'static str,
-    /// The nearest real system.
+    /// The closest real system.
     pub(crate) system: &'static str,
-    /// Others are only recognised.
-    offered: bool,
-    needs_sites: bool,
-    /// The fewest replicas of a shard with which the rule is useful: a majority of two survives no failure.
+    /// See [`Preset::min_replicas`].
     pub(crate) least_replicas: u16,
+    settings: &'static [(&'static str, PresetValue)],
+    offered: Offered,
 }
 
-const fn rule(
-    id: &'static str,
-    protocol: &'static str,
-    settings: &'static [(&'static str, To)],
-    [says, explains, system]: [&'static str; 3],
-) -> Rule {
-    Rule {
-        id,
-        protocol,
-        settings,
-        says,
-        explains,
-        system,
-        offered: true,
-        needs_sites: false,
-        least_replicas: 2,
+/// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
+pub(crate) static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+    let mut entries: Vec<&Entry> = netsplit_protocols::ALL.iter().collect();
+    entries.put_in_order_by_key(|entry| entry.profile().menu_rank);
+    let mut rules = Vec::new();
+    for entry in entries {
+        let protocol = (entry.about)().id;
+        rules.extend(entry.profile().presets.iter().map(|preset| Rule::new(protocol, preset)));
     }
+    rules
+});
+
+/// The phrase, explanation and system of the single copy. They also describe any other protocol while each key has only one
+/// replica.
+pub(crate) fn no_replication() -> [&'static str; 3] {
+    let preset = &SINGLE_COPY.profile().presets[0];
+    [preset.phrase, preset.explanation, preset.system]
 }
 
-impl Rule {
-    const fn not_offered(self) -> Self {
-        Self { offered: false, ..self }
-    }
-
-    const fn with_three_replicas(self) -> Self {
-        Self { least_replicas: 3, ..self }
-    }
-}
-
-const OFF: To = To::Exactly(0);
-const ONE: To = To::Exactly(1);
-
-/// The first one that fits a run describes it, so the last of each protocol is the most general.
-pub(crate) static RULES: &[Rule] = &[
-    rule(
-        "synchronous",
-        "primary-backup",
-        &[("acks", To::All)],
-        [texts::SYNCHRONOUS, texts::SYNCHRONOUS_EXPLAINED, texts::SYNCHRONOUS_SYSTEM],
-    ),
-    rule(
-        "asynchronous",
-        "primary-backup",
-        &[("acks", OFF), ("failover", OFF), ("reads", OFF)],
-        [texts::ASYNCHRONOUS, texts::ASYNCHRONOUS_EXPLAINED, texts::ASYNCHRONOUS_SYSTEM],
-    ),
-    rule(
-        "read-replicas",
-        "primary-backup",
-        &[("acks", OFF), ("failover", OFF), ("reads", ONE)],
-        [texts::READ_REPLICAS, texts::READ_REPLICAS_EXPLAINED, texts::READ_REPLICAS_SYSTEM],
-    ),
-    rule(
-        "unconfirmed-reads",
-        "primary-backup",
-        &[("acks", OFF), ("failover", OFF)],
-        [texts::ASYNCHRONOUS, texts::ASYNCHRONOUS_EXPLAINED, texts::ASYNCHRONOUS_SYSTEM],
-    )
-    .not_offered(),
-    rule(
-        "failover",
-        "primary-backup",
-        &[("acks", OFF), ("failover", ONE)],
-        [texts::FAILOVER, texts::FAILOVER_EXPLAINED, texts::FAILOVER_SYSTEM],
-    )
-    .with_three_replicas(),
-    rule(
-        "semisynchronous",
-        "primary-backup",
-        &[("acks", ONE)],
-        [texts::SEMISYNCHRONOUS, texts::ONE_BACKUP_EXPLAINED, texts::SEMISYNCHRONOUS_SYSTEM],
-    )
-    .with_three_replicas(),
-    rule(
-        "some-backups",
-        "primary-backup",
-        &[],
-        [texts::SEMISYNCHRONOUS, texts::SOME_BACKUPS_EXPLAINED, texts::SEMISYNCHRONOUS_SYSTEM],
-    )
-    .not_offered(),
-    rule("raft", "raft", &[], [texts::RAFT, texts::RAFT_EXPLAINED, texts::RAFT_SYSTEM]).with_three_replicas(),
-    Rule {
-        needs_sites: true,
-        ..rule(
-            "local-quorum",
-            "quorum",
-            &[("reads", ONE), ("writes", ONE)],
-            [texts::LOCAL_QUORUM, texts::LOCAL_QUORUM_EXPLAINED, texts::LOCAL_QUORUM_SYSTEM],
-        )
-    },
-    rule(
-        "quorum",
-        "quorum",
-        &[("r", To::Majority), ("w", To::Majority), ("reads", OFF), ("writes", OFF)],
-        [texts::QUORUM, texts::QUORUM_EXPLAINED, texts::QUORUM_SYSTEM],
-    )
-    .with_three_replicas(),
-    rule(
-        "one",
-        "quorum",
-        &[("r", ONE), ("w", ONE), ("reads", OFF), ("writes", OFF)],
-        [texts::ONE, texts::ONE_EXPLAINED, texts::ONE_SYSTEM],
-    ),
-    rule(
-        "custom-quorums",
-        "quorum",
-        &[],
-        [texts::CUSTOM_QUORUMS, texts::CUSTOM_QUORUMS_EXPLAINED, texts::CUSTOM_QUORUMS_SYSTEM],
-    )
-    .not_offered(),
-    rule("gossip", "gossip", &[], [texts::GOSSIP, texts::GOSSIP_EXPLAINED, texts::GOSSIP_SYSTEM]),
-    Rule { least_replicas: 1, ..rule("single", "single", &[], NO_REPLICATION).not_offered() },
-    rule(
-        "abd",
-        "abd",
-        &[],
-        [texts::ATOMIC_REGISTER, texts::ATOMIC_REGISTER_EXPLAINED, texts::ATOMIC_REGISTER_SYSTEM],
-    )
-    .not_offered()
-    .with_three_replicas(),
-    rule("masking", "masking", &[], [texts::MASKING, texts::MASKING_EXPLAINED, texts::MASKING_SYSTEM])
-        .not_offered(),
-    rule(
-        "two-phase-commit",
-        "two-phase-commit",
-        &[],
-        [texts::TWO_PHASE_COMMIT, texts::TWO_PHASE_COMMIT_EXPLAINED, texts::TWO_PHASE_COMMIT_SYSTEM],
-    )
-    .not_offered(),
-];
-
-/// Also describes any other protocol while each key has only one replica.
-pub(crate) const NO_REPLICATION: [&str; 3] =
-    [texts::NO_REPLICATION, texts::NO_REPLICATION_EXPLAINED, texts::NO_REPLICATION_SYSTEM];
-
-fn value(to: To, parameter: &Parameter, nodes: u16, replicas: u64) -> u64 {
+fn value(to: PresetValue, parameter: &Parameter, nodes: u16, replicas: u64) -> u64 {
     match to {
-        To::Exactly(value) => value,
-        To::All => parameter.range.bounds(nodes).1,
-        To::Majority => replicas / 2 + 1,
+        PresetValue::Exactly(value) => value,
+        PresetValue::Max => parameter.range.bounds(nodes).1,
+        PresetValue::Majority => replicas / 2 + 1,
     }
 }
 
@@ -191,22 +68,40 @@ fn replicas(scenario: &Scenario, n: Option<u64>) -> u64 {
 }
 
 impl Rule {
+    fn new(protocol: &'static str, preset: &Preset) -> Self {
+        Self {
+            id: preset.id,
+            protocol,
+            says: preset.phrase,
+            explains: preset.explanation,
+            system: preset.system,
+            least_replicas: preset.min_replicas,
+            settings: preset.settings,
+            offered: preset.offered,
+        }
+    }
+
     fn is_offered(&self, scenario: &Scenario) -> bool {
-        let shards = netsplit_protocols::find(self.protocol).is_some_and(|entry| entry.sharded.is_some());
-        self.offered
-            // With only one backup, waiting for one is synchronous, and the backup alone has no majority for a failover.
-            && (!matches!(self.id, "semisynchronous" | "failover") || initial_nodes(scenario) > 2)
-            && (!self.needs_sites || !scenario.sites.is_empty())
-            && (shards || scenario.partitioning.is_none())
+        let is_shardable =
+            netsplit_protocols::find(self.protocol).is_some_and(|entry| entry.sharded.is_some());
+        let fits = match self.offered {
+            Offered::Always => true,
+            Offered::FromThreeNodes => initial_nodes(scenario) >= 3,
+            Offered::WithSites => !scenario.sites.is_empty(),
+            Offered::Never => false,
+        };
+        fits && (is_shardable || scenario.partitioning.is_none())
     }
 
     /// The same run under this rule, and the steps that make no sense there.
     pub(crate) fn over(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
         let (mut scenario, dropped) = old.with_protocol(self.protocol);
-        // Only one entry says that backups serve reads, so the others must not inherit that.
-        let reads_anywhere = Some(&ParameterValue::Choice("any".to_owned()));
-        if self.protocol == "primary-backup" && scenario.protocol.parameters.get("reads") == reads_anywhere {
-            scenario.protocol.parameters.remove("reads");
+        let entry = netsplit_protocols::find(self.protocol);
+        for &(id, choice) in entry.iter().flat_map(|entry| entry.profile().reset_by_presets) {
+            if matches!(scenario.protocol.parameters.get(id), Some(ParameterValue::Choice(set)) if set == choice)
+            {
+                scenario.protocol.parameters.remove(id);
+            }
         }
         self.ensure_replicas(&mut scenario);
         self.apply(&mut scenario);
@@ -269,7 +164,7 @@ pub(crate) fn replication_factor(session: &Session) -> u64 {
 
 pub(crate) fn current(session: &Session) -> Option<&'static Rule> {
     let (about, nodes, replicas) = (session.about(), session.group_size(), replication_factor(session));
-    let is_set = |(id, to): &(&str, To)| {
+    let is_set = |(id, to): &(&str, PresetValue)| {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)
     };
@@ -291,9 +186,17 @@ mod tests {
         let rule = RULES.iter().find(|rule| rule.id == "quorum").expect("it is there");
         rule.apply(&mut scenario);
         let session = Session::new(scenario).expect("it is valid");
-        assert_eq!(words(&session).0, texts::QUORUM);
+        assert_eq!(words(&session).0, rule.says);
         let values = session.parameters(NodeId(0));
         [values[0], values[1]]
+    }
+
+    #[test]
+    fn the_menu_lists_protocols_by_rank() {
+        let scenario = templates::with_sites("raft", &[("oslo", 2), ("paris", 1)]);
+        let ids: Vec<&str> = offered(&scenario).iter().map(|rule| rule.id).collect();
+        let first = "synchronous asynchronous read-replicas failover semisynchronous raft local-quorum quorum one gossip";
+        assert!(ids.join(" ").starts_with(first), "{ids:?}");
     }
 
     #[test]

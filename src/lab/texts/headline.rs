@@ -40,54 +40,8 @@ texts! {
     within(distance) = "within {distance}";
     IN_ONE_PLACE = "in one place";
 
-    // Replication
-    SYNCHRONOUS = "synchronous replication";
-    SYNCHRONOUS_EXPLAINED = "The primary waits for every backup before it acknowledges a write.";
-    SYNCHRONOUS_SYSTEM = "PostgreSQL, all standbys synchronous";
-    ASYNCHRONOUS = "asynchronous replication";
-    ASYNCHRONOUS_EXPLAINED = "The primary replies immediately, replicates later, and serves every read.";
-    ASYNCHRONOUS_SYSTEM = "PostgreSQL, asynchronous";
-    READ_REPLICAS = "asynchronous with read replicas";
-    READ_REPLICAS_EXPLAINED = "Eventually consistent: backups serve reads too, so reads can be stale.";
-    READ_REPLICAS_SYSTEM = "PostgreSQL with hot standbys";
-    FAILOVER = "asynchronous with failover";
-    FAILOVER_EXPLAINED = "A backup replaces a failed primary automatically, so unreplicated writes can be lost.";
-    FAILOVER_SYSTEM = "Redis with Sentinel";
-    SEMISYNCHRONOUS = "semisynchronous replication";
-    ONE_BACKUP_EXPLAINED = "The primary waits for one backup, whichever is fastest.";
-    SOME_BACKUPS_EXPLAINED = "The primary waits for some of the backups, but not for all of them.";
-    SEMISYNCHRONOUS_SYSTEM = "MySQL, semisynchronous";
-    RAFT = "Raft consensus";
-    RAFT_EXPLAINED = "An elected leader commits each write once a majority has stored it.";
-    RAFT_SYSTEM = "Raft, as in etcd and Consul";
-    LOCAL_QUORUM = "leaderless (local quorums)";
-    LOCAL_QUORUM_EXPLAINED = "A request waits for a majority of the replicas at one site. Other sites may be stale.";
-    LOCAL_QUORUM_SYSTEM = "Cassandra with LOCAL_QUORUM";
-    QUORUM = "leaderless (majority quorums)";
-    QUORUM_EXPLAINED = "Reads and writes each wait for a majority of the replicas, so they always overlap.";
-    QUORUM_SYSTEM = "Cassandra with QUORUM";
-    ONE = "leaderless (R = W = 1)";
-    ONE_EXPLAINED = "Eventually consistent: one replica is enough for a read or a write, so reads can be stale.";
-    ONE_SYSTEM = "Cassandra with ONE";
-    CUSTOM_QUORUMS = "leaderless (custom quorums)";
+    // Replication. The other texts of this menu are in each protocol's profile.
     quorums(reads, writes) = "leaderless (R = {reads}, W = {writes})";
-    CUSTOM_QUORUMS_EXPLAINED = "Any node coordinates a request. A read waits for R replicas, and a write waits for W.";
-    CUSTOM_QUORUMS_SYSTEM = "Quorums, as in Dynamo";
-    GOSSIP = "gossip with CRDTs";
-    GOSSIP_EXPLAINED = "Eventually consistent: each replica updates its own copy, and the copies merge later.";
-    GOSSIP_SYSTEM = "Akka Distributed Data";
-    NO_REPLICATION = "no replication";
-    NO_REPLICATION_EXPLAINED = "Each key is on a single node, so it is unavailable while that node is down.";
-    NO_REPLICATION_SYSTEM = "A standalone PostgreSQL server";
-    ATOMIC_REGISTER = "atomic register (ABD)";
-    ATOMIC_REGISTER_EXPLAINED = "Leaderless and linearizable: a read writes its value back to a majority before it returns.";
-    ATOMIC_REGISTER_SYSTEM = "Cassandra with QUORUM and blocking read repair";
-    MASKING = "Byzantine quorums";
-    MASKING_EXPLAINED = "A client accepts a value only if more replicas report it than can be faulty.";
-    MASKING_SYSTEM = "Phalanx, a research system";
-    TWO_PHASE_COMMIT = "two-phase commit";
-    TWO_PHASE_COMMIT_EXPLAINED = "Keys aren’t replicated. A write to several nodes commits on all of them or on none.";
-    TWO_PHASE_COMMIT_SYSTEM = "PostgreSQL’s prepared transactions";
 
     // Sharding
     NO_SHARDING = "no sharding";

@@ -20,8 +20,8 @@ use netsplit_sim::time::Span;
 use super::about::{OWN_MESSAGES, OWN_NOTES, OWN_TIMERS};
 use crate::portable::{Parcels, Part, Portable};
 
-/// A protocol as its shards see it. There is one for each registered protocol.
-pub(super) struct Family {
+/// A protocol as its shards see it. There is one for each shardable protocol.
+pub(crate) struct Family {
     pub about: fn() -> About,
     /// Starts from parcels, or empty.
     pub make: Make,
@@ -244,18 +244,8 @@ impl<P: Portable> Member for Live<P> {
     }
 }
 
-/// The families of the registered protocols, in the order of [`crate::ALL`].
-static FAMILIES: [Family; 6] = [
-    Family::of::<crate::single_copy::SingleCopy>(),
-    Family::of::<crate::primary_backup::PrimaryBackup>(),
-    Family::of::<crate::quorum::Quorum>(),
-    Family::of::<crate::atomic_register::AtomicRegister>(),
-    Family::of::<crate::gossip::Gossip>(),
-    Family::of::<crate::raft::Raft>(),
-];
-
 pub(super) fn family(protocol: u16) -> &'static Family {
-    &FAMILIES[usize::from(protocol)]
+    crate::FAMILIES[usize::from(protocol)].as_ref().expect("only a shardable protocol runs in shards")
 }
 
 fn digest(content: &impl Hash) -> u64 {
@@ -301,7 +291,7 @@ impl Hash for Parcel {
 }
 
 impl Family {
-    pub(super) const fn of<P: Portable>() -> Self {
+    pub(crate) const fn of<P: Portable>() -> Self {
         Self {
             about: P::about,
             make: make::<P>,

@@ -121,7 +121,7 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
         return Err(check.problems);
     };
     let about = (entry.about)();
-    let layout = sharding::checked(&mut check, scenario, entry.place);
+    let layout = sharding::checked(&mut check, scenario, entry.index);
     if layout.is_some() && entry.sharded.is_none() {
         let why = if about.transactions { texts::SPLITS_ITSELF } else { texts::CANT_SHARD };
         check.add("partitioning", why);

@@ -9,9 +9,10 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use crate::describe::{self, Phrasing};
 use crate::model::names::Names;
 use crate::model::{Scenario, Step, StepAction};
-use crate::{describe, texts};
+use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultCategory {
@@ -91,8 +92,8 @@ pub fn step_markers(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<S
     let mut marks: Vec<StepMarker> = Vec::new();
     let mut before: Option<&Step> = None;
     for (index, step) in scenario.script.iter().enumerate() {
-        let words = if idle.contains(&index) { describe::idle } else { describe::step };
-        let mark = StepMarker { at: step.at, text: words(&names, about, &step.action) };
+        let phrasing = Phrasing::of_played(!idle.contains(&index));
+        let mark = StepMarker { at: step.at, text: describe::step(&names, about, &step.action, phrasing) };
         let goes_on = |before: &Step| {
             step.at.since(before.at).0 < 1_000_000_000 && is_one_gesture(&before.action, &step.action)
         };

@@ -3,22 +3,19 @@
 
 pub mod fault_spans;
 pub mod queries;
+mod step;
 pub mod units;
 
-use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, Query, QueryId};
-use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, MessageId, NodeId, Value};
+use netsplit_sim::ids::{EventId, Key, MessageId, Value};
 use netsplit_sim::protocol::{About, Consistency, Contract};
-use netsplit_sim::random::Jitter;
-use netsplit_sim::setup::Pace;
-use netsplit_sim::sites::Together;
 use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace};
 
 pub use crate::model::names::Names;
-use crate::model::{Overrides, ParameterValue, StepAction};
 use crate::texts;
+pub use step::{Phrasing, step};
 
 pub fn key(key: Key) -> String {
     format!("k{}", key.0 + 1)
@@ -52,133 +49,6 @@ pub fn values(values: &[Value]) -> String {
     }
 }
 
-/// What a step of the script did, such as `cut n1–n2`. A protocol has its own words for its commands.
-pub fn step(names: &Names, about: &About, action: &StepAction) -> String {
-    let node = |node: &NodeId| names.node(*node);
-    match action {
-        StepAction::Do(action) => done(names, action),
-        StepAction::Command { node: of, command, target } => {
-            let known = about.commands.iter().find(|known| known.id == command);
-            let done = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
-            let target = target.as_ref().map_or("?", node);
-            done.replace("{node}", node(of)).replace("{target}", target)
-        }
-        StepAction::SetLink { between: [a, b], quality } => {
-            texts::set_on(overrides(quality), format!("{}–{}", names.endpoint(*a), names.endpoint(*b)))
-        }
-        StepAction::SetNetwork { quality } => texts::set(overrides(quality)),
-        StepAction::Configure { node: of, parameters: given, partitioning } => {
-            let both = parameters(given.iter().chain(partitioning));
-            match of {
-                Some(of) => texts::set_on(both, node(of)),
-                None => texts::set(both),
-            }
-        }
-    }
-}
-
-/// What a step tried that found nothing to do.
-pub fn idle(names: &Names, about: &About, action: &StepAction) -> String {
-    let found = match action {
-        StepAction::Do(action) => action,
-        other => return texts::without_effect(step(names, about, other)),
-    };
-    match *found {
-        Action::Cut(a, b) | Action::CutOneWay(a, b) => {
-            texts::already_cut(names.endpoint(a), names.endpoint(b))
-        }
-        Action::Heal(a, b) => texts::not_cut(names.endpoint(a), names.endpoint(b)),
-        Action::HealAll => texts::NOTHING_CUT.to_owned(),
-        Action::Crash(node) | Action::CrashUnsynced(node) => texts::already_down(names.node(node)),
-        Action::Restart(node) => texts::already_running(names.node(node)),
-        Action::Pause(node) => texts::already_stopped(names.node(node)),
-        Action::Resume(node) => texts::not_paused(names.node(node)),
-        Action::DropMessage(message) => texts::no_message("drop", message.0),
-        Action::DuplicateMessage(message) => texts::no_message("duplicate", message.0),
-        Action::HoldMessage(message) => texts::no_message("hold", message.0),
-        Action::ReleaseMessage(message) => texts::no_message("release", message.0),
-        _ => texts::without_effect(done(names, found)),
-    }
-}
-
-fn done(names: &Names, action: &Action) -> String {
-    let (endpoint, node, client) = (
-        |endpoint: &Endpoint| names.endpoint(*endpoint),
-        |node: &NodeId| names.node(*node),
-        |client: &ClientId| names.client(*client),
-    );
-    match action {
-        Action::Cut(a, b) => texts::cut(endpoint(a), endpoint(b)),
-        Action::CutOneWay(from, to) => texts::cut_one_way(endpoint(from), endpoint(to)),
-        Action::Heal(a, b) => texts::healed(endpoint(a), endpoint(b)),
-        Action::HealAll => texts::HEALED_ALL.to_owned(),
-        Action::Partition(groups) => {
-            let groups = groups.iter().map(|group| group.iter().map(endpoint).collect::<Vec<_>>().join(", "));
-            match &groups.collect::<Vec<_>>()[..] {
-                [one] => texts::healed_among(one),
-                several => texts::partitioned(several.join(" | ")),
-            }
-        }
-        Action::Isolate(one) => texts::isolated(endpoint(one)),
-        Action::Crash(one) => texts::crashed(node(one)),
-        Action::CrashUnsynced(one) => texts::crashed_unsynced(node(one)),
-        Action::Wipe(one) => texts::wiped(node(one)),
-        Action::Slow(one, 1) => texts::at_normal_speed(node(one)),
-        Action::Slow(one, times) => texts::slowed(node(one), times),
-        Action::SetClock(one, ahead_ns, drift_ppm) => {
-            texts::set_clock(node(one), clock(*ahead_ns, *drift_ppm))
-        }
-        Action::Lie(one, None) => texts::made_honest(node(one)),
-        Action::Lie(one, Some(lie)) => texts::made_a_liar(node(one), lie.summary()),
-        Action::DropMessage(message) => texts::dropped(message.0),
-        Action::DuplicateMessage(message) => texts::duplicated(message.0),
-        Action::HoldMessage(message) => texts::held(message.0),
-        Action::ReleaseMessage(message) => texts::released(message.0),
-        Action::Restart(one) => texts::restarted(node(one)),
-        Action::Pause(one) => texts::paused(node(one)),
-        Action::Resume(one) => texts::resumed(node(one)),
-        Action::Move(one, _) => texts::moved(endpoint(one)),
-        Action::Site(one, what) => {
-            let site = names.site(*one);
-            match what {
-                Together::CutOff => texts::isolated(site),
-                Together::Rejoin => texts::rejoined(site),
-                Together::Lose => texts::lost_site(site),
-                Together::BringBack => texts::brought_back(site),
-                Together::Move(_) => texts::moved(site),
-            }
-        }
-        Action::Operate(one, asked) => {
-            let what = match *asked {
-                // The value is drawn when the client writes it.
-                Call::Write { key: k, .. } | Call::Cas { key: k, .. } => texts::write_to(key(k)),
-                Call::Insert { key: k, .. } => texts::insert_something(key(k)),
-                Call::Read { .. } | Call::Add { .. } | Call::Remove { .. } => call(*asked),
-            };
-            texts::asked(client(one), what)
-        }
-        Action::Ask(one, many) => texts::asked(client(one), queries::request(*many)),
-        Action::SetPace(one, Pace::Silent) => texts::silenced(client(one)),
-        Action::SetPace(one, _) => texts::changed_pace(client(one)),
-        Action::Reshape(change) => match change {
-            Reshape::Join(one) => texts::joined(node(one)),
-            Reshape::Leave(one) => texts::left(node(one)),
-            Reshape::Remove(one) => texts::removed(node(one)),
-            Reshape::Split(k) => texts::split(key(*k)),
-            Reshape::Merge(k) => texts::merged(key(*k)),
-            Reshape::Shift(from, to) => texts::moved_split_point(key(*from), key(*to)),
-            Reshape::Assign(k, owners) => {
-                let owners = owners.iter().map(|owner| node(owner).to_owned()).collect();
-                texts::assigned(key(*k), list(owners))
-            }
-        },
-        // Steps say what changed instead.
-        Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {
-            texts::CHANGED_SOMETHING.to_owned()
-        }
-    }
-}
-
 /// A clock against true time, such as `20.0 ms ahead and 100 ppm fast`.
 pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
     let mut words = Vec::new();
@@ -191,46 +61,6 @@ pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
         words.push(if drift_ppm > 0 { texts::fast(size) } else { texts::slow(size) });
     }
     if words.is_empty() { texts::RIGHT.to_owned() } else { list(words) }
-}
-
-/// Protocol parameters with their values, such as `acks to 1`.
-fn parameters<'a>(given: impl Iterator<Item = (&'a String, &'a ParameterValue)>) -> String {
-    let words = given.map(|(id, value)| match value {
-        ParameterValue::Count(count) => texts::to(id, count),
-        ParameterValue::Time(span) => texts::to(id, units::span(*span)),
-        ParameterValue::Choice(choice) => texts::to(id, choice),
-    });
-    list(words.collect())
-}
-
-/// The parts of a link's quality that are given, such as `loss to 5.0 %`.
-fn overrides(given: &Overrides) -> String {
-    let jitter = |jitter| match jitter {
-        Jitter::Constant { ms } => texts::to(texts::JITTER, units::ms(ms)),
-        Jitter::Uniform { low_ms, high_ms } => {
-            texts::to(texts::JITTER, texts::between(units::ms(low_ms), units::ms(high_ms)))
-        }
-        Jitter::Exponential { mean_ms } => texts::to(texts::MEAN_JITTER, units::ms(mean_ms)),
-        Jitter::Pareto { .. } => texts::to(texts::JITTER, texts::PARETO),
-        Jitter::ParetoExponential { .. } => texts::to(texts::JITTER, texts::PARETO_EXPONENTIAL),
-        Jitter::LogNormal { median_ms, .. } => texts::to(texts::MEDIAN_JITTER, units::ms(median_ms)),
-    };
-    let share = |what, share: Option<f64>| share.map(|share| texts::to(what, units::percent(share)));
-    let bandwidth = |bytes| match bytes {
-        0 => texts::UNLIMITED.to_owned(),
-        bytes => texts::kilobytes_per_second(units::three_digits(bytes as f64 / 1_000.0)),
-    };
-    let stretch = |times| texts::to(texts::PATH_LENGTH, texts::times_distance(units::three_digits(times)));
-    let words = [
-        given.base.map(|base| texts::to(texts::BASE, units::span(base))),
-        given.jitter.map(jitter),
-        share(texts::LOSS, given.loss),
-        share(texts::DUPLICATES, given.duplicate),
-        share(texts::REORDERED, given.reorder),
-        given.stretch.map(stretch),
-        given.bandwidth.map(|bytes| texts::to(texts::BANDWIDTH, bandwidth(bytes))),
-    ];
-    list(words.into_iter().flatten().collect())
 }
 
 /// `a`, `a and b`, `a, b and c`.
@@ -448,55 +278,5 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
         EventKind::Released { message: held } => texts::let_go(message(trace, held, about, names)),
         EventKind::Started { node } => texts::started(names.node(node)),
         EventKind::Acted { .. } => texts::ACTED.to_owned(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn names() -> Names {
-        Names { nodes: vec!["n1".into(), "n2".into()], clients: vec!["c1".into()], sites: Vec::new() }
-    }
-
-    fn about() -> About {
-        let entry = netsplit_protocols::find("primary-backup").expect("registered");
-        (entry.about)()
-    }
-
-    #[test]
-    fn a_link_is_named_by_its_ends_in_order() {
-        let names = names();
-        let (n1, c1) = (Endpoint::from(NodeId(0)), Endpoint::from(ClientId(0)));
-        assert_eq!(names.link(NodeId(1).into(), n1), "n1-n2");
-        assert_eq!(names.link(n1, c1), "c1-n1");
-        assert_eq!(names.find("c1"), Some(c1));
-        assert_eq!(names.find("n9"), None);
-    }
-
-    #[test]
-    fn actions_are_said_in_the_past_tense() {
-        assert_eq!(step(&names(), &about(), &StepAction::Do(Action::Crash(NodeId(1)))), "crashed n2");
-        let (n1, n2) = (NodeId(0), NodeId(1));
-        let groups = vec![vec![n1.into(), ClientId(0).into()], vec![n2.into()]];
-        assert_eq!(
-            step(&names(), &about(), &StepAction::Do(Action::Partition(groups))),
-            "partitioned the network: n1, c1 | n2"
-        );
-        let quality = Overrides { loss: Some(0.05), stretch: Some(1.2), ..Overrides::default() };
-        let changed = step(&names(), &about(), &StepAction::SetNetwork { quality });
-        assert_eq!(changed, "set loss to 5.0 % and path length to 1.20 ×");
-        let parameters = [("acks".to_owned(), ParameterValue::Count(1))].into();
-        let partitioning = [("chunk".to_owned(), ParameterValue::Count(4))].into();
-        let both = StepAction::Configure { node: None, parameters, partitioning };
-        assert_eq!(step(&names(), &about(), &both), "set acks to 1 and chunk to 4");
-        let command =
-            |id: &str| StepAction::Command { node: NodeId(1), command: id.to_owned(), target: None };
-        assert_eq!(step(&names(), &about(), &command("force")), "made n2 primary by force");
-        let owners = vec![n1, n2];
-        assert_eq!(
-            step(&names(), &about(), &StepAction::Do(Action::Reshape(Reshape::Assign(Key(8), owners)))),
-            "moved the shard of k9 to n1 and n2"
-        );
     }
 }

@@ -57,16 +57,6 @@ pub fn with_sites(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
     scenario
 }
 
-/// What a protocol waits for, as multiples of the longest way: long enough for an answer, and not much longer.
-const WAITS: [(&str, &str, u64); 7] = [
-    ("raft", "timeout", 10),
-    ("raft", "spread", 10),
-    ("raft", "heartbeat", 3),
-    ("primary-backup", "suspect_after", 8),
-    ("primary-backup", "heartbeat", 2),
-    ("primary-backup", "resend", 4),
-    ("quorum", "timeout", 8),
-];
 /// Within a city, work and jitter take longer than the way.
 const SHORTEST: Span = Span::from_ms(3);
 
@@ -77,23 +67,16 @@ pub fn longest_delay(scenario: &Scenario) -> Span {
     Span::from_ms(libm::ceil(longest.as_ms()) as u64).max(SHORTEST)
 }
 
-/// Fits the protocol to the distances.
+/// Sets the protocol's timeouts and routing to suit the distances between the sites, as its profile specifies.
 pub fn fit_to_distances(scenario: &mut Scenario) {
-    let (way, nodes) = (longest_delay(scenario), scenario.group_size());
-    if scenario.protocol.name == "raft" {
-        // A redirect would send a client across the ocean twice.
-        scenario
-            .protocol
-            .parameters
-            .insert("routing".to_owned(), ParameterValue::Choice("forward".to_owned()));
+    let Some(entry) = netsplit_protocols::find(&scenario.protocol.name) else { return };
+    let (profile, delay, nodes) = (entry.profile(), longest_delay(scenario), scenario.group_size());
+    for &(id, choice) in profile.wide_area_choices {
+        scenario.protocol.parameters.insert(id.to_owned(), ParameterValue::Choice(choice.to_owned()));
     }
-    let about = netsplit_protocols::find(&scenario.protocol.name).map(|entry| (entry.about)());
-    for parameter in about.map(|about| about.parameters).unwrap_or_default() {
-        let same = |(protocol, id, _): &&(&str, &str, u64)| {
-            *protocol == scenario.protocol.name && *id == parameter.id
-        };
-        if let Some((.., times)) = WAITS.iter().find(same) {
-            scenario.protocol.set(&parameter, (way * *times).0, nodes);
+    for parameter in (entry.about)().parameters {
+        if let Some((_, times)) = profile.scaled_timeouts.iter().find(|(id, _)| *id == parameter.id) {
+            scenario.protocol.set(&parameter, (delay * *times).0, nodes);
         }
     }
 }

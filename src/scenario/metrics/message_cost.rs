@@ -9,6 +9,7 @@
 //! Papers differ in what they count, so each formula says whether it includes the client's messages.
 
 use netsplit_protocols::Entry;
+use netsplit_protocols::profile::{CostValue, Counted};
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{Call, CallKind, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};
@@ -22,133 +23,14 @@ use crate::model::{Client, Home, Node, ParameterValue, Scenario, Step, StepActio
 use crate::texts::problems;
 use crate::{Problem, Session, texts};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Counted {
-    /// Messages between nodes.
-    Nodes,
-    /// Messages between nodes, and the client's request.
-    Request,
-    /// Messages between nodes, the client's request and its answer.
-    Client,
-}
-
-impl Counted {
-    pub fn words(self) -> &'static str {
-        match self {
-            Self::Nodes => texts::BETWEEN_NODES,
-            Self::Request => texts::WITH_REQUEST,
-            Self::Client => texts::WITH_ANSWER,
-        }
+/// The messages that a formula includes, as a phrase.
+pub fn describe_counted(counted: Counted) -> &'static str {
+    match counted {
+        Counted::Nodes => texts::BETWEEN_NODES,
+        Counted::Request => texts::WITH_REQUEST,
+        Counted::Client => texts::WITH_ANSWER,
     }
 }
-
-#[derive(Clone, Copy, Debug)]
-pub enum Chosen {
-    Choice(&'static str),
-    /// May depend on the number of nodes.
-    Count(fn(u64) -> u64),
-}
-
-/// A protocol in one setting, and what the literature says that a write costs there.
-#[derive(Clone, Copy, Debug)]
-pub struct Setting {
-    pub protocol: &'static str,
-    pub title: &'static str,
-    /// Those that differ from the default.
-    pub parameters: &'static [(&'static str, Chosen)],
-    pub counted: Counted,
-    /// For n nodes, as text.
-    pub formula: &'static str,
-    /// For n nodes.
-    pub expected: fn(u64) -> u64,
-    /// The paper or book that says so.
-    pub source: &'static str,
-}
-
-/// Every setting whose cost is known, in the order of the table.
-pub const SETTINGS: &[Setting] = &[
-    Setting {
-        protocol: "single",
-        title: texts::ONE_COPY,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "0",
-        expected: |_| 0,
-        source: texts::NOBODY_TO_TELL,
-    },
-    Setting {
-        protocol: "primary-backup",
-        title: texts::ASYNCHRONOUS,
-        parameters: &[("acks", Chosen::Count(|_| 0))],
-        counted: Counted::Request,
-        formula: "n",
-        expected: |n| n,
-        source: texts::BOOK,
-    },
-    Setting {
-        protocol: "primary-backup",
-        title: texts::SYNCHRONOUS,
-        parameters: &[("acks", Chosen::Count(|n| n - 1))],
-        counted: Counted::Client,
-        formula: "2n",
-        expected: |n| 2 * n,
-        source: texts::BOOK,
-    },
-    Setting {
-        protocol: "quorum",
-        title: texts::ALL_ASKED,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "2(n-1)",
-        expected: |n| 2 * (n - 1),
-        source: texts::DYNAMO,
-    },
-    Setting {
-        protocol: "quorum",
-        title: texts::MAJORITY_ASKED,
-        parameters: &[("ask", Chosen::Choice("minimum")), ("w", Chosen::Count(|n| n / 2 + 1))],
-        counted: Counted::Nodes,
-        formula: "2(w-1)",
-        expected: |n| 2 * (n / 2),
-        source: texts::GIFFORD,
-    },
-    Setting {
-        protocol: "abd",
-        title: texts::SEVERAL_WRITERS,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "4(n-1)",
-        expected: |n| 4 * (n - 1),
-        source: texts::LYNCH,
-    },
-    Setting {
-        protocol: "raft",
-        title: texts::STEADY_LEADER,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "2(n-1)",
-        expected: |n| 2 * (n - 1),
-        source: texts::RAFT,
-    },
-    Setting {
-        protocol: "gossip",
-        title: texts::ANTI_ENTROPY,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "0",
-        expected: |_| 0,
-        source: texts::DEMERS,
-    },
-    Setting {
-        protocol: "two-phase-commit",
-        title: texts::ONE_OTHER_NODE,
-        parameters: &[],
-        counted: Counted::Nodes,
-        formula: "4",
-        expected: |_| 4,
-        source: texts::R_STAR,
-    },
-];
 
 /// What a write costs on average.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -183,7 +65,7 @@ const GAP: Span = Span::from_ms(500);
 const WRITES: u64 = 20;
 
 /// Measures what a write costs under a protocol with these parameters, and the rest by default.
-pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Result<Cost, Problem> {
+pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Result<Cost, Problem> {
     if nodes == 0 || usize::from(nodes) > limits::NODES {
         let expected = problems::whole_between(1, limits::NODES);
         return Err(Problem::at("nodes", problems::expected(expected, nodes)));
@@ -221,19 +103,14 @@ pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Resu
     })
 }
 
-/// `None` if the protocol is not registered.
-pub fn measure_setting(setting: &Setting, nodes: u16) -> Option<Result<Cost, Problem>> {
-    netsplit_protocols::find(setting.protocol).map(|entry| measure(entry, nodes, setting.parameters))
-}
-
-fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, Chosen)]) -> Scenario {
+fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Scenario {
     let about = (entry.about)();
     let mut scenario = Scenario::empty(about.id);
     scenario.network = LinkQuality::default();
     for (id, chosen) in parameters {
         let value = match chosen {
-            Chosen::Choice(id) => ParameterValue::Choice((*id).to_owned()),
-            Chosen::Count(count) => ParameterValue::Count(count(u64::from(nodes))),
+            CostValue::Choice(id) => ParameterValue::Choice((*id).to_owned()),
+            CostValue::Count(count) => ParameterValue::Count(count(u64::from(nodes))),
         };
         scenario.protocol.parameters.insert((*id).to_owned(), value);
     }
@@ -313,21 +190,21 @@ mod tests {
     #[test]
     fn every_protocol_costs_what_the_literature_says() {
         let mut measured = 0;
-        for setting in SETTINGS {
-            for nodes in [3, 5, 8] {
-                let Some(cost) = measure_setting(setting, nodes) else { continue };
-                let cost = cost.expect("a valid setting");
-                let name = format!("{}, {}, {nodes} nodes: {cost:?}", setting.protocol, setting.title);
-                assert_eq!(cost.writes as u64, WRITES, "{name}");
-                let expected = (setting.expected)(u64::from(nodes)) as f64;
-                assert!(
-                    (cost.counted(setting.counted) - expected).abs() < 1e-9,
-                    "{name}, expected {expected}"
-                );
-                measured += 1;
+        for entry in netsplit_protocols::ALL {
+            for published in entry.profile().write_costs {
+                for nodes in [3, 5, 8] {
+                    let cost = measure(entry, nodes, published.parameters).expect("valid parameters");
+                    let name =
+                        format!("{}, {}, {nodes} nodes: {cost:?}", (entry.about)().id, published.title);
+                    assert_eq!(cost.writes as u64, WRITES, "{name}");
+                    let expected = (published.expected)(u64::from(nodes)) as f64;
+                    let difference = cost.counted(published.counted) - expected;
+                    assert!(difference.abs() < 1e-9, "{name}, expected {expected}");
+                    measured += 1;
+                }
             }
         }
-        assert!(measured >= 6, "only {measured} settings are of registered protocols");
+        assert!(measured >= 27, "only {measured} costs were measured");
     }
 
     #[test]

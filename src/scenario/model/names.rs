@@ -31,6 +31,12 @@ impl Names {
         }
     }
 
+    /// The name of the endpoint's site if the endpoint is the only node there, and otherwise its own name.
+    pub fn place(&self, scenario: &Scenario, endpoint: Endpoint) -> &str {
+        let is_alone = |site: &SiteId| scenario.nodes_at(*site).map(Endpoint::from).eq([endpoint]);
+        scenario.site_of(endpoint).filter(is_alone).map_or(self.endpoint(endpoint), |site| self.site(site))
+    }
+
     /// The names of its ends, sorted.
     pub fn link(&self, a: Endpoint, b: Endpoint) -> String {
         let (mut first, mut second) = (self.endpoint(a), self.endpoint(b));
@@ -68,5 +74,21 @@ impl Names {
             clients: scenario.clients.iter().map(|client| client.name.clone()).collect(),
             sites: scenario.sites.iter().map(|site| site.name.clone()).collect(),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_is_named_by_its_ends_in_order() {
+        let names =
+            Names { nodes: vec!["n1".into(), "n2".into()], clients: vec!["c1".into()], sites: Vec::new() };
+        let (n1, c1) = (Endpoint::from(NodeId(0)), Endpoint::from(ClientId(0)));
+        assert_eq!(names.link(NodeId(1).into(), n1), "n1-n2");
+        assert_eq!(names.link(n1, c1), "c1-n1");
+        assert_eq!(names.find("c1"), Some(c1));
+        assert_eq!(names.find("n9"), None);
     }
 }

@@ -19,6 +19,7 @@ pub(crate) mod undo;
 use netsplit_checkers::linearizable::Point;
 use netsplit_checkers::{Live, Replicas, Verdict, Witness};
 use netsplit_protocols::Entry;
+use netsplit_protocols::profile::Profile;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
 use netsplit_sim::fault_plan::FaultPlan;
@@ -163,6 +164,11 @@ impl Session {
     /// The protocol's description, and with sharding what that adds.
     pub fn about(&self) -> &About {
         &self.about
+    }
+
+    /// The protocol's menu entries, glossary and other data for the lab.
+    pub fn profile(&self) -> &'static Profile {
+        self.play.built.entry.profile()
     }
 
     /// What a node's replica shows; of a crashed node, what its disk holds. Empty for a node that does not exist.

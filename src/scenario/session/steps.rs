@@ -5,8 +5,8 @@ use netsplit_sim::trace::EventKind;
 use super::Session;
 use crate::Problem;
 use crate::build::TimedAction;
-use crate::describe;
 use crate::describe::fault_spans::{self, StepMarker};
+use crate::describe::{self, Phrasing};
 use crate::model::StepAction;
 
 impl Session {
@@ -39,12 +39,8 @@ impl Session {
     /// What a step of the script did, such as `cut n1–n2`.
     pub fn describe_step(&self, step: usize) -> String {
         let Some(done) = self.play.scenario.script.get(step) else { return String::new() };
-        let is_idle = self.no_op_steps().any(|idle| idle == step);
-        (if is_idle { describe::idle } else { describe::step })(
-            &self.play.built.names,
-            &self.about,
-            &done.action,
-        )
+        let phrasing = Phrasing::of_played(self.no_op_steps().all(|no_op| no_op != step));
+        describe::step(&self.play.built.names, &self.about, &done.action, phrasing)
     }
 
     pub fn marks(&self) -> Vec<StepMarker> {

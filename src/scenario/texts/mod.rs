@@ -6,63 +6,6 @@ pub(crate) mod figures;
 pub(crate) mod problems;
 pub(crate) mod settings;
 
-// What somebody did, with “you” or “the script” in front.
-texts! {
-    cut(a, b) = "cut {a}–{b}";
-    cut_one_way(from, to) = "cut {from} to {to}, one way";
-    healed(a, b) = "healed {a}–{b}";
-    HEALED_ALL = "healed every link";
-    healed_among(names) = "healed the links between {names}";
-    partitioned(groups) = "partitioned the network: {groups}";
-    isolated(endpoint) = "isolated {endpoint}";
-    rejoined(site) = "reconnected {site} to the rest";
-    lost_site(site) = "lost {site}, with all its machines";
-    brought_back(site) = "brought {site} back";
-    crashed(node) = "crashed {node}";
-    crashed_unsynced(node) = "crashed {node}, losing its unsynced writes";
-    wiped(node) = "wiped {node}’s disk";
-    restarted(node) = "restarted {node}";
-    paused(node) = "paused {node}";
-    resumed(node) = "resumed {node}";
-    slowed(node, times) = "made {node} {times} times slower";
-    at_normal_speed(node) = "put {node} back to normal speed";
-    set_clock(node, clock) = "set {node}’s clock {clock}";
-    made_honest(node) = "made {node} honest";
-    made_a_liar(node, lie) = "made {node} a liar: it {lie}";
-    dropped(message) = "dropped message {message}";
-    duplicated(message) = "duplicated message {message}";
-    held(message) = "held message {message}";
-    released(message) = "released message {message}";
-    moved(endpoint) = "moved {endpoint}";
-    asked(client, what) = "asked {client} to {what}";
-    silenced(client) = "stopped {client}";
-    changed_pace(client) = "changed the pace of {client}";
-    joined(node) = "added {node} to the cluster";
-    left(node) = "asked {node} to leave the cluster";
-    removed(node) = "removed {node}";
-    split(key) = "split the range before {key}";
-    merged(key) = "merged the range at {key} into the one before it";
-    moved_split_point(from, to) = "moved the split point from {from} to {to}";
-    assigned(key, nodes) = "moved the shard of {key} to {nodes}";
-    set(what) = "set {what}";
-    set_on(what, place) = "set {what} on {place}";
-    GAVE_A_COMMAND = "gave {node} a command";
-    CHANGED_SOMETHING = "changed something";
-}
-
-// What somebody tried to do where there was nothing to do.
-texts! {
-    already_cut(a, b) = "tried to cut {a}–{b}, which was already cut";
-    not_cut(a, b) = "tried to heal {a}–{b}, which wasn’t cut";
-    NOTHING_CUT = "tried to heal every link, but none was cut";
-    already_down(node) = "tried to crash {node}, which was already down";
-    already_running(node) = "tried to restart {node}, which was already running";
-    already_stopped(node) = "tried to pause {node}, which had already stopped";
-    not_paused(node) = "tried to resume {node}, which wasn’t paused";
-    no_message(what, message) = "tried to {what} message {message}, which wasn’t on its way";
-    without_effect(deed) = "{deed}, which changed nothing";
-}
-
 // What was set, behind “set”.
 texts! {
     to(what, value) = "{what} to {value}";
@@ -91,13 +34,11 @@ texts! {
 texts! {
     read(key) = "read {key}";
     write(value, key) = "write {value} to {key}";
-    write_to(key) = "write to {key}";
     change(key, from, to) = "change {key} from {from} to {to}";
     set_if_empty(key, value) = "set {key} to {value} if it is empty";
     add(amount, key) = "add {amount} to {key}";
     subtract(amount, key) = "subtract {amount} from {key}";
     insert(value, key) = "insert {value} into {key}";
-    insert_something(key) = "insert something into {key}";
     remove(value, key) = "remove {value} from {key}";
     scan(first, last) = "scan {first} to {last}";
     READ_ALL = "read every key";
@@ -266,23 +207,6 @@ texts! {
     BETWEEN_NODES = "between nodes";
     WITH_REQUEST = "nodes and request";
     WITH_ANSWER = "nodes, request, answer";
-    ONE_COPY = "one copy";
-    NOBODY_TO_TELL = "there is nobody to tell";
-    ASYNCHRONOUS = "asynchronous";
-    SYNCHRONOUS = "synchronous";
-    BOOK = "Distributed systems for fun and profit, chapter 4";
-    ALL_ASKED = "all replicas asked";
-    DYNAMO = "Dynamo (SOSP 2007), section 4.5";
-    MAJORITY_ASKED = "a majority asked";
-    GIFFORD = "Gifford (SOSP 1979): only a quorum has to be asked";
-    SEVERAL_WRITERS = "several writers";
-    LYNCH = "Lynch and Shvartsman (FTCS 1997): two phases, each a round trip";
-    STEADY_LEADER = "steady leader";
-    RAFT = "Ongaro and Ousterhout (2014), section 5.3";
-    ANTI_ENTROPY = "anti-entropy";
-    DEMERS = "Demers et al. (PODC 1987): everything spreads in the background";
-    ONE_OTHER_NODE = "over two nodes";
-    R_STAR = "Mohan et al. (TODS 1986): four for each participant";
 }
 
 // Words in sentences of guided runs.

@@ -241,12 +241,8 @@ fn held_version(node: &NodeFrame, key: Key) -> Option<Version> {
 
 /// The time before which a write should have arrived. It is now if the user sends single writes to see each one spread.
 fn before(run: &Run, longest: Span) -> Time {
-    let timer = match run.session.about().id {
-        // A follower applies an entry when the next heartbeat says that it is committed.
-        "raft" => run.parameter(NodeId(0), "heartbeat"),
-        "gossip" => run.parameter(NodeId(0), "interval").map(|interval| 3 * interval),
-        _ => None,
-    };
+    let delay = run.session.profile().propagation_delay;
+    let timer = delay.and_then(|(id, times)| Some(run.parameter(NodeId(0), id)? * times));
     let usual = longest_way(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));
     let patience = if run.is_by_hand() { Span::ZERO } else { run.scaled(longest).max(usual).min(longest) };
     Time(run.session.now().0.saturating_sub(patience.0))

@@ -3,6 +3,7 @@
 //! The prediction counts only the time on the wire. It leaves out jitter, queueing and disks, so the page calls it an
 //! estimate.
 
+use netsplit_protocols::profile::{Coordinator, WriteQuorum};
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::Range;
@@ -96,21 +97,14 @@ impl Distances<'_> {
     /// The round trip that a coordinator waits for, and how many times.
     fn replication(&self, from: Endpoint, replicas: &[NodeId]) -> Option<(RoundTrip, f64)> {
         let (run, all) = (self.run, replicas.len());
-        let parameter = |id| run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
-        let (count, rounds) = match run.session.about().id {
-            "primary-backup" => (parameter("acks") + 1, 1.0),
-            "raft" => (all / 2 + 1, 1.0),
-            "quorum" if parameter("writes") > 0 => {
-                return Some((self.regional_quorum(from, replicas, parameter("writes") == 2)?, 1.0));
+        let parameter = |id: &str| run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
+        Some(match (run.session.profile().write_quorum)(&parameter, all) {
+            WriteQuorum::Replicas { count, rounds } => {
+                (self.quorum(from, replicas, count.min(all))?, rounds.into())
             }
-            "quorum" => (parameter("w"), 1.0),
-            // One round finds the newest version, and the next stores the value.
-            "abd" => (all / 2 + 1, 2.0),
-            "masking" if parameter("values") == 1 => (usize::midpoint(all, (all - 1) / 3) + 1, 2.0),
-            "masking" => (all / 2 + (all - 1) / 4 + 1, 2.0),
-            _ => (1, 1.0),
-        };
-        Some((self.quorum(from, replicas, count.min(all))?, rounds))
+            WriteQuorum::LocalMajority => (self.regional_quorum(from, replicas, false)?, 1.0),
+            WriteQuorum::MajorityAtEachSite => (self.regional_quorum(from, replicas, true)?, 1.0),
+        })
     }
 
     /// LOCAL_QUORUM, or EACH_QUORUM if `everywhere`.
@@ -137,14 +131,14 @@ impl Distances<'_> {
         let (run, origin) = (self.run, Endpoint::from(client.id));
         let is_elsewhere = run.session.is_sharded() && !replicas.contains(&client.home);
         let member = if is_elsewhere { *replicas.first()? } else { client.home };
-        let coordinator = match run.session.about().id {
-            "masking" => {
+        let coordinator = match run.session.profile().coordinator {
+            Coordinator::Client => {
                 let (trip, rounds) = self.replication(origin, replicas)?;
                 return Some(Write { ms: rounds * trip.ms, limit: Some(trip) });
             }
-            "primary-backup" | "raft" | "single" => (*leader)?,
-            "two-phase-commit" => *replicas.first()?,
-            _ => member,
+            Coordinator::Primary | Coordinator::ElectedLeader | Coordinator::OnlyReplica => (*leader)?,
+            Coordinator::KeyOwner => *replicas.first()?,
+            Coordinator::AnyReplica => member,
         };
         let parameters = &run.session.about().parameters;
         let routing = parameters.iter().find(|parameter| parameter.id == "routing");

@@ -37,28 +37,6 @@ texts! {
     READS = "reads";
 
     // Flags. Where there is little room, only the first word is shown.
-    cut(a, b) = "Cut {a}–{b}";
-    PARTITION = "Partition";
-    HEAL = "Heal";
-    isolate(name) = "Isolate {name}";
-    crash(name) = "Crash {name}";
-    wipe(name) = "Wipe {name}";
-    restart(name) = "Restart {name}";
-    pause(name) = "Pause {name}";
-    resume(name) = "Resume {name}";
-    slow(name) = "Slow {name}";
-    restore(name) = "Restore {name}";
-    skew(name) = "Clock of {name}";
-    byzantine(name) = "Byzantine {name}";
-    moved(name) = "Move {name}";
-    promote(name) = "Promote {name}";
-    command(name) = "Command to {name}";
-    add(name) = "Add {name}";
-    remove(name) = "Remove {name}";
-    RESHARD = "Reshard";
-    LOAD = "Load changed";
-    NETWORK = "Network changed";
-    SETTINGS = "Settings changed";
     election(name) = "Election: {name}";
     failover(name) = "Failover: {name}";
 

@@ -1,9 +1,11 @@
 //! The meters' time axis: its length, the windows that the numbers cover, and the flags for gestures, faults and elections.
 
+use netsplit_protocols::profile::Coordinator;
+use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Client, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::setup::{Mix, Pace};
 use netsplit_sim::sites::Together;
@@ -182,10 +184,10 @@ pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
 }
 
 pub(super) fn election_flags(run: &Run, axis: Window, side: Option<Side>) -> Vec<Flag> {
-    let is_raft = run.session.about().id == "raft";
+    let is_elected = run.session.profile().coordinator == Coordinator::ElectedLeader;
     let of_takeover = |(at, node): (Time, NodeId)| {
         let name = run.place_name(node.into());
-        let title = if is_raft { texts::election(name) } else { texts::failover(name) };
+        let title = if is_elected { texts::election(name) } else { texts::failover(name) };
         flag(axis, at, side.map_or_else(|| title.clone(), |side| format!("{} {title}", side.letter())), true)
     };
     // A first primary is there from the start.
@@ -233,47 +235,9 @@ pub(super) fn before_label(run: &Run, window: Window) -> String {
 }
 
 fn title(run: &Run, action: &StepAction) -> String {
-    let node = |node: &NodeId| run.place_name((*node).into());
-    let action = match action {
-        StepAction::Do(action) => action,
-        StepAction::Command { node: id, command, .. } if matches!(command.as_str(), "force" | "promote") => {
-            return texts::promote(node(id));
-        }
-        StepAction::Command { node: id, .. } => return texts::command(node(id)),
-        StepAction::SetLink { .. } | StepAction::SetNetwork { .. } => return texts::NETWORK.to_owned(),
-        StepAction::Configure { .. } => return texts::SETTINGS.to_owned(),
-    };
-    match action {
-        Action::Cut(a, b) | Action::CutOneWay(a, b) => {
-            match run.site_of(*a).zip(run.site_of(*b)).filter(|(a, b)| a != b) {
-                Some((a, b)) => texts::cut(run.names.site(a.min(b)), run.names.site(a.max(b))),
-                None => texts::cut(run.place_name(*a), run.place_name(*b)),
-            }
-        }
-        Action::Partition(groups) if groups.len() > 1 => texts::PARTITION.to_owned(),
-        Action::Heal(..) | Action::HealAll | Action::Partition(_) | Action::Site(_, Together::Rejoin) => {
-            texts::HEAL.to_owned()
-        }
-        Action::Isolate(endpoint) => texts::isolate(run.place_name(*endpoint)),
-        Action::Crash(id) | Action::CrashUnsynced(id) => texts::crash(node(id)),
-        Action::Wipe(id) => texts::wipe(node(id)),
-        Action::Restart(id) => texts::restart(node(id)),
-        Action::Pause(id) => texts::pause(node(id)),
-        Action::Resume(id) => texts::resume(node(id)),
-        Action::Slow(id, 1) | Action::Lie(id, None) => texts::restore(node(id)),
-        Action::Slow(id, _) => texts::slow(node(id)),
-        Action::SetClock(id, ..) => texts::skew(node(id)),
-        Action::Lie(id, Some(_)) => texts::byzantine(node(id)),
-        Action::Move(endpoint, _) => texts::moved(run.place_name(*endpoint)),
-        Action::Site(site, Together::CutOff) => texts::isolate(run.names.site(*site)),
-        Action::Site(site, Together::Lose) => texts::crash(run.names.site(*site)),
-        Action::Site(site, Together::BringBack) => texts::restart(run.names.site(*site)),
-        Action::Site(site, Together::Move(to)) => run.describe_move(*site, *to),
-        Action::Reshape(Reshape::Join(id)) => texts::add(node(id)),
-        Action::Reshape(Reshape::Leave(id) | Reshape::Remove(id)) => texts::remove(node(id)),
-        Action::Reshape(_) => texts::RESHARD.to_owned(),
-        Action::SetPace(..) => texts::LOAD.to_owned(),
-        Action::SetLink(..) | Action::SetNetwork(_) => texts::NETWORK.to_owned(),
-        _ => texts::SETTINGS.to_owned(),
+    // The map renames a site that is moved to another city.
+    if let StepAction::Do(Action::Site(site, Together::Move(to))) = action {
+        return run.describe_move(*site, *to);
     }
+    describe::step(&run.names, run.session.about(), action, Phrasing::Label(run.session.scenario()))
 }

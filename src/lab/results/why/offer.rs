@@ -1,5 +1,6 @@
 //! Chooses a protocol whose contract rules out what the “Why?” panel shows.
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::history::{CallKind, Operation};
@@ -85,7 +86,8 @@ impl Run {
         let has_quorum =
             |node: NodeId| self.frame.nodes.len() - self.out_of_reach(node, &faults).0.len() >= needed.into();
         // A node that is out of reach and has a quorum of its own could be elected.
-        let has_leader = matches!(other.about().id, "raft" | "primary-backup");
+        let has_leader =
+            matches!(other.profile().coordinator, Coordinator::ElectedLeader | Coordinator::Primary);
         has_quorum(asked) && !(has_leader && self.out_of_reach(asked, &faults).0.into_iter().any(has_quorum))
     }
 }

@@ -1,5 +1,6 @@
 //! Looks up what was broken while an operation ran, who the leader was, and where a write was first applied.
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -137,10 +138,7 @@ impl Run {
 
     /// A site's only node goes by the site's name, as it does on the map.
     pub(crate) fn place_name(&self, endpoint: Endpoint) -> &str {
-        let is_alone = |site: &_| self.session.scenario().nodes_at(*site).map(Endpoint::from).eq([endpoint]);
-        self.site_of(endpoint)
-            .filter(is_alone)
-            .map_or(self.names.endpoint(endpoint), |site| self.names.site(site))
+        self.names.place(self.session.scenario(), endpoint)
     }
 
     /// One or two names, a site, or a count: short enough for the status line.
@@ -159,12 +157,12 @@ impl Run {
 
     /// The protocol's name for the node that orders writes. `None` if it has no such node, or one for each shard.
     pub(crate) fn leader_word(&self) -> Option<&'static str> {
-        match self.session.about().id {
+        match self.session.profile().coordinator {
             _ if self.session.is_sharded() => None,
-            "raft" => Some(texts::LEADER),
-            "primary-backup" => Some(texts::PRIMARY),
-            "single" => Some(texts::ONLY_REPLICA),
-            _ => None,
+            Coordinator::ElectedLeader => Some(texts::LEADER),
+            Coordinator::Primary => Some(texts::PRIMARY),
+            Coordinator::OnlyReplica => Some(texts::ONLY_REPLICA),
+            Coordinator::AnyReplica | Coordinator::KeyOwner | Coordinator::Client => None,
         }
     }
 

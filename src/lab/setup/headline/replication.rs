@@ -22,7 +22,7 @@ fn entry(rule: &'static Rule, is_chosen: bool) -> Choice {
 pub(super) fn current(run: &Run) -> Choice {
     let session = &run.session;
     if is_unreplicated(run) {
-        return Choice::new("single", replication_modes::NO_REPLICATION, true, Change::Nothing);
+        return Choice::new("single", replication_modes::no_replication(), true, Change::Nothing);
     }
     let Some(mut rule) = replication_modes::current(session) else {
         return Choice::custom(session.about().title.to_owned(), session.about().summary, "");

@@ -53,7 +53,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
             let plain = {
                 let (names, action) =
                     (Names::of(session.scenario()), &session.scenario().script[step].action);
-                describe::step(&names, session.about(), action)
+                describe::step(&names, session.about(), action, describe::Phrasing::Past)
             };
             assert_eq!(session.describe_step(step) == plain, changed, "{}", session.describe_step(step));
             *(if changed { &mut busy } else { &mut idle }) += 1;

@@ -1,0 +1,26 @@
+//! How the lab and the command line present the atomic register.
+
+use crate::profile::{Counted, Offered, Preset, Profile, WriteCost, WriteQuorum};
+
+pub(crate) static PROFILE: Profile = Profile {
+    presets: &[Preset {
+        id: "abd",
+        phrase: "atomic register (ABD)",
+        explanation: "Leaderless and linearizable: a read writes its value back to a majority before it returns.",
+        system: "Cassandra with QUORUM and blocking read repair",
+        offered: Offered::Never,
+        min_replicas: 3,
+        ..Preset::DEFAULT
+    }],
+    write_costs: &[WriteCost {
+        title: "several writers",
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "4(n-1)",
+        expected: |n| 4 * (n - 1),
+        source: "Lynch and Shvartsman (FTCS 1997): two phases, each a round trip",
+    }],
+    // The first round finds the newest version, and the second stores the value.
+    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 2 },
+    ..Profile::DEFAULT
+};

@@ -1,0 +1,24 @@
+//! How the lab and the command line present Byzantine masking quorums.
+
+use crate::profile::{Coordinator, Offered, Preset, Profile, WriteQuorum};
+
+pub(crate) static PROFILE: Profile = Profile {
+    presets: &[Preset {
+        id: "masking",
+        phrase: "Byzantine quorums",
+        explanation: "A client accepts a value only if more replicas report it than can be faulty.",
+        system: "Phalanx, a research system",
+        offered: Offered::Never,
+        ..Preset::DEFAULT
+    }],
+    coordinator: Coordinator::Client,
+    write_quorum: |parameter, replicas| {
+        // Signed values tolerate a third of faulty replicas, and plain values a quarter.
+        let count = match parameter("values") {
+            1 => usize::midpoint(replicas, (replicas - 1) / 3) + 1,
+            _ => replicas / 2 + (replicas - 1) / 4 + 1,
+        };
+        WriteQuorum::Replicas { count, rounds: 2 }
+    },
+    ..Profile::DEFAULT
+};

@@ -1,0 +1,109 @@
+//! How the lab and the command line present primary-backup replication.
+
+use crate::profile::{
+    Coordinator, CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost, WriteQuorum,
+};
+
+const OFF: PresetValue = PresetValue::Exactly(0);
+const ONE: PresetValue = PresetValue::Exactly(1);
+
+pub(crate) static PROFILE: Profile = Profile {
+    menu_rank: 10,
+    presets: &[
+        Preset {
+            id: "synchronous",
+            phrase: "synchronous replication",
+            explanation: "The primary waits for every backup before it acknowledges a write.",
+            system: "PostgreSQL, all standbys synchronous",
+            settings: &[("acks", PresetValue::Max)],
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "asynchronous",
+            phrase: "asynchronous replication",
+            explanation: "The primary replies immediately, replicates later, and serves every read.",
+            system: "PostgreSQL, asynchronous",
+            settings: &[("acks", OFF), ("failover", OFF), ("reads", OFF)],
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "read-replicas",
+            phrase: "asynchronous with read replicas",
+            explanation: "Eventually consistent: backups serve reads too, so reads can be stale.",
+            system: "PostgreSQL with hot standbys",
+            settings: &[("acks", OFF), ("failover", OFF), ("reads", ONE)],
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "unconfirmed-reads",
+            phrase: "asynchronous replication",
+            explanation: "The primary replies immediately, replicates later, and serves every read.",
+            system: "PostgreSQL, asynchronous",
+            settings: &[("acks", OFF), ("failover", OFF)],
+            offered: Offered::Never,
+            ..Preset::DEFAULT
+        },
+        // A single backup has no majority for a failover.
+        Preset {
+            id: "failover",
+            phrase: "asynchronous with failover",
+            explanation: "A backup replaces a failed primary automatically, so unreplicated writes can be lost.",
+            system: "Redis with Sentinel",
+            settings: &[("acks", OFF), ("failover", ONE)],
+            offered: Offered::FromThreeNodes,
+            min_replicas: 3,
+        },
+        // With a single backup, this would be synchronous replication.
+        Preset {
+            id: "semisynchronous",
+            phrase: "semisynchronous replication",
+            explanation: "The primary waits for one backup, whichever is fastest.",
+            system: "MySQL, semisynchronous",
+            settings: &[("acks", ONE)],
+            offered: Offered::FromThreeNodes,
+            min_replicas: 3,
+        },
+        Preset {
+            id: "some-backups",
+            phrase: "semisynchronous replication",
+            explanation: "The primary waits for some of the backups, but not for all of them.",
+            system: "MySQL, semisynchronous",
+            offered: Offered::Never,
+            ..Preset::DEFAULT
+        },
+    ],
+    glossary: &[
+        (
+            "[primary, backup](primary-backup)",
+            "The primary takes all writes and sends them to the backups in order.",
+        ),
+        (
+            "[epoch]",
+            "Goes up with each new primary. A node that hears of a higher epoch stops following the old primary.",
+        ),
+    ],
+    write_costs: &[
+        WriteCost {
+            title: "asynchronous",
+            parameters: &[("acks", CostValue::Count(|_| 0))],
+            counted: Counted::Request,
+            formula: "n",
+            expected: |n| n,
+            source: "Distributed systems for fun and profit, chapter 4",
+        },
+        WriteCost {
+            title: "synchronous",
+            parameters: &[("acks", CostValue::Count(|n| n - 1))],
+            counted: Counted::Client,
+            formula: "2n",
+            expected: |n| 2 * n,
+            source: "Distributed systems for fun and profit, chapter 4",
+        },
+    ],
+    // Only one preset says that backups serve reads, so the others must not inherit that.
+    reset_by_presets: &[("reads", "any")],
+    scaled_timeouts: &[("suspect_after", 8), ("heartbeat", 2), ("resend", 4)],
+    coordinator: Coordinator::Primary,
+    write_quorum: |parameter, _| WriteQuorum::Replicas { count: parameter("acks") + 1, rounds: 1 },
+    ..Profile::DEFAULT
+};

@@ -1,0 +1,165 @@
+//! A protocol's profile: the data that the lab and the command line need to present it, such as its menu entries and its
+//! glossary. None of it changes how the protocol behaves.
+//!
+//! It is separate from [`About`](netsplit_sim::protocol::About) because every page that runs a protocol links its `About`,
+//! and the start page and the scenes page must not download the lab's texts.
+
+/// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
+#[derive(Debug)]
+pub struct Profile {
+    /// Protocols with a lower rank come first in the lab's replication menu.
+    pub menu_rank: u8,
+    /// The lab names a run after the first preset that matches its parameters, so the last preset must match every run.
+    pub presets: &'static [Preset],
+    /// Choices, as parameter id and choice id, that selecting a preset resets to the default before it applies its own values.
+    pub reset_by_presets: &'static [(&'static str, &'static str)],
+    /// The terms that the lab's glossary panel adds for this protocol, each with its definition. `[term]` and `[term](name)`
+    /// link to the full glossary.
+    pub glossary: &'static [(&'static str, &'static str)],
+    /// The published message counts that `netsplit messages` compares with its measurements.
+    pub write_costs: &'static [WriteCost],
+    /// Time parameters that must grow with distance, each as a multiple of the longest one-way delay between two sites.
+    pub scaled_timeouts: &'static [(&'static str, u64)],
+    /// Choices, as parameter id and choice id, that suit a cluster with several sites better than the defaults.
+    pub wide_area_choices: &'static [(&'static str, &'static str)],
+    pub coordinator: Coordinator,
+    /// The lab predicts a write's latency from this. The arguments are a lookup of parameter values by id, and the number of
+    /// replicas of the key.
+    pub write_quorum: fn(&dyn Fn(&str) -> usize, usize) -> WriteQuorum,
+    /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
+    /// multiple of it. The lab doesn't report a replica as lagging before then.
+    pub propagation_delay: Option<(&'static str, u64)>,
+}
+
+impl Profile {
+    /// The defaults for a new protocol. Only `presets` has to be filled in.
+    pub const DEFAULT: Self = Self {
+        menu_rank: u8::MAX,
+        presets: &[],
+        reset_by_presets: &[],
+        glossary: &[],
+        write_costs: &[],
+        scaled_timeouts: &[],
+        wide_area_choices: &[],
+        coordinator: Coordinator::AnyReplica,
+        write_quorum: |_, _| WriteQuorum::Replicas { count: 1, rounds: 1 },
+        propagation_delay: None,
+    };
+}
+
+/// An entry of the lab's replication menu: parameter values that are known by a name, such as synchronous replication.
+#[derive(Debug)]
+pub struct Preset {
+    /// The value of `data-choice` in the menu. It is unique across all protocols.
+    pub id: &'static str,
+    /// The phrase in the lab's headline.
+    pub phrase: &'static str,
+    /// One or two sentences, shown below the phrase in the menu.
+    pub explanation: &'static str,
+    /// The closest real system.
+    pub system: &'static str,
+    /// Values by parameter id. Other parameters keep their values.
+    pub settings: &'static [(&'static str, PresetValue)],
+    pub offered: Offered,
+    /// The fewest replicas of a shard with which the preset is useful. For example, a majority of two survives no failure.
+    pub min_replicas: u16,
+}
+
+impl Preset {
+    /// The defaults for a new preset. Its id and its three texts have to be filled in.
+    pub const DEFAULT: Self = Self {
+        id: "",
+        phrase: "",
+        explanation: "",
+        system: "",
+        settings: &[],
+        offered: Offered::Always,
+        min_replicas: 2,
+    };
+}
+
+/// A parameter's value in a cluster of any size.
+#[derive(Clone, Copy, Debug)]
+pub enum PresetValue {
+    /// A count, or the index of a choice.
+    Exactly(u64),
+    /// The highest value that the parameter allows.
+    Max,
+    /// A majority of a key's replicas, which may be fewer than the nodes.
+    Majority,
+}
+
+/// When the menu lists a preset.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offered {
+    Always,
+    /// Only in a cluster of three or more nodes.
+    FromThreeNodes,
+    /// Only in a cluster with sites.
+    WithSites,
+    /// The preset only names a run that already has its settings.
+    Never,
+}
+
+/// The endpoint that collects the acknowledgements of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Coordinator {
+    /// The replica that the client contacts.
+    AnyReplica,
+    /// A leader that the nodes elect.
+    ElectedLeader,
+    /// A primary, which a backup can replace in a failover.
+    Primary,
+    /// The single node that holds all data.
+    OnlyReplica,
+    /// The node that stores the key.
+    KeyOwner,
+    /// The client, which contacts every replica itself.
+    Client,
+}
+
+/// The replicas that the coordinator of a write waits for. A coordinator that is a replica counts as one of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteQuorum {
+    /// The `count` fastest replicas, in `rounds` consecutive round trips.
+    Replicas { count: usize, rounds: u8 },
+    /// A majority of the replicas at the coordinator's site.
+    LocalMajority,
+    /// A majority of the replicas at every site.
+    MajorityAtEachSite,
+}
+
+/// The published number of messages per committed write, for one configuration of a protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct WriteCost {
+    /// The name of the configuration.
+    pub title: &'static str,
+    /// The parameters that differ from their defaults.
+    pub parameters: &'static [(&'static str, CostValue)],
+    pub counted: Counted,
+    /// The formula for n nodes, as text.
+    pub formula: &'static str,
+    /// The same formula as a function of n.
+    pub expected: fn(u64) -> u64,
+    /// The paper or book that gives the formula.
+    pub source: &'static str,
+}
+
+/// A parameter's value in a [`WriteCost`].
+#[derive(Clone, Copy, Debug)]
+pub enum CostValue {
+    Choice(&'static str),
+    /// A function of the number of nodes.
+    Count(fn(u64) -> u64),
+}
+
+/// The messages that a formula includes. Papers differ in this.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Counted {
+    /// Messages between nodes.
+    Nodes,
+    /// Messages between nodes, and the client's request.
+    Request,
+    /// Messages between nodes, the client's request and the response.
+    Client,
+}

@@ -1,0 +1,81 @@
+//! How the lab and the command line present leaderless quorum replication.
+
+use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, WriteCost, WriteQuorum};
+
+const OFF: PresetValue = PresetValue::Exactly(0);
+const ONE: PresetValue = PresetValue::Exactly(1);
+
+pub(crate) static PROFILE: Profile = Profile {
+    menu_rank: 30,
+    presets: &[
+        Preset {
+            id: "local-quorum",
+            phrase: "leaderless (local quorums)",
+            explanation: "A request waits for a majority of the replicas at one site. Other sites may be stale.",
+            system: "Cassandra with LOCAL_QUORUM",
+            settings: &[("reads", ONE), ("writes", ONE)],
+            offered: Offered::WithSites,
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "quorum",
+            phrase: "leaderless (majority quorums)",
+            explanation: "Reads and writes each wait for a majority of the replicas, so they always overlap.",
+            system: "Cassandra with QUORUM",
+            settings: &[
+                ("r", PresetValue::Majority),
+                ("w", PresetValue::Majority),
+                ("reads", OFF),
+                ("writes", OFF),
+            ],
+            min_replicas: 3,
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "one",
+            phrase: "leaderless (R = W = 1)",
+            explanation: "Eventually consistent: one replica is enough for a read or a write, so reads can be stale.",
+            system: "Cassandra with ONE",
+            settings: &[("r", ONE), ("w", ONE), ("reads", OFF), ("writes", OFF)],
+            ..Preset::DEFAULT
+        },
+        Preset {
+            id: "custom-quorums",
+            phrase: "leaderless (custom quorums)",
+            explanation: "Any node coordinates a request. A read waits for R replicas, and a write waits for W.",
+            system: "Quorums, as in Dynamo",
+            offered: Offered::Never,
+            ..Preset::DEFAULT
+        },
+    ],
+    glossary: &[
+        ("[N, R, W](r-w-n)", "Each key has N replicas. A write waits for W of them, a read for R."),
+        ("[sibling]", "One of several values whose writers did not know of each other. All are kept."),
+        ("[hint](hinted-handoff)", "A write kept for a node that does not answer, and handed over later."),
+    ],
+    write_costs: &[
+        WriteCost {
+            title: "all replicas asked",
+            parameters: &[],
+            counted: Counted::Nodes,
+            formula: "2(n-1)",
+            expected: |n| 2 * (n - 1),
+            source: "Dynamo (SOSP 2007), section 4.5",
+        },
+        WriteCost {
+            title: "a majority asked",
+            parameters: &[("ask", CostValue::Choice("minimum")), ("w", CostValue::Count(|n| n / 2 + 1))],
+            counted: Counted::Nodes,
+            formula: "2(w-1)",
+            expected: |n| 2 * (n / 2),
+            source: "Gifford (SOSP 1979): only a quorum has to be asked",
+        },
+    ],
+    scaled_timeouts: &[("timeout", 8)],
+    write_quorum: |parameter, _| match parameter("writes") {
+        0 => WriteQuorum::Replicas { count: parameter("w"), rounds: 1 },
+        1 => WriteQuorum::LocalMajority,
+        _ => WriteQuorum::MajorityAtEachSite,
+    },
+    ..Profile::DEFAULT
+};

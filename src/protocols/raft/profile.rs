@@ -1,0 +1,43 @@
+//! How the lab and the command line present Raft.
+
+use crate::profile::{Coordinator, Counted, Preset, Profile, WriteCost, WriteQuorum};
+
+pub(crate) static PROFILE: Profile = Profile {
+    menu_rank: 20,
+    presets: &[Preset {
+        id: "raft",
+        phrase: "Raft consensus",
+        explanation: "An elected leader commits each write once a majority has stored it.",
+        system: "Raft, as in etcd and Consul",
+        min_replicas: 3,
+        ..Preset::DEFAULT
+    }],
+    glossary: &[
+        (
+            "[term]",
+            "Counts the elections. A term has at most one leader, and a node that hears of a higher term adopts it.",
+        ),
+        ("[log]", "The writes, in the order in which every replica applies them."),
+        (
+            "[committed]",
+            "An entry from the leader’s current term is committed once a majority has stored it, and so is everything before it. Every later leader has it.",
+        ),
+        ("applied", "The node has carried out the write, so reads see it."),
+    ],
+    write_costs: &[WriteCost {
+        title: "steady leader",
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "2(n-1)",
+        expected: |n| 2 * (n - 1),
+        source: "Ongaro and Ousterhout (2014), section 5.3",
+    }],
+    scaled_timeouts: &[("timeout", 10), ("spread", 10), ("heartbeat", 3)],
+    // A redirect would send a client across an ocean twice.
+    wide_area_choices: &[("routing", "forward")],
+    coordinator: Coordinator::ElectedLeader,
+    write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 1 },
+    // A follower applies an entry when the next heartbeat says that it is committed.
+    propagation_delay: Some(("heartbeat", 1)),
+    ..Profile::DEFAULT
+};

@@ -1,0 +1,90 @@
+//! The protocol registry: an [`Entry`] for each protocol, and the macro that builds all lookup tables from the one list in
+//! `lib.rs`.
+
+use netsplit_sim::cluster::Cluster;
+use netsplit_sim::history::CallKind;
+use netsplit_sim::protocol::{About, Contract, Protocol};
+use netsplit_sim::setup::Setup;
+
+use crate::portable::Portable;
+use crate::profile::Profile;
+use crate::{ALL, PROFILES, sharded};
+
+/// Everything that is needed to run a protocol without knowing its type.
+#[derive(Clone, Copy)]
+pub struct Entry {
+    /// Its index in [`ALL`], by which shards refer to it.
+    pub index: u16,
+    pub about: fn() -> About,
+    /// Makes a cluster that runs it. The parameters are in the order of [`About::parameters`].
+    pub build: fn(&Setup, &[u64]) -> Cluster,
+    /// Like `build`, but with shards that each run the protocol. The parameters start with an encoded
+    /// [`crate::partitioning::Layout`]. `None` if the protocol can't be sharded, or the page doesn't link sharding.
+    pub sharded: Option<fn(&Setup, &[u64]) -> Cluster>,
+    /// Its guarantees with these parameters in a cluster of this size.
+    pub contract: fn(&[u64], u16) -> Contract,
+    /// The operations that it supports with these parameters. It refuses all others.
+    pub calls: fn(&[u64]) -> Vec<CallKind>,
+}
+
+impl Entry {
+    /// The entry of a protocol that can't run in shards.
+    pub const fn unshardable<P: Protocol>(
+        index: u16,
+        contract: fn(&[u64], u16) -> Contract,
+        calls: fn(&[u64]) -> Vec<CallKind>,
+    ) -> Self {
+        Self { index, about: P::about, build: Cluster::new::<P>, sharded: None, contract, calls }
+    }
+
+    pub(crate) const fn shardable<P: Portable>(
+        index: u16,
+        contract: fn(&[u64], u16) -> Contract,
+        calls: fn(&[u64]) -> Vec<CallKind>,
+    ) -> Self {
+        Self { sharded: Some(sharded::build::<P>), ..Self::unshardable::<P>(index, contract, calls) }
+    }
+
+    /// The protocol's profile. It is a lookup and not a field, so that a page that never calls this links no profiles.
+    pub fn profile(&self) -> &'static Profile {
+        PROFILES[usize::from(self.index)]
+    }
+}
+
+/// The protocol with this id, such as `primary-backup`.
+pub fn find(id: &str) -> Option<&'static Entry> {
+    ALL.iter().find(|entry| (entry.about)().id == id)
+}
+
+/// Registers protocols. Each line is `NAME = module::Type, shardable;` or `NAME = module::Type, unshardable;`.
+///
+/// The module must have the functions `contract` and `calls`, and `profile::PROFILE`. A shardable protocol implements
+/// [`Portable`].
+macro_rules! register {
+    (@family shardable $protocol:ty) => { Some(sharded::Family::of::<$protocol>()) };
+    (@family unshardable $protocol:ty) => { None };
+    ($($name:ident = $module:ident::$protocol:ident, $sharding:ident;)*) => {
+        enum Index { $($protocol),* }
+
+        // These are statics because a constant would be compiled again in every crate that names it.
+        $(
+            /// A page that names only this entry, and not [`ALL`], doesn't link the other protocols.
+            pub static $name: Entry =
+                Entry::$sharding::<$module::$protocol>(Index::$protocol as u16, $module::contract, $module::calls);
+        )*
+
+        /// Every protocol, in display order.
+        pub static ALL: &[Entry] = &[$($name),*];
+
+        /// By [`Entry::index`].
+        static PROFILES: &[&profile::Profile] = &[$(&$module::profile::PROFILE),*];
+
+        /// By [`Entry::index`]; `None` for a protocol that can't be sharded.
+        static FAMILIES: &[Option<sharded::Family>] =
+            &[$(registry::register!(@family $sharding $module::$protocol)),*];
+    };
+}
+pub(crate) use register;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,137 @@
+//! Checks that every registered protocol describes itself completely, and that its profile refers only to parameters that it has.
+
+use std::collections::BTreeSet;
+
+use netsplit_sim::protocol::{Fault, Range};
+
+use super::*;
+use crate::profile::{CostValue, PresetValue, WriteQuorum};
+
+#[test]
+fn every_protocol_describes_itself_completely() {
+    for (index, entry) in ALL.iter().enumerate() {
+        let about = (entry.about)();
+        assert_eq!(usize::from(entry.index), index, "{}", about.id);
+        assert!(std::ptr::fn_addr_eq(find(about.id).expect("found by its id").about, entry.about));
+        let words = [about.title, about.summary, about.paper];
+        assert!(words.iter().all(|text| !text.is_empty()), "{}", about.id);
+        assert!(about.messages.len() <= 250);
+        let kinds = about.messages.iter().chain(&about.timers);
+        assert!(kinds.clone().all(|kind| !kind.name.is_empty() && kind.summary.ends_with('.')));
+        for parameter in &about.parameters {
+            for nodes in 1..=9 {
+                let (least, most) = parameter.range.bounds(nodes);
+                let default = parameter.range.default_value(nodes);
+                assert!(least <= default && default <= most, "{} of {}", parameter.id, about.id);
+            }
+            assert!(parameter.summary.ends_with('.'), "{} of {}", parameter.id, about.id);
+        }
+        assert!(about.notes.iter().all(|note| !note.name.is_empty() && note.summary.ends_with('.')));
+        for command in &about.commands {
+            assert!(command.summary.ends_with('.'), "{}", about.id);
+            assert!(command.done.contains("{node}"), "{}", command.done);
+            assert_eq!(command.done.contains("{target}"), command.target, "{}", command.done);
+        }
+    }
+}
+
+#[test]
+fn every_contract_covers_every_fault() {
+    for entry in ALL {
+        let about = (entry.about)();
+        for nodes in 1..=9 {
+            let parameters: Vec<u64> =
+                about.parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
+            let contract = (entry.contract)(&parameters, nodes);
+            let named: Vec<Fault> = contract.tolerances.iter().map(|tolerance| tolerance.fault).collect();
+            assert_eq!(named, Fault::ALL, "{}", about.id);
+            assert!(contract.tolerances.iter().all(|t| t.then.ends_with('.')), "{}", about.id);
+            assert!(contract.durability.ends_with('.'), "{}", about.id);
+            assert!((entry.calls)(&parameters).contains(&CallKind::Read), "{}", about.id);
+        }
+    }
+}
+
+fn range<'a>(about: &'a About, id: &str) -> &'a Range {
+    let parameter = about.parameters.iter().find(|parameter| parameter.id == id);
+    &parameter.unwrap_or_else(|| panic!("{}: the profile names an unknown parameter, {id}", about.id)).range
+}
+
+fn assert_is_choice(about: &About, id: &str, choice: &str) {
+    let exists =
+        matches!(range(about, id), Range::Choice { of, .. } if of.iter().any(|one| one.id == choice));
+    assert!(exists, "{}: {id} has no choice {choice}", about.id);
+}
+
+#[test]
+fn every_protocol_has_complete_presets() {
+    let mut ids = BTreeSet::new();
+    for entry in ALL {
+        let (about, presets) = ((entry.about)(), entry.profile().presets);
+        let matches_every_run = presets.last().is_some_and(|preset| preset.settings.is_empty());
+        assert!(matches_every_run, "{}: the last preset must have no settings", about.id);
+        for preset in presets {
+            let name = format!("{}, preset {:?}", about.id, preset.id);
+            assert!(ids.insert(preset.id), "{name}: the id is taken");
+            assert!(![preset.id, preset.phrase, preset.system].contains(&""), "{name}: a text is missing");
+            assert!(preset.explanation.ends_with('.'), "{name}: the explanation must be a sentence");
+            for (id, value) in preset.settings {
+                let (least, most) = range(&about, id).bounds(3);
+                if let PresetValue::Exactly(value) = value {
+                    assert!((least..=most).contains(value), "{name}: {id} can't be {value}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_profile_names_parameters_of_the_right_kind() {
+    for entry in ALL {
+        let (about, profile) = ((entry.about)(), entry.profile());
+        for (id, choice) in profile.reset_by_presets.iter().chain(profile.wide_area_choices) {
+            assert_is_choice(&about, id, choice);
+        }
+        for (id, _) in profile.scaled_timeouts.iter().chain(&profile.propagation_delay) {
+            assert!(matches!(range(&about, id), Range::Time { .. }), "{}: {id} is not a time", about.id);
+        }
+        for (id, value) in profile.write_costs.iter().flat_map(|cost| cost.parameters) {
+            match value {
+                CostValue::Choice(choice) => assert_is_choice(&about, id, choice),
+                CostValue::Count(_) => {
+                    let is_count = matches!(range(&about, id), Range::Count { .. } | Range::Replicas { .. });
+                    assert!(is_count, "{}: {id} is not a count", about.id);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_write_quorum_fits_the_cluster() {
+    for entry in ALL {
+        let about = (entry.about)();
+        for nodes in 1..=9 {
+            let default = |id: &str| range(&about, id).default_value(nodes) as usize;
+            if let WriteQuorum::Replicas { count, rounds } =
+                (entry.profile().write_quorum)(&default, nodes.into())
+            {
+                let fits = (1..=nodes.into()).contains(&count) && rounds > 0;
+                assert!(fits, "{}: {count} of {nodes} replicas in {rounds} rounds", about.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn glossary_entries_and_write_costs_have_their_texts() {
+    for entry in ALL {
+        let (id, profile) = ((entry.about)().id, entry.profile());
+        for (term, definition) in profile.glossary {
+            assert!(!term.is_empty() && definition.ends_with('.'), "{id}: {term:?}");
+        }
+        for cost in profile.write_costs {
+            assert!(![cost.title, cost.formula, cost.source].contains(&""), "{id}: {cost:?}");
+        }
+    }
+}

@@ -1,0 +1,25 @@
+//! How the lab and the command line present the single copy.
+
+use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
+
+pub(crate) static PROFILE: Profile = Profile {
+    presets: &[Preset {
+        id: "single",
+        phrase: "no replication",
+        explanation: "Each key is on a single node, so it is unavailable while that node is down.",
+        system: "A standalone PostgreSQL server",
+        offered: Offered::Never,
+        min_replicas: 1,
+        ..Preset::DEFAULT
+    }],
+    write_costs: &[WriteCost {
+        title: "one copy",
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "0",
+        expected: |_| 0,
+        source: "there is nobody to tell",
+    }],
+    coordinator: Coordinator::OnlyReplica,
+    ..Profile::DEFAULT
+};

@@ -1,0 +1,24 @@
+//! How the lab and the command line present two-phase commit.
+
+use crate::profile::{Coordinator, Counted, Offered, Preset, Profile, WriteCost};
+
+pub(crate) static PROFILE: Profile = Profile {
+    presets: &[Preset {
+        id: "two-phase-commit",
+        phrase: "two-phase commit",
+        explanation: "Keys aren’t replicated. A write to several nodes commits on all of them or on none.",
+        system: "PostgreSQL’s prepared transactions",
+        offered: Offered::Never,
+        ..Preset::DEFAULT
+    }],
+    write_costs: &[WriteCost {
+        title: "over two nodes",
+        parameters: &[],
+        counted: Counted::Nodes,
+        formula: "4",
+        expected: |_| 4,
+        source: "Mohan et al. (TODS 1986): four for each participant",
+    }],
+    coordinator: Coordinator::KeyOwner,
+    ..Profile::DEFAULT
+};

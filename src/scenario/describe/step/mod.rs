@@ -1,0 +1,211 @@
+//! Describes a step of the script. One exhaustive match covers every phrasing, so a new kind of action doesn't compile until
+//! it has all of its texts.
+
+mod settings;
+mod texts;
+
+use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::history::Call;
+use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
+use netsplit_sim::protocol::About;
+use netsplit_sim::setup::Pace;
+use netsplit_sim::sites::Together;
+
+use super::{Names, call, clock, key, list, queries};
+use crate::model::{Scenario, StepAction};
+use texts::label;
+
+#[derive(Clone, Copy)]
+pub enum Phrasing<'a> {
+    /// `crashed n2`.
+    Past,
+    /// `tried to crash n2, which was already down`, for a step that changed nothing.
+    NoEffect,
+    /// `Crash n2`, for a time axis. A node that is the only one at its site in this scenario is called by the site's name.
+    Label(&'a Scenario),
+}
+
+impl Phrasing<'_> {
+    /// The phrasing for a step that has been played.
+    pub fn of_played(had_effect: bool) -> Self {
+        if had_effect { Self::Past } else { Self::NoEffect }
+    }
+}
+
+/// Describes a step, such as `cut n1–n2`. `about` supplies the protocol's own phrases for its commands.
+pub fn step(names: &Names, about: &About, action: &StepAction, phrasing: Phrasing<'_>) -> String {
+    Describer { names, phrasing }.step(about, action)
+}
+
+/// Evaluates only the text for the describer's phrasing: the past tense, the label, or the text for a step without effect.
+/// The last one is optional, and defaults to the past tense plus "which changed nothing".
+macro_rules! phrase {
+    ($describer:expr, $past:expr, $label:expr) => {
+        phrase!($describer, $past, $label, texts::without_effect($past))
+    };
+    ($describer:expr, $past:expr, $label:expr, $no_effect:expr) => {
+        match $describer.phrasing {
+            Phrasing::Past => String::from($past),
+            Phrasing::Label(_) => String::from($label),
+            Phrasing::NoEffect => String::from($no_effect),
+        }
+    };
+}
+
+struct Describer<'a> {
+    names: &'a Names,
+    phrasing: Phrasing<'a>,
+}
+
+impl Describer<'_> {
+    fn step(&self, about: &About, action: &StepAction) -> String {
+        match action {
+            StepAction::Do(action) => self.action(action),
+            StepAction::Command { node, command, target } => {
+                let (node, target) = (self.node(*node), target.map_or("?", |target| self.node(target)));
+                let known = about.commands.iter().find(|known| known.id == command);
+                let past = known.map_or(texts::GAVE_A_COMMAND, |known| known.done);
+                let promotes = matches!(command.as_str(), "force" | "promote");
+                phrase!(
+                    self,
+                    past.replace("{node}", node).replace("{target}", target),
+                    if promotes { label::promote(node) } else { label::command(node) }
+                )
+            }
+            StepAction::SetLink { between: [a, b], quality } => {
+                let link = format!("{}–{}", self.endpoint(*a), self.endpoint(*b));
+                phrase!(self, texts::set_on(settings::overrides(quality), link), label::NETWORK)
+            }
+            StepAction::SetNetwork { quality } => {
+                phrase!(self, texts::set(settings::overrides(quality)), label::NETWORK)
+            }
+            StepAction::Configure { node, parameters, partitioning } => {
+                let values = settings::parameters(parameters.iter().chain(partitioning));
+                let past = match node {
+                    Some(node) => texts::set_on(values, self.node(*node)),
+                    None => texts::set(values),
+                };
+                phrase!(self, past, label::SETTINGS)
+            }
+        }
+    }
+
+    #[rustfmt::skip] // One line for each action, so that it reads as a table.
+    fn action(&self, action: &Action) -> String {
+        let (name, node, client) = (|one| self.endpoint(one), |one| self.node(one), |one| self.names.client(one));
+        match *action {
+            Action::Cut(a, b) => phrase!(self, texts::cut(name(a), name(b)), self.cut_label(a, b), texts::already_cut(name(a), name(b))),
+            Action::CutOneWay(a, b) => phrase!(self, texts::cut_one_way(name(a), name(b)), self.cut_label(a, b), texts::already_cut(name(a), name(b))),
+            Action::Heal(a, b) => phrase!(self, texts::healed(name(a), name(b)), label::HEAL, texts::not_cut(name(a), name(b))),
+            Action::HealAll => phrase!(self, texts::HEALED_ALL, label::HEAL, texts::NOTHING_CUT),
+            Action::Partition(ref groups) => self.partition(groups),
+            Action::Isolate(one) => phrase!(self, texts::isolated(name(one)), label::isolate(name(one))),
+            Action::Move(one, _) => phrase!(self, texts::moved(name(one)), label::moved(name(one))),
+
+            Action::Crash(id) => phrase!(self, texts::crashed(node(id)), label::crash(node(id)), texts::already_down(node(id))),
+            Action::CrashUnsynced(id) => phrase!(self, texts::crashed_unsynced(node(id)), label::crash(node(id)), texts::already_down(node(id))),
+            Action::Wipe(id) => phrase!(self, texts::wiped(node(id)), label::wipe(node(id))),
+            Action::Restart(id) => phrase!(self, texts::restarted(node(id)), label::restart(node(id)), texts::already_running(node(id))),
+            Action::Pause(id) => phrase!(self, texts::paused(node(id)), label::pause(node(id)), texts::already_stopped(node(id))),
+            Action::Resume(id) => phrase!(self, texts::resumed(node(id)), label::resume(node(id)), texts::not_paused(node(id))),
+            Action::Slow(id, 1) => phrase!(self, texts::at_normal_speed(node(id)), label::restore(node(id))),
+            Action::Slow(id, times) => phrase!(self, texts::slowed(node(id), times), label::slow(node(id))),
+            Action::SetClock(id, ahead, drift) => phrase!(self, texts::set_clock(node(id), clock(ahead, drift)), label::skew(node(id))),
+            Action::Lie(id, None) => phrase!(self, texts::made_honest(node(id)), label::restore(node(id))),
+            Action::Lie(id, Some(lie)) => phrase!(self, texts::made_a_liar(node(id), lie.summary()), label::byzantine(node(id))),
+
+            Action::Site(site, what) => self.site(site, what),
+            Action::Reshape(ref change) => self.reshape(change),
+            Action::SetPace(id, Pace::Silent) => phrase!(self, texts::silenced(client(id)), label::LOAD),
+            Action::SetPace(id, _) => phrase!(self, texts::changed_pace(client(id)), label::LOAD),
+
+            // Time axes leave out single messages and requests, so these have no label of their own.
+            Action::DropMessage(id) => phrase!(self, texts::dropped(id.0), label::SETTINGS, texts::no_message("drop", id.0)),
+            Action::DuplicateMessage(id) => phrase!(self, texts::duplicated(id.0), label::SETTINGS, texts::no_message("duplicate", id.0)),
+            Action::HoldMessage(id) => phrase!(self, texts::held(id.0), label::SETTINGS, texts::no_message("hold", id.0)),
+            Action::ReleaseMessage(id) => phrase!(self, texts::released(id.0), label::SETTINGS, texts::no_message("release", id.0)),
+            Action::Operate(id, call) => phrase!(self, texts::asked(client(id), requested(call)), label::SETTINGS),
+            Action::Ask(id, many) => phrase!(self, texts::asked(client(id), queries::request(many)), label::SETTINGS),
+
+            // A script stores these as the other variants of `StepAction`, which say what changed.
+            Action::SetLink(..) | Action::SetNetwork(_) => phrase!(self, texts::CHANGED_SOMETHING, label::NETWORK),
+            Action::Command(..) | Action::Configure(..) => phrase!(self, texts::CHANGED_SOMETHING, label::SETTINGS),
+        }
+    }
+
+    fn partition(&self, groups: &[Vec<Endpoint>]) -> String {
+        let members = |group: &Vec<Endpoint>| {
+            group.iter().map(|one| self.endpoint(*one)).collect::<Vec<_>>().join(", ")
+        };
+        let past = match &groups.iter().map(members).collect::<Vec<_>>()[..] {
+            [one] => texts::healed_among(one),
+            several => texts::partitioned(several.join(" | ")),
+        };
+        phrase!(self, past, if groups.len() > 1 { label::PARTITION } else { label::HEAL })
+    }
+
+    fn site(&self, site: SiteId, what: Together) -> String {
+        let site = self.names.site(site);
+        match what {
+            Together::CutOff => phrase!(self, texts::isolated(site), label::isolate(site)),
+            Together::Rejoin => phrase!(self, texts::rejoined(site), label::HEAL),
+            Together::Lose => phrase!(self, texts::lost_site(site), label::crash(site)),
+            Together::BringBack => phrase!(self, texts::brought_back(site), label::restart(site)),
+            Together::Move(_) => phrase!(self, texts::moved(site), label::moved(site)),
+        }
+    }
+
+    fn reshape(&self, change: &Reshape) -> String {
+        let node = |id| self.node(id);
+        match *change {
+            Reshape::Join(id) => phrase!(self, texts::joined(node(id)), label::add(node(id))),
+            Reshape::Leave(id) => phrase!(self, texts::left(node(id)), label::remove(node(id))),
+            Reshape::Remove(id) => phrase!(self, texts::removed(node(id)), label::remove(node(id))),
+            Reshape::Split(at) => phrase!(self, texts::split(key(at)), label::RESHARD),
+            Reshape::Merge(at) => phrase!(self, texts::merged(key(at)), label::RESHARD),
+            Reshape::Shift(from, to) => {
+                phrase!(self, texts::moved_split_point(key(from), key(to)), label::RESHARD)
+            }
+            Reshape::Assign(at, ref owners) => {
+                let owners = list(owners.iter().map(|owner| node(*owner).to_owned()).collect());
+                phrase!(self, texts::assigned(key(at), owners), label::RESHARD)
+            }
+        }
+    }
+
+    /// A link between two sites is labelled with the sites, in a fixed order, so that all links of one cut share a label.
+    fn cut_label(&self, a: Endpoint, b: Endpoint) -> String {
+        match self.site_in_label(a).zip(self.site_in_label(b)).filter(|(a, b)| a != b) {
+            Some((a, b)) => label::cut(self.names.site(a.min(b)), self.names.site(a.max(b))),
+            None => label::cut(self.endpoint(a), self.endpoint(b)),
+        }
+    }
+
+    fn site_in_label(&self, endpoint: Endpoint) -> Option<SiteId> {
+        let Phrasing::Label(scenario) = self.phrasing else { return None };
+        scenario.site_of(endpoint)
+    }
+
+    fn endpoint(&self, endpoint: Endpoint) -> &str {
+        match self.phrasing {
+            Phrasing::Label(scenario) => self.names.place(scenario, endpoint),
+            Phrasing::Past | Phrasing::NoEffect => self.names.endpoint(endpoint),
+        }
+    }
+
+    fn node(&self, node: NodeId) -> &str {
+        self.endpoint(node.into())
+    }
+}
+
+/// The operation that a step asks a client for. It names no written value, because the client draws that later.
+fn requested(request: Call) -> String {
+    match request {
+        Call::Write { key: at, .. } | Call::Cas { key: at, .. } => texts::write_to(key(at)),
+        Call::Insert { key: at, .. } => texts::insert_something(key(at)),
+        Call::Read { .. } | Call::Add { .. } | Call::Remove { .. } => call(request),
+    }
+}
+
+#[cfg(test)]
+mod tests;
