@@ -11,6 +11,7 @@ BINARYEN := .tools/binaryen
 NODE_MODULES := tests/browser/node_modules/.package-lock.json
 CHROMIUM := .tools/chromium
 DENY := .tools/cargo-deny
+TRUNK := .tools/trunk
 WITH_WASM := $(SETUP)/with-wasm $(WASM32)
 
 # Two sites of the same parts: one that is built fast and served here, and one that is built small and deployed.
@@ -21,6 +22,11 @@ OPTIMISED := target/optimised
 UNPACKED := target/unpacked
 PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
+SCENE_MODULES := netsplit-front netsplit-theatre
+MODULES := $(SCENE_MODULES) netsplit-lab-page netsplit-worker
+# A pack is a folder of content, checked and written as one file by the command line. Both sites copy them from here.
+PACKED := target/packs
+PACKS := $(addprefix $(PACKED)/,scenes.txt theatre.txt lessons.txt terms.txt course.html)
 
 # With the folders themselves, so that a deleted file counts as a change too.
 CODE := Cargo.toml Cargo.lock $(shell find src -path src/tools -prune -o -not -name '*.md' -print)
@@ -45,6 +51,8 @@ CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features in-two 
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
+# `make check` and `make test` select the same packages, so that they enable the same features and share what is compiled.
+CARGO_TEST := cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe
 # TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
 # browser must not keep the run waiting.
 NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
@@ -59,14 +67,15 @@ STEP = @printf '\n== %s\n'
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-.PHONY: fuzz help serve site build single assets size test engines swarm hunts bench setup format lint test-native test-browser test-release clean have-rust have-node
+.PHONY: fuzz help serve site start-page trunk-hook build single assets size check test engines swarm hunts bench setup format lint lint-code \
+  test-native test-browser test-release clean have-rust have-node
 
 help: ## Say what can be made (the default)
 	@echo 'Netsplit: make one of'
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' Makefile
 	@echo 'The first build sets up its tools in .tools/ (some minutes); later ones start at once.'
 
-serve: site | have-node ## Build the site, serve it on this machine (PORT=8080), and show every change at once
+serve: | have-rust have-node ## Build the site, serve it on this machine (PORT=8080), and show every change at once
 	@MAKE='$(MAKE)' node src/tools/site/live.mjs $(SITE) $(or $(PORT),8080)
 
 build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
@@ -98,26 +107,36 @@ else
 	@$(MAKE) --no-print-directory test-browser
 endif
 
+# The slowest unit tests, by a part of their names: the checkers against brute force and random input, and published results.
+SLOW_TESTS := tests::sequential:: tests::foreign:: tests::lattice:: _with_brute_force _with_force literature:: the_papers_figures figures_are_measured
+check: have-rust ## Check formatting and lints, and run the unit tests, in about a minute (ONLY=word: tests with that in their name)
+	@$(MAKE) --no-print-directory format
+	@$(MAKE) --no-print-directory lint-code
+	$(STEP) 'unit tests'
+	@$(CARGO_TEST) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(or $(ONLY),$(SLOW_TESTS:%=--skip %))
+
 format: ## Check the formatting (cargo fmt --all repairs it)
 	$(STEP) 'formatting'
 	@cargo fmt --all --check
 
-lint: $(NODE_MODULES) $(DENY) ## Check the code without running it, and what it is built of
+lint: lint-code $(DENY) ## Check the code without running it, and what it is built of
 	$(STEP) 'dependencies'
 	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
+	$(STEP) 'links in comments'
+	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
+
+lint-code: $(NODE_MODULES)
 	$(STEP) 'JavaScript'
 	@tests/browser/node_modules/.bin/tsc --project tests/browser
 	@tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser
 	$(STEP) 'clippy'
 	@cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
-	$(STEP) 'links in comments'
-	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
 
 test-native: ## Run the tests that need no browser
 	$(STEP) 'native tests'
-	@cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe --tests $(ONLY)
+	@$(CARGO_TEST) --tests $(ONLY)
 
-test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) ## Run the tests of the built site in Chromium
+test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) $(if $(filter-out trunk,$(ONLY)),,$(TRUNK)) ## Run the tests of the built site in Chromium
 	$(STEP) 'browser tests'
 	@$(NODE_TEST) $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs)))
 
@@ -155,7 +174,7 @@ fuzz: have-rust ## Look for scenarios, links and histories that break their read
 	    -max_total_time=$$(($(or $(MINUTES),2) * 60)) -timeout=20 -max_len=20000 -print_final_stats=1 -artifact_prefix=target/fuzz/$$way- || exit; \
 	done
 
-setup: $(WASM32) $(BINDGEN) $(BINARYEN)/node_modules/.package-lock.json $(NODE_MODULES) $(CHROMIUM) $(DENY) ## Only set up the tools
+setup: $(WASM32) $(BINDGEN) $(BINARYEN)/node_modules/.package-lock.json $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) ## Only set up the tools
 
 clean: ## Delete what was built, but not the tools
 	rm -rf dist target
@@ -164,22 +183,32 @@ site: $(SITE)/netsplit-lab-page.js
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
 	@cp index.html $(SITE)/
 
-# The modules, each with the JavaScript between it and the browser. $(1): cargo's options, $(2) its folder, $(3) what writes the JavaScript.
+# The site without the lab, which `make serve` builds first. Cargo is still given both packages: with one, it would enable other
+# features of the shared dependencies, and compile them again for the lab.
+start-page: | $(WASM32) $(BINDGEN)
+	$(STEP) 'the start page'
+	$(call modules,$(SCENE_MODULES),,debug,$(BINDGEN),$(SITE))
+	@$(MAKE) --no-print-directory assets INTO=$(SITE)
+	@cp index.html $(SITE)/
+
+# The modules, each with the JavaScript between it and the browser.
+# $(1): their names, $(2): cargo's options, $(3): its folder, $(4): the program that writes the JavaScript, $(5): the destination.
 define modules
-	@mkdir -p $(@D)
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(1) --target wasm32-unknown-unknown $(PAGES)
-	@$(3) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(2)" $(@D)
+	@mkdir -p $(5)
+	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(2) --target wasm32-unknown-unknown $(PAGES) $(1:%=--bin %)
+	@$(4) $(1) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(3)" $(5)
 endef
 
 $(SITE)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN)
-	$(STEP) 'the page (one to three minutes at first, then seconds)'
-	$(call modules,,debug,$(BINDGEN))
+	$(STEP) 'the pages (minutes at first, then seconds)'
+	$(call modules,$(MODULES),,debug,$(BINDGEN),$(@D))
 	@touch $@
 
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
+# The lab embeds map-marks.css in saved pictures.
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
 	$(STEP) 'the page, optimised (some minutes)'
 	@rm -rf $(@D)
-	$(call modules,--release --features netsplit-lab-page/in-two,release,$(CUTTER))
+	$(call modules,$(MODULES),--release --features netsplit-lab-page/in-two,release,$(CUTTER),$(@D))
 # Functions of like names are alike, and compress better beside each other than inlined. Two steps, since `make size` reads the functions' names in what the first one wrote.
 	@for module in $(@D)/*.wasm; do \
 	  named=target/$$(basename $$module | sed -E 's/(_bg)?\.wasm/.small.wasm/') && \
@@ -190,21 +219,49 @@ $(OPTIMISED)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINARYEN)/node_modules/
 	@$(MINIFY) $(@D)/*.js --outdir=$(@D)
 	@touch $@
 
-# Everything of a site but its modules. Trunk has it done too (Trunk.toml), into the folder that it names.
-INTO ?= $(TRUNK_STAGING_DIR)
+# Trunk's hook (Trunk.toml): builds the site as usual, and copies it to where Trunk serves it from.
+FOR_RELEASE := $(filter release,$(TRUNK_PROFILE))
+trunk-hook: $(if $(FOR_RELEASE),build,site) | have-node
+	@node src/tools/site/trunk.mjs $(if $(FOR_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
+
+# Everything of a site but its modules and index.html.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
-assets: $(CLI)
+assets: $(PACKS)
 	@mkdir -p $(OUT)/static $(OUT)/source
 	@cp -R static/fonts static/scripts/*.js static/images/*.svg $(OUT)/static
 	@cp -R src/protocols/. $(OUT)/source
 	@cat $(STYLES) > $(OUT)/style.css
-	@cp static/pages/* static/styles/*.css static/images/*.png $(OUT)/
-	@$(CLI) course static/course > $(OUT)/course.html
-	@$(CLI) lessons static/scenes > $(OUT)/lessons.new
-	@$(CLI) scenes static/scenes > $(OUT)/theatre.new
-	@$(CLI) scenes static/scenes --first > $(OUT)/scenes.new
-	@$(CLI) terms static/terms > $(OUT)/terms.new
-	@for pack in lessons theatre scenes terms; do mv $(OUT)/$$pack.new $(OUT)/$$pack.txt; done
+	@cp static/pages/* static/styles/*.css static/images/*.png $(PACKS) $(OUT)/
+
+# The content files below some folders, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
+content = $(shell find $(wildcard $(1)) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
+SCENES := $(call content,static/scenes)
+RUNS := $(call content,static/runs static/terms/runs)
+
+$(PACKS): $(CLI) | $(PACKED)
+$(PACKED):
+	@mkdir -p $@
+
+$(PACKED)/scenes.txt: $(SCENES)
+	@$(CLI) scenes static/scenes --first > $@
+
+$(PACKED)/theatre.txt: $(SCENES)
+	@$(CLI) scenes static/scenes > $@
+
+$(PACKED)/lessons.txt: $(SCENES)
+	@$(CLI) lessons static/scenes > $@
+
+$(PACKED)/terms.txt: $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers
+	@$(CLI) terms static/terms > $@
+
+$(PACKED)/course.html: $(call content,static/course) $(RUNS) $(PACKED)/scene-headers
+	@$(CLI) course static/course > $@
+
+# The glossary and the course replay all their runs, but use only a scene's name and top-level fields, such as its title. This file
+# holds those, and keeps its date while they stay the same, so that editing a beat repacks neither.
+$(PACKED)/scene-headers: $(SCENES) | $(PACKED)
+	@awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' static/scenes/*.toml > $@.new
+	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
 	$(STEP) 'the tools (about a minute, once)'
@@ -246,3 +303,6 @@ $(CHROMIUM):
 
 $(DENY):
 	@$(SETUP)/cargo-deny $@
+
+$(TRUNK):
+	@$(SETUP)/trunk $@

@@ -1,5 +1,5 @@
-//! `netsplit-cutter FROM TO`: the modules of the deployed site. The lab's is cut in two: the first screen, and the tools that are
-//! fetched later.
+//! `netsplit-cutter MODULE... FROM TO`: the modules of the deployed site. The lab's is cut in two: the first screen, and the tools
+//! that are fetched later.
 
 mod glue;
 

@@ -5,17 +5,22 @@
 //! time, and has the version that the page's code needs, because one Cargo.lock names both.
 
 use std::error::Error;
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
 
 pub(crate) type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
-/// The folders are the program's arguments. `prepare` gets the lab's module and the second folder, and names the module to use.
+/// The program's arguments are the names of the modules and the two folders. `prepare` gets the lab's module and the second
+/// folder, and returns the module to use.
 pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>) -> Outcome<()> {
-    let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
-    let [from, to] = arguments.as_slice() else { return Err("expected two folders: FROM TO".into()) };
-    let one = |name: &str| -> Outcome<()> {
+    let arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
+    let Some((names @ [_, ..], [from, to])) = arguments.split_last_chunk() else {
+        return Err("expected names of modules and two folders: MODULE... FROM TO".into());
+    };
+    let (from, to) = (Path::new(from), Path::new(to));
+    let one = |name: &OsString| -> Outcome<()> {
         let module = from.join(name).with_extension("wasm");
         let written = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
         if written(&to.join(name).with_extension("js")) > written(&module) {
@@ -29,8 +34,7 @@ pub(crate) fn write(prepare: fn(&Path, &Path, &mut Bindgen) -> Outcome<PathBuf>)
         Ok(bindgen.input_path(module).typescript(false).generate(to)?)
     };
     std::thread::scope(|scope| {
-        let names = ["netsplit-front", "netsplit-theatre", "netsplit-lab-page", "netsplit-worker"];
-        let threads = names.map(|name| scope.spawn(move || one(name)));
+        let threads: Vec<_> = names.iter().map(|name| scope.spawn(move || one(name))).collect();
         threads.into_iter().try_for_each(|thread| thread.join().map_err(|_| "wasm-bindgen has crashed")?)
     })
 }

@@ -1,4 +1,4 @@
-//! `netsplit-bindgen-tool FROM TO`: the modules of the site that is built fast, each in one piece.
+//! `netsplit-bindgen-tool MODULE... FROM TO`: the modules of the site that is built fast, each in one piece.
 
 mod glue;
 

@@ -1,10 +1,12 @@
 // Serves the site while somebody works on it: each change of a file is built, and then shown in the open pages.
-//   node live.mjs FOLDER PORT      what `make serve` runs; it builds by `make site`
+//   node live.mjs FOLDER PORT      what `make serve` runs; it builds by `make start-page`, then `make site`
 
 import { spawn } from 'node:child_process';
-import { readFileSync, readdirSync, watch } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 
+import { FirstBuild } from './first-build.mjs';
+import { canReload, withScript } from './pages.mjs';
 import { serve } from './serve.mjs';
 
 const [folder, port] = process.argv.slice(2);
@@ -12,23 +14,31 @@ const [folder, port] = process.argv.slice(2);
 // An editor writes a file in several steps.
 const SETTLES_MS = 60;
 
-const PAGE = /^\/((?:index|theatre|lab)\.html)?(?:\?|$)/;
-const LISTENER = readFileSync(new URL('live-page.mjs', import.meta.url));
+const own = (/** @type {string} */ file) => readFileSync(new URL(file, import.meta.url), 'utf8');
+const SCRIPTS = new Map([['live.js', own('live-page.mjs')], ['waiting.js', own('waiting-page.mjs')]]);
+const WAITING_PAGE = own('waiting.html');
+const STATUS = 'build-status/';
 
+const firstBuild = new FirstBuild(folder);
 const pages = new Set();
 const tell = (event) => pages.forEach((page) => page.write(`event: ${event}\ndata:\n\n`));
 
 function answers({ url }, response) {
-  if (url === '/live.js') {
-    response.writeHead(200, { 'Content-Type': 'text/javascript; charset=utf-8' }).end(LISTENER);
-  } else if (url === '/live') {
+  const file = url.split('?')[0].slice(1) || 'index.html';
+  /** @type {(status: number, type: string, body: string) => void} */
+  const send = (status, type, body) => response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8`, 'Cache-Control': 'no-cache' }).end(body);
+  if (SCRIPTS.has(file)) {
+    send(200, 'text/javascript', SCRIPTS.get(file));
+  } else if (file === 'live') {
     response.writeHead(200, { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' }).write('\n');
     pages.add(response);
     response.on('close', () => pages.delete(response));
-  } else if (PAGE.test(url)) {
-    const page = readFileSync(join(folder, PAGE.exec(url)[1] ?? 'index.html'), 'utf8');
-    response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' });
-    response.end(page.replace('</head>', '  <script type="module" src="live.js"></script>\n</head>'));
+  } else if (file.startsWith(STATUS)) {
+    send(200, 'text/plain', firstBuild.statusOf(file.slice(STATUS.length)));
+  } else if (canReload(file) && firstBuild.statusOf(file)) {
+    send(503, 'text/html', WAITING_PAGE.replace('{status}', firstBuild.statusOf(file)));
+  } else if (canReload(file) && existsSync(join(folder, file))) {
+    send(200, 'text/html', withScript(readFileSync(join(folder, file), 'utf8'), 'live.js'));
   } else {
     return false;
   }
@@ -39,33 +49,41 @@ let changed = new Set();
 let building = false;
 let settling;
 
+/** @type {(target: string) => Promise<boolean>} */
+const make = (target) => new Promise((done) =>
+  spawn(process.env.MAKE ?? 'make', ['--no-print-directory', target], { stdio: 'inherit' }).on('close', (code) => done(code === 0)),
+);
+
 async function build() {
-  if (building || changed.size === 0) return;
+  if (building) return;
   building = true;
   const files = [...changed];
   changed = new Set();
   const start = Date.now();
-  const code = await new Promise((done) =>
-    spawn(process.env.MAKE ?? 'make', ['--no-print-directory', 'site'], { stdio: 'inherit' }).on('close', done),
-  );
+  const isBuilt = await (firstBuild.isDone ? make('site') : firstBuild.run(make, url));
   building = false;
   watchFolders();
-  const what = files.length === 1 ? files[0] : `${files.length} files`;
-  if (code === 0) {
-    tell(files.every((file) => file.endsWith('.css')) ? 'style' : 'page');
-    console.log(`${what}: shown after ${((Date.now() - start) / 1000).toFixed(1)} s`);
-  } else {
-    console.log(`${what}: not built, for what is said above; the page stays as it was`);
+  // Without changes there is nothing to reload: a visitor may be in the middle of a scene when the lab becomes ready.
+  if (files.length > 0) {
+    const what = files.length === 1 ? files[0] : `${files.length} files`;
+    if (isBuilt) {
+      tell(files.every((file) => file.endsWith('.css')) ? 'style' : 'page');
+      console.log(`${what}: shown after ${((Date.now() - start) / 1000).toFixed(1)} s`);
+    } else {
+      console.log(`${what}: not built, for what is said above; the page stays as it was`);
+    }
   }
-  build();
+  buildChanges();
 }
+
+const buildChanges = () => changed.size > 0 && build();
 
 function notice(file) {
   // Editors put files of their own beside those that they edit.
   if (/(^|\/)(\.|#|4913$)|[~#]$|\.(swp|tmp)$/.test(file)) return;
   changed.add(file);
   clearTimeout(settling);
-  settling = setTimeout(build, SETTLES_MS);
+  settling = setTimeout(buildChanges, SETTLES_MS);
 }
 
 // Folder by folder: on Linux, Node's recursive watching loses a file that an editor replaces.
@@ -88,3 +106,4 @@ watch('.', (_, file) => ['index.html', 'Cargo.toml'].includes(file) && notice(fi
 const { url } = await serve(folder, { port: Number(port), answers });
 console.log(`\nNetsplit is served at ${url}`);
 console.log('Whatever you save is built and shown in the open page. Ctrl-C stops it.');
+build();

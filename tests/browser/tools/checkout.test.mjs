@@ -4,75 +4,25 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { after, test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 
-const root = fileURLToPath(new URL('../../../', import.meta.url));
-const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
-after(() => rmSync(scratch, { recursive: true }));
+import { machine, machineWithTools, root, scratch, writePrograms } from '../support/machine.mjs';
 
 const read = (/** @type {string} */ path) => readFileSync(join(root, path), 'utf8');
 
-/**
- * @param {string} folder
- * @param {Record<string, string>} scripts the commands of each program
- */
-function writePrograms(folder, scripts) {
-  for (const [name, commands] of Object.entries(scripts)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), `#!/usr/bin/env bash\nset -e\n${commands}\n`, { mode: 0o755 });
-  }
-}
-
-/**
- * A copy of the checkout, alone in its parent folder, on a machine where `programs` come first on the PATH.
- * @param {Record<string, string>} programs
- */
-function machine(programs) {
-  const home = mkdtempSync(join(scratch, 'home-'));
-  const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
-  writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
-  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'Makefile', 'src', 'static', 'tests/wasm'];
-  for (const part of [...parts, ...readdirSync(root).filter((name) => name.endsWith('.html'))]) {
-    cpSync(join(root, part), join(checkout, part), { recursive: true });
-  }
-  // Without the settings of the make that runs these tests. Without a stdin too: given a socket, bash reads ~/.bashrc, which may change the PATH.
-  const make = (/** @type {string[]} */ words, env = {}) =>
-    spawnSync('make', words, { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${bin}:${process.env.PATH}`, ...env } });
-  return { home, checkout, make };
-}
-
-/** A machine on which cargo and npm write programs that write empty modules. */
-function machineWithTools() {
-  const tools = mkdtempSync(join(scratch, 'tools-'));
-  writePrograms(tools, {
-    netsplit: 'cat static/pages/ticket.html', // any page will do for what it prints
-    'netsplit-bindgen-tool': 'for to; do :; done; touch "$to"/netsplit-{lab-page.js,lab-page_bg.wasm,loader.js}',
-    'bin/wasm-opt': '',
-    'bin/esbuild': '',
-  });
-  const built = machine({
-    cargo: `to=\${CARGO_TARGET_DIR:-target}/debug
-      case $1 in
-        build) mkdir -p "$to" && cp -p '${tools}'/netsplit* "$to" ;;
-        run) '${tools}/netsplit-bindgen-tool' "$@" ;;
-      esac`,
-    npm: `mkdir -p "$3/node_modules" && cp -R '${tools}/bin' "$3/node_modules/.bin" && touch "$3/node_modules/.package-lock.json"`,
-  });
-  mkdirSync(join(built.checkout, '.tools'));
-  writeFileSync(join(built.checkout, '.tools/wasm32-auto'), 'native');
-  return built;
-}
-
 test('a checkout under a path with spaces builds, and leaves nothing beside it', () => {
   const { checkout, make } = machineWithTools();
+  const staging = join(checkout, 'target/trunk/.stage');
+  mkdirSync(staging, { recursive: true });
+  writeFileSync(join(staging, 'index.html'), '');
   const ways = [
     { words: ['site'], makes: 'target/site/terms.txt' },
     { words: ['build'], makes: 'dist/lab.html' },
-    { words: ['assets'], env: { TRUNK_STAGING_DIR: join(checkout, 'target/trunk/.stage') }, makes: 'target/trunk/.stage/terms.txt' },
+    { words: ['trunk-hook'], env: { TRUNK_STAGING_DIR: staging }, makes: 'target/trunk/.stage/terms.txt' },
+    { words: ['trunk-hook'], env: { TRUNK_STAGING_DIR: staging, TRUNK_PROFILE: 'release' }, makes: 'target/trunk/.stage/service-worker.js' },
     { words: ['site'], env: { CARGO_TARGET_DIR: join(checkout, 'other target') }, makes: 'other target/debug/netsplit' },
   ];
   for (const { words, env, makes } of ways) {
@@ -153,4 +103,24 @@ test('a damaged download of Node is not used, and the set-up says what it needs'
 test('the documents and the package name the Node that the set-up asks for', () => {
   assert.equal(JSON.parse(read('tests/browser/package.json')).engines.node, `>=${OLDEST}`);
   for (const path of ['README.md', 'docs/develop/build.md']) assert.equal(/Node ([\d.]+) or newer/.exec(read(path))?.[1], OLDEST, path);
+});
+
+test('the set-up takes Trunk from conda-forge, else from the PATH, and says so if there is none', () => {
+  // A PATH with only these programs, because the machine that runs the tests may have its own Trunk.
+  const setUp = (/** @type {Record<string, string>} */ programs, env = {}) => {
+    const { home, checkout } = machine(programs);
+    const bin = join(home, 'bin');
+    execFileSync('sh', ['-c', 'for name in bash dirname mkdir rm; do ln -s "$(command -v $name)" "$0"; done', bin]);
+    const { status, stderr } = spawnSync('.ci/setup/trunk', ['found'], { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: bin, ...env } });
+    const found = join(checkout, 'found');
+    return { status, stderr, path: existsSync(found) ? readFileSync(found, 'utf8').trim() : null };
+  };
+  assert.match(setUp({ micromamba: '', trunk: '' }).path, /\.tools\/conda\/trunk\/bin\/trunk$/);
+  assert.match(setUp({ micromamba: 'exit 1', trunk: '' }).path, /home-\w+\/bin\/trunk$/);
+  const without = setUp({});
+  assert.deepEqual([without.status, without.path], [0, null]);
+  assert.match(without.stderr, /there is no Trunk, so the test .* is skipped/);
+  const inCi = setUp({}, { CI: 'true' });
+  assert.equal(inCi.status, 1);
+  assert.match(inCi.stderr, /needs Trunk; install/);
 });

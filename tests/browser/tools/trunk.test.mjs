@@ -1,27 +1,94 @@
-// Trunk builds the same site, from Trunk.toml and index.html as they are.
+// The real Trunk, with Trunk.toml and index.html as they are. It runs in a copy of the checkout that reuses the compiled site.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
-import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { assertClean, launch, openPage } from '../support/harness.mjs';
+import { root, scratch, writePrograms } from '../support/machine.mjs';
+import { lineReader } from '../support/output.mjs';
 
-const site = useSite();
-const missing = spawnSync('trunk', ['--version']).error && 'there is no trunk on this machine';
+const found = join(root, '.tools/trunk'); // written by `make setup`
+const trunk = existsSync(found) && readFileSync(found, 'utf8').trim();
+const skip = !trunk && 'there is no Trunk; install it or micromamba';
 
-test('trunk build makes a site that starts and has its guided runs', { skip: missing }, async (t) => {
-  const folder = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'site');
-  const built = spawnSync('trunk', ['build', '--dist', folder], { encoding: 'utf8', env: { ...process.env, NO_COLOR: 'true' } });
-  assert.equal(built.status, 0, built.stderr);
-  const server = await serve(folder);
-  t.after(server.close);
-  const page = await openPage(site.browser, `${server.url}lab.html#/chapter/1/light-floor`);
-  await waitForApp(page);
-  await page.waitForSelector('[data-lesson]');
-  assertClean(page);
-  await closePage(page);
+const PAGES = [
+  { file: 'index.html', open: '', ready: '.stage:not(.wide, .tall)' },
+  { file: 'static/pages/theatre.html', open: 'theatre.html#/chapter/1', ready: '.cards' },
+  { file: 'static/pages/lab.html', open: 'lab.html#/chapter/1/light-floor', ready: '[data-lesson]' },
+];
+
+/** A checkout whose pages and content a test may edit, and the options that run Trunk in it. */
+function builtCheckout() {
+  const cwd = mkdtempSync(join(scratch, 'trunk-'));
+  for (const part of ['Makefile', 'Trunk.toml', 'index.html', 'static']) cpSync(join(root, part), join(cwd, part), { recursive: true });
+  for (const part of ['.ci', '.tools', 'Cargo.lock', 'Cargo.toml', 'src', 'tests']) symlinkSync(join(root, part), join(cwd, part));
+  // The copies are newer than their sources, so make takes them as built.
+  cpSync(join(root, 'target/site'), join(cwd, 'target/site'), { recursive: true });
+  const programs = dirname(process.env.NETSPLIT_CLI ?? join(root, 'target/debug/netsplit'));
+  mkdirSync(join(cwd, 'target/debug'));
+  for (const name of ['netsplit', 'netsplit-bindgen-tool']) cpSync(join(programs, name), join(cwd, 'target/debug', name));
+  // Compiling here would take minutes, so it is an error.
+  writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR)/.test(name));
+  const env = { ...Object.fromEntries(inherited), PATH: `${join(cwd, 'bin')}:${process.env.PATH}`, NO_COLOR: 'true', TRUNK_SKIP_VERSION_CHECK: 'true' };
+  return { cwd, env };
+}
+
+async function freePort() {
+  const server = await serve(scratch);
+  await server.close();
+  return new URL(server.url).port;
+}
+
+test('trunk build makes the same files as make', { skip }, () => {
+  const options = builtCheckout();
+  const { status, stdout, stderr } = spawnSync(trunk, ['build'], { ...options, encoding: 'utf8' });
+  assert.equal(status, 0, stdout + stderr);
+  assert.ok(readdirSync(join(options.cwd, 'target/trunk')).includes('netsplit-lab-page_bg.wasm'));
+  execFileSync('diff', ['-rq', 'target/trunk', 'target/site'], { cwd: options.cwd, stdio: 'inherit' });
+});
+
+test('trunk serve shows every page, reloads it after a change, and reports a failed build in it', { skip }, async (t) => {
+  const options = builtCheckout();
+  const port = await freePort();
+  const server = spawn(trunk, ['serve', '--port', port], { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
+  const ended = once(server, 'exit');
+  t.after(() => server.kill() && ended);
+  let errors = '';
+  server.stderr.on('data', (text) => { errors += text; });
+  assert.match(await lineReader(server.stdout)(/success|error/), /success/, errors);
+  const address = `http://127.0.0.1:${port}/`;
+  // Trunk starts to listen only after it has reported the build.
+  while (!(await fetch(address, { method: 'HEAD' }).catch(() => null))) {
+    assert.equal(server.exitCode, null, 'Trunk has ended');
+    await new Promise((done) => { setTimeout(done, 50); });
+  }
+  assert.equal((await fetch(`${address}missing.txt`)).status, 404);
+
+  const browser = await launch();
+  t.after(() => browser.close());
+  let page;
+  for (const { file, open, ready } of PAGES) {
+    await page?.context().close();
+    let connected;
+    page = await openPage(browser, address + open, { prepare: (page) => { connected = page.waitForEvent('websocket'); } });
+    await connected;
+    await page.waitForSelector(ready);
+    const path = join(options.cwd, file);
+    // Written without truncating, so that Trunk sees one change, and doesn't build again while the next page loads.
+    writeFileSync(path, readFileSync(path, 'utf8').replace('<body', '<body data-edited'), { flag: 'r+' });
+    await page.waitForSelector(`[data-edited] ${ready}`);
+    assert.equal(page.url(), address + open);
+    // This would also catch a script or a connection that the page's policy blocks.
+    assertClean(page);
+  }
+
+  writeFileSync(join(options.cwd, 'static/scenes/999-broken.toml'), 'title =');
+  await page.getByText('Build failure').waitFor();
+  assert.match(errors, /999-broken\.toml/);
 });

@@ -1,0 +1,14 @@
+// Adds a reload script to the site's pages, for `make serve` and `trunk serve`.
+
+/** The Content-Security-Policy of these pages allows no script files. */
+const SELF_CONTAINED = ['404.html', 'netsplit.html'];
+
+/** @param {string} file a path within the site */
+export const canReload = (file) => /^[\w-]+\.html$/.test(file) && !SELF_CONTAINED.includes(file);
+
+/**
+ * The script has to be a file of the site, because the pages' policy forbids inline scripts.
+ * @param {string} page
+ * @param {string} address
+ */
+export const withScript = (page, address) => page.replace('</head>', `  <script type="module" src="${address}"></script>\n</head>`);

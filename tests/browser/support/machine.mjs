@@ -1,0 +1,66 @@
+// Runs the Makefile in a copy of the checkout. Compilers and package managers are small scripts there, so nothing is compiled or installed.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { after } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+export const root = fileURLToPath(new URL('../../../', import.meta.url));
+export const scratch = mkdtempSync(join(tmpdir(), 'netsplit-'));
+after(() => rmSync(scratch, { recursive: true }));
+
+/**
+ * @param {string} folder
+ * @param {Record<string, string>} scripts the commands of each program
+ */
+export function writePrograms(folder, scripts) {
+  for (const [name, commands] of Object.entries(scripts)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), `#!/usr/bin/env bash\nset -e\n${commands}\n`, { mode: 0o755 });
+  }
+}
+
+/**
+ * A copy of the checkout, alone in its parent folder, on a machine where `programs` come first on the PATH.
+ * @param {Record<string, string>} programs
+ */
+export function machine(programs) {
+  const home = mkdtempSync(join(scratch, 'home-'));
+  const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
+  writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
+  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'Makefile', 'src', 'static', 'index.html', 'tests/wasm', 'tests/browser/package-lock.json'];
+  for (const part of parts) {
+    cpSync(join(root, part), join(checkout, part), { recursive: true });
+  }
+  // Without the settings of the make that runs these tests. Without a stdin too: given a socket, bash reads ~/.bashrc, which may change the PATH.
+  const make = (/** @type {string[]} */ words, env = {}) =>
+    spawnSync('make', words, { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${bin}:${process.env.PATH}`, ...env } });
+  return { home, checkout, make };
+}
+
+/** A machine on which cargo and npm write programs that write empty modules. Calls of cargo and netsplit are logged in `calls`. */
+export function machineWithTools() {
+  const tools = mkdtempSync(join(scratch, 'tools-'));
+  writePrograms(tools, {
+    netsplit: 'echo "$*" >> calls; [ ! -e "$2/broken.toml" ]; cat static/pages/ticket.html', // any page will do for what it prints
+    'netsplit-bindgen-tool': 'for to; do :; done; for name; do case $name in netsplit-*) touch "$to/$name"{.js,_bg.wasm}; esac; done; touch "$to/netsplit-loader.js"',
+    'bin/wasm-opt': '',
+    'bin/esbuild': '',
+    'bin/tsc': 'echo tsc >> calls',
+    'bin/eslint': 'echo eslint >> calls',
+  });
+  const built = machine({
+    cargo: `echo "cargo $*" >> calls
+      to=\${CARGO_TARGET_DIR:-target}/debug
+      case $1 in
+        build) [ -d "$to" ] || { mkdir -p "$to" && cp '${tools}'/netsplit* "$to"; } ;;
+        run) '${tools}/netsplit-bindgen-tool' "$@" ;;
+      esac`,
+    npm: `mkdir -p "$3/node_modules" && cp -R '${tools}/bin' "$3/node_modules/.bin" && touch "$3/node_modules/.package-lock.json"`,
+  });
+  mkdirSync(join(built.checkout, '.tools'));
+  writeFileSync(join(built.checkout, '.tools/wasm32-auto'), 'native');
+  return built;
+}
