@@ -28,10 +28,15 @@ MODULES := $(SCENE_MODULES) netsplit-lab-page netsplit-worker
 PACKED := target/packs
 PACKS := $(addprefix $(PACKED)/,scenes.txt theatre.txt lessons.txt terms.txt course.html)
 
+# The content files below a folder, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
+content = $(shell find $(1) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
+SCENES := $(call content,static/scenes)
+RUNS := $(call content,static/runs)
+
 # With the folders themselves, so that a deleted file counts as a change too.
 CODE := Cargo.toml Cargo.lock $(shell find src -path src/tools -prune -o -not -name '*.md' -print)
 # The lab's examples are compiled in.
-CODE += static/examples.toml $(shell find static/runs)
+CODE += static/examples.toml $(RUNS)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
@@ -232,11 +237,6 @@ assets: $(PACKS)
 	@cp -R src/protocols/. $(OUT)/source
 	@cat $(STYLES) > $(OUT)/style.css
 	@cp static/pages/* static/styles/*.css static/images/*.png $(PACKS) $(OUT)/
-
-# The content files below some folders, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
-content = $(shell find $(wildcard $(1)) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
-SCENES := $(call content,static/scenes)
-RUNS := $(call content,static/runs static/terms/runs)
 
 $(PACKS): $(CLI) | $(PACKED)
 $(PACKED):

@@ -1,7 +1,7 @@
 // The Makefile's quick loop: which packs are rebuilt after a change, the start page without the lab, and `make check`.
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
@@ -39,7 +39,6 @@ test('saving a file rebuilds only the packs that use it', () => {
   assert.deepEqual(callsOf('site'), [...SCENE_PACKS, TERMS, COURSE], 'a deleted scene');
   assert.deepEqual(afterSaving('static/terms/draft.toml'), [TERMS]);
   assert.deepEqual(afterSaving('static/course/draft.toml'), [COURSE]);
-  mkdirSync(path('static/runs'), { recursive: true });
   assert.deepEqual(afterSaving('static/runs/draft.toml').filter((call) => !call.startsWith('cargo')), [TERMS, COURSE]);
   assert.deepEqual(afterSaving('static/styles/lab/print.css'), []);
   assert.deepEqual(afterSaving('src/tools/site/live.mjs'), []);
