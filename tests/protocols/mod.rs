@@ -9,4 +9,5 @@ mod quorum;
 mod raft;
 mod revisions;
 mod swarm;
+mod tutorial;
 mod two_phase_commit;

@@ -65,7 +65,7 @@ const GAP: Span = Span::from_ms(500);
 const WRITES: u64 = 20;
 
 /// Measures what a write costs under a protocol with these parameters, and the rest by default.
-pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Result<Cost, Problem> {
+pub fn measure(entry: &'static Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Result<Cost, Problem> {
     if nodes == 0 || usize::from(nodes) > limits::NODES {
         let expected = problems::whole_between(1, limits::NODES);
         return Err(Problem::at("nodes", problems::expected(expected, nodes)));
@@ -74,7 +74,7 @@ pub fn measure(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> R
     let first = |problems: Vec<Problem>| {
         problems.into_iter().next().unwrap_or_else(|| Problem::general(problems::CANT_RUN))
     };
-    let mut session = Session::new(scenario).map_err(first)?;
+    let mut session = Session::with_protocols(std::slice::from_ref(entry), scenario).map_err(first)?;
     let end = BEGIN + GAP * WRITES;
     session.seek(end, u64::MAX);
     let history = session.cluster().history();

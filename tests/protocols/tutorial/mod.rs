@@ -1,0 +1,99 @@
+//! The protocol that `docs/develop/add-a-protocol.md` walks through. These tests run it through the simulator and the
+//! checkers, and compare the page's code blocks with its source files.
+
+mod write_all;
+
+use netsplit_checkers::Verdict;
+use netsplit_protocols::Entry;
+use netsplit_scenario::Session;
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::metrics::message_cost;
+use netsplit_sim::action::Action;
+use netsplit_sim::history::Outcome;
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Span;
+use netsplit_tests::trials::{Subject, Trial};
+
+use write_all::WriteAll;
+
+/// The example isn't registered, so the index is arbitrary.
+static ENTRY: [Entry; 1] = [Entry::unshardable::<WriteAll>(0, write_all::contract, write_all::calls)];
+
+fn session() -> Session {
+    let scenario = templates::round_robin("write-all", templates::ONE_REGION, 3);
+    Session::with_protocols(&ENTRY, scenario).expect("the scenario is valid")
+}
+
+/// Runs for a second, and counts the successful reads and writes that were called in it.
+fn run_a_second(session: &mut Session) -> (usize, usize) {
+    let from = session.now();
+    session.advance(from + Span::from_s(1), u64::MAX);
+    let called = session.cluster().history().operations.iter().filter(|op| op.invoked > from);
+    let reads = called.clone().filter(|op| matches!(op.outcome, Outcome::Read(_))).count();
+    (reads, called.filter(|op| op.outcome == Outcome::Written).count())
+}
+
+fn linearizability(session: &mut Session) -> Verdict {
+    let result = session.check_results().iter().find(|(checker, _)| *checker == "linearizable");
+    result.expect("every session checks it").1.clone()
+}
+
+#[test]
+fn writes_wait_for_a_crashed_backup_and_the_history_is_linearizable() {
+    let mut session = session();
+    assert!(run_a_second(&mut session).1 > 10);
+    session.act(Action::Crash(NodeId(2))).expect("n3 exists");
+    let (reads, writes) = run_a_second(&mut session);
+    assert!(reads > 10 && writes == 0, "{reads} reads, {writes} writes");
+    session.act(Action::Restart(NodeId(2))).expect("n3 exists");
+    assert!(run_a_second(&mut session).1 > 10);
+    assert_eq!(linearizability(&mut session).name(), "holds");
+}
+
+#[test]
+fn wiping_the_primary_violates_linearizability_as_the_contract_warns() {
+    let mut session = session();
+    run_a_second(&mut session);
+    for action in [Action::Wipe(NodeId(0)), Action::Restart(NodeId(0))] {
+        session.act(action).expect("n1 exists");
+    }
+    run_a_second(&mut session);
+    assert_eq!(linearizability(&mut session).name(), "broken");
+}
+
+#[test]
+fn the_guarantees_hold_under_random_faults_within_the_contract() {
+    let subject = Subject::from(&ENTRY[0]);
+    for seed in 0..100 {
+        let report = Trial::new(&subject, seed).report(&subject);
+        assert!(report.broken.is_empty(), "seed {seed}: {:?}", report.broken);
+    }
+}
+
+#[test]
+fn a_write_takes_as_many_messages_as_the_profile_says() {
+    let cost = &write_all::profile::PROFILE.write_costs[0];
+    for nodes in [1, 3, 5] {
+        let measured =
+            message_cost::measure(&ENTRY[0], nodes, cost.parameters).expect("the parameters are valid");
+        assert_eq!(measured.counted(cost.counted), (cost.expected)(nodes.into()) as f64, "{nodes} nodes");
+    }
+}
+
+/// A block opens with "```rust source=FILE". The blocks of a file, joined by empty lines, must be the whole file.
+#[test]
+fn the_manual_shows_the_whole_example() {
+    let manual = include_str!("../../../docs/develop/add-a-protocol.md");
+    let files = [
+        ("write_all.rs", include_str!("write_all.rs")),
+        ("write_all/about.rs", include_str!("write_all/about.rs")),
+        ("write_all/contract.rs", include_str!("write_all/contract.rs")),
+        ("write_all/profile.rs", include_str!("write_all/profile.rs")),
+    ];
+    for (file, source) in files {
+        let fence = format!("```rust source={file}\n");
+        let blocks: Vec<&str> =
+            manual.split(&fence).skip(1).filter_map(|rest| rest.split("```").next()).collect();
+        assert_eq!(blocks.join("\n"), source, "the manual's copy of {file} differs");
+    }
+}
