@@ -1,13 +1,13 @@
 //! `netsplit messages`: what a committed write costs in messages, measured, beside what the literature says.
 //!
-//! [`netsplit_scenario::metrics::message_cost`] has the rule by which a message belongs to a write. As JSON, `messages` is a list of
+//! [`netsplit_scenario::message_cost`] has the rule by which a message belongs to a write. As JSON, `messages` is a list of
 //! `protocol`, `setting`, `nodes`, `counted` (which messages), `formula`, `expected`, `measured`, `difference`, `source` (`null`
 //! where nobody has written down what the literature says), and of each write `between_nodes`, `requests` and `answers`;
 //! `background_per_s`; `writes`.
 
 use netsplit_protocols::profile::{Counted, WriteCost};
 use netsplit_scenario::Problem;
-use netsplit_scenario::metrics::message_cost::{Cost, describe_counted, measure};
+use netsplit_scenario::message_cost::{Cost, describe_counted, measure};
 use serde_json::{Value, json};
 
 use crate::json;

@@ -17,11 +17,11 @@ pub mod edit;
 pub mod export;
 pub mod format;
 pub mod link;
+pub mod message_cost;
 pub mod metrics;
 pub mod model;
 pub mod problem;
 pub mod session;
-mod texts;
 
 pub use build::{Built, build};
 pub use metrics::distribution::Distribution;

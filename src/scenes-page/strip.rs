@@ -4,7 +4,7 @@ use crate::linked::linked;
 use crate::texts;
 use netsplit_scenes::Button;
 use netsplit_scenes::Press;
-use netsplit_scenes::theatre::picture::title;
+use netsplit_scenes::scene::display_name;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -79,7 +79,7 @@ pub(crate) fn Strip(props: &Props) -> Html {
 fn words(props: &Props) -> Html {
     let word = |word: &str| {
         let letters = word.trim_matches(|letter: char| !letter.is_alphabetic());
-        let person = props.people.iter().find(|name| title(name) == letters);
+        let person = props.people.iter().find(|name| display_name(name) == letters);
         match person {
             Some(name) => html! { <>{ " " }<b class={name.clone()}>{ word.to_owned() }</b></> },
             None => html! { <>{ format!(" {word}") }</> },

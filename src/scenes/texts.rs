@@ -8,7 +8,6 @@ texts! {
     AGAIN = "Again";
     PLAY = "Play with this";
     ANOTHER_WAY = "Show me another way";
-    CUT_THE_CABLE = "Cut the cable";
 }
 
 /// The systems of other people's pages, and where a snippet goes in each.
@@ -26,9 +25,6 @@ pub(crate) const HOSTS: [(&str, &str); 5] = [
 // How a bet went.
 texts! {
     RIGHT = "Right!";
-    BET_WON = "Bet won";
-    BET_LOST = "Bet lost";
-    YOUR_BET = "Your bet";
     you_said(answer) = "You said “{answer}”.";
 }
 
@@ -39,50 +35,6 @@ texts! {
     TWICE = "twice";
     times(count) = "{count} times";
     seconds(value) = "{value} s";
-}
-
-// What is written on the stage.
-texts! {
-    YOURS = "Yours!";
-    SOLD = "Sold";
-    CLOSED = "Closed";
-    IS_IT_OPEN = "Open?";
-    IT_IS_OPEN = "Open!";
-    SIGN_OPEN = "OPEN";
-    SIGN_CLOSED = "CLOSED";
-    THE_SHOP = "The shop";
-    machine(number) = "Machine {number}";
-    needed(needed, count) = "{needed} of {count} needed";
-    ONE_MACHINE = "1 machine";
-    ONE_MUSICIAN = "1 musician";
-    MACHINE = "Machine";
-    DISK = "Disk";
-    LINE = "Bandwidth";
-    DISTANCE = "Distance";
-    MILLISECONDS = "milliseconds";
-    in_milliseconds(value) = "{value} milliseconds";
-    ONE_SECOND = "1 second";
-    GIVE_UP = "Give up";
-    SOLD_TWICE_OVER = "one seat sold twice";
-    BOTH_SIT = "both seated";
-    sent_away(name) = "{name} sent away";
-    BOTH_SENT_AWAY = "both sent away";
-    days_closed(days) = "{days} days closed in all";
-    BROKEN = "BROKEN";
-    PEOPLE_SERVED = "People served";
-    LONDON = "London";
-    CAIRO = "Cairo";
-    TOKYO = "Tokyo";
-    QUICKEST = "quickest";
-    CHEAPEST = "cheapest";
-    BUSIEST = "busiest";
-    wrong(count) = "{count} wrong";
-    BANK = "Bank";
-    BASKET = "Basket";
-    THEATRE = "Theatre";
-    FEED = "Feed";
-    ms(value) = "{value} ms";
-    evening(minutes) = "8:{minutes}";
 }
 
 // What the lab says about a run that comes from the theatre.

@@ -24,8 +24,8 @@ use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::settings;
 use crate::model::{Home, Overrides, ParameterValue, Parameters, Scenario};
+use crate::problem::texts;
 use crate::problem::{Problem, one_of};
-use crate::texts::problems as texts;
 
 /// A valid scenario in the kernel's terms.
 pub struct Built {

@@ -9,7 +9,16 @@ use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::{Partitioning, Scenario};
 use crate::problem::one_of;
-use crate::texts::problems as texts;
+use crate::problem::texts;
+
+impl Scenario {
+    /// How many nodes replicate a shard at the start; without sharding, all of them. The bounds of a protocol's
+    /// parameters depend on it.
+    pub fn group_size(&self) -> u16 {
+        let all = u16::try_from(self.nodes.len()).unwrap_or(u16::MAX);
+        layout(self).map_or(all, |layout| layout.copies() as u16)
+    }
+}
 
 /// The sharding at the start; `None` if there is none, or it is wrong.
 pub(crate) fn layout(scenario: &Scenario) -> Option<Layout> {

@@ -12,8 +12,8 @@ use crate::model::Overrides;
 use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::settings::{self, Inner, Number, Setting, Visitor};
+use crate::problem::texts;
 use crate::problem::{PROBLEMS, Problem};
-use crate::texts::problems as texts;
 
 pub(crate) struct Check {
     pub(crate) names: Names,

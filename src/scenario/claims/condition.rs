@@ -11,7 +11,7 @@
 
 use std::fmt;
 
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Measure {

@@ -3,3 +3,4 @@
 pub mod condition;
 pub mod measure;
 pub mod template;
+mod texts;

@@ -4,8 +4,9 @@
 //! `count`, `times`, `km` and `plain`. `{a <= 60 as kept}` is “kept” or “broken”.
 
 use crate::claims::condition::{Condition, Expression, Measure};
+use crate::claims::texts;
 use crate::describe::units::{grouped, km, ms, percent, price, three_digits};
-use crate::texts::{self, problems};
+use crate::problem::texts as problems;
 
 /// Stands for a value that is not measured yet.
 const NOTHING: &str = "…";

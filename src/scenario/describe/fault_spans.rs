@@ -9,10 +9,10 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use crate::describe::texts;
 use crate::describe::{self, Phrasing};
 use crate::model::names::Names;
 use crate::model::{Scenario, Step, StepAction};
-use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultCategory {

@@ -4,50 +4,21 @@
 pub mod fault_spans;
 pub mod queries;
 mod step;
+pub(crate) mod texts;
 pub mod units;
+mod values;
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, Query, QueryId};
-use netsplit_sim::ids::{EventId, Key, MessageId, Value};
+use netsplit_sim::ids::{EventId, MessageId};
 use netsplit_sim::protocol::{About, Consistency, Contract};
 use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace};
 
 pub use crate::model::names::Names;
-use crate::texts;
 pub use step::{Phrasing, step};
-
-pub fn key(key: Key) -> String {
-    format!("k{}", key.0 + 1)
-}
-
-/// A written value, such as `v7`. One that a liar made up has no number worth reading.
-pub fn value(value: Value) -> String {
-    match value.0 as i64 {
-        _ if value.is_forged() => texts::A_LIE.to_owned(),
-        // Nobody writes a negative one: it is a sum.
-        below @ ..0 => format!("−{}", below.unsigned_abs()),
-        number => format!("v{number}"),
-    }
-}
-
-/// What a key holds: a written value, such as `v7`, or the number of a counter.
-pub fn stored_value(history: &History, key: Key, held: Value) -> String {
-    let text = value(held);
-    if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
-}
-
-/// Several values, such as `v3 and v5`; of more than six only the first five.
-pub fn values(values: &[Value]) -> String {
-    match values {
-        [] => texts::NOTHING.to_owned(),
-        few if few.len() <= 6 => list(few.iter().map(|one| value(*one)).collect()),
-        many => {
-            let first: Vec<String> = many.iter().take(5).map(|one| value(*one)).collect();
-            texts::and_more(first.join(", "), many.len() - 5)
-        }
-    }
-}
+use values::list;
+pub use values::{key, stored_value, value, values};
 
 /// A clock against true time, such as `20.0 ms ahead and 100 ppm fast`.
 pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
@@ -61,15 +32,6 @@ pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
         words.push(if drift_ppm > 0 { texts::fast(size) } else { texts::slow(size) });
     }
     if words.is_empty() { texts::RIGHT.to_owned() } else { list(words) }
-}
-
-/// `a`, `a and b`, `a, b and c`.
-fn list(mut words: Vec<String>) -> String {
-    match words.pop() {
-        None => texts::NOTHING_NEW.to_owned(),
-        Some(last) if words.is_empty() => last,
-        Some(last) => texts::and(words.join(", "), last),
-    }
 }
 
 pub fn message_kind(label: u8, about: &About) -> &'static str {

@@ -4,9 +4,10 @@ use netsplit_sim::history::{History, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::Key;
 use netsplit_sim::protocol::About;
 
+use crate::describe::texts;
 use crate::describe::units;
-use crate::describe::{self, Names};
-use crate::texts;
+use crate::describe::values::key;
+use crate::model::names::Names;
 
 /// The most queries in the list.
 const LISTED: usize = 5;
@@ -20,10 +21,10 @@ pub fn request(many: Many) -> String {
     match many {
         Many::Scan { from, count } => {
             let last = Key(from.0.saturating_add(count.saturating_sub(1)));
-            texts::scan(describe::key(from), describe::key(last))
+            texts::scan(key(from), key(last))
         }
         Many::All => texts::READ_ALL.to_owned(),
-        Many::Pair { first, second } => texts::write_both(describe::key(first), describe::key(second)),
+        Many::Pair { first, second } => texts::write_both(key(first), key(second)),
     }
 }
 
@@ -56,7 +57,7 @@ pub fn outcome(query: &Query, history: &History, about: &About) -> String {
     if let Many::Pair { .. } = query.many {
         let written = |operation: &&Operation| operation.outcome.is_success();
         let which: Vec<String> =
-            parts(query, history).iter().filter(written).map(|part| describe::key(part.call.key())).collect();
+            parts(query, history).iter().filter(written).map(|part| key(part.call.key())).collect();
         return match which.as_slice() {
             [one] if query.parts > 1 => texts::one_of_two_written(one, took),
             [] => texts::neither_written(took),

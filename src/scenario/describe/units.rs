@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::{Span, Time};
 
-use crate::texts;
+use crate::describe::texts;
 
 /// Stands where there is no sample yet: never a zero that was not measured.
 pub const NO_SAMPLE: &str = "–";

@@ -10,7 +10,7 @@ use crate::build::{Built, TimedAction, build};
 use crate::model::limits;
 use crate::model::{Scenario, Step};
 use crate::problem::Problem;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 impl Scenario {
     /// The scenario with a plan's faults in its script. At the same instant, the steps that it already had come

@@ -7,8 +7,8 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::describe::units;
 use crate::format::tree::{Table, Tree, Value};
+use crate::problem::texts;
 use crate::problem::{PROBLEMS, Problem, did_you_mean, one_of};
-use crate::texts::problems as texts;
 
 #[derive(Default)]
 pub struct Reader {

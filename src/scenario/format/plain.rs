@@ -7,7 +7,7 @@
 
 use crate::format::tree::{Table, Tree, Value};
 use crate::problem::Problem;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 /// How deep values may be nested; what is written needs four levels.
 pub(crate) const DEPTH: usize = 16;

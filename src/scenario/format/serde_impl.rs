@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::format::tree::{Table, Tree, Value};
 use crate::model::Scenario;
 use crate::problem::Problem;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 impl Serialize for Scenario {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -102,7 +102,7 @@
 use crate::format::tree::{Tree, Value};
 use crate::model::Revision;
 use crate::model::limits;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 use crate::{Built, Problem, Scenario};
 
 /// Reads a scenario from text and checks it.

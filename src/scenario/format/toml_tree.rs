@@ -8,8 +8,8 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use crate::format::tree::{Table, Tree, Value};
+use crate::problem::texts;
 use crate::problem::{PROBLEMS, Problem};
-use crate::texts::problems as texts;
 
 pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
     let text = &*tidy(text);

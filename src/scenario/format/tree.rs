@@ -1,7 +1,7 @@
 //! Text in a neutral form: tables, lists and scalars, with their lines where there are any. Scenarios and scenes are
 //! read from it, whatever format they were written in.
 
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tree {

@@ -15,7 +15,7 @@ use crate::format::fields::{Reader, span};
 use crate::format::tree::{Table, Tree, Value};
 use crate::link::packing::{Damage, Moment, PLAIN, WITH_SITES, pack, unpack, unpack_deflated};
 use crate::model::limits;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 use crate::{Built, Problem, Scenario};
 
 #[derive(Clone, Debug, PartialEq)]

@@ -10,13 +10,14 @@ mod csv;
 pub mod distribution;
 pub(crate) mod load;
 pub mod lost_writes;
-pub mod message_cost;
 pub mod meters;
 pub(crate) mod queries;
 pub(crate) mod queueing;
 pub(crate) mod samples;
 pub mod sharding;
 pub(crate) mod tally;
+mod texts;
+mod values;
 pub(crate) mod visibility;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,7 +26,7 @@ use netsplit_checkers::Replicas;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, QueryId};
-use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Version};
+use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, Version};
 use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
@@ -46,45 +47,8 @@ pub use charts::{NodeWork, Quantity};
 pub use csv::Series;
 pub use load::Traffic;
 pub use queries::QueryPoint;
+pub use values::{Metric, Point, PointOutcome};
 pub use visibility::WriteVisibility;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Metric {
-    /// The stable name, such as `write.p50_ms` or `visible.n3.p99_ms`.
-    pub name: String,
-    pub title: String,
-    /// `ms`, `s`, `share`, `count`, `per s`, `per ms`, `bytes`, `versions`, `ratio`, `nines`, `per hour` or `per million`.
-    pub unit: &'static str,
-    /// The value; `None` where there was nothing to measure.
-    pub value: Option<f64>,
-    pub meaning: &'static str,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum PointOutcome {
-    /// The client got what it asked for.
-    Success,
-    Refused,
-    /// The client can't know.
-    Unknown,
-}
-
-/// A finished operation.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Point {
-    pub op: OpId,
-    pub client: ClientId,
-    /// The node that it was first sent to; `None` if the client answered from its cache.
-    pub node: Option<NodeId>,
-    pub kind: CallKind,
-    pub ended: Time,
-    /// From call to end.
-    pub latency_ms: f64,
-    pub outcome: PointOutcome,
-    /// For a successful read: how many acknowledged versions it was behind when it began. Not for counters and sets,
-    /// where new versions don't replace old ones.
-    pub versions_behind: Option<u32>,
-}
 
 /// How stale a read was when it began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

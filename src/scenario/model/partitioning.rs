@@ -3,7 +3,7 @@
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Parameter;
 
-use super::{Parameters, Scenario};
+use super::Parameters;
 
 /// How the data is sharded.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,14 +33,5 @@ impl Partitioning {
 
     pub fn set(&mut self, parameter: &Parameter, value: u64, nodes: u16) {
         super::set(&mut self.parameters, parameter, value, nodes);
-    }
-}
-
-impl Scenario {
-    /// How many nodes replicate a shard at the start; without sharding, all of them. The bounds of a protocol's
-    /// parameters depend on it.
-    pub fn group_size(&self) -> u16 {
-        let all = u16::try_from(self.nodes.len()).unwrap_or(u16::MAX);
-        crate::build::sharding::layout(self).map_or(all, |layout| layout.copies() as u16)
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::nodes::Nodes;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives, Tolerance};
 
 use super::Session;
-use crate::texts;
+use super::texts;
 
 impl Session {
     /// Each guarantee that a fault so far has ended, with the reason.

@@ -6,8 +6,8 @@ use netsplit_sim::protocol::{Consistency, Contract, Promise};
 use netsplit_sim::time::Span;
 
 use super::Session;
+use super::texts;
 use crate::model::Home;
-use crate::texts;
 
 impl Session {
     /// What the protocol promises with its present parameters and after the commands so far. If nodes differ, only

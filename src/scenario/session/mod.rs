@@ -14,6 +14,7 @@ mod sharding;
 mod stepping;
 mod steps;
 mod storage;
+mod texts;
 pub(crate) mod undo;
 
 use netsplit_checkers::linearizable::Point;

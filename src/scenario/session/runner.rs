@@ -16,7 +16,7 @@ use crate::build::{Built, build_with};
 use crate::metrics::sharding::Before;
 use crate::model::limits;
 use crate::model::{Step, StepAction};
-use crate::texts::problems as texts;
+use crate::problem::texts;
 use crate::{Problem, Scenario};
 
 pub struct Runner {

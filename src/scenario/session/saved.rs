@@ -9,8 +9,8 @@ use super::storage::Links;
 use crate::link::{self, SharedRun};
 use crate::model::limits;
 use crate::model::{Bookmark, Locks};
+use crate::problem::texts;
 use crate::session::undo::Changes;
-use crate::texts::problems as texts;
 use crate::{Problem, Scenario};
 
 /// A session laid aside: its scenario, its changes and its playhead. The run is replayed when it is taken up again.

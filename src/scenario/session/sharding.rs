@@ -10,7 +10,7 @@ use crate::Problem;
 use crate::build::sharding;
 use crate::metrics::sharding::{Balance, Sharding, Sources};
 use crate::model::{ParameterValue, Parameters, StepAction};
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 impl Session {
     /// The sharding with its present parameters; `None` if every node holds all data. Membership and split points are

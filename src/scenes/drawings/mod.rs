@@ -3,3 +3,4 @@
 pub(crate) mod chapter1;
 pub(crate) mod insets;
 pub(crate) mod props;
+mod texts;

@@ -408,3 +408,9 @@ pub enum Place {
     /// Beside the reader, who has taken it.
     Taken,
 }
+
+/// Capitalises a name for display: `london` becomes London.
+pub fn display_name(name: &str) -> String {
+    let mut letters = name.chars();
+    letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()
+}

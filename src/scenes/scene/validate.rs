@@ -17,7 +17,7 @@ use crate::theatre::recorder::Recorder;
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     known_beats(scene)?;
     let began = match scene.stage {
-        Stage::Theatre => Recorder::new(scene, &ALL, [], []).map(|_| ()),
+        Stage::Theatre => Recorder::new(scene, ALL.protocols, [], []).map(|_| ()),
         Stage::Cluster => cluster(scene),
     };
     began.map_err(|mut problems| {

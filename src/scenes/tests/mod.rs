@@ -503,7 +503,7 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
 
 #[test]
 fn a_refused_step_leaves_nothing_behind() {
-    let mut take = Recorder::new(&scenes()[0], &ALL, [], []).expect("a scene that is played");
+    let mut take = Recorder::new(&scenes()[0], ALL.protocols, [], []).expect("a scene that is played");
     let act = |node| Act { actions: vec![StepAction::Do(Action::Crash(NodeId(node)))], ..Act::default() };
     let before = take.link("");
     assert!(take.record(&act(99)).is_err(), "there is no such shop");
@@ -537,7 +537,7 @@ fn seats_move_to_a_new_shop_and_a_copy_outlives_its_twin() {
     "#;
     let read = toml_tree::read(text).and_then(|tree| scene("10-t.toml", &tree));
     let scene = read.unwrap_or_else(|problems| panic!("{problems:?}"));
-    let mut take = Recorder::new(&scene, &ALL, [], []).expect("it begins");
+    let mut take = Recorder::new(&scene, ALL.protocols, [], []).expect("it begins");
     let mut holds = |beat: usize, claim: &str| {
         let film = take.record(&scene.beats[beat].act).expect("it can be done");
         let claim = Condition::parse(claim).expect("a condition");

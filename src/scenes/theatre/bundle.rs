@@ -8,7 +8,7 @@ use crate::drawings::chapter1::{
     slates, street, strips, table, till, town, year,
 };
 use crate::scene::{Drawing, Scene};
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recorder::Recorder;
 use crate::theatre::shape::Shape;
 
@@ -60,6 +60,6 @@ impl Bundle {
 
     pub(crate) fn plays(&self, scene: &Scene) -> bool {
         let draws = !scene.below.is_full_size() || self.drawing(scene.below).is_some();
-        draws && Recorder::new(scene, self, [], []).is_ok()
+        draws && Recorder::new(scene, self.protocols, [], []).is_ok()
     }
 }

@@ -1,6 +1,7 @@
 //! Plays drawn scenes: runs the simulator, records what is visible, and turns each moment into shapes.
 
 pub mod bundle;
+pub(crate) mod context;
 pub(crate) mod facts;
 pub mod layout;
 pub mod pace;

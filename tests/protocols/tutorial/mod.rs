@@ -7,7 +7,7 @@ use netsplit_checkers::Verdict;
 use netsplit_protocols::Entry;
 use netsplit_scenario::Session;
 use netsplit_scenario::edit::templates;
-use netsplit_scenario::metrics::message_cost;
+use netsplit_scenario::message_cost;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;

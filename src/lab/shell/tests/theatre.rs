@@ -4,9 +4,9 @@ use std::path::Path;
 use std::rc::Rc;
 
 use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::display_name;
 use netsplit_scenes::scene::read;
 use netsplit_scenes::theatre::bundle;
-use netsplit_scenes::theatre::picture::title;
 use netsplit_scenes::theatre::recording::Reply;
 use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;
@@ -44,7 +44,7 @@ fn people_from_the_theatre_find_whom_they_know() {
     let scenes = scenes.expect("what was packed").into_iter().filter(|scene| !scene.beats.is_empty());
     let mut opened = 0;
     for scene in scenes.map(Rc::new) {
-        let people: Vec<String> = scene.people.iter().map(|person| title(&person.name)).collect();
+        let people: Vec<String> = scene.people.iter().map(|person| display_name(&person.name)).collect();
         ways_into_the_lab(&scene, |player| {
             let link = player.link().expect("short enough");
             let mut lab = Lab::new("", &format!("#/lab/{link}"), &Preferences::default());
@@ -68,7 +68,10 @@ fn people_from_the_theatre_find_whom_they_know() {
                 );
                 for node in &stage.nodes {
                     let name = &node.endpoint.name;
-                    assert!(scene.names.nodes.iter().any(|known| title(known) == *name), "{place}: {name}");
+                    assert!(
+                        scene.names.nodes.iter().any(|known| display_name(known) == *name),
+                        "{place}: {name}"
+                    );
                 }
                 // A crowd stands closer, but still beside the machines.
                 let apart = if stage.nodes.len() + stage.clients.len() > 12 { 40.0 } else { 60.0 };

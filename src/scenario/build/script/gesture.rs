@@ -9,7 +9,7 @@ use super::ScriptState;
 use crate::build::sharding;
 use crate::model::{Overrides, ParameterValue, Parameters, StepAction};
 use crate::problem::Problem;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 impl ScriptState {
     /// A gesture as a step, which says only what changes.

@@ -22,7 +22,7 @@ use crate::build::validate::Check;
 use crate::build::{Built, TimedAction, given_values, sharding};
 use crate::model::limits;
 use crate::model::{Parameters, Scenario, StepAction};
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 use rules::command;
 

@@ -14,7 +14,7 @@ use crate::model::limits;
 use crate::model::settings;
 use crate::model::{ParameterValue, Scenario, Step, StepAction};
 use crate::problem::one_of;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 use super::ScriptState;
 

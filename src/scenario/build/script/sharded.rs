@@ -11,7 +11,7 @@ use crate::build::validate::Check;
 use crate::build::{given_values, sharding};
 use crate::model::Parameters;
 use crate::model::limits;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 impl ScriptState {
     /// Checks an action that needs sharded data. What can never be done is refused here; the cluster decides about

@@ -52,9 +52,10 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::claims::template::Value;
+use crate::claims::texts;
+use crate::describe;
 use crate::metrics::{Metric, Point, WriteVisibility};
 use crate::session::Session;
-use crate::{describe, texts};
 
 /// A window of a run, which has been played to its end.
 pub struct Window<'a> {

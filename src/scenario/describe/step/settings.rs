@@ -2,9 +2,9 @@
 
 use netsplit_sim::random::Jitter;
 
+use crate::describe::texts;
 use crate::describe::{list, units};
 use crate::model::{Overrides, ParameterValue};
-use crate::texts;
 
 /// Protocol parameters with their values, such as `acks to 1`.
 pub(super) fn parameters<'a>(given: impl Iterator<Item = (&'a String, &'a ParameterValue)>) -> String {

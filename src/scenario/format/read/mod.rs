@@ -16,8 +16,8 @@ use crate::model::{
     Block, Bookmark, Client, Coordinates, Home, Link, Lock, Locks, Node, Overrides, ParameterValue,
     Parameters, Partitioning, ProtocolChoice, Revision, Scenario, Site, VERSION,
 };
+use crate::problem::texts;
 use crate::problem::{Problem, did_you_mean, one_of};
-use crate::texts::problems as texts;
 
 pub use step::{ACTIONS, step_action};
 

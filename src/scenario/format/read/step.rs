@@ -17,7 +17,7 @@ use crate::model::names::Names;
 use crate::model::settings;
 use crate::model::{Step, StepAction};
 use crate::problem::one_of;
-use crate::texts::problems as texts;
+use crate::problem::texts;
 
 /// The names of all actions, with spaces between them.
 pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoin lose bring-back crash crash-unsynced wipe \

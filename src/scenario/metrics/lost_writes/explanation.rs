@@ -9,10 +9,10 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
+use super::texts;
 use super::{LossCause, LostWrite, LostWrites};
 use crate::describe::units;
 use crate::model::names::Names;
-use crate::texts;
 
 impl LostWrites {
     /// Records which nodes had applied the writes that were lost since the last call.

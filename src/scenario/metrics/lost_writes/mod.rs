@@ -9,6 +9,7 @@
 //! Both are known because the simulator sees every disk. What clients alone can tell is for the checkers.
 
 mod explanation;
+mod texts;
 
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{History, Operation, Outcome};
@@ -20,7 +21,6 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::model::names::Names;
-use crate::texts;
 
 #[derive(Clone, Debug, Default)]
 pub struct LostWrites {

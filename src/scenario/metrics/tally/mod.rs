@@ -13,9 +13,9 @@ use crate::metrics::availability::{MedianLatencies, Uptime};
 use crate::metrics::queueing::{Gathering, Work};
 use crate::metrics::samples::Samples;
 use crate::metrics::sharding::Sharding;
+use crate::metrics::texts;
+use crate::metrics::values::{Metric, Point, PointOutcome};
 use crate::metrics::visibility::WriteVisibility;
-use crate::metrics::{Metric, Point, PointOutcome};
-use crate::texts::figures as texts;
 
 use sharding::ShardedTally;
 

@@ -3,11 +3,10 @@
 use netsplit_sim::time::Span;
 
 use super::{List, Share, Tally, ratio};
-use crate::metrics::QueryPoint;
-use crate::metrics::queries::{KINDS, place};
+use crate::metrics::queries::{KINDS, QueryPoint, place};
 use crate::metrics::samples::Samples;
 use crate::metrics::sharding::Sharding;
-use crate::texts::figures as texts;
+use crate::metrics::texts;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct QueryTally {

@@ -2,7 +2,7 @@
 
 use super::{List, Tally};
 use crate::metrics::availability::{downtime_per_year_s, nines};
-use crate::texts::figures as texts;
+use crate::metrics::texts;
 
 impl Tally {
     pub(super) fn list_by_time(&self, list: &mut List) {

@@ -6,7 +6,7 @@ use netsplit_sim::time::Span;
 use super::{Kind, Setting, Visitor, kind};
 use crate::model::Client;
 use crate::model::limits;
-use crate::texts::settings as texts;
+use crate::model::settings::texts;
 
 const SPAN: f64 = limits::SPAN.as_ms();
 

@@ -5,7 +5,7 @@ use netsplit_sim::random::Jitter;
 use super::{Kind, Setting, Visitor, kind};
 use crate::model::Overrides;
 use crate::model::limits;
-use crate::texts::settings as texts;
+use crate::model::settings::texts;
 
 const DELAY: f64 = limits::DELAY.as_ms();
 

@@ -6,6 +6,7 @@
 mod client;
 mod link;
 mod node;
+mod texts;
 
 use netsplit_sim::time::{Span, Time};
 
@@ -13,7 +14,7 @@ pub use client::{client, pace, workload};
 pub(crate) use node::{coordinates, position};
 pub use node::{node, site};
 
-use crate::texts::problems as texts;
+use crate::problem::texts as problems;
 
 /// A setting without its value.
 #[derive(Clone, Copy, Debug)]
@@ -78,9 +79,9 @@ impl Setting {
     pub(crate) fn expected(&self, is_whole: bool) -> String {
         let (least, most) = (self.least, self.most);
         match self.unit {
-            "ms" => texts::ms_between(least, most),
-            _ if is_whole => texts::whole_between(least, most),
-            _ => texts::number_between(least, most),
+            "ms" => problems::ms_between(least, most),
+            _ if is_whole => problems::whole_between(least, most),
+            _ => problems::number_between(least, most),
         }
     }
 

@@ -5,8 +5,8 @@ use netsplit_sim::sites::Coordinates;
 
 use super::{Setting, Visitor};
 use crate::model::limits;
+use crate::model::settings::texts;
 use crate::model::{Node, Site};
-use crate::texts::settings as texts;
 
 pub(crate) fn position(position: &mut Position, each: &mut dyn Visitor) {
     let most = f64::from(limits::KM);

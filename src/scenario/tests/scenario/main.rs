@@ -1,25 +1,8 @@
-//! The scenario crate from outside: texts, links, sessions and measures.
+//! Tests of the scenario crate through its public interface. `generate` makes their random scenarios.
 
-mod acting;
-mod explanations;
-mod faults;
+mod clusters;
+mod edit;
+mod format;
 mod generate;
-mod holding;
-mod link;
-mod long;
-mod look;
-mod many;
-mod measure;
-mod moments;
-mod other_protocol;
-mod play;
-mod sharding;
-mod shiviz;
-mod sites;
-mod steps;
-mod stored;
-mod text;
-mod tiny;
-mod validate;
-mod watching;
-mod workload;
+mod metrics;
+mod session;

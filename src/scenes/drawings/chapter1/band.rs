@@ -7,8 +7,8 @@ use netsplit_sim::nodes::Nodes;
 use crate::drawings::props::bystander;
 use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::person::{Mood, figure};
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 

@@ -2,8 +2,8 @@
 
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Crowd;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 

@@ -6,8 +6,8 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Purchase, Reply, errands};
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 

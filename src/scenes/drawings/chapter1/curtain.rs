@@ -7,9 +7,9 @@ use crate::dialogue::Press;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::shop;
+use crate::drawings::texts;
 use crate::scene::Beat;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Answer, Recording, Shop, slip};
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
 

@@ -9,7 +9,7 @@ use crate::drawings::props::seat::{CHAIR, armchair};
 use crate::drawings::props::shop::shop;
 use crate::drawings::props::ticket::{TICKET, ticket};
 use crate::scene::Place;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect};
 

@@ -6,8 +6,8 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::machine::runs;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Shop, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 

@@ -7,7 +7,7 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{ground, window};
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 

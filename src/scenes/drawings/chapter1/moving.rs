@@ -8,8 +8,8 @@ use crate::dialogue::Press;
 use crate::drawings::props::person::Mood;
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{bystander, shop, window};
+use crate::theatre::context::Stage;
 use crate::theatre::facts::moved;
-use crate::theatre::picture::Stage;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
 

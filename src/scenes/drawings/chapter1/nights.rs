@@ -8,8 +8,8 @@ use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::machine::runs;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{NIGHTS, Recording, bad_nights};
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 

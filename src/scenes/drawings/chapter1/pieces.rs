@@ -8,7 +8,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{self, seat};
 use crate::drawings::props::shop::COLOURS;
 use crate::drawings::props::{bystander, cable};
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 

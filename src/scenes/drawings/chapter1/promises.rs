@@ -8,8 +8,8 @@ use crate::drawings::insets::plans;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::{bystander, cable, shop};
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 
 const NAMES: [&str; 4] = [texts::BANK, texts::BASKET, texts::THEATRE, texts::FEED];

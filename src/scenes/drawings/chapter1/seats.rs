@@ -6,7 +6,7 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{counted, seat};
 use crate::drawings::props::{bystander, clock};
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Recording, Reply, Shop};
 use crate::theatre::shape::{At, Shape, at, circle, grid, group, path, rect, text};
 

@@ -7,8 +7,8 @@ use crate::dialogue::Press;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
 use crate::drawings::props::{bystander, machine};
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
 
 /// How long stepping back takes, in seconds.

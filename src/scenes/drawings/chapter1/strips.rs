@@ -5,9 +5,9 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::{front, plate};
+use crate::drawings::texts;
 use crate::scene::Drawing;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Recording, Snapshot, gaps, share};
 use crate::theatre::shape::{Shape, at, circle, rect, text};
 

@@ -2,7 +2,7 @@
 
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 

@@ -4,8 +4,8 @@ use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::{bystander, clock};
+use crate::theatre::context::Stage;
 use crate::theatre::facts;
-use crate::theatre::picture::Stage;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 

@@ -6,7 +6,7 @@ use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Call, Recording, Shop};
 use crate::theatre::shape::{At, Shape, at, grid, group, path, rect};
 

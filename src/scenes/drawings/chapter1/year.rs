@@ -7,8 +7,8 @@ use super::strips;
 use super::strips::{is_open, strip};
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::gaps;
 use crate::theatre::shape::{Shape, at, rect, text};
 

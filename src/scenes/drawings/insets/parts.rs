@@ -2,8 +2,8 @@
 
 use crate::dialogue::Press;
 use crate::drawings::props::clock;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::LatencyParts;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 

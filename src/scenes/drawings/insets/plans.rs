@@ -9,8 +9,8 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop::{front, plate};
 use crate::drawings::props::ticket::pass;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::{Purchase, Recording, Reply, Snapshot, purchases};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 

@@ -2,9 +2,9 @@
 
 use netsplit_sim::ids::{ClientId, NodeId};
 
-use crate::texts;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::facts::Fact;
-use crate::theatre::picture::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{Shape, at, circle, group, path, text};
 

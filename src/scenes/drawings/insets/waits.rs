@@ -6,8 +6,8 @@ use netsplit_sim::time::Span;
 
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{Shape, at, group, path, rect, text};
 
 /// The length of the ruler.

@@ -1,7 +1,7 @@
 //! The flags of a bet, planted beside the people it was on. They stay until the scene is over.
 
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{Shape, at, group, path, text};
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {

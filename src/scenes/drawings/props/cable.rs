@@ -3,8 +3,8 @@
 use netsplit_sim::ids::Endpoint;
 
 use crate::dialogue::Press;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Curve, Shape, Touch, at, circle, group, path};
 
 pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {

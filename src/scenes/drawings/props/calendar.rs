@@ -1,6 +1,6 @@
 //! What went well and what didn't, night by night or evening by evening: a row for each time that it was tried.
 
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 

@@ -4,8 +4,8 @@
 use netsplit_sim::ids::Endpoint;
 
 use super::{cable, shop};
+use crate::theatre::context::Stage;
 use crate::theatre::pace::FALL_S;
-use crate::theatre::picture::Stage;
 use crate::theatre::recording::{Flight, FlightKind};
 use crate::theatre::shape::{Curve, Shape, circle, group, path};
 

@@ -1,7 +1,7 @@
 //! Fog over everything that somebody far away can't see.
 
 use crate::scene::Drawing;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Shape, group, path, text};
 
 /// Waves of its edge, and banks behind each other.

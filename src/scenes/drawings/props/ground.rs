@@ -1,6 +1,6 @@
 //! The ground: one sheet, which tears when every cable is cut.
 
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{Shape, path, rect};
 
 /// Steps of a tear's ragged edge.

@@ -4,7 +4,7 @@ use netsplit_sim::ids::ClientId;
 
 use super::seat;
 use crate::scene::Place;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{Shape, group};
 

@@ -2,7 +2,7 @@
 
 use netsplit_sim::frame::Status;
 
-use crate::texts;
+use crate::drawings::texts;
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, circle, group, path, rect, text};
 

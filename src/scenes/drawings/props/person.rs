@@ -3,7 +3,7 @@
 use netsplit_sim::ids::ClientId;
 
 use crate::scene::Place;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, Touch, circle, group, path, text};
 

@@ -4,7 +4,7 @@ use netsplit_sim::ids::ClientId;
 
 use super::person::{Mood, figure};
 use crate::scene::Goods;
-use crate::theatre::picture::Stage;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Shape, at, group, path, text};
 
 pub(crate) const CHAIR: &str = "M-7.5 2V-5Q-7.5 -9 -3.5 -9H3.5Q7.5 -9 7.5 -5V2M-10 0Q-10 -2 -8 -2T-6 0V2H6V0Q6 -2 8 -2T10 0V5Q10 8 7 8H-7Q-10 8 -10 5Z";

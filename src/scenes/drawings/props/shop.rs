@@ -5,8 +5,8 @@ use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::seat::seat;
 use crate::dialogue::Press;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 
 const BOARD: &str = "M-56 -27V-42Q-56 -48 -50 -48H50Q56 -48 56 -42V-27Z";

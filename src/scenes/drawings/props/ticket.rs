@@ -3,8 +3,8 @@
 use netsplit_sim::ids::ClientId;
 
 use super::seat::CHAIR;
-use crate::texts;
-use crate::theatre::picture::Stage;
+use crate::drawings::texts;
+use crate::theatre::context::Stage;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, text};
 

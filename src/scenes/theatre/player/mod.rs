@@ -75,8 +75,8 @@ impl Attempt {
 impl Player {
     /// Panics if the scene's run can't begin; packing has checked that.
     pub fn new(scene: Rc<Scene>, repertoire: &'static Bundle) -> Self {
-        let take =
-            Recorder::new(&scene, repertoire, [], []).unwrap_or_else(|problems| panic!("{problems:?}"));
+        let take = Recorder::new(&scene, repertoire.protocols, [], [])
+            .unwrap_or_else(|problems| panic!("{problems:?}"));
         let set = vec![0; scene.knobs.len()];
         let mut player = Self {
             take,
@@ -323,7 +323,7 @@ impl Player {
         let wear = settings().find_map(|setting| setting.wear);
         let mut scene = Scene { wear: wear.or(self.scene.wear), ..(*self.scene).clone() };
         scene.run.remove_endpoints(&beat.without.iter().map(String::as_str).collect::<Vec<_>>());
-        Recorder::new(&scene, self.repertoire, changes.chain(&beat.change).chain(last), given)
+        Recorder::new(&scene, self.repertoire.protocols, changes.chain(&beat.change).chain(last), given)
     }
 
     fn settings_now(&self) -> impl Iterator<Item = &Setting> {
@@ -393,8 +393,9 @@ impl Player {
         let scene = Rc::clone(&self.scene);
         let beat = &scene.beats[self.beat];
         let running = self.idle.take().filter(|(_, done)| *done < beat.meanwhile.len());
-        let running = running
-            .or_else(|| Some((Recorder::new(&scene, self.repertoire, &beat.change, &beat.given).ok()?, 0)));
+        let running = running.or_else(|| {
+            Some((Recorder::new(&scene, self.repertoire.protocols, &beat.change, &beat.given).ok()?, 0))
+        });
         let Some((mut take, done)) = running else { return };
         if let Ok(film) = take.record(&beat.meanwhile[done]) {
             self.film = film;

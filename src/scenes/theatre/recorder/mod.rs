@@ -5,6 +5,7 @@ mod answers;
 mod crowd;
 mod snapshot;
 
+use netsplit_protocols::Entry;
 use netsplit_scenario::format::read;
 use netsplit_scenario::format::tree::{Tree, Value as Written};
 use netsplit_scenario::link::{SharedRun, encode};
@@ -19,9 +20,7 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
 use crate::scene::{self, Act, Drawing, Pace, Scene};
-use crate::theatre::bundle::Bundle;
 use crate::theatre::facts;
-use crate::theatre::picture::title;
 use crate::theatre::recording::{Call, LatencyParts, Recording, Reply, Snapshot};
 
 /// When people come: by then every plan shows the seats that were sold before.
@@ -127,11 +126,11 @@ impl Recorder {
     /// A run at the moment when people come, with `given` done before.
     pub fn new<'a>(
         scene: &Scene,
-        repertoire: &Bundle,
+        protocols: &'static [Entry],
         changes: impl IntoIterator<Item = &'a Tree>,
         given: impl IntoIterator<Item = &'a StepAction>,
     ) -> Result<Self, Vec<Problem>> {
-        let mut play = Runner::new(scenario(scene, changes.into_iter())?, repertoire.protocols)?;
+        let mut play = Runner::new(scenario(scene, changes.into_iter())?, protocols)?;
         play.run(Time::ZERO + DOORS_OPEN, u64::MAX);
         let keys = play.scenario().keys;
         let mut take = Self {
@@ -177,7 +176,7 @@ impl Recorder {
         let people =
             scenario.clients.iter_mut().map(|client| &mut client.name).filter(|name| name.as_str() != OTHERS);
         let names = scenario.nodes.iter_mut().map(|node| &mut node.name).chain(people);
-        names.for_each(|name| *name = title(name));
+        names.for_each(|name| *name = scene::display_name(name));
         encode(&SharedRun { scenario, until: self.play.cluster().now(), hash }).ok()
     }
 

@@ -2,10 +2,6 @@
 
 use netsplit_texts::texts;
 
-pub(crate) mod figures;
-pub(crate) mod problems;
-pub(crate) mod settings;
-
 // What was set, behind “set”.
 texts! {
     to(what, value) = "{what} to {value}";
@@ -141,50 +137,6 @@ texts! {
     finishes_no_write(leader, needed, reached) = "{leader} can’t finish any write: it needs {needed}, and reaches {reached}.";
 }
 
-// What a protocol promises.
-texts! {
-    NO_PROMISE = "no promise";
-    SOME_PROMISES = "some promises";
-    LAST_WRITER_WINS = "Not guaranteed: under last-write-wins, the write with the newer timestamp replaces the other, even if that was acknowledged.";
-    CACHED = "Not promised, because a client serves reads from its cache.";
-    PROMISED = "Promised by this protocol.";
-    PROMISED_AT_A_SITE = "Promised only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
-    WANDERS = "Promised only to clients that stick to one site. Here, some clients might use more than one.";
-    NOT_PROMISED = "Not promised with these settings.";
-    AFTER_A_WIPE = "Not guaranteed in this run, because a disk was wiped. This protocol guarantees nothing after a wipe.";
-    TOO_MANY_WIPES = "Not guaranteed in this run, because more disks were wiped than these settings tolerate.";
-    AFTER_A_LIE = "Not guaranteed in this run, because a node lied. These settings don’t tolerate Byzantine nodes.";
-    TOO_MANY_LIARS = "Not guaranteed in this run, because more nodes lied than these settings tolerate.";
-    AFTER_SKEW = "Not guaranteed in this run, because a node’s clock was wrong. These settings rely on synchronized clocks.";
-    AFTER_DRIFT = "Not guaranteed in this run, because a node’s clock drifted. These settings rely on clocks that run at the same rate.";
-    AFTER_A_RETRY = "Not guaranteed in this run, because a client retried a write. With these settings, a retried write can be applied twice.";
-}
-
-// Why an acknowledged write is gone.
-texts! {
-    writes_lost(count, of, holders, began, at, why) = "{count} of {of} lost. {holders}{began} {at}, {why}.";
-    was(writes) = "{writes} was";
-    were(writes) = "{writes} were";
-    ACKNOWLEDGED_WRITE = "acknowledged write";
-    AT = "At";
-    BEGAN_AT = "First, at";
-    IT = "it";
-    THEM = "them";
-    HOLDER = "node";
-    applied_only_on(node, them) = "Only {node} had applied {them}. ";
-    applied_on(nodes, them) = "{nodes} had applied {them}. ";
-    each_applied_on_some(nodes) = "Each had been applied on at least one of {nodes}. ";
-    overwritten(writes_were) = "{writes_were} overwritten by a concurrent write. Last-write-wins does that by design, so it is counted separately from lost writes.";
-    overwritten_unseen(node) = "{node} kept a newer write that had not seen it";
-    discarded(node) = "{node} discarded the only remaining copy";
-    resynced(node, from) = "{node} resynced from {from} and discarded the only remaining copy";
-    resynced_from_wiped(node, from, at) = "{node} discarded the only remaining copy to resync from {from}, whose disk had been wiped at {at}";
-    crashed_before_disk(node) = "{node} crashed before flushing the only remaining copy to disk";
-    disk_wiped(node) = "{node}’s disk was wiped, and it held the only remaining copy";
-    never_stored(node) = "{node}’s acknowledgement arrived, but no disk held the write";
-    older_with_newer_timestamp(node) = "{node} kept an older value because its timestamp is newer";
-}
-
 // Trouble on the time bar: first the kinds, then what exactly, behind the name of a node where it has one.
 texts! {
     LINKS_CUT = "links cut";
@@ -202,21 +154,6 @@ texts! {
     of_node(node, trouble) = "{node} {trouble}";
 }
 
-// What a write costs in messages, and who says so.
-texts! {
-    BETWEEN_NODES = "between nodes";
-    WITH_REQUEST = "nodes and request";
-    WITH_ANSWER = "nodes, request, answer";
-}
-
-// Words in sentences of guided runs.
-texts! {
-    KEPT = "kept";
-    BROKEN = "broken";
-    HOLDS = "it holds";
-    NOT_KNOWN = "not known";
-}
-
 // Units.
 texts! {
     seconds(value) = "{value} s";
@@ -228,4 +165,14 @@ texts! {
     kilobytes_per_second(value) = "{value} kB/s";
     speed(time) = "1 s = {time}";
     microseconds(value) = "{value} µs";
+}
+
+// Guarantees and overwritten writes.
+texts! {
+    NO_PROMISE = "no promise";
+    SOME_PROMISES = "some promises";
+    was(writes) = "{writes} was";
+    were(writes) = "{writes} were";
+    ACKNOWLEDGED_WRITE = "acknowledged write";
+    overwritten(writes_were) = "{writes_were} overwritten by a concurrent write. Last-write-wins does that by design, so it is counted separately from lost writes.";
 }

@@ -20,15 +20,21 @@ use netsplit_sim::trace::{EventKind, Trace};
 use crate::metrics::attribution::{Owner, Owners};
 use crate::model::limits;
 use crate::model::{Client, Home, Node, ParameterValue, Scenario, Step, StepAction};
-use crate::texts::problems;
-use crate::{Problem, Session, texts};
+use crate::problem::texts;
+use crate::{Problem, Session};
+
+netsplit_texts::texts! {
+    BETWEEN_NODES = "between nodes";
+    WITH_REQUEST = "nodes and request";
+    WITH_ANSWER = "nodes, request, answer";
+}
 
 /// The messages that a formula includes, as a phrase.
 pub fn describe_counted(counted: Counted) -> &'static str {
     match counted {
-        Counted::Nodes => texts::BETWEEN_NODES,
-        Counted::Request => texts::WITH_REQUEST,
-        Counted::Client => texts::WITH_ANSWER,
+        Counted::Nodes => BETWEEN_NODES,
+        Counted::Request => WITH_REQUEST,
+        Counted::Client => WITH_ANSWER,
     }
 }
 
@@ -67,12 +73,12 @@ const WRITES: u64 = 20;
 /// Measures what a write costs under a protocol with these parameters, and the rest by default.
 pub fn measure(entry: &'static Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Result<Cost, Problem> {
     if nodes == 0 || usize::from(nodes) > limits::NODES {
-        let expected = problems::whole_between(1, limits::NODES);
-        return Err(Problem::at("nodes", problems::expected(expected, nodes)));
+        let expected = texts::whole_between(1, limits::NODES);
+        return Err(Problem::at("nodes", texts::expected(expected, nodes)));
     }
     let scenario = scenario(entry, nodes, parameters);
     let first = |problems: Vec<Problem>| {
-        problems.into_iter().next().unwrap_or_else(|| Problem::general(problems::CANT_RUN))
+        problems.into_iter().next().unwrap_or_else(|| Problem::general(texts::CANT_RUN))
     };
     let mut session = Session::with_protocols(std::slice::from_ref(entry), scenario).map_err(first)?;
     let end = BEGIN + GAP * WRITES;

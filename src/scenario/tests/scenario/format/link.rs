@@ -162,7 +162,7 @@ fn opened(file: &str) -> Vec<(String, SharedRun)> {
 }
 
 fn golden() -> Vec<(String, SharedRun)> {
-    opened(include_str!("../../link/frozen/links.txt"))
+    opened(include_str!("../../../link/frozen/links.txt"))
 }
 
 /// Links that were shared open for ever, and show the run that they showed.
@@ -179,7 +179,7 @@ fn golden_links_replay_to_their_hash() {
 
 #[test]
 fn golden_links_of_version_3_hold_the_same_runs() {
-    let new = opened(include_str!("../../link/frozen/links-3.txt"));
+    let new = opened(include_str!("../../../link/frozen/links-3.txt"));
     assert_eq!(new.len(), 10);
     for ((line, new), (_, old)) in new.into_iter().zip(golden()) {
         assert!(line.starts_with("3.") && new == old, "{line}");

@@ -1,8 +1,8 @@
 //! What is wrong with something from outside: where, and what was expected there.
 
-use std::fmt;
+pub(crate) mod texts;
 
-use crate::texts::problems as texts;
+use std::fmt;
 
 /// Something that is wrong with a text, a link, a scenario or a gesture.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub fn did_you_mean<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) ->
 pub fn one_of<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<&str> = names.into_iter().collect();
     match names.as_slice() {
-        [] => crate::texts::NOTHING.to_owned(),
+        [] => crate::describe::texts::NOTHING.to_owned(),
         [only] => (*only).to_owned(),
         [most @ .., last] => format!("{} or {last}", most.join(", ")),
     }

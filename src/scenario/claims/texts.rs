@@ -1,0 +1,12 @@
+//! The words that a template inserts for conditions and check results.
+
+use netsplit_texts::texts;
+
+pub(super) use crate::describe::texts::times;
+
+texts! {
+    KEPT = "kept";
+    BROKEN = "broken";
+    HOLDS = "it holds";
+    NOT_KNOWN = "not known";
+}

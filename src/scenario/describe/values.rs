@@ -1,0 +1,47 @@
+//! Formats keys, values and lists of them.
+
+use netsplit_sim::history::History;
+use netsplit_sim::ids::{Key, Value};
+
+use super::texts;
+
+pub fn key(key: Key) -> String {
+    format!("k{}", key.0 + 1)
+}
+
+/// A written value, such as `v7`. One that a liar made up has no number worth reading.
+pub fn value(value: Value) -> String {
+    match value.0 as i64 {
+        _ if value.is_forged() => texts::A_LIE.to_owned(),
+        // Nobody writes a negative one: it is a sum.
+        below @ ..0 => format!("−{}", below.unsigned_abs()),
+        number => format!("v{number}"),
+    }
+}
+
+/// What a key holds: a written value, such as `v7`, or the number of a counter.
+pub fn stored_value(history: &History, key: Key, held: Value) -> String {
+    let text = value(held);
+    if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
+}
+
+/// Several values, such as `v3 and v5`; of more than six only the first five.
+pub fn values(values: &[Value]) -> String {
+    match values {
+        [] => texts::NOTHING.to_owned(),
+        few if few.len() <= 6 => list(few.iter().map(|one| value(*one)).collect()),
+        many => {
+            let first: Vec<String> = many.iter().take(5).map(|one| value(*one)).collect();
+            texts::and_more(first.join(", "), many.len() - 5)
+        }
+    }
+}
+
+/// `a`, `a and b`, `a, b and c`.
+pub(super) fn list(mut words: Vec<String>) -> String {
+    match words.pop() {
+        None => texts::NOTHING_NEW.to_owned(),
+        Some(last) if words.is_empty() => last,
+        Some(last) => texts::and(words.join(", "), last),
+    }
+}

@@ -1,0 +1,25 @@
+//! Texts that explain why an acknowledged write was lost.
+
+use netsplit_texts::texts;
+
+pub(super) use crate::describe::texts::{ACKNOWLEDGED_WRITE, and, was, were};
+
+texts! {
+    writes_lost(count, of, holders, began, at, why) = "{count} of {of} lost. {holders}{began} {at}, {why}.";
+    AT = "At";
+    BEGAN_AT = "First, at";
+    IT = "it";
+    THEM = "them";
+    HOLDER = "node";
+    applied_only_on(node, them) = "Only {node} had applied {them}. ";
+    applied_on(nodes, them) = "{nodes} had applied {them}. ";
+    each_applied_on_some(nodes) = "Each had been applied on at least one of {nodes}. ";
+    overwritten_unseen(node) = "{node} kept a newer write that had not seen it";
+    discarded(node) = "{node} discarded the only remaining copy";
+    resynced(node, from) = "{node} resynced from {from} and discarded the only remaining copy";
+    resynced_from_wiped(node, from, at) = "{node} discarded the only remaining copy to resync from {from}, whose disk had been wiped at {at}";
+    crashed_before_disk(node) = "{node} crashed before flushing the only remaining copy to disk";
+    disk_wiped(node) = "{node}’s disk was wiped, and it held the only remaining copy";
+    never_stored(node) = "{node}’s acknowledgement arrived, but no disk held the write";
+    older_with_newer_timestamp(node) = "{node} kept an older value because its timestamp is newer";
+}

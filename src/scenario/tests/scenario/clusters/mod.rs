@@ -1,0 +1,7 @@
+//! Tests of whole clusters: sites, shards, capacity, size and workloads.
+
+mod capacity;
+mod large;
+mod sharding;
+mod sites;
+mod workload;

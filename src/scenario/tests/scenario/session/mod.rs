@@ -1,0 +1,10 @@
+//! Tests of playing a scenario, moving through it and inspecting it.
+
+mod code_trace;
+mod inspection;
+mod live_steps;
+mod replay;
+mod step_effects;
+mod stepping;
+mod storage;
+mod thinning;
