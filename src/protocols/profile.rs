@@ -23,13 +23,15 @@ pub struct Profile {
     /// Choices, as parameter id and choice id, that suit a cluster with several sites better than the defaults.
     pub wide_area_choices: &'static [(&'static str, &'static str)],
     pub coordinator: Coordinator,
-    /// The lab predicts a write's latency from this. The arguments are a lookup of parameter values by id, and the number of
-    /// replicas of the key.
-    pub write_quorum: fn(&dyn Fn(&str) -> usize, usize) -> WriteQuorum,
+    /// The lab predicts a write's latency from this. The second argument is the number of replicas of the key.
+    pub write_quorum: fn(ParameterLookup<'_>, usize) -> WriteQuorum,
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
     /// multiple of it. The lab doesn't report a replica as lagging before then.
     pub propagation_delay: Option<(&'static str, u64)>,
 }
+
+/// Returns the value of a parameter, given its id.
+pub type ParameterLookup<'a> = &'a dyn Fn(&str) -> usize;
 
 impl Profile {
     /// The defaults for a new protocol. Only `presets` has to be filled in.

@@ -1,14 +1,24 @@
-//! A run as data: the scenario, its text and its link, the session that plays it, and what it measured.
+//! A run as data: the scenario, its file and its link, the session that plays it, and its metrics.
 //!
-//! A run is a pure function of a [`Scenario`]; a gesture only appends `(now, Action)` to its script; a link is a
-//! scenario. This crate knows the protocols and the checkers, and no page.
+//! A run is a pure function of a [`Scenario`]. A user's action only appends a step to the scenario's script, and a link is an
+//! encoded scenario. This crate uses the protocols and the checkers, and knows nothing about the page.
 //!
-//! Reading order: [`model`] (the data), [`settings`] (each number's name, range and place), [`limits`], [`problem`],
-//! [`built`] (checks a scenario and builds the run), [`text`] (TOML), [`link`] (for the address bar), [`play`] (plays
-//! a scenario and records what is done to it), [`session`] (adds going back, undo, measures and verdicts),
-//! [`sharding`], [`metrics`] with [`distribution`], [`availability`] and `queueing`, `texts` (what people read) and
-//! [`words`] (picks it, with [`queries`] and [`units`]), [`faults`], [`cost`], [`measure`] (between two instants)
-//! with [`condition`] and [`telling`], [`cities`] and [`layouts`] (what new runs are made of).
+//! Each module uses only modules above it in this table.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | [`problem`] | the error type for invalid input |
+//! | [`model`] | the scenario as plain data, with its settings, limits and names |
+//! | [`describe`] | English texts for steps, events, faults and numbers |
+//! | [`mod@build`] | validates a scenario and converts it for the simulator |
+//! | [`mod@format`] | reads and writes scenario files (TOML and JSON) |
+//! | [`link`] | encodes a scenario for a URL |
+//! | [`edit`] | templates, resizing, switching the protocol, and random faults |
+//! | [`metrics`] | latency, availability, staleness, queueing, shards and lost writes |
+//! | [`session`] | plays a scenario, with seeking, undo, metrics and check results |
+//! | [`claims`] | conditions about a run, and sentences with measured values |
+//! | [`export`] | the transcript and the ShiViz log |
+//! | [`message_cost`] | measures the messages per write of a protocol |
 
 pub mod build;
 pub mod claims;

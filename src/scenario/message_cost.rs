@@ -1,10 +1,9 @@
-//! What a committed write costs in messages: measured, beside what the literature says.
+//! Measures how many messages a committed write takes, for comparison with the formulas in each protocol's profile.
 //!
-//! **The counting rule.** One client at n1 writes now and then, with nothing else going on and no faults. Under a protocol
-//! with transactions it writes two keys at once, the first of which n1 has. A message
-//! belongs to a write if the write caused it, directly or through other messages, as the trace says. What a timer
-//! sets off belongs to no write: heartbeats, gossip, and acknowledgements that wait to be sent together are
-//! **background**, counted per second.
+//! One client at n1 writes at intervals, with no other load and no faults. Under a protocol with transactions it writes
+//! two keys at once, the first of which is on n1. A message belongs to a write if the trace shows that the write caused
+//! it, directly or through other messages. Messages caused by a timer (heartbeats, gossip and batched acknowledgements)
+//! are **background**, and are counted per second.
 //!
 //! Papers differ in what they count, so each formula says whether it includes the client's messages.
 
@@ -38,7 +37,7 @@ pub fn describe_counted(counted: Counted) -> &'static str {
     }
 }
 
-/// What a write costs on average.
+/// The average cost of a write.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cost {
     /// How many writes were committed.
@@ -62,9 +61,9 @@ impl Cost {
     }
 }
 
-/// When the first write of the warm-up comes: a leader has been found by then.
+/// The time of the first warm-up write. A leader has been elected by then.
 const WARM_UP: Time = Time(3_000_000_000);
-/// When the first write that counts comes.
+/// The time of the first measured write.
 const BEGIN: Time = Time(6_000_000_000);
 /// From one write to the next.
 const GAP: Span = Span::from_ms(500);
@@ -84,7 +83,7 @@ pub fn measure(entry: &'static Entry, nodes: u16, parameters: &[(&str, CostValue
     let end = BEGIN + GAP * WRITES;
     session.seek(end, u64::MAX);
     let history = session.cluster().history();
-    // The first part of a query speaks for all.
+    // A query counts once, by its first part.
     let speaks = |operation: &Operation| {
         let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
         query.is_none_or(|query| query.first == operation.id)
@@ -95,16 +94,17 @@ pub fn measure(entry: &'static Entry, nodes: u16, parameters: &[(&str, CostValue
     };
     let writes = history.operations.iter().filter(|operation| counts(operation.id)).count();
     let sent = sent(session.cluster().trace(), &history.queries);
-    let of_writes = |what: What| {
-        let those = sent.iter().filter(|sent| sent.what == what && sent.owner.is_some_and(counts));
+    let of_writes = |direction: Direction| {
+        let those = sent.iter().filter(|sent| sent.direction == direction && sent.owner.is_some_and(counts));
         those.count() as f64 / writes.max(1) as f64
     };
-    let alone = |sent: &&Sent| sent.what == What::BetweenNodes && sent.owner.is_none() && sent.at >= BEGIN;
+    let alone =
+        |sent: &&Sent| sent.direction == Direction::BetweenNodes && sent.owner.is_none() && sent.at >= BEGIN;
     Ok(Cost {
         writes,
-        between_nodes: of_writes(What::BetweenNodes),
-        requests: of_writes(What::Request),
-        answers: of_writes(What::Answer),
+        between_nodes: of_writes(Direction::BetweenNodes),
+        requests: of_writes(Direction::Request),
+        answers: of_writes(Direction::Answer),
         background_per_s: sent.iter().filter(alone).count() as f64 / (end.since(BEGIN).as_ms() / 1e3),
     })
 }
@@ -153,7 +153,7 @@ fn scenario(entry: &Entry, nodes: u16, parameters: &[(&str, CostValue)]) -> Scen
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum What {
+enum Direction {
     BetweenNodes,
     Request,
     Answer,
@@ -162,7 +162,7 @@ enum What {
 /// A sent message, and the operation that caused it.
 struct Sent {
     at: Time,
-    what: What,
+    direction: Direction,
     owner: Option<OpId>,
 }
 
@@ -170,18 +170,18 @@ fn sent(trace: &Trace, queries: &[Query]) -> Vec<Sent> {
     let mut owners = Owners::default();
     let mut list = Vec::new();
     for (id, event) in trace.numbered(0) {
-        let owner = match owners.follow(id, event) {
+        let owner = match owners.attribute(id, event) {
             Some(Owner::Operation(op)) => Some(op),
             Some(Owner::Query(query)) => queries.get(query.0 as usize).map(|query| query.first),
             None => None,
         };
         if let EventKind::Sent { from, to, .. } = event.kind {
-            let what = match (from.node(), to.node()) {
-                (Some(_), Some(_)) => What::BetweenNodes,
-                (None, _) => What::Request,
-                (_, None) => What::Answer,
+            let direction = match (from.node(), to.node()) {
+                (Some(_), Some(_)) => Direction::BetweenNodes,
+                (None, _) => Direction::Request,
+                (_, None) => Direction::Answer,
             };
-            list.push(Sent { at: event.at, what, owner });
+            list.push(Sent { at: event.at, direction, owner });
         }
     }
     list

@@ -203,7 +203,7 @@ fn open(Props { door, scenes, .. }: &Props) -> Player {
     let hash = browser::hash();
     let name = hash.strip_prefix(browser::SCENE);
     let named = scenes.iter().find(|scene| Some(scene.slug.as_str()) == name && !scene.beats.is_empty());
-    Player::new(Rc::clone(named.unwrap_or(&scenes[0])), door.repertoire)
+    Player::new(Rc::clone(named.unwrap_or(&scenes[0])), door.bundle)
 }
 
 impl App {
@@ -223,7 +223,7 @@ impl App {
 
     fn press(&mut self, ctx: &Context<Self>, press: Press) {
         if let (Press::Play, Some(play)) = (press, &self.player.scene().play) {
-            self.player = Player::new(Rc::clone(play), ctx.props().door.repertoire);
+            self.player = Player::new(Rc::clone(play), ctx.props().door.bundle);
             return;
         }
         if press != Press::Next {

@@ -30,13 +30,13 @@ mod tests;
 pub struct Door {
     /// The file beside the page with its scenes.
     scenes: &'static str,
-    repertoire: &'static Bundle,
+    bundle: &'static Bundle,
     /// What stands at addresses that name no scene.
     view: fn(&str, &app::Props, &[String]) -> Option<Html>,
 }
 
-pub static FRONT: Door = Door { scenes: "scenes.txt", repertoire: &bundle::START_PAGE, view: |_, _, _| None };
-pub static THEATRE: Door = Door { scenes: "theatre.txt", repertoire: &bundle::ALL, view: list_or_index };
+pub static FRONT: Door = Door { scenes: "scenes.txt", bundle: &bundle::START_PAGE, view: |_, _, _| None };
+pub static THEATRE: Door = Door { scenes: "theatre.txt", bundle: &bundle::ALL, view: list_or_index };
 
 fn list_or_index(hash: &str, app: &app::Props, played: &[String]) -> Option<Html> {
     cards::view(hash, app, played).or_else(|| terms::view(hash)).or_else(|| snippets::view(hash, app))

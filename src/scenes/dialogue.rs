@@ -1,5 +1,5 @@
-//! What a guided run says and offers, on whichever stage it is played: the drawn one ([`crate::theatre::player`]) or the lab's
-//! ([`crate::cluster`]).
+//! Decides a scene's current sentence and buttons. Drawn scenes ([`crate::theatre::player`]) and guided runs in the lab
+//! ([`crate::cluster`]) share this logic.
 
 use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::claims::template::{Measured, Phrase, Value, render};
@@ -33,7 +33,7 @@ pub enum Press {
 pub struct Button {
     pub label: String,
     pub press: Press,
-    /// Whether most people will want it.
+    /// Whether it is the default choice.
     pub is_primary: bool,
     /// For a knob: its setting, from 0, and how many there are.
     pub knob: Option<(usize, usize)>,
@@ -45,7 +45,7 @@ impl Button {
     }
 }
 
-/// Where somebody is in a guided run, and what was measured so far.
+/// The user's position in a scene, and the values measured so far.
 pub struct Dialogue<'a> {
     pub scene: &'a Scene,
     pub beat: usize,
@@ -85,37 +85,37 @@ impl<'a> Dialogue<'a> {
 
     /// Whether the scene has said how the bet went.
     pub fn is_bet_revealed(&self) -> bool {
-        self.bet_won().is_some() || self.scene.has_told_bet(self.beat)
+        self.bet_won().is_some() || self.scene.has_revealed_bet(self.beat)
     }
 
-    /// Whether enough was measured to judge the bet.
+    /// Whether enough was measured to decide the bet.
     fn is_decided(&self) -> bool {
         let number = |measure: &Measure| (self.measured)(measure)?.number();
         self.answers().iter().all(|answer| answer.right.holds(&number).is_some())
     }
 
-    /// `None` until that is told.
+    /// `None` until the result is revealed.
     pub fn bet_won(&self) -> Option<bool> {
         let tells = self.ended && self.current_beat().reveals_bet();
         self.answer().filter(|_| tells).map(|answer| self.holds(&answer.right))
     }
 
-    /// What is said now that the beat is over.
+    /// The caption for the end of the beat.
     fn result(&self) -> Option<&'a Caption> {
-        let is_true = |saying: &&Caption| saying.when.as_ref().is_none_or(|when| self.holds(when));
+        let is_true = |caption: &&Caption| caption.when.as_ref().is_none_or(|when| self.holds(when));
         self.current_beat().say.iter().rev().find(is_true)
     }
 
     /// Whether the game's goal is reached.
     pub fn has_won(&self) -> bool {
-        self.ended && self.result().is_some_and(|saying| saying.goal)
+        self.ended && self.result().is_some_and(|caption| caption.goal)
     }
 
     pub fn sentence(&self) -> String {
         self.render(self.text())
     }
 
-    /// As it stands in the scene, with its braces.
+    /// The current sentence as a template, before values are filled in.
     pub fn text(&self) -> &'a str {
         let beat = self.current_beat();
         if self.waits && !beat.ask.is_empty() {
@@ -124,12 +124,12 @@ impl<'a> Dialogue<'a> {
         let said = if self.ended {
             self.result()
         } else {
-            beat.say.first().filter(|saying| !saying.is_result() && !self.waits)
+            beat.say.first().filter(|caption| !caption.is_result() && !self.waits)
         };
-        said.map_or_else(|| self.before(), |saying| &saying.text)
+        said.map_or_else(|| self.before(), |caption| &caption.text)
     }
 
-    /// Fills in what was measured, and how the bet went.
+    /// Fills in the measured values and the result of the bet.
     pub fn render(&self, text: &str) -> String {
         self.render_phrases(text).into_iter().map(|told| told.text).collect::<String>().trim().to_owned()
     }
@@ -153,7 +153,7 @@ impl<'a> Dialogue<'a> {
         said.into_iter().find(|text| !text.is_empty() && !text.contains(BET)).map_or("", |text| text)
     }
 
-    /// `own` are the buttons for what can be turned on this stage.
+    /// All buttons. `own` are the caller's buttons for knobs.
     pub fn buttons(&self, mut own: Vec<Button>) -> Vec<Button> {
         let beat = self.current_beat();
         if self.waits {
@@ -180,7 +180,7 @@ impl<'a> Dialogue<'a> {
         if self.is_over() && self.scene.play.is_some() && buttons.len() < 2 {
             buttons.push(Button::new(texts::PLAY, Press::Play, false));
         }
-        // A beat that only tells has nothing to show again.
+        // A beat that only has text has nothing to replay.
         let is_task = self.scene.stage == Stage::Cluster && beat.act.until.is_some();
         let shows = self.scene.stage == Stage::Theatre || beat.act.lasts > Span::ZERO;
         if (beat.reveals_bet() || is_task) && shows && !self.is_over() {
@@ -198,7 +198,7 @@ impl<'a> Dialogue<'a> {
             Some(Beat { cue: Cue::Press(say), ask, .. }) if ask.is_empty() => {
                 buttons.push(Button::new(say, Press::Go, is_first));
             }
-            // The drawn stage goes on by itself, unless it has told how a bet went.
+            // A drawn scene continues by itself, unless it has just revealed the result of a bet.
             Some(_) if beat.reveals_bet() || self.scene.stage == Stage::Cluster => {
                 buttons.push(Button::new(texts::GO_ON, Press::Go, true));
             }
@@ -210,7 +210,7 @@ impl<'a> Dialogue<'a> {
         buttons
     }
 
-    /// What a clicker presses, of these buttons or on the stage. It skips a bet, since a class bets with its hands.
+    /// The press for a presenter's clicker. It skips bets, because a class votes by show of hands.
     pub fn next_press(&self, buttons: &[Button]) -> Option<Press> {
         let main = buttons.iter().rev().find(|button| button.is_primary);
         let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));

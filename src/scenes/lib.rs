@@ -1,15 +1,25 @@
-//! The front door without the web: scenes that people play, one idea each.
+//! The teaching content without the web: scenes, the glossary and lesson plans.
 //!
-//! A scene is one file under `static/scenes` ([`scene`], [`read`]): a run, people who buy seats in it, and **beats**. A beat
-//! begins with a gesture or by itself, does something to the run, lets it go on until something has happened (`facts`), and says one
-//! sentence. The run is real: a [`take`] plays it on the kernel, protocol and all, and records what can be seen as a [`film`]; the
-//! film is shown at a speed that an eye can follow ([`pace`]).
+//! A scene is a file in `static/scenes` with a run and a list of **beats**. A beat waits for a cue, acts on the run, lets it
+//! continue until a condition holds, and shows one sentence. A scene is either drawn, with shops and people, or played on the
+//! lab's cluster as a guided run. Both use the real simulator and protocols.
 //!
-//! A [`player`] goes from beat to beat; [`talk`] says what there is to read and to press. A scene may also be played on the lab's
-//! cluster: then a [`guide`] goes from beat to beat. [`picture`] makes shapes of one moment; each
-//! drawing is one file under `drawings` and reads everything off the film. A [`repertoire`] is what a page carries of all this.
+//! ```text
+//! press -> Player -> Recorder -> Recording (snapshots) -> drawing -> Picture (shapes)
+//! ```
 //!
-//! The index of terms ([`terms`]) leads into all of it.
+//! | module | purpose |
+//! |---|---|
+//! | [`scene`] | a scene as plain data; reading, validating and packing scene files |
+//! | [`dialogue`] | the current sentence and buttons, for both kinds of scenes |
+//! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
+//! | `drawings` | turn a snapshot into shapes, one file each |
+//! | [`cluster`] | plays a guided run on the lab's cluster |
+//! | [`catalogue`] | thumbnails, progress, a presenter's slides and embedding snippets |
+//! | `runs` | the scenario files in `static/runs` that terms and lessons refer to |
+//! | [`terms`] | the glossary |
+//! | [`course`] | the lesson plans |
+//! | [`markup`] | escapes text for XML and HTML |
 
 pub mod catalogue;
 pub mod cluster;

@@ -1,4 +1,4 @@
-//! Text in XML and HTML.
+//! Escapes text for XML and HTML.
 
 pub fn escaped(text: &str) -> String {
     // XML can't express most control characters.

@@ -1,4 +1,4 @@
-//! What guided runs say and show besides the texts in their files.
+//! The texts of scenes that are not in the scenes' own files: buttons, results of bets, and error messages.
 
 use netsplit_texts::texts;
 
@@ -10,7 +10,7 @@ texts! {
     ANOTHER_WAY = "Show me another way";
 }
 
-/// The systems of other people's pages, and where a snippet goes in each.
+/// The supported site generators, and where a snippet goes in each.
 pub(crate) const HOSTS: [(&str, &str); 5] = [
     ("Any page", "Paste this into your page’s HTML."),
     ("Moodle", "Add a “Page” to your course, open the editor’s source code, and paste this."),
@@ -28,7 +28,7 @@ texts! {
     you_said(answer) = "You said “{answer}”.";
 }
 
-// How often somebody gave up too early, and how long they waited.
+// How often a client timed out too early, and how long it waited.
 texts! {
     NEVER = "never";
     ONCE = "once";
@@ -37,13 +37,13 @@ texts! {
     seconds(value) = "{value} s";
 }
 
-// What the lab says about a run that comes from the theatre.
+// The lab's note on a run that comes from a drawn scene.
 texts! {
     IN_THE_LAB = "The shops are machines now, and each seat is an entry in their lists. Drag the time bar back and watch it again.";
     SOLD_TWICE = " One seat was sold twice. But the store doesn’t know what a seat is: it saw one value written after another, and each answer is right.";
 }
 
-// What is wrong with a scene's file.
+// Errors in a scene's file.
 texts! {
     expected(what, found) = "expected {what} and found {found}";
     only_expected(what) = "expected {what}";
@@ -65,7 +65,7 @@ texts! {
     no_such_beat(measure) = "{measure}: no beat has that name";
 }
 
-// What is wrong with a scene's chart.
+// Errors in a scene's chart.
 texts! {
     CHART_TITLE = "what the chart shows";
     CHART_X = "what the horizontal axis counts";

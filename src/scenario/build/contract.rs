@@ -1,4 +1,4 @@
-//! The contract of a cluster whose nodes may have different parameters.
+//! Combines the contracts of nodes that have different parameters into one that holds for the whole cluster.
 
 use netsplit_sim::protocol::{Contract, Needs, Survives};
 
@@ -7,16 +7,16 @@ pub fn weakest(parameters: &[Vec<u64>], of: impl Fn(&[u64]) -> Contract) -> Cont
     let mut different: Vec<&Vec<u64>> = parameters.iter().collect();
     different.dedup();
     let contracts = different.into_iter().map(|parameters| of(parameters));
-    contracts.reduce(both).expect("a cluster has a node")
+    contracts.reduce(weaker_of).expect("a cluster has a node")
 }
 
-fn both(mut a: Contract, b: Contract) -> Contract {
+fn weaker_of(mut a: Contract, b: Contract) -> Contract {
     // Models are ordered from strongest to weakest, and each has its own sentence.
     if b.consistency > a.consistency {
         (a.consistency, a.durability) = (b.consistency, b.durability);
     }
-    a.reads = more(a.reads, b.reads);
-    a.writes = more(a.writes, b.writes);
+    a.reads = stricter_needs(a.reads, b.reads);
+    a.writes = stricter_needs(a.writes, b.writes);
     a.promises.retain(|promise| b.promises.contains(promise));
     a.overwrites |= b.overwrites;
     for by_hand in b.by_hand {
@@ -33,8 +33,8 @@ fn both(mut a: Contract, b: Contract) -> Contract {
     a
 }
 
-/// Needing one particular node is more than needing any.
-fn more(a: Needs, b: Needs) -> Needs {
+/// Needing one particular node is a stronger requirement than needing any node.
+fn stricter_needs(a: Needs, b: Needs) -> Needs {
     let rank = |needs: Needs| match needs {
         Needs::Any(nodes) => (0, nodes),
         Needs::Primary(others) => (1, others),

@@ -1,4 +1,5 @@
-//! The one door through which a scenario becomes a run: [`build`] checks everything, so nothing behind it can fail.
+//! Validates a scenario and converts it into the simulator's types. Every run starts from [`build()`], so the code after
+//! it can assume a valid scenario.
 
 pub mod contract;
 pub(crate) mod script;
@@ -19,7 +20,7 @@ use netsplit_sim::setup::{LinkSetup, Mix, Setup};
 use netsplit_sim::time::Time;
 
 use crate::build::script::{ScriptState, check_values};
-use crate::build::validate::Check;
+use crate::build::validate::Validator;
 use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::settings;
@@ -27,12 +28,12 @@ use crate::model::{Home, Overrides, ParameterValue, Parameters, Scenario};
 use crate::problem::texts;
 use crate::problem::{Problem, one_of};
 
-/// A valid scenario in the kernel's terms.
+/// A valid scenario, converted to the simulator's types.
 pub struct Built {
     pub setup: Setup,
     /// In the protocol's order.
     pub parameters: Vec<u64>,
-    /// Who is in which region, as it stands behind the parameters of a cluster without shards.
+    /// The region of each node, encoded. A cluster without shards receives it after the protocol's parameters.
     pub regions: Vec<u64>,
     /// How the data is sharded at the start; `None`: every node holds all of it.
     pub layout: Option<Layout>,
@@ -51,9 +52,9 @@ impl Built {
         self.layout.is_some() || self.about.transactions
     }
 
-    /// What the cluster is told at its start: the sharding, if there is one, and the protocol's parameters.
+    /// The parameters that the cluster starts with: the encoded sharding, if there is one, and then the protocol's.
     pub fn startup_parameters(&self) -> Vec<u64> {
-        sharding::words(self.layout.as_ref(), &self.parameters, &self.regions)
+        sharding::encode_parameters(self.layout.as_ref(), &self.parameters, &self.regions)
     }
 
     pub fn new_cluster(&self) -> Cluster {
@@ -83,18 +84,18 @@ pub fn build(scenario: &Scenario) -> Result<Built, Vec<Problem>> {
     build_with(scenario, netsplit_protocols::ALL)
 }
 
-/// Like [`build`], with only some of the protocols: a program that names no others does not carry their code.
+/// Like [`build()`], but with only some of the protocols, so that a page doesn't link the others.
 pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Built, Vec<Problem>> {
     BUILDS.set(BUILDS.get() + 1);
     let too_many = counts(scenario);
     if !too_many.is_empty() {
         return Err(too_many);
     }
-    let mut check = Check::new(Names::of(scenario));
+    let mut check = Validator::new(Names::of(scenario));
     check.characters("title", &scenario.title, limits::TITLE);
     check.characters("note", &scenario.note, limits::NOTE);
-    check.whole("seed", scenario.seed, 0, limits::WHOLE);
-    check.whole("keys", u64::from(scenario.keys), 1, u64::from(limits::KEYS));
+    check.integer("seed", scenario.seed, 0, limits::WHOLE);
+    check.integer("keys", u64::from(scenario.keys), 1, u64::from(limits::KEYS));
     check.quality("network", &Overrides::full(&scenario.network));
     names(&mut check, scenario);
     sites(&mut check, scenario);
@@ -132,11 +133,11 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     for (index, value) in given_values(&mut check, "protocol", about.id, &about.parameters, group, given) {
         parameters[index] = value;
     }
-    let mut standing = ScriptState::new(scenario, &setup, layout.as_ref(), &parameters);
-    let script = standing.script(&mut check, &about, scenario, 0);
+    let mut script_state = ScriptState::new(scenario, &setup, layout.as_ref(), &parameters);
+    let script = script_state.script(&mut check, &about, scenario, 0);
     check_values(&mut check, scenario);
     if check.problems.is_empty() {
-        let regions = sharding::region_words(scenario);
+        let regions = sharding::encoded_regions(scenario);
         Ok(Built {
             setup,
             parameters,
@@ -153,7 +154,7 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     }
 }
 
-fn bookmarks(check: &mut Check, scenario: &Scenario) {
+fn bookmarks(check: &mut Validator, scenario: &Scenario) {
     let mut last = Time::ZERO;
     for (index, bookmark) in scenario.bookmarks.iter().enumerate() {
         let field = |name: &str| format!("bookmarks[{}].{name}", index + 1);
@@ -175,7 +176,7 @@ fn bookmarks(check: &mut Check, scenario: &Scenario) {
     }
 }
 
-/// One problem for each list of the wrong length: nobody reads ten thousand.
+/// Reports each list of the wrong length as a single problem, instead of one for each of its items.
 fn counts(scenario: &Scenario) -> Vec<Problem> {
     let mut problems = Vec::new();
     let lists = [
@@ -204,7 +205,7 @@ pub(crate) fn wrong_count(count: usize, least: usize, most: usize) -> Option<Str
     }
 }
 
-fn names(check: &mut Check, scenario: &Scenario) {
+fn names(check: &mut Validator, scenario: &Scenario) {
     let sites =
         scenario.sites.iter().enumerate().map(|(i, site)| (format!("sites[{}].name", i + 1), &site.name));
     let nodes =
@@ -222,7 +223,7 @@ fn names(check: &mut Check, scenario: &Scenario) {
     }
 }
 
-fn sites(check: &mut Check, scenario: &Scenario) {
+fn sites(check: &mut Validator, scenario: &Scenario) {
     for (i, site) in scenario.sites.iter().enumerate() {
         check.settings(&format!("sites[{}]", i + 1), |each| settings::site(&mut site.clone(), each));
     }
@@ -238,7 +239,7 @@ fn sites(check: &mut Check, scenario: &Scenario) {
     }
 }
 
-fn nodes(check: &mut Check, scenario: &Scenario) {
+fn nodes(check: &mut Validator, scenario: &Scenario) {
     for (i, node) in scenario.nodes.iter().enumerate() {
         let field = format!("nodes[{}]", i + 1);
         check.position(&field, node.position);
@@ -246,7 +247,7 @@ fn nodes(check: &mut Check, scenario: &Scenario) {
     }
 }
 
-fn clients(check: &mut Check, scenario: &Scenario, has_transactions: bool) {
+fn clients(check: &mut Validator, scenario: &Scenario, has_transactions: bool) {
     for (i, client) in scenario.clients.iter().enumerate() {
         let field = format!("clients[{}]", i + 1);
         let at = |name: &str| format!("{field}.{name}");
@@ -265,7 +266,7 @@ fn clients(check: &mut Check, scenario: &Scenario, has_transactions: bool) {
     }
 }
 
-fn links(check: &mut Check, scenario: &Scenario) -> Vec<LinkSetup> {
+fn links(check: &mut Validator, scenario: &Scenario) -> Vec<LinkSetup> {
     let (mut links, mut listed) = (Vec::new(), BTreeSet::new());
     for (i, link) in scenario.links.iter().enumerate() {
         let field = format!("links[{}]", i + 1);
@@ -280,14 +281,14 @@ fn links(check: &mut Check, scenario: &Scenario) -> Vec<LinkSetup> {
     links
 }
 
-/// In texts, the name of a time ends in its unit.
+/// The parameter's name in a scenario file, where the name of a time ends in its unit.
 pub(crate) fn text_name(id: &str, is_time: bool) -> String {
     if is_time { format!("{id}_ms") } else { id.to_owned() }
 }
 
 /// The given parameters as index and value. Wrong ones become problems.
 pub(crate) fn given_values(
-    check: &mut Check,
+    check: &mut Validator,
     field: &str,
     owner: &str,
     known: &[Parameter],

@@ -1,10 +1,10 @@
-//! The sharding, checked and in the kernel's terms.
+//! Validates a scenario's `[partitioning]` table, and converts it to a [`Layout`].
 
 use netsplit_protocols::partitioning::{self, Block, Layout, Partitioner};
 use netsplit_sim::ids::{Key, NodeId};
 
 use super::given_values;
-use crate::build::validate::Check;
+use crate::build::validate::Validator;
 use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::{Partitioning, Scenario};
@@ -24,11 +24,11 @@ impl Scenario {
 pub(crate) fn layout(scenario: &Scenario) -> Option<Layout> {
     let name = &scenario.protocol.name;
     let protocol = netsplit_protocols::ALL.iter().position(|entry| (entry.about)().id == name);
-    checked(&mut Check::new(Names::of(scenario)), scenario, protocol.unwrap_or_default() as u16)
+    checked(&mut Validator::new(Names::of(scenario)), scenario, protocol.unwrap_or_default() as u16)
 }
 
 /// Like [`layout`], but reports what is wrong. `protocol` is the index of the replication protocol.
-pub(super) fn checked(check: &mut Check, scenario: &Scenario, protocol: u16) -> Option<Layout> {
+pub(super) fn checked(check: &mut Validator, scenario: &Scenario, protocol: u16) -> Option<Layout> {
     spares(check, scenario);
     let partitioning = scenario.partitioning.as_ref()?;
     let scheme = partitioning::ALL.iter().position(|entry| (entry.about)().id == partitioning.scheme);
@@ -42,9 +42,9 @@ pub(super) fn checked(check: &mut Check, scenario: &Scenario, protocol: u16) -> 
     let partitioner = &partitioning::ALL[scheme];
     let mut layout = Layout {
         keys: scenario.keys.clamp(1, limits::KEYS),
-        nodes: inside(scenario),
+        nodes: initial_members(scenario),
         regions: regions(scenario),
-        rooms: rooms(scenario),
+        rooms: replicas_by_site(scenario),
         scheme: scheme as u16,
         protocol,
         common: Vec::new(),
@@ -63,7 +63,7 @@ pub(super) fn checked(check: &mut Check, scenario: &Scenario, protocol: u16) -> 
     (!layout.nodes.is_empty()).then_some(layout)
 }
 
-/// First those that every scheme has, then the scheme's own.
+/// The parameters that every scheme has, followed by the scheme's own.
 pub(crate) fn parameters(partitioner: &Partitioner) -> Vec<netsplit_sim::protocol::Parameter> {
     let mut all = partitioning::layout::parameters();
     all.extend((partitioner.about)().parameters);
@@ -82,9 +82,9 @@ pub(crate) fn set_values(layout: &mut Layout, values: &[u64]) {
     layout.own = values[common..].to_vec();
 }
 
-/// What a cluster is told: the sharding, if there is one, and the protocol's parameters; without sharding, also who is in
-/// which region.
-pub(crate) fn words(layout: Option<&Layout>, parameters: &[u64], regions: &[u64]) -> Vec<u64> {
+/// Encodes a cluster's parameters: the sharding, if there is one, then the protocol's parameters, and without sharding
+/// also the regions of the nodes.
+pub(crate) fn encode_parameters(layout: Option<&Layout>, parameters: &[u64], regions: &[u64]) -> Vec<u64> {
     match layout {
         Some(layout) => [&layout.to_words(), parameters].concat(),
         None => [parameters, regions].concat(),
@@ -95,25 +95,25 @@ fn regions(scenario: &Scenario) -> Vec<u16> {
     scenario.nodes.iter().map(|node| node.region).collect()
 }
 
-/// By site: how many copies it has; empty if no site with a node says it.
-fn rooms(scenario: &Scenario) -> Vec<u16> {
+/// The number of replicas at each site; empty if no site with a node specifies it.
+fn replicas_by_site(scenario: &Scenario) -> Vec<u16> {
     let rooms: Vec<u16> = scenario.sites.iter().map(|site| site.replicas).collect();
     let has_room = |region: u16| rooms.get(usize::from(region)).is_some_and(|room| *room > 0);
     if regions(scenario).into_iter().any(has_room) { rooms } else { Vec::new() }
 }
 
-/// Who is in which region, as words behind a protocol's parameters.
-pub(crate) fn region_words(scenario: &Scenario) -> Vec<u64> {
-    netsplit_protocols::parts::regions::words(&regions(scenario), &rooms(scenario))
+/// The regions of the nodes, encoded to follow a protocol's parameters.
+pub(crate) fn encoded_regions(scenario: &Scenario) -> Vec<u64> {
+    netsplit_protocols::parts::regions::words(&regions(scenario), &replicas_by_site(scenario))
 }
 
 /// The nodes that are in the cluster at the start.
-fn inside(scenario: &Scenario) -> Vec<NodeId> {
+fn initial_members(scenario: &Scenario) -> Vec<NodeId> {
     let inside = scenario.nodes.iter().enumerate().filter(|(_, node)| !node.spare);
     inside.map(|(index, _)| NodeId(index as u16)).collect()
 }
 
-fn spares(check: &mut Check, scenario: &Scenario) {
+fn spares(check: &mut Validator, scenario: &Scenario) {
     for (index, _) in scenario.nodes.iter().enumerate().filter(|(_, node)| node.spare) {
         let field = format!("nodes[{}].spare", index + 1);
         if scenario.partitioning.is_none() {
@@ -125,7 +125,7 @@ fn spares(check: &mut Check, scenario: &Scenario) {
 }
 
 fn blocks(
-    check: &mut Check,
+    check: &mut Validator,
     scenario: &Scenario,
     partitioning: &Partitioning,
     partitioner: &Partitioner,

@@ -1,6 +1,6 @@
-//! Collects what is wrong with a scenario: endpoints that are not there, numbers out of their range.
+//! Collects the problems of a scenario, such as unknown endpoints and numbers that are out of range.
 //!
-//! Fields are named as in the text form, so that a problem of a text can be given its line.
+//! Fields have the same names as in a scenario file, so that a problem can be mapped to its line.
 
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::random::Jitter;
@@ -15,12 +15,12 @@ use crate::model::settings::{self, Inner, Number, Setting, Visitor};
 use crate::problem::texts;
 use crate::problem::{PROBLEMS, Problem};
 
-pub(crate) struct Check {
+pub(crate) struct Validator {
     pub(crate) names: Names,
     pub(crate) problems: Vec<Problem>,
 }
 
-impl Check {
+impl Validator {
     pub(crate) fn new(names: Names) -> Self {
         Self { names, problems: Vec::new() }
     }
@@ -31,14 +31,14 @@ impl Check {
         }
     }
 
-    /// A program can name an endpoint that does not exist; a text can't.
+    /// Checks that the endpoints exist. Only a scenario built in code can fail this, because files use names.
     pub(crate) fn endpoints(&mut self, field: &str, endpoints: &[Endpoint]) {
         if let Some(missing) = endpoints.iter().find(|endpoint| !self.names.has(**endpoint)) {
             self.add(field, texts::not_in_scenario(missing));
         }
     }
 
-    /// Checks the index of a key; people count from 1.
+    /// Checks the index of a key. Messages count keys from 1.
     pub(crate) fn key(&mut self, field: &str, key: u32, keys: u32) {
         if key >= keys {
             let found = key.wrapping_add(1);
@@ -67,13 +67,13 @@ impl Check {
         }
     }
 
-    pub(crate) fn whole(&mut self, field: &str, value: u64, least: u64, most: u64) {
+    pub(crate) fn integer(&mut self, field: &str, value: u64, least: u64, most: u64) {
         if !(least..=most).contains(&value) {
             self.add(field, texts::expected(texts::whole_between(least, most), value));
         }
     }
 
-    /// Within `most` on both sides of zero.
+    /// Checks that the value is between `-most` and `most`.
     pub(crate) fn signed(&mut self, field: &str, value: i64, most: i64) {
         if !(-most..=most).contains(&value) {
             self.add(field, texts::expected(texts::whole_between(-most, most), value));
@@ -110,9 +110,9 @@ impl Check {
         }
     }
 
-    /// Checks all settings of a thing. It visits a copy, because visiting can change it.
+    /// Checks all settings of a value. Pass a copy, because a visitor can change what it visits.
     pub(crate) fn settings(&mut self, field: &str, thing: impl FnOnce(&mut dyn Visitor)) {
-        thing(&mut Checking { check: self, field: field.to_owned(), table: "" });
+        thing(&mut RangeCheck { check: self, field: field.to_owned(), table: "" });
     }
 
     pub(crate) fn position(&mut self, field: &str, mut position: Position) {
@@ -123,7 +123,7 @@ impl Check {
         self.settings(field, |each| settings::coordinates(&mut place, each));
     }
 
-    /// A program can name a site that does not exist; a text can't.
+    /// Checks that the site exists. Only a scenario built in code can fail this, because files use names.
     pub(crate) fn site(&mut self, field: &str, site: SiteId) {
         if site.index() >= self.names.sites.len() {
             self.add(field, texts::no_site_number(site.0));
@@ -144,13 +144,13 @@ impl Check {
 }
 
 /// Reports numbers that are out of range.
-struct Checking<'c> {
-    check: &'c mut Check,
+struct RangeCheck<'c> {
+    check: &'c mut Validator,
     field: String,
     table: &'static str,
 }
 
-impl Visitor for Checking<'_> {
+impl Visitor for RangeCheck<'_> {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
         if let Some(found) = place.get().filter(|number| !setting.allows(*number)) {
             let field = format!("{}.{}", self.field, setting.name_in(self.table));
@@ -163,7 +163,7 @@ impl Visitor for Checking<'_> {
     fn table(&mut self, name: &'static str, is_there: bool, inner: Inner<'_>) -> bool {
         if is_there {
             let field = format!("{}.{name}", self.field);
-            inner(&mut Checking { check: self.check, field, table: name });
+            inner(&mut RangeCheck { check: self.check, field, table: name });
         }
         is_there
     }

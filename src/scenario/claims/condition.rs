@@ -1,13 +1,13 @@
-//! The language in which guided runs say what is true: `read.min_ms@cut / 2 < 30`, `ada.bought and not cut`.
+//! Parses and evaluates conditions about a run, such as `read.min_ms@cut / 2 < 30` or `ada.bought and not cut`.
 //!
-//! A **measure** is a name with dots, and after an `@` the beat in which it is taken; by default the one that plays.
-//! Measures, numbers, `+ - * / ^` and brackets make a **sum**. A **condition** compares sums with `< <= > >= =`,
-//! joined with `and`. `a < b < c` works, and `=` takes a tolerance: `x@cut = 55.7 +- 0.1`. A sum alone is true if it
-//! is more than 0, and `not` reverses a comparison.
+//! A **measure** is a dotted name, optionally followed by `@` and the beat in which it is taken; the default is the
+//! current beat. Measures, numbers, `+ - * / ^` and brackets make an **expression**. A **condition** compares expressions
+//! with `< <= > >= =`, and joins comparisons with `and`. `a < b < c` works, and `=` takes a tolerance: `x@cut = 55.7 +-
+//! 0.1`. An expression alone is true if it is more than 0, and `not` negates a comparison.
 //!
 //! A **formula** has `x` in place of measures.
 //!
-//! Because names may contain a hyphen, a minus stands between spaces: `a - b`.
+//! Names may contain hyphens, so a minus sign needs spaces around it: `a - b`.
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ use crate::problem::texts;
 pub struct Measure {
     /// Such as `visible.tokyo.p50_ms`.
     pub name: String,
-    /// The beat in which it is taken; empty: the one that plays.
+    /// The beat in which it is taken; empty for the current beat.
     pub beat: String,
 }
 
@@ -25,20 +25,20 @@ pub struct Measure {
 pub enum Expression {
     Number(f64),
     Measure(Measure),
-    Join(Box<Self>, Join, Box<Self>),
+    Join(Box<Self>, Operator, Box<Self>),
 }
 
-/// A sum of numbers and `x`, such as `1000 + 100 / x`: a curve.
+/// An expression of numbers and `x` that defines a curve, such as `1000 + 100 / x`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Formula(Expression);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Join {
+pub enum Operator {
     Plus,
     Minus,
     Times,
     Over,
-    /// `^`, with a whole number behind it.
+    /// `^`, followed by an integer.
     Power,
 }
 
@@ -61,11 +61,11 @@ struct Comparison {
     left: Expression,
     relation: Relation,
     right: Expression,
-    /// False behind `not`.
+    /// False if the comparison is negated with `not`.
     holds: bool,
 }
 
-/// How far apart equal numbers may be where no tolerance is given.
+/// The default tolerance of `=`.
 const EQUAL: f64 = 1e-9;
 const DEPTH: usize = 20;
 
@@ -78,8 +78,8 @@ impl fmt::Display for Measure {
 
 impl Expression {
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut reader = Reader::new(text)?;
-        let sum = reader.sum(0)?;
+        let mut reader = Parser::new(text)?;
+        let sum = reader.expression(0)?;
         reader.end()?;
         Ok(sum)
     }
@@ -92,11 +92,11 @@ impl Expression {
             Self::Join(left, join, right) => {
                 let (left, right) = (left.value(measured)?, right.value(measured)?);
                 let value = match join {
-                    Join::Plus => left + right,
-                    Join::Minus => left - right,
-                    Join::Times => left * right,
-                    Join::Over => left / right,
-                    Join::Power => (0..right as u32).fold(1.0, |power, _| power * left),
+                    Operator::Plus => left + right,
+                    Operator::Minus => left - right,
+                    Operator::Times => left * right,
+                    Operator::Over => left / right,
+                    Operator::Power => (0..right as u32).fold(1.0, |power, _| power * left),
                 };
                 value.is_finite().then_some(value)
             }
@@ -122,8 +122,8 @@ impl Formula {
             "x" => Ok(Token::Measure(Measure { name: "x".to_owned(), beat: String::new() })),
             _ => Err(texts::not_in_formula(format_args!("{text:?}"))),
         };
-        let mut reader = Reader::with(text, x)?;
-        let sum = reader.sum(0)?;
+        let mut reader = Parser::with(text, x)?;
+        let sum = reader.expression(0)?;
         reader.end()?;
         Ok(Self(sum))
     }
@@ -136,14 +136,14 @@ impl Formula {
 
 impl Condition {
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut reader = Reader::new(text)?;
+        let mut reader = Parser::new(text)?;
         let mut all = Vec::new();
         loop {
-            let holds = !reader.takes(&Token::Not);
-            let mut left = reader.sum(0)?;
+            let holds = !reader.accept(&Token::Not);
+            let mut left = reader.expression(0)?;
             let mut compared = 0;
             while let Some(relation) = reader.relation()? {
-                let right = reader.sum(0)?;
+                let right = reader.expression(0)?;
                 let relation = reader.tolerance(relation)?;
                 all.push(Comparison { left, relation, right: right.clone(), holds });
                 left = right;
@@ -160,7 +160,7 @@ impl Condition {
                     holds,
                 });
             }
-            if !reader.takes(&Token::And) {
+            if !reader.accept(&Token::And) {
                 break;
             }
         }
@@ -197,7 +197,7 @@ impl Condition {
 enum Token {
     Number(f64),
     Measure(Measure),
-    Join(Join),
+    Join(Operator),
     Relation(Relation),
     Tolerance,
     And,
@@ -206,13 +206,13 @@ enum Token {
     Close,
 }
 
-struct Reader {
+struct Parser {
     /// Each token with its text.
     tokens: Vec<(Token, String)>,
     next: usize,
 }
 
-impl Reader {
+impl Parser {
     fn new(text: &str) -> Result<Self, String> {
         Self::with(text, word)
     }
@@ -244,7 +244,7 @@ impl Reader {
         self.tokens.get(self.next).map(|(token, _)| token)
     }
 
-    fn takes(&mut self, token: &Token) -> bool {
+    fn accept(&mut self, token: &Token) -> bool {
         let takes = self.peek() == Some(token);
         self.next += usize::from(takes);
         takes
@@ -261,17 +261,17 @@ impl Reader {
         if self.next == self.tokens.len() { Ok(()) } else { Err(self.expected(texts::THE_END)) }
     }
 
-    fn sum(&mut self, depth: usize) -> Result<Expression, String> {
-        self.chain(&[Join::Plus, Join::Minus], |reader| {
-            reader.chain(&[Join::Times, Join::Over], |reader| {
-                reader.chain(&[Join::Power], |reader| reader.factor(depth))
+    fn expression(&mut self, depth: usize) -> Result<Expression, String> {
+        self.chain(&[Operator::Plus, Operator::Minus], |reader| {
+            reader.chain(&[Operator::Times, Operator::Over], |reader| {
+                reader.chain(&[Operator::Power], |reader| reader.factor(depth))
             })
         })
     }
 
     fn chain(
         &mut self,
-        joins: &[Join],
+        joins: &[Operator],
         part: impl Fn(&mut Self) -> Result<Expression, String>,
     ) -> Result<Expression, String> {
         let mut sum = part(self)?;
@@ -291,8 +291,8 @@ impl Reader {
             Some(Token::Measure(measure)) => Expression::Measure(measure.clone()),
             Some(Token::Open) if depth < DEPTH => {
                 self.next += 1;
-                let sum = self.sum(depth + 1)?;
-                return if self.takes(&Token::Close) {
+                let sum = self.expression(depth + 1)?;
+                return if self.accept(&Token::Close) {
                     Ok(sum)
                 } else {
                     Err(self.expected(texts::A_BRACKET))
@@ -311,7 +311,7 @@ impl Reader {
     }
 
     fn tolerance(&mut self, relation: Relation) -> Result<Relation, String> {
-        if !self.takes(&Token::Tolerance) {
+        if !self.accept(&Token::Tolerance) {
             return Ok(relation);
         }
         let Some(&Token::Number(tolerance)) = self.peek() else {
@@ -348,11 +348,11 @@ fn sign(rest: &str) -> Option<(Token, usize)> {
         ("<", Token::Relation(Relation::Less)),
         (">", Token::Relation(Relation::More)),
         ("=", Token::Relation(Relation::Equal(EQUAL))),
-        ("+", Token::Join(Join::Plus)),
-        ("-", Token::Join(Join::Minus)),
-        ("*", Token::Join(Join::Times)),
-        ("/", Token::Join(Join::Over)),
-        ("^", Token::Join(Join::Power)),
+        ("+", Token::Join(Operator::Plus)),
+        ("-", Token::Join(Operator::Minus)),
+        ("*", Token::Join(Operator::Times)),
+        ("/", Token::Join(Operator::Over)),
+        ("^", Token::Join(Operator::Power)),
         ("(", Token::Open),
         (")", Token::Close),
     ];

@@ -1,20 +1,20 @@
-//! Sentences with measured values in braces: `Half of the reads took {read.p50_ms@cut}.`
+//! Renders sentences with measured values in braces, such as `Half of the reads took {read.p50_ms@cut}.`
 //!
-//! A value is written in the unit that its name ends in. A sum says its own: `{a / b as times}`; there are `ms`, `percent`,
-//! `count`, `times`, `km` and `plain`. `{a <= 60 as kept}` is “kept” or “broken”.
+//! A measure is formatted in the unit that its name ends in. An expression names its unit, as in `{a / b as times}`; the
+//! units are `ms`, `percent`, `count`, `times`, `km` and `plain`. `{a <= 60 as kept}` renders as “kept” or “broken”.
 
 use crate::claims::condition::{Condition, Expression, Measure};
 use crate::claims::texts;
 use crate::describe::units::{grouped, km, ms, percent, price, three_digits};
 use crate::problem::texts as problems;
 
-/// Stands for a value that is not measured yet.
+/// The placeholder for a value that is not measured yet.
 const NOTHING: &str = "…";
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
     Number(f64),
-    /// Such as a verdict.
+    /// For example, the result of a check.
     Text(String),
 }
 
@@ -24,7 +24,7 @@ impl Value {
     }
 }
 
-/// What a measure comes to, if it was taken.
+/// Looks up the value of a measure; `None` if it hasn't been taken.
 pub type Measured<'a> = dyn Fn(&Measure) -> Option<Value> + 'a;
 
 enum Piece<'a> {
@@ -34,7 +34,7 @@ enum Piece<'a> {
     Kept(Condition),
 }
 
-/// A piece of a sentence that was told.
+/// A piece of a rendered sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {
     pub text: String,
@@ -42,7 +42,7 @@ pub struct Phrase {
     pub measures: String,
 }
 
-/// Fills in what was measured.
+/// Fills in the measured values.
 pub fn render(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
     let number = |measure: &Measure| measured(measure)?.number();
     let value = |piece: &Piece<'_>| match piece {
@@ -56,7 +56,7 @@ pub fn render(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
             condition.holds(&number).map(|holds| if holds { texts::KEPT } else { texts::BROKEN }.to_owned())
         }
     };
-    // Packing a scene reports sentences that can't be read.
+    // Malformed sentences are reported when the scene is packed.
     let pieces = pieces(text).unwrap_or_default();
     let told = |piece: &Piece<'_>| {
         let mut names = Vec::new();
@@ -69,7 +69,7 @@ pub fn render(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
     pieces.iter().map(told).collect()
 }
 
-/// Calls `each` with every measure in a sentence, or says what is wrong with it.
+/// Calls `each` with every measure in a sentence, or returns the syntax error.
 pub fn measures(text: &str, each: &mut dyn FnMut(&Measure)) -> Result<(), String> {
     pieces(text)?.iter().for_each(|piece| piece.measures(each));
     Ok(())

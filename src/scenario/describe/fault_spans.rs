@@ -1,4 +1,4 @@
-//! What a script does to a cluster over time: every action, and the spans in which something was broken.
+//! Derives the time bar's content from a script: a marker for every step, and the time spans in which a fault was active.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ pub enum FaultCategory {
     Down,
     /// A node is paused, or slow.
     Paused,
-    /// Loss, a wrong clock, lies.
+    /// Message loss, wrong clocks and Byzantine nodes.
     Other,
 }
 
@@ -50,8 +50,8 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Its kind, and what follows the name of its endpoint.
-    fn words(self) -> (FaultCategory, &'static str) {
+    /// Its category, and the text that follows the endpoint's name.
+    fn category_and_text(self) -> (FaultCategory, &'static str) {
         match self {
             Self::Cut => (FaultCategory::Cut, texts::LINKS_CUT),
             Self::Down => (FaultCategory::Down, texts::DOWN),
@@ -66,16 +66,16 @@ impl Fault {
     }
 }
 
-/// A span of time in which something was broken.
+/// A span of time in which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultSpan {
     pub from: Time,
     /// [`Time::MAX`] if it never ends.
     pub to: Time,
     pub category: FaultCategory,
-    /// The band lasts until exactly this is repaired.
+    /// The span ends when exactly this fault is repaired.
     pub fault: Fault,
-    /// `None`: the network's.
+    /// `None` for a fault of the whole network.
     pub endpoint: Option<Endpoint>,
     pub text: String,
 }
@@ -86,7 +86,7 @@ pub struct StepMarker {
     pub text: String,
 }
 
-/// `idle` are the steps that found nothing to do. Moves of one drag within a second are one mark.
+/// `idle` lists the steps that had no effect. The moves of one drag within a second share a marker.
 pub fn step_markers(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<StepMarker> {
     let names = Names::of(scenario);
     let mut marks: Vec<StepMarker> = Vec::new();
@@ -122,7 +122,7 @@ fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
 pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let names = Names::of(scenario);
     let endpoints = names.endpoints();
-    let mut bands = Vec::new();
+    let mut spans = Vec::new();
     let mut cut = Cuts::new();
     let mut began = Time::ZERO;
     for step in &scenario.script {
@@ -131,21 +131,21 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
         each.iter().for_each(|action| update_cuts(&mut cut, &endpoints, action));
         match (was_cut, !cut.is_empty()) {
             (false, true) => began = step.at,
-            (true, false) => bands.push(cut_band(began, step.at)),
+            (true, false) => spans.push(cut_span(began, step.at)),
             _ => {}
         }
-        each.iter().for_each(|action| follow_node(&mut bands, &names, step.at, action));
-        follow_network(&mut bands, &names, scenario, step);
+        each.iter().for_each(|action| track_node(&mut spans, &names, step.at, action));
+        track_network(&mut spans, &names, scenario, step);
     }
     if !cut.is_empty() {
-        bands.push(cut_band(began, Time::MAX));
+        spans.push(cut_span(began, Time::MAX));
     }
-    bands.put_in_order_by_key(|band| (band.category, band.from));
-    bands
+    spans.put_in_order_by_key(|span| (span.category, span.from));
+    spans
 }
 
-fn cut_band(from: Time, to: Time) -> FaultSpan {
-    let (trouble, what) = Fault::Cut.words();
+fn cut_span(from: Time, to: Time) -> FaultSpan {
+    let (trouble, what) = Fault::Cut.category_and_text();
     FaultSpan { from, to, category: trouble, fault: Fault::Cut, endpoint: None, text: what.to_owned() }
 }
 
@@ -181,12 +181,12 @@ pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction)
     }
 }
 
-fn follow_node(bands: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &StepAction) {
+fn track_node(spans: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &StepAction) {
     let StepAction::Do(action) = action else { return };
     let (node, fault, begins) = match action {
         Action::Crash(node) | Action::CrashUnsynced(node) | Action::Wipe(node) => {
             // A crash also ends a pause.
-            if let Some(paused) = open_band(bands, (Fault::Paused, Some((*node).into()))) {
+            if let Some(paused) = open_span(spans, (Fault::Paused, Some((*node).into()))) {
                 paused.to = at;
             }
             (node, Fault::Down, true)
@@ -201,11 +201,11 @@ fn follow_node(bands: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &Ste
         Action::Lie(node, how) => (node, Fault::Lies, how.is_some()),
         _ => return,
     };
-    open_or_close(bands, names, (fault, Some((*node).into())), at, begins);
+    open_or_close(spans, names, (fault, Some((*node).into())), at, begins);
 }
 
-/// A band for every part of the network's quality that is worse than at the start.
-fn follow_network(bands: &mut Vec<FaultSpan>, names: &Names, scenario: &Scenario, step: &Step) {
+/// Opens a span for every aspect of the network's quality that is worse than at the start.
+fn track_network(spans: &mut Vec<FaultSpan>, names: &Names, scenario: &Scenario, step: &Step) {
     let StepAction::SetNetwork { quality } = &step.action else { return };
     let parts = [
         (Fault::Loss, quality.loss, scenario.network.loss),
@@ -214,30 +214,30 @@ fn follow_network(bands: &mut Vec<FaultSpan>, names: &Names, scenario: &Scenario
     ];
     for (fault, now, before) in parts {
         if let Some(now) = now {
-            open_or_close(bands, names, (fault, None), step.at, now > before);
+            open_or_close(spans, names, (fault, None), step.at, now > before);
         }
     }
 }
 
-fn open_band(bands: &mut [FaultSpan], of: (Fault, Option<Endpoint>)) -> Option<&mut FaultSpan> {
-    bands.iter_mut().find(|band| band.to == Time::MAX && (band.fault, band.endpoint) == of)
+fn open_span(spans: &mut [FaultSpan], of: (Fault, Option<Endpoint>)) -> Option<&mut FaultSpan> {
+    spans.iter_mut().find(|span| span.to == Time::MAX && (span.fault, span.endpoint) == of)
 }
 
 fn open_or_close(
-    bands: &mut Vec<FaultSpan>,
+    spans: &mut Vec<FaultSpan>,
     names: &Names,
     of: (Fault, Option<Endpoint>),
     at: Time,
     begins: bool,
 ) {
-    match open_band(bands, of) {
-        Some(band) if !begins => band.to = at,
+    match open_span(spans, of) {
+        Some(span) if !begins => span.to = at,
         None if begins => {
             let (fault, endpoint) = of;
-            let (trouble, what) = fault.words();
+            let (trouble, what) = fault.category_and_text();
             let text = endpoint
                 .map_or_else(|| what.to_owned(), |endpoint| texts::of_node(names.endpoint(endpoint), what));
-            bands.push(FaultSpan { from: at, to: Time::MAX, category: trouble, fault, endpoint, text });
+            spans.push(FaultSpan { from: at, to: Time::MAX, category: trouble, fault, endpoint, text });
         }
         _ => {}
     }
@@ -265,7 +265,7 @@ mod tests {
             (40, StepAction::Do(Action::HealAll)),
             (50, StepAction::Do(Action::Isolate(NodeId(1).into()))),
         ]);
-        let spans: Vec<_> = fault_spans(&scenario).iter().map(|band| (band.from.0, band.to.0)).collect();
+        let spans: Vec<_> = fault_spans(&scenario).iter().map(|span| (span.from.0, span.to.0)).collect();
         assert_eq!(spans, [(10, 40), (50, u64::MAX)]);
     }
 
@@ -277,8 +277,8 @@ mod tests {
             (10, StepAction::Do(Action::Crash(n2()))),
             (20, StepAction::Do(Action::Restart(n2()))),
         ]);
-        let bands = fault_spans(&scenario);
-        let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
+        let spans = fault_spans(&scenario);
+        let spans: Vec<_> = spans.iter().map(|span| (span.text.as_str(), span.from.0, span.to.0)).collect();
         assert_eq!(spans, [("n2 down", 10, 20), ("n2 paused", 5, 10)]);
     }
 
@@ -302,8 +302,8 @@ mod tests {
             (9, StepAction::Do(Action::Wipe(n2()))),
             (10, StepAction::Do(Action::Restart(n2()))),
         ]);
-        let bands = fault_spans(&scenario);
-        let spans: Vec<_> = bands.iter().map(|band| (band.text.as_str(), band.from.0, band.to.0)).collect();
+        let spans = fault_spans(&scenario);
+        let spans: Vec<_> = spans.iter().map(|span| (span.text.as_str(), span.from.0, span.to.0)).collect();
         let for_ever = u64::MAX;
         assert_eq!(
             spans,

@@ -1,5 +1,5 @@
-//! Picks the texts for actions and events: the captions of the time bar, the narration under the stage, what a screen reader
-//! says, and the story that the command line tells.
+//! Describes script steps, operations and events in English. The time bar, the event log, screen reader announcements and
+//! the command line all use these texts.
 
 pub mod fault_spans;
 pub mod queries;
@@ -20,7 +20,7 @@ pub use step::{Phrasing, step};
 use values::list;
 pub use values::{key, stored_value, value, values};
 
-/// A clock against true time, such as `20.0 ms ahead and 100 ppm fast`.
+/// Describes a clock's offset and drift, such as `20.0 ms ahead and 100 ppm fast`.
 pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
     let mut words = Vec::new();
     if ahead_ns != 0 {
@@ -42,7 +42,7 @@ pub fn message_kind(label: u8, about: &About) -> &'static str {
     }
 }
 
-/// What a client asked for, such as `write v17 to k1`.
+/// Describes a client's request, such as `write v17 to k1`.
 pub fn call(call: Call) -> String {
     let k = key(call.key());
     match call {
@@ -95,7 +95,7 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
     }
 }
 
-/// How many events are searched for the sending of a message.
+/// The most events to search backwards for the sending of a message.
 const LOOK_BACK: usize = 50_000;
 
 /// A message by its number, such as `Append from n1 to n2`.
@@ -117,22 +117,22 @@ fn query_of(history: &History, id: QueryId) -> Option<&Query> {
 }
 
 /// One event of a run as a sentence, with the reason that the protocol gave for it.
-pub fn event(id: EventId, machine: &Cluster, about: &About, names: &Names) -> String {
-    let (trace, history) = (machine.trace(), machine.history());
+pub fn event(id: EventId, cluster: &Cluster, about: &About, names: &Names) -> String {
+    let (trace, history) = (cluster.trace(), cluster.history());
     let event = trace.get(id.index()).map(|event| bare_event(event, trace, history, about, names));
-    event.map_or_else(String::new, |event| with_reason(event, id, machine))
+    event.map_or_else(String::new, |event| with_reason(event, id, cluster))
 }
 
 /// Adds the reason that the protocol gave for an event, if it gave one.
-pub fn with_reason(mut event: String, id: EventId, machine: &Cluster) -> String {
-    for reason in machine.reasons(id) {
+pub fn with_reason(mut event: String, id: EventId, cluster: &Cluster) -> String {
+    for reason in cluster.reasons(id) {
         event.push_str(": ");
         event.push_str(reason);
     }
     event
 }
 
-/// The consistency that a contract promises, in a few words.
+/// The consistency that a contract guarantees, in a few words.
 pub fn consistency(contract: &Contract) -> &'static str {
     match contract.consistency {
         Consistency::None if contract.promises.is_empty() => texts::NO_PROMISE,
@@ -141,7 +141,7 @@ pub fn consistency(contract: &Contract) -> &'static str {
     }
 }
 
-/// Why nobody leads or is served, as a sentence.
+/// A sentence that explains why there is no leader, or why clients aren't served.
 pub fn leaderless(why: Leaderless, names: &Names) -> String {
     let name = |node| names.node(node);
     match why {

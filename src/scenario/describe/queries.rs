@@ -1,4 +1,4 @@
-//! Queries over several keys, for people: how complete the answer is, and whether two writes are atomic.
+//! Describes queries over several keys: how complete the response is, and whether two writes were atomic.
 
 use netsplit_sim::history::{History, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::Key;
@@ -16,7 +16,7 @@ const LOOK_BACK: usize = 5_000;
 /// The kinds: [`Many::name`].
 const KINDS: [&str; 3] = ["scan", "query-all", "pair"];
 
-/// What a query asks for, such as `scan k3 to k12`.
+/// Describes a query's request, such as `scan k3 to k12`.
 pub fn request(many: Many) -> String {
     match many {
         Many::Scan { from, count } => {
@@ -42,7 +42,7 @@ fn parts<'a>(query: &Query, history: &'a History) -> &'a [Operation] {
     history.operations.get(first..first + query.parts as usize).unwrap_or(&[])
 }
 
-/// What came of a query, as one or two sentences without the last full stop.
+/// Describes a query's outcome, in one or two sentences without the last full stop.
 pub fn outcome(query: &Query, history: &History, about: &About) -> String {
     let Some(returned) = query.returned else { return texts::NO_ANSWER_YET.to_owned() };
     let took = units::span(returned.since(query.invoked));
@@ -77,18 +77,18 @@ pub fn outcome(query: &Query, history: &History, about: &About) -> String {
     }
 }
 
-/// For the trace.
+/// The event log's sentence for the start of a query.
 pub fn request_event(query: &Query, names: &Names) -> String {
     texts::query_asked(names.client(query.client), names.node(query.node), request(query.many))
 }
 
-/// For the trace.
+/// The event log's sentence for the end of a query.
 pub fn outcome_event(query: &Query, history: &History, about: &About, names: &Names) -> String {
     texts::query_answered(names.client(query.client), request(query.many), outcome(query, history, about))
 }
 
-/// The latest queries, newest first. The last one of each kind is always there, so that one asked by hand isn't
-/// driven out by those that clients ask all the time.
+/// The latest queries, newest first. The last one of each kind is always included, so that the clients' regular queries
+/// don't push out one that the user sent.
 pub fn latest(history: &History) -> Vec<&Query> {
     let mut latest: Vec<&Query> = history.queries.iter().rev().take(LISTED).collect();
     for kind in KINDS {

@@ -1,8 +1,8 @@
-//! What people read about a run. What belongs to one topic only has a file of its own.
+//! The texts that describe operations, events, faults and units.
 
 use netsplit_texts::texts;
 
-// What was set, behind “set”.
+// Changed settings. These follow “set”.
 texts! {
     to(what, value) = "{what} to {value}";
     on_time(size) = "{size} ahead";
@@ -26,7 +26,7 @@ texts! {
     NOTHING_NEW = "nothing new";
 }
 
-// What clients ask for, behind “asked c1 to”.
+// Requests. These follow “asked c1 to”.
 texts! {
     read(key) = "read {key}";
     write(value, key) = "write {value} to {key}";
@@ -66,7 +66,7 @@ texts! {
     unknown(client, call, why, took) = "{client} can’t know whether this worked: {call} ({why}{took})";
 }
 
-// What came of a query over several keys.
+// Outcomes of queries over several keys.
 texts! {
     query_asked(client, node, what) = "{client} asked {node} to {what}";
     wanted(client, what) = "{client} wanted to {what}";
@@ -113,7 +113,7 @@ texts! {
     ACTED = "an action took effect";
 }
 
-// Why nobody leads.
+// Reasons why there is no leader.
 texts! {
     ANOTHER = "another";
     more_than(count) = "more than {count}";
@@ -137,7 +137,7 @@ texts! {
     finishes_no_write(leader, needed, reached) = "{leader} can’t finish any write: it needs {needed}, and reaches {reached}.";
 }
 
-// Trouble on the time bar: first the kinds, then what exactly, behind the name of a node where it has one.
+// Faults on the time bar: first the categories, then the faults, which follow the name of a node if there is one.
 texts! {
     LINKS_CUT = "links cut";
     NODE_DOWN = "node down";

@@ -1,10 +1,10 @@
-//! Numbers as people read them. Every text with a unit is made here, so that one quantity always looks alike.
+//! Formats numbers with their units. All such texts are made here, so that a quantity always looks the same.
 
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
 
-/// Stands where there is no sample yet: never a zero that was not measured.
+/// Shown where there is no sample yet, so that it can't be mistaken for a measured zero.
 pub const NO_SAMPLE: &str = "–";
 
 /// Milliseconds with about three significant digits: `0.42 ms`, `4.2 ms`, `142 ms`, `12.3 s`.
@@ -28,7 +28,7 @@ pub fn three_digits(value: f64) -> String {
     }
 }
 
-/// Three digits that say something, however little it costs.
+/// Three significant digits, however small the price is.
 pub fn price(value: f64) -> String {
     let shown = |places: &usize| value * libm::pow(10.0, *places as f64) >= 99.95;
     if value == 0.0 || value >= 1.0 {
@@ -64,7 +64,7 @@ pub fn km(value: f64) -> String {
     texts::kilometres(grouped(value))
 }
 
-/// With thousands apart.
+/// With thousands separators.
 pub fn grouped(value: f64) -> String {
     let digits = format!("{:.0}", value.abs());
     let mut text = String::with_capacity(digits.len() + digits.len() / 3 + 1);

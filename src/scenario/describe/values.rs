@@ -9,23 +9,23 @@ pub fn key(key: Key) -> String {
     format!("k{}", key.0 + 1)
 }
 
-/// A written value, such as `v7`. One that a liar made up has no number worth reading.
+/// A written value, such as `v7`. A value that a Byzantine node forged is shown without its number.
 pub fn value(value: Value) -> String {
     match value.0 as i64 {
         _ if value.is_forged() => texts::A_LIE.to_owned(),
-        // Nobody writes a negative one: it is a sum.
+        // Only a counter can be negative.
         below @ ..0 => format!("−{}", below.unsigned_abs()),
         number => format!("v{number}"),
     }
 }
 
-/// What a key holds: a written value, such as `v7`, or the number of a counter.
+/// The content of a key: a written value, such as `v7`, or a counter's number.
 pub fn stored_value(history: &History, key: Key, held: Value) -> String {
     let text = value(held);
     if history.counts(key) { text.trim_start_matches('v').to_owned() } else { text }
 }
 
-/// Several values, such as `v3 and v5`; of more than six only the first five.
+/// Several values, such as `v3 and v5`. If there are more than six, only the first five are listed.
 pub fn values(values: &[Value]) -> String {
     match values {
         [] => texts::NOTHING.to_owned(),

@@ -1,4 +1,5 @@
-//! Random faults as ordinary steps of the script: they can be read, shared, changed and undone like any other.
+//! Adds random faults to a scenario as ordinary script steps, so that they can be read, shared, edited and undone like
+//! any other step.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::fault_plan::FaultPlan;
@@ -43,7 +44,7 @@ pub(crate) fn steps(scenario: &Scenario, plan: &FaultPlan) -> Result<Vec<(usize,
 pub(crate) fn wear_steps(scenario: &Scenario, wear: &Wear) -> Result<Vec<(usize, Step)>, Problem> {
     check_times(wear.from, wear.until)?;
     let Wear { machines, regions, .. } = wear;
-    // What never fails has no times, but something has to fail.
+    // Nodes or regions that never fail need no times, but at least one of the two has to fail.
     if machines.mtbf > Span::ZERO || regions.mtbf == Span::ZERO {
         check_span("mtbf", machines.mtbf)?;
         check_span("mttr", machines.mttr)?;
@@ -68,16 +69,16 @@ fn placed(
     if present + more > most {
         return Err(Problem::at("script", texts::too_many_faults(most, present, more)));
     }
-    let mut standing = ScriptState::of(scenario, &built);
+    let mut script_state = ScriptState::of(scenario, &built);
     let mut rest: &[TimedAction] = &built.script;
     let mut steps = Vec::new();
     for (at, action) in actions {
         let (before, after) = rest.split_at(rest.partition_point(|timed| timed.at <= at));
-        standing.follow(before.iter().map(|timed| &timed.action));
+        script_state.apply(before.iter().map(|timed| &timed.action));
         rest = after;
         let index = scenario.script.partition_point(|step| step.at <= at) + steps.len();
-        let step = standing.step(&built.about, &action)?;
-        standing.follow([&action]);
+        let step = script_state.step(&built.about, &action)?;
+        script_state.apply([&action]);
         steps.push((index, Step { at, action: step }));
     }
     Ok(steps)

@@ -1,4 +1,5 @@
-//! Machines and clients that come to a site. They share its fate: a cable that the script cuts is cut for them too.
+//! Adds nodes and clients to sites, and moves them between sites. A partition in the script that cuts off a site also
+//! cuts off its new members.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, EndpointKind, NodeId, SiteId};
@@ -9,35 +10,35 @@ use crate::model::limits;
 use crate::model::{Coordinates, Scenario, Site, StepAction};
 
 impl Scenario {
-    /// A site at this place, called after the nearest city. No other has its name.
+    /// A new site at this place, with a unique name based on the nearest city.
     pub fn site_at(&self, place: Coordinates) -> Site {
         let city = City::nearest(place).site_name();
         let mut names = [city.clone()].into_iter().chain((2..).map(|number| format!("{city}-{number}")));
         Site { name: names.find(|name| !self.has_name(name)).unwrap_or_default(), place, replicas: 0 }
     }
 
-    /// From the start of the run. The site that it leaves goes, if nobody else is there.
+    /// Moves an endpoint to another site from the start of the run. Its old site is removed if it becomes empty.
     pub fn relocate(&mut self, endpoint: Endpoint, to: SiteId) {
         let Some(from) = self.site_of(endpoint).filter(|from| *from != to) else { return };
         let before = self.clone();
         self.put_at(endpoint, to);
-        self.keep_cables(&before);
+        self.update_partitions(&before);
         if self.members(from).is_empty() {
-            self.forget_site(from);
+            self.remove_site(from);
         }
     }
 
-    /// One more machine, if the limit allows.
+    /// Adds a node, if the limit allows.
     pub fn add_node_at(&mut self, site: SiteId) {
         let (before, count) = (self.clone(), self.nodes.len());
         if count < limits::NODES {
             self.resize_nodes(count + 1);
             self.put_at(NodeId(count as u16).into(), site);
-            self.keep_cables(&before);
+            self.update_partitions(&before);
         }
     }
 
-    /// Like [`Scenario::resize_nodes`], but each new machine goes to the site with the fewest.
+    /// Like [`Scenario::resize_nodes`], but each new node goes to the site with the fewest.
     pub fn spread_nodes(&mut self, count: usize) {
         for _ in self.nodes.len()..count {
             if let Some(site) = self.site_ids().min_by_key(|site| self.nodes_at(*site).count()) {
@@ -61,8 +62,8 @@ impl Scenario {
         }
     }
 
-    /// Partitions that ran between whole sites still do.
-    fn keep_cables(&mut self, before: &Self) {
+    /// Updates the partitions that separated whole sites, so that they still do.
+    fn update_partitions(&mut self, before: &Self) {
         let mut script = std::mem::take(&mut self.script);
         script.retain_mut(|step| {
             let StepAction::Do(Action::Partition(groups)) = &mut step.action else { return true };
@@ -77,7 +78,7 @@ impl Scenario {
         self.script = script;
     }
 
-    fn forget_site(&mut self, gone: SiteId) {
+    fn remove_site(&mut self, gone: SiteId) {
         self.sites.remove(gone.index());
         let renumber = |site: &mut u16| *site -= u16::from(*site > gone.0);
         self.nodes.iter_mut().for_each(|node| renumber(&mut node.region));

@@ -1,4 +1,4 @@
-//! A scenario with more or fewer nodes, clients or keys. Whatever refers to removed ones goes with them, so the rest
+//! Changes the number of nodes, clients or keys. Anything that refers to a removed one is removed too, so the scenario
 //! stays valid.
 
 use netsplit_sim::action::{Action, Reshape};
@@ -10,7 +10,8 @@ use crate::model::limits;
 use crate::model::{Client, Home, Node, ParameterValue, Parameters, Scenario, StepAction};
 
 impl Scenario {
-    /// Within [`limits::NODES`]. New nodes are like the last one and stand where there is room; the last ones go first.
+    /// Clamps `count` to [`limits::NODES`]. New nodes copy the last one and get a free position; shrinking removes the
+    /// last ones.
     pub fn resize_nodes(&mut self, count: usize) {
         let count = count.clamp(1, limits::NODES);
         while self.nodes.len() < count {
@@ -24,7 +25,7 @@ impl Scenario {
         }
         while self.nodes.len() > count {
             self.nodes.pop();
-            forget_endpoint(self, NodeId(self.nodes.len() as u16).into());
+            remove_references(self, NodeId(self.nodes.len() as u16).into());
         }
         self.clamp_counts();
     }
@@ -41,11 +42,11 @@ impl Scenario {
         }
         while self.clients.len() > count {
             self.clients.pop();
-            forget_endpoint(self, ClientId(self.clients.len() as u16).into());
+            remove_references(self, ClientId(self.clients.len() as u16).into());
         }
     }
 
-    /// Within [`limits::KEYS`]. Steps that name other keys go.
+    /// Clamps `count` to [`limits::KEYS`], and removes the steps that name other keys.
     pub fn resize_keys(&mut self, count: u32) {
         let keys = count.clamp(1, limits::KEYS);
         self.keys = keys;
@@ -113,16 +114,16 @@ fn free_name(scenario: &Scenario, letter: char) -> String {
     (1..).map(|n| format!("{letter}{n}")).find(|name| !scenario.has_name(name)).unwrap_or_default()
 }
 
-/// With more nodes than this, new ones stand among the others: rings around them would get wider and wider.
+/// With more nodes than this, new ones are placed among the others, because rings around them would keep growing.
 const RINGED: usize = 32;
 
 /// At a site there is always room.
-fn free_place(scenario: &Scenario, find: impl FnOnce(&Ground) -> Position) -> Position {
-    if scenario.sites.is_empty() { find(&Ground::of(scenario)) } else { Position::default() }
+fn free_place(scenario: &Scenario, find: impl FnOnce(&Positions) -> Position) -> Position {
+    if scenario.sites.is_empty() { find(&Positions::of(scenario)) } else { Position::default() }
 }
 
-/// What stands where, so that the next one finds a free place.
-struct Ground {
+/// The positions of the existing endpoints, for finding a free one.
+struct Positions {
     /// The centre of the nodes, in kilometres.
     x: f64,
     y: f64,
@@ -131,7 +132,7 @@ struct Ground {
     taken: Vec<Position>,
 }
 
-impl Ground {
+impl Positions {
     fn of(scenario: &Scenario) -> Self {
         let nodes: Vec<Position> = scenario.nodes.iter().map(|node| node.position).collect();
         let count = nodes.len().max(1) as f64;
@@ -157,14 +158,15 @@ impl Ground {
         self.taken.iter().map(|other| other.distance_km(*place)).fold(f64::MAX, f64::min)
     }
 
-    fn roomiest(&self, places: impl Iterator<Item = Position>) -> Position {
+    fn most_distant(&self, places: impl Iterator<Item = Position>) -> Position {
         places.max_by(|a, b| self.nearest(a).total_cmp(&self.nearest(b))).unwrap_or_default()
     }
 
     /// A place on a ring around the nodes, far from the endpoints that are there.
     fn around(&self, wide: f64) -> Position {
         let ring = self.spread * wide;
-        let best_on = |ring: f64| self.roomiest((0..24).map(|turn| self.at(ring, f64::from(turn) / 24.0)));
+        let best_on =
+            |ring: f64| self.most_distant((0..24).map(|turn| self.at(ring, f64::from(turn) / 24.0)));
         // A wider ring only when this one is full.
         let rings = [1.0, 1.3, 1.6, 2.0, 2.5, 3.0].map(|wider| best_on(ring * wider));
         let roomy = rings.into_iter().find(|place| self.nearest(place) > ring * 0.85);
@@ -180,12 +182,12 @@ impl Ground {
         let place = |place| {
             self.at(disc * libm::sqrt((place + 0.5) / f64::from(PLACES)), place * 0.381_966_011_250_105)
         };
-        self.roomiest((0..PLACES).map(f64::from).map(place))
+        self.most_distant((0..PLACES).map(f64::from).map(place))
     }
 }
 
-/// Removes the last node or client, which is gone, from the rest of the scenario.
-fn forget_endpoint(scenario: &mut Scenario, gone: Endpoint) {
+/// Removes all references to a node or client that was just taken off the end of its list.
+fn remove_references(scenario: &mut Scenario, gone: Endpoint) {
     if let Some(partitioning) = &mut scenario.partitioning {
         partitioning
             .blocks
@@ -208,7 +210,7 @@ fn forget_endpoint(scenario: &mut Scenario, gone: Endpoint) {
             owners.retain(|owner| Endpoint::from(*owner) != gone);
             !owners.is_empty()
         }
-        // With other endpoints, the numbers belong to other messages.
+        // With different endpoints, a message number would refer to a different message.
         StepAction::Do(action) if action.is_about_a_message() => false,
         action => !action.endpoints().contains(&gone),
     });

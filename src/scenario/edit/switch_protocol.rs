@@ -1,4 +1,4 @@
-//! A scenario under another protocol, for comparisons.
+//! Switches a scenario to another protocol, for comparisons.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::About;
@@ -6,11 +6,11 @@ use netsplit_sim::protocol::About;
 use crate::model::{Parameters, ProtocolChoice, Scenario, Step, StepAction};
 
 impl Scenario {
-    /// The same cluster, clients, faults and seed under another protocol, and the steps that make no sense there.
+    /// The same cluster, clients, faults and seed under another protocol, and the steps that had to be dropped.
     ///
-    /// The new protocol keeps its own defaults: `reads = stale` was chosen for the old one. Left out are commands
-    /// that it does not know, changes of the old one's parameters, and steps about single messages, whose numbers
-    /// mean other messages there. A protocol that splits the keys by itself also leaves out how they were sharded.
+    /// The new protocol starts with its own defaults, because the old parameters were chosen for the old one. Dropped are
+    /// commands that it doesn't have, changes of the old parameters, and steps about single messages, whose numbers would
+    /// refer to different messages. For a protocol that can't be sharded, the sharding is dropped too.
     pub fn with_protocol(&self, id: &str) -> (Self, Vec<Step>) {
         let mut other = self.clone();
         if self.protocol.name == id {
@@ -26,7 +26,7 @@ impl Scenario {
         let mut dropped = Vec::new();
         other.script.clear();
         for step in &self.script {
-            let (keep, drop) = judge(step, &about, is_sharded);
+            let (keep, drop) = keep_or_drop(step, &about, is_sharded);
             let with = |action| Step { at: step.at, action };
             other.script.extend(keep.map(with));
             dropped.extend(drop.map(with));
@@ -38,8 +38,8 @@ impl Scenario {
     }
 }
 
-/// What stays of a step, and what is left out.
-fn judge(step: &Step, about: &About, is_sharded: bool) -> (Option<StepAction>, Option<StepAction>) {
+/// Splits a step into the part that is kept and the part that is dropped.
+fn keep_or_drop(step: &Step, about: &About, is_sharded: bool) -> (Option<StepAction>, Option<StepAction>) {
     let stays = match &step.action {
         StepAction::Configure { node, parameters, partitioning } => {
             let part = |parameters: Parameters, partitioning: Parameters| {

@@ -1,4 +1,4 @@
-//! Clusters as people build them: machines over sites, with a client at each site.
+//! Templates for new scenarios: nodes spread over cities, with a client in each city.
 
 use netsplit_sim::random::Jitter;
 use netsplit_sim::setup::{Mix, Pace, Position};
@@ -7,20 +7,20 @@ use netsplit_sim::time::Span;
 use crate::model::cities::City;
 use crate::model::{Client, Node, ParameterValue, Scenario};
 
-/// They share the fate of one city.
+/// One outage takes down all nodes.
 pub const ONE_CITY: &[&str] = &["frankfurt"];
-/// Near each other, so that a majority is near too.
+/// The cities are close, so a majority is close too.
 pub const ONE_REGION: &[&str] = &["frankfurt", "paris", "london"];
-/// Every majority is an ocean wide.
+/// Every majority spans an ocean.
 pub const THREE_CONTINENTS: &[&str] = &["ashburn", "london", "tokyo"];
 pub const THE_WORLD: &[&str] =
     &["boardman", "ashburn", "sao-paulo", "london", "frankfurt", "cape-town", "mumbai", "singapore", "tokyo"];
 
-/// The people of the theatre come first.
+/// The first three are the characters of the drawn scenes.
 const PEOPLE: [&str; 9] = ["Ada", "Bo", "Chie", "Dev", "Eva", "Femi", "Gita", "Hao", "Ines"];
 
-/// A cluster that is ready to be watched: machines dealt out to these cities in turn, and in each city somebody who reads and
-/// writes at a pace that fits the distances.
+/// A complete demonstration cluster. Nodes are assigned to these cities in turn, and each city has a client that reads
+/// and writes at a rate that suits the distances.
 pub fn round_robin(protocol: &str, cities: &[&str], machines: usize) -> Scenario {
     let mut scenario = with_sites(protocol, &cities.iter().map(|city| (*city, 1)).collect::<Vec<_>>());
     scenario.spread_nodes(machines);
@@ -32,7 +32,7 @@ pub fn round_robin(protocol: &str, cities: &[&str], machines: usize) -> Scenario
     for (client, name) in scenario.clients.iter_mut().zip(PEOPLE) {
         client.name = name.to_owned();
         client.mix = Mix { read: 1, write: 1, ..Mix::default() };
-        // They don't wait for answers, so a leader that is cut off goes on filling its log.
+        // Clients don't wait for responses, so a leader that is cut off keeps appending to its log.
         client.pace = Pace::Open { per_second: libm::ceil(400.0 / way.as_ms()) };
         client.timeout = way * 30;
     }
@@ -40,8 +40,8 @@ pub fn round_robin(protocol: &str, cities: &[&str], machines: usize) -> Scenario
     scenario
 }
 
-/// Machines in each of these cities ([`City::find`]; unknown ones are left out), named n1, n2 and so on, and one client in
-/// each, named c1, c2 and so on.
+/// The given number of nodes in each city, named n1, n2 and so on, and one client per city, named c1, c2 and so on.
+/// Cities that [`City::find`] doesn't know are skipped.
 pub fn with_sites(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
     let mut scenario = Scenario::empty(protocol);
     for (city, machines) in cities.iter().filter_map(|(name, machines)| Some((City::find(name)?, machines))) {
@@ -57,10 +57,10 @@ pub fn with_sites(protocol: &str, cities: &[(&str, usize)]) -> Scenario {
     scenario
 }
 
-/// Within a city, work and jitter take longer than the way.
+/// A lower bound, because within a city, processing and jitter take longer than the distance.
 const SHORTEST: Span = Span::from_ms(3);
 
-/// The longest way between two sites, in whole milliseconds.
+/// The longest one-way delay between two sites, in whole milliseconds.
 pub fn longest_delay(scenario: &Scenario) -> Span {
     let from = |one| scenario.site_ids().map(move |other| scenario.site_delay(one, other));
     let longest = scenario.site_ids().flat_map(from).max().unwrap_or_default();

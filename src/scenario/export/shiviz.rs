@@ -1,11 +1,11 @@
-//! A run as a log for ShiViz (Beschastnikh, Wang, Brun and Ernst 2016), which draws it as a space-time diagram.
+//! Exports a run as a log for ShiViz (Beschastnikh, Wang, Brun and Ernst 2016), which draws it as a space-time diagram.
 //!
 //! Each node and each client is a host. Each of their events is two lines: the host with its vector clock (Fidge 1988;
-//! Mattern 1989), and what happened. An event adds one to its host's own place, and handling a message merges the
-//! sender's clock. So one clock is below another exactly if the first event can have influenced the second. What happens
-//! to no host is left out: messages that are lost, held or released, and steps of the script.
+//! Mattern 1989), and what happened. An event increments its host's own entry, and handling a message merges the sender's
+//! clock. So one clock is below another exactly if the first event can have influenced the second. Events without a host
+//! are left out: messages that are lost, held or released, and steps of the script.
 //!
-//! The log begins with the expression by which ShiViz takes it apart, and an empty line in place of one that separates
+//! The log begins with the regular expression that ShiViz parses it with, and an empty line in place of one that separates
 //! several runs. Names of nodes and clients are letters, digits and hyphens, and need no escaping.
 
 use std::collections::BTreeMap;
@@ -16,25 +16,25 @@ use netsplit_sim::ids::{Endpoint, MessageId};
 use netsplit_sim::trace::EventKind;
 
 use crate::Session;
-use crate::export::transcript::words;
+use crate::export::transcript::event_text;
 
-/// With this expression ShiViz takes the log apart.
+/// The regular expression that ShiViz parses the log with.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 pub fn log(session: &Session) -> String {
     let name = |endpoint: Endpoint| session.name_of(endpoint).to_owned();
-    let machine = session.cluster();
+    let cluster = session.cluster();
     let about = session.about();
     let mut hosts = Hosts::default();
     let mut sent: BTreeMap<MessageId, Vec<u32>> = BTreeMap::new();
     let mut text = format!("{PARSER}\n\n");
-    for event in machine.trace().kept() {
-        let Some(endpoint) = host(&event.kind, machine) else { continue };
+    for event in cluster.trace().kept() {
+        let Some(endpoint) = host(&event.kind, cluster) else { continue };
         let index = hosts.index(endpoint, &name);
         if let EventKind::Delivered { message, .. } = event.kind
             && let Some(known) = sent.get(&message)
         {
-            hosts.learn(index, known);
+            hosts.merge(index, known);
         }
         hosts.tick(index);
         let clock = &hosts.clocks[index];
@@ -45,7 +45,7 @@ pub fn log(session: &Session) -> String {
         let places = known.map(|(host, ticks)| format!("\"{}\": {ticks}", hosts.names[host]));
         let clock: Vec<String> = places.collect();
         let ms = format!("{}.{:06}", event.at.0 / 1_000_000, event.at.0 % 1_000_000);
-        let what = words(&event.kind, about, machine, &name);
+        let what = event_text(&event.kind, about, cluster, &name);
         // Writing to a string can't fail.
         let _ = write!(text, "{} {{{}}}\n{what}, at {ms} ms\n", hosts.names[index], clock.join(", "));
     }
@@ -53,8 +53,8 @@ pub fn log(session: &Session) -> String {
 }
 
 /// The node or client to which an event happens.
-fn host(kind: &EventKind, machine: &Cluster) -> Option<Endpoint> {
-    let history = machine.history();
+fn host(kind: &EventKind, cluster: &Cluster) -> Option<Endpoint> {
+    let history = cluster.history();
     Some(match *kind {
         EventKind::Sent { from, .. } => from,
         EventKind::Delivered { to, .. } => to,
@@ -76,7 +76,7 @@ fn host(kind: &EventKind, machine: &Cluster) -> Option<Endpoint> {
     })
 }
 
-/// With their vector clocks.
+/// The hosts, with their vector clocks.
 #[derive(Default)]
 struct Hosts {
     indices: BTreeMap<Endpoint, usize>,
@@ -95,8 +95,8 @@ impl Hosts {
         self.names.len() - 1
     }
 
-    /// Takes over what another clock knows.
-    fn learn(&mut self, host: usize, known: &[u32]) {
+    /// Merges another clock into the host's.
+    fn merge(&mut self, host: usize, known: &[u32]) {
         let clock = &mut self.clocks[host];
         clock.resize(clock.len().max(known.len()), 0);
         for (own, other) in clock.iter_mut().zip(known) {

@@ -1,6 +1,7 @@
-//! A run as text: one line for each event, with the event that caused it.
+//! Exports a run as text: one line for each event, with the event that caused it.
 //!
-//! The golden tests compare it and bug reports quote it, so its words are a format, and stand here.
+//! Golden tests compare this text and bug reports quote it. Its wording is therefore a stable format, and is defined here
+//! instead of in a `texts.rs`.
 
 use std::fmt::Write;
 
@@ -10,13 +11,13 @@ use netsplit_sim::ids::{Endpoint, EventId, OpId, Value};
 use netsplit_sim::protocol::About;
 use netsplit_sim::trace::{DropCause, EventKind, REQUEST, RESPONSE};
 
-/// `name` tells what a node or client is called.
-pub fn transcript(machine: &Cluster, name: &dyn Fn(Endpoint) -> String) -> String {
-    let about = machine.about();
+/// `name` returns the name of a node or client.
+pub fn transcript(cluster: &Cluster, name: &dyn Fn(Endpoint) -> String) -> String {
+    let about = cluster.about();
     let mut text = String::new();
-    for (id, event) in machine.trace().numbered(0) {
+    for (id, event) in cluster.trace().numbered(0) {
         let ms = format!("{}.{:06}", event.at.0 / 1_000_000, event.at.0 % 1_000_000);
-        let words = words(&event.kind, &about, machine, name);
+        let words = event_text(&event.kind, &about, cluster, name);
         let cause =
             if event.cause == EventId::NONE { String::new() } else { format!("  <- {}", event.cause.0) };
         // Writing to a string can't fail.
@@ -25,13 +26,13 @@ pub fn transcript(machine: &Cluster, name: &dyn Fn(Endpoint) -> String) -> Strin
     text
 }
 
-pub(crate) fn words(
+pub(crate) fn event_text(
     kind: &EventKind,
     about: &About,
-    machine: &Cluster,
+    cluster: &Cluster,
     name: &dyn Fn(Endpoint) -> String,
 ) -> String {
-    let operation = |op: OpId| machine.history().operations[op.index()];
+    let operation = |op: OpId| cluster.history().operations[op.index()];
     let arrow = |from: Endpoint, to: Endpoint| format!("{} -> {}", name(from), name(to));
     match *kind {
         EventKind::Sent { message, from, to, label } => {
@@ -57,7 +58,7 @@ pub(crate) fn words(
         }
         EventKind::Returned { op } => {
             let operation = operation(op);
-            let (client, ended) = (operation.client, outcome(operation.outcome, machine.history()));
+            let (client, ended) = (operation.client, outcome(operation.outcome, cluster.history()));
             let cached = if operation.is_from_cache() { ", from its cache" } else { "" };
             format!("{}  operation {} ends: {ended}{cached}", name(client.into()), op.0)
         }
@@ -72,11 +73,11 @@ pub(crate) fn words(
         EventKind::Held { message } => format!("held: m{}", message.0),
         EventKind::Released { message } => format!("released: m{}", message.0),
         EventKind::Asked { query } => {
-            let query = machine.history().queries[query.0 as usize];
+            let query = cluster.history().queries[query.0 as usize];
             format!("{}  asks {}", name(query.client.into()), question(&query))
         }
         EventKind::Told { query } => {
-            let query = machine.history().queries[query.0 as usize];
+            let query = cluster.history().queries[query.0 as usize];
             let (client, id, done, parts) = (name(query.client.into()), query.id.0, query.done, query.parts);
             let shards = query.shards;
             format!("{client}  query {id} ends: {done} of {parts} keys, from {shards} shards")

@@ -1,4 +1,4 @@
-//! Reads the fields of a table one by one and collects what is wrong with them, unknown fields included.
+//! Reads the fields of a table one by one and collects the problems, including unknown fields.
 
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
@@ -13,7 +13,7 @@ use crate::problem::{PROBLEMS, Problem, did_you_mean, one_of};
 #[derive(Default)]
 pub struct Reader {
     problems: RefCell<Vec<Problem>>,
-    /// What was asked for, where somebody wants to know: the manual is written from it.
+    /// If present, records every field that is looked up. The scenario file reference is generated from this.
     asked: Option<RefCell<Vec<ExpectedField>>>,
 }
 
@@ -38,12 +38,12 @@ pub struct Fields<'a> {
 }
 
 impl Reader {
-    /// A reader that remembers what it was asked for.
-    pub(crate) fn listening() -> Self {
+    /// A reader that records the fields that are looked up.
+    pub(crate) fn recording() -> Self {
         Self { asked: Some(RefCell::default()), ..Self::default() }
     }
 
-    pub(crate) fn asked(self) -> Vec<ExpectedField> {
+    pub(crate) fn into_expected_fields(self) -> Vec<ExpectedField> {
         self.asked.map(RefCell::into_inner).unwrap_or_default()
     }
 
@@ -104,7 +104,7 @@ impl<'a> Fields<'a> {
         self.reader
     }
 
-    /// Remembers what is expected of a field, if anybody wants to know.
+    /// Records the expected content of a field, if the reader is recording.
     pub(crate) fn expects(&self, name: &'static str, expected: &str, needed: bool) {
         let Some(asked) = &self.reader.asked else { return };
         let mut asked = asked.borrow_mut();
@@ -136,7 +136,7 @@ impl<'a> Fields<'a> {
             table.iter().find(|(key, _)| key == name).map(|(_, tree)| tree)
         };
         find(name).or_else(|| {
-            // A time may have its unit with it: `at = "1s"` in place of `at_ms = 1000`.
+            // A time may include its unit: `at = "1s"` instead of `at_ms = 1000`.
             let bare = name.strip_suffix("_ms")?;
             let is_text = |(key, tree): &(String, Tree)| key == bare && matches!(tree.value, Value::Text(_));
             if table.iter().any(is_text) { find(bare) } else { None }
@@ -165,7 +165,7 @@ impl<'a> Fields<'a> {
         found
     }
 
-    /// The fields that nobody has asked for; afterwards they count as read.
+    /// Takes all fields that haven't been read yet.
     pub fn rest(&mut self) -> Vec<(&'a str, &'a Tree)> {
         let known = std::mem::take(&mut self.known);
         let table = self.table.take().into_iter().flatten();
@@ -173,7 +173,7 @@ impl<'a> Fields<'a> {
         rest.map(|(name, tree)| (name.as_str(), tree)).collect()
     }
 
-    /// Reports every field that nobody asked for.
+    /// Reports every unread field as unknown.
     pub fn finish(self) {
         for (name, tree) in self.table.into_iter().flatten() {
             if self.known.contains(&name.as_str()) {
@@ -198,7 +198,7 @@ impl<'a> Fields<'a> {
         let is_no_time =
             name.ends_with("ms") && matches!(tree.value, Value::Text(_)) && ms(&tree.value).is_none();
         let what = if is_no_time { texts::A_TIME } else { what };
-        // Under the name that was written: a time may be without its unit.
+        // Report it under the name in the file, which for a time may lack `_ms`.
         let mut fields = self.table.into_iter().flatten();
         let name = fields.find(|(_, one)| std::ptr::eq(one, tree)).map_or(name, |(name, _)| name.as_str());
         self.reader.add(tree.line, &self.path(name), texts::expected(what, tree.value.kind()));
@@ -291,7 +291,7 @@ pub fn number(value: &Value) -> Option<f64> {
     }
 }
 
-/// `None` if it isn't whole, or doesn't fit.
+/// `None` if it isn't an integer, or doesn't fit.
 pub fn whole<T: TryFrom<i128>>(value: &Value) -> Option<T> {
     match *value {
         Value::Integer(whole) => T::try_from(whole).ok(),

@@ -1,4 +1,4 @@
-//! Folders of files that people write, such as scenes.
+//! Reads a folder of content files, such as scenes, and reports problems with their file names.
 
 use std::fmt;
 use std::path::Path;

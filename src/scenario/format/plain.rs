@@ -1,15 +1,14 @@
-//! Links and packed scenes as text, which only this program writes and reads.
+//! A small subset of TOML for links and packed scenes, which only this program writes and reads.
 //!
-//! It is the part of TOML that [`write()`] uses: one field to a line, then a section for each table and each item of a
-//! list, in which everything else stands on one line. People and other tools can read it, and reading it back takes a
-//! page of code instead of a parser that would be a tenth of the page's weight. Links are made of it, so what can be
-//! read today must be readable for ever.
+//! It has one field per line, followed by a section for each table and each list item; nested values are inline. Any TOML
+//! tool can read it, but our own reader is a page of code, whereas a full parser would be a tenth of the page's download.
+//! Links use this format, so anything that is readable today must stay readable.
 
 use crate::format::tree::{Table, Tree, Value};
 use crate::problem::Problem;
 use crate::problem::texts;
 
-/// How deep values may be nested; what is written needs four levels.
+/// The deepest nesting that is accepted. The writer needs four levels.
 pub(crate) const DEPTH: usize = 16;
 
 /// A table as a whole text: plain fields first, then a section for each table and each item of a list.
@@ -38,7 +37,7 @@ pub fn write(fields: &Table) -> String {
     out
 }
 
-/// Tables, and lists of tables. A list of words stands on one line.
+/// Tables and lists of tables are sections. A list of strings is written on one line.
 fn is_section(value: &Value) -> bool {
     match value {
         Value::Table(_) => true,
@@ -100,7 +99,7 @@ fn write_text(out: &mut String, text: &str) {
     out.push('"');
 }
 
-/// Reads what [`write()`] wrote. Nobody sees this text, so no value has a line.
+/// Reads the output of [`write()`]. Users never see this text, so values get no line numbers.
 pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
     let mut whole = Table::new();
     for (number, line) in (1u32..).zip(text.split('\n')) {
@@ -112,7 +111,7 @@ pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
     Ok(Value::Table(whole).into())
 }
 
-/// Into the last section, as soon as there is one.
+/// Adds a line to the last section, or to the top level before the first section.
 fn take_line(whole: &mut Table, line: &str) -> Option<()> {
     if line.is_empty() {
         return Some(());
@@ -132,7 +131,7 @@ fn take_line(whole: &mut Table, line: &str) -> Option<()> {
     let (name, value) = line.split_once(" = ")?;
     let mut rest = value;
     let value = take_value(&mut rest, DEPTH).filter(|_| rest.is_empty())?;
-    // Only scalars and lists of words stand above all sections, so the last field tells where the line belongs.
+    // Only scalars and lists of strings precede the sections, so the last field determines where the line belongs.
     match whole.last_mut().map(|(_, tree)| &mut tree.value) {
         Some(Value::Table(table)) => put(table, name, value),
         Some(last @ Value::List(_)) if is_section(last) => match last {

@@ -1,5 +1,5 @@
-//! The scenario for any format that serde knows, JSON first. Fields, rules and problems are those of the text form,
-//! except that an absent `revision` means the first, as in a link.
+//! Implements serde's traits for a scenario, mainly for JSON. Fields, rules and problems are the same as in a scenario
+//! file, except that a missing `revision` means the first one, as in a link.
 
 use std::fmt;
 
@@ -53,7 +53,7 @@ impl<'de> Deserialize<'de> for Tree {
     }
 }
 
-/// Accepts any value; what no field can hold is named in the problem.
+/// Accepts any value. An unsupported type is kept by name, for the error message.
 struct AnyValue;
 
 impl<'de> Visitor<'de> for AnyValue {

@@ -1,4 +1,4 @@
-//! The scenario as TOML, for people.
+//! Reads and writes the scenario file, which is TOML.
 //!
 //! ```toml
 //! version = 1
@@ -88,7 +88,7 @@
 //! `faults`, `workload`, `protocol` or `time`, as in `locked = ["move", "time"]`. It changes nothing about the run, and can
 //! be taken out of the file.
 //!
-//! In a run from the theatre, `seat` above all tables is the key that it is about. The page then draws shops, people and seats.
+//! In a run from a drawn scene, `seat` above all tables is the key that it is about. The page then draws shops, people and seats.
 //!
 //! Nodes and clients can be at sites, `[[sites]]` with `name`, `latitude` and `longitude`. Then each of them has a `site`, and
 //! `x_km` and `y_km` count from its middle.
@@ -119,8 +119,8 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Problem>> {
     read(&tree).map(|(scenario, _)| scenario)
 }
 
-/// Reads a scenario that a program stored, as a link or a saved run. It has to replay as it did then, so without a
-/// `revision` it is from before there were any.
+/// Reads a scenario from a link or a saved run. It must replay as it did then, so a missing `revision` means the first
+/// one.
 pub(crate) fn read_stored(mut tree: Tree) -> Result<(Scenario, Built), Vec<Problem>> {
     if let Value::Table(fields) = &mut tree.value
         && fields.iter().all(|(name, _)| name != "revision")

@@ -1,5 +1,5 @@
-//! From TOML to the neutral form. Only the command line, the worker and the tests read TOML; the page carries no
-//! parser for it.
+//! Parses TOML into a document tree. Only the command line, the worker and the tests use this, so the page doesn't link a
+//! TOML parser.
 
 use std::ops::Range;
 
@@ -34,13 +34,13 @@ pub fn read(text: &str) -> Result<Tree, Vec<Problem>> {
     };
     let mut problems: Vec<Problem> = errors.iter().take(PROBLEMS).map(problem).collect();
     problems.dedup();
-    // After a wrong head, fields land in the wrong table, and complaints about them would not help.
+    // After a wrong table header, fields land in the wrong table, and further errors would only mislead.
     let head = problems.iter().position(|problem| problem.message.contains("[["));
     problems.truncate(head.map_or(PROBLEMS, |head| head + 1));
     Err(problems)
 }
 
-/// Mistakes that the parser doesn't name, or buries under their consequences.
+/// Finds the mistakes that the parser doesn't name, or buries under follow-up errors.
 fn causes(text: &str, lines: &Lines, errors: &[toml::de::Error]) -> Vec<Problem> {
     let line_of = |error: &toml::de::Error| error.span().map(|span| lines.of(span.start));
     let problem = |line, message| Problem { line, field: String::new(), message };
@@ -59,7 +59,7 @@ fn causes(text: &str, lines: &Lines, errors: &[toml::de::Error]) -> Vec<Problem>
     ];
     let bracket = brackets.iter().find_map(|(begins, topic, message)| {
         errors.iter().find(|error| error.message().starts_with(begins))?;
-        // The parser may only give up at the end of the file, but it stumbles right after the missing bracket.
+        // The parser may give up only at the end of the file, but its first error is right after the missing bracket.
         let first = errors.iter().find(|error| error.message().contains(topic))?;
         Some(problem(line_of(first), (*message).to_owned()))
     });
@@ -77,7 +77,7 @@ fn given_twice(error: &toml::de::Error, text: &str, name: Range<usize>) -> Optio
     Some(texts::given_twice(name) + &more)
 }
 
-/// Where lines begin.
+/// The offset at which each line begins.
 struct Lines(Vec<usize>);
 
 impl Lines {
@@ -97,7 +97,7 @@ fn toml_table(table: &DeTable<'_>, lines: &Lines) -> Table {
         .into_iter()
         .map(|(key, value)| {
             let mut tree = toml_tree(value, lines);
-            // If a field is missing in a table, people look at its head.
+            // A missing field is reported at the table's header.
             tree.line = Some(lines.of(key.span().start));
             (key.get_ref().clone().into_owned(), tree)
         })

@@ -1,5 +1,5 @@
-//! Text in a neutral form: tables, lists and scalars, with their lines where there are any. Scenarios and scenes are
-//! read from it, whatever format they were written in.
+//! The document tree: tables, lists and scalars, with optional line numbers. Scenarios and scenes are read from it,
+//! whichever format they were written in.
 
 use crate::problem::texts;
 
@@ -18,7 +18,7 @@ pub enum Value {
     Text(String),
     List(Vec<Tree>),
     Table(Table),
-    /// Something that no field can hold, by its name.
+    /// A value of an unsupported type, with the type's name.
     Other(&'static str),
 }
 
@@ -32,7 +32,7 @@ impl From<Value> for Tree {
 }
 
 impl Value {
-    /// For people.
+    /// Describes the value for an error message.
     pub fn kind(&self) -> String {
         match self {
             Self::Integer(number) => number.to_string(),
@@ -59,7 +59,7 @@ impl Tree {
                 None => (part, None),
             };
             let Value::Table(table) = &here.value else { break };
-            // A time with its unit stands under the name without `_ms`.
+            // A time that includes its unit has the field name without `_ms`.
             let is_it = |key: &str| key == name || Some(key) == name.strip_suffix("_ms");
             let Some((_, next)) = table.iter().find(|(key, _)| is_it(key)) else { break };
             here = next;
@@ -82,24 +82,24 @@ impl Tree {
                 "nodes" | "clients" => {
                     list.retain(|tree| text_field(tree, "name").is_none_or(|name| !names.contains(&name)));
                 }
-                "links" | "script" => list.retain(|tree| !tree.speaks_of(names)),
+                "links" | "script" => list.retain(|tree| !tree.mentions(names)),
                 _ => {}
             }
         }
     }
 
-    /// Whether one of these names stands anywhere in it.
-    fn speaks_of(&self, names: &[&str]) -> bool {
+    /// Whether one of these names occurs anywhere in the tree.
+    fn mentions(&self, names: &[&str]) -> bool {
         match &self.value {
             Value::Text(text) => names.contains(&text.as_str()),
-            Value::List(list) => list.iter().any(|tree| tree.speaks_of(names)),
-            Value::Table(table) => table.iter().any(|(_, tree)| tree.speaks_of(names)),
+            Value::List(list) => list.iter().any(|tree| tree.mentions(names)),
+            Value::Table(table) => table.iter().any(|(_, tree)| tree.mentions(names)),
             _ => false,
         }
     }
 
-    /// Merges a change into a scenario: tables field by field, lists of named things thing by thing. A named
-    /// `protocol` replaces the old one, whose parameters mean nothing to it.
+    /// Merges a change into a scenario. Tables merge field by field, and lists merge by the names of their items. A
+    /// `protocol` with a name replaces the old one, because the old parameters don't apply to it.
     pub fn merge(&mut self, change: Self) {
         let named = |tree: &Self| text_field(tree, "name").map(str::to_owned);
         match (&mut self.value, change.value) {

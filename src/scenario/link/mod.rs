@@ -1,11 +1,11 @@
-//! The scenario as the end of an address: a version, a point, and its packed text.
+//! Encodes a scenario as the payload of a link: a version number, a dot, and the packed scenario.
 //!
-//! The text is the scenario's own ([`crate::format::text`]), with the instant to show and the run's hash there. The number in
-//! front is the version of the [packing](crate::link::packing): 3 is written, 1 and 2 (with sites) are only read. Links are read
-//! for ever: what a version means may never change, and a test opens the links in `frozen/`.
+//! The payload also has the time to show, and the run's hash at that time. The version is that of the
+//! [`packing`]: 3 is written, and 1 and 2 (with sites) are only read. Old links must keep working, so
+//! the meaning of a version never changes, and a test opens the links in `frozen/`.
 //!
-//! Whatever is pasted gives a scenario or a problem. A link with one changed character never gives another scenario,
-//! because the checksum finds it.
+//! Any input decodes to either a scenario or a problem. A link with one changed character never gives a different
+//! scenario, because the checksum detects it.
 
 pub mod packing;
 
@@ -27,7 +27,7 @@ pub struct SharedRun {
     pub hash: Option<u64>,
 }
 
-/// Writes the payload of a link: version, point and base64url, without `#` or address. Fails if it would be too long.
+/// Writes the payload of a link: version, dot and base64url, without `#` or address. Fails if it would be too long.
 pub fn encode(shared: &SharedRun) -> Result<String, Problem> {
     let too_long = |what: &str| Err(Problem::general(texts::run_is_too_long(what)));
     let fields = Value::Table(crate::format::write::scenario(&shared.scenario));
@@ -55,7 +55,7 @@ pub(crate) fn open(link: &str) -> Result<(SharedRun, Built), Vec<Problem>> {
         return Err(vec![Problem { line: None, field: "until_ms".to_owned(), message }]);
     }
     let (scenario, built) = crate::format::text::read_stored(tree)?;
-    // Their checksum does not tell version 1 from version 2.
+    // The checksum is the same for versions 1 and 2.
     if payload.starts_with(if scenario.sites.is_empty() { "2." } else { "1." }) {
         return Err(whole(texts::DAMAGED));
     }
@@ -100,7 +100,7 @@ fn payload(link: &str) -> String {
     let last = fragment.rsplit_once('/').map_or(fragment, |(_, last)| last);
     let last = last.split(['?', '&']).next().unwrap_or(last);
     let is_around = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
-    // A version without a payload keeps its point.
+    // A version without a payload keeps its dot.
     let end = last.trim_end_matches(is_around).len().max(last.find('.').map_or(0, |point| point + 1));
     last[..end].trim_start_matches(is_around).to_owned()
 }
@@ -134,7 +134,7 @@ fn whole(message: impl Into<String>) -> Vec<Problem> {
     vec![Problem::general(message.into())]
 }
 
-/// What a payload holds, or what is wrong with it.
+/// Unpacks a payload.
 fn unwrap(payload: &str) -> Result<(Moment, Tree), Vec<Problem>> {
     if payload.len() > limits::LINK_CHARACTERS {
         return Err(whole(texts::link_is_too_long(limits::LINK_CHARACTERS, payload.len())));

@@ -1,13 +1,13 @@
-//! Which operation or query caused an event, event by event.
+//! Attributes each event to the operation or query that caused it.
 //!
-//! What a timer sets off has no owner: heartbeats, gossip, and messages that wait to be sent together.
+//! Events caused by a timer have no owner: heartbeats, gossip, and batched messages.
 
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{EventId, OpId};
 use netsplit_sim::tail::Tail;
 use netsplit_sim::trace::{Event, EventKind};
 
-/// What caused an event.
+/// The cause of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Owner {
     /// An operation on one key.
@@ -19,13 +19,13 @@ pub(crate) enum Owner {
 pub(crate) struct Owners(Tail<Option<Owner>>);
 
 impl Owners {
-    /// Takes in the next event, and says what caused it. The first may be anywhere in the run.
-    pub(crate) fn follow(&mut self, id: EventId, event: &Event) -> Option<Owner> {
+    /// Processes the next event and returns its owner. The first event may be anywhere in the run.
+    pub(crate) fn attribute(&mut self, id: EventId, event: &Event) -> Option<Owner> {
         if self.0.end() != id.index() {
             self.0 = Tail::new(id.index(), Vec::new());
         }
         let owner = match event.kind {
-            // The answer that a cache gives is caused by that to another operation.
+            // A response from a cache is caused by the response to another operation.
             EventKind::Invoked { op } | EventKind::Retried { op, .. } | EventKind::Returned { op } => {
                 Some(Owner::Operation(op))
             }

@@ -1,20 +1,20 @@
-//! Availability as clients felt it.
+//! Measures availability by time, as clients experience it.
 //!
-//! **Availability** is the share of time in which a client that asked would have been served. Each client speaks for
-//! the time from its call until its next call: if the call failed, it was not served in that time, and if the answer
-//! came late, not until then. Between two writes in a row that failed it could not write, even if reads were served
-//! meanwhile: that is an outage too, and likewise for the other kinds. So a client that waits through an outage
-//! counts all of it, however little it asks. Its time goes from its first call to its last answer.
+//! **Availability** is the fraction of time in which a client's request would have been served. Each call covers the time
+//! until that client's next call: if the call failed, the client was not served in that time, and if the response was
+//! late, not until the response. The time between two consecutive failed writes is an outage even if reads were served
+//! meanwhile, and likewise for the other kinds. So a client that waits through an outage counts all of it, however few
+//! requests it sends. A client's time runs from its first call to its last response.
 //!
-//! An answer is **late** if it took [`LATE`] longer than the client's median for that kind of operation. A long
-//! distance alone is no outage.
+//! A response is **late** if it took [`LATE`] longer than the client's median for that kind of operation, so a long
+//! distance alone is not an outage.
 //!
-//! The **share of operations** that succeeded is another figure, and mostly a higher one, because a client that waits
-//! asks less.
+//! The **fraction of operations** that succeeded is a different metric, and usually a higher one, because a waiting
+//! client sends fewer requests.
 //!
-//! MTBF is the time served over the number of outages, MTTR the time not served over that number, and availability is
-//! MTBF / (MTBF + MTTR), as in the textbook. **Nines** are -log10(1 - a): 0.999 has three. **Downtime per year** is
-//! (1 - a) of 365.25 days. Without a failure a run can't tell how many nines there are.
+//! MTBF is the time served divided by the number of outages, MTTR is the time not served divided by that number, and
+//! availability is MTBF / (MTBF + MTTR). **Nines** are -log10(1 - a): 0.999 has three. **Downtime per year** is (1 - a)
+//! of 365.25 days. A run without a failure has no number of nines.
 
 use netsplit_sim::history::{CallKind, History};
 use netsplit_sim::time::{Span, Time};
@@ -37,7 +37,7 @@ struct Client {
     /// Its last answer, or now if it has waited too long for one.
     to: Time,
     outages: Vec<(Time, Time)>,
-    /// The outage that goes on: since when, and until when.
+    /// The start and end of the current outage.
     down: Option<(Time, Time)>,
     /// By kind: when the last call was made, if it failed.
     failed: [Option<Time>; CallKind::ALL.len()],
@@ -46,7 +46,7 @@ struct Client {
 impl Client {
     /// A call fails, and the client is not served until then.
     fn fail(&mut self, kind: CallKind, called: Time, until: Time) {
-        self.go_on(called);
+        self.end_outage(called);
         let since = self.failed[kind as usize].replace(called).unwrap_or(called);
         // The time between two failures of one kind belongs to them.
         let first = self.outages.partition_point(|outage| outage.1 < since);
@@ -55,14 +55,14 @@ impl Client {
         self.down = Some((from, until));
     }
 
-    /// Ends the present outage here at the latest.
-    fn go_on(&mut self, to: Time) {
+    /// Ends the current outage at `to` at the latest.
+    fn end_outage(&mut self, to: Time) {
         self.outages.extend(self.down.take().map(|(from, until)| (from, until.min(to))));
     }
 }
 
 impl Outages {
-    /// What clients felt up to now, in operations of some kinds. `usual` has an entry for each client.
+    /// The outages up to now, based on operations of the selected kinds. `usual` has an entry for each client.
     pub fn new(
         history: &History,
         now: Time,
@@ -84,14 +84,14 @@ impl Outages {
                 Some(_) if !operation.outcome.is_success() => client.fail(kind, operation.invoked, Time::MAX),
                 _ if is_late => client.fail(kind, operation.invoked, ends),
                 _ => {
-                    client.go_on(operation.invoked);
+                    client.end_outage(operation.invoked);
                     client.failed[kind as usize] = None;
                 }
             }
             client.from = client.from.or(Some(operation.invoked));
             client.to = client.to.max(ends);
         }
-        clients.iter_mut().for_each(|client| client.go_on(client.to));
+        clients.iter_mut().for_each(|client| client.end_outage(client.to));
         Self(clients)
     }
 
@@ -111,10 +111,10 @@ impl Outages {
     }
 }
 
-/// What clients felt in some time, added up over all of them.
+/// Uptime and downtime in a window, summed over all clients.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Uptime {
-    /// How long clients asked.
+    /// How long clients were active.
     pub asked: Span,
     /// How long they were not served.
     pub down: Span,
@@ -122,7 +122,7 @@ pub struct Uptime {
 }
 
 impl Uptime {
-    /// The share of time in which a client that asked would have been served; `None` if nobody asked.
+    /// The fraction of time in which a client would have been served; `None` if there were no requests.
     pub fn availability(&self) -> Option<f64> {
         (self.asked > Span::ZERO).then(|| (self.asked.0 - self.down.0) as f64 / self.asked.0 as f64)
     }

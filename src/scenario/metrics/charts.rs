@@ -1,4 +1,4 @@
-//! Plain data for charts. Each is of a window, so that a chart shows what the figures beside it are about.
+//! Extracts plain data for charts. Each series covers a window, so that a chart matches the metrics next to it.
 
 use std::collections::BTreeMap;
 
@@ -9,27 +9,27 @@ use netsplit_sim::time::{Span, Time};
 use super::{Metrics, Point, PointOutcome, Traffic};
 use crate::metrics::distribution::Distribution;
 
-/// A time that is measured again and again.
+/// A duration that is sampled many times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantity {
     /// From call to return, of successful operations; of one kind, or of all.
     Latency(Option<CallKind>),
-    /// From the call of a write until a node's own copy shows it or a newer one, over all nodes.
+    /// From the call of a write until a replica shows it or a newer one, over all nodes.
     VisibleCopies,
-    /// From its acknowledgement; 0 if the copy showed it before.
+    /// The same from its acknowledgement; 0 if the replica showed it earlier.
     VisibleCopiesAfterAck,
-    /// From the call of a write until the copy of every node shows it or a newer one.
+    /// From the call of a write until every replica shows it or a newer one.
     VisibleEverywhere,
-    /// From its acknowledgement; 0 if all copies showed it before.
+    /// The same from its acknowledgement; 0 if all replicas showed it earlier.
     VisibleEverywhereAfterAck,
-    /// Of stale reads: how long the value had been out of date when the read began.
+    /// For stale reads, how long the value had been out of date when the read began.
     Staleness,
 }
 
 /// A node's work in a window.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct NodeWork {
-    /// The share of time at work, on average over its workers.
+    /// The fraction of time that its workers were busy, on average.
     pub utilisation: Option<f64>,
     /// Waiting messages on average, without those it works on.
     pub queue_mean: Option<f64>,
@@ -37,7 +37,7 @@ pub struct NodeWork {
 }
 
 impl Metrics {
-    /// `None` if the window begins or ends where the record is thinned.
+    /// `None` if the window begins or ends in the thinned part of the trace.
     pub fn traffic(&self, from: Time, to: Time) -> Option<Traffic> {
         self.load.traffic(from, to)
     }
@@ -45,11 +45,15 @@ impl Metrics {
     /// `None` if the node's work takes no time, if it had none yet, or as for [`Metrics::traffic`].
     pub fn node_work(&self, node: NodeId, from: Time, to: Time) -> Option<NodeWork> {
         let work = self.work_of(node, from, to)?;
-        Some(NodeWork { utilisation: work.utilisation, queue_mean: work.line_mean, queue_max: work.line_max })
+        Some(NodeWork {
+            utilisation: work.utilisation,
+            queue_mean: work.queue_mean,
+            queue_max: work.queue_max,
+        })
     }
 
-    /// For each read that ended in the window, as far as it can be told: versions behind, and how long the value had
-    /// been out of date.
+    /// For each read that ended in the window and whose staleness is known: how many versions it was behind, and how long
+    /// the value had been out of date.
     pub fn staleness_between(&self, from: Time, to: Time) -> impl Iterator<Item = (u32, Span)> {
         let places = self.places(from, to);
         let reads = self.points[places.clone()].iter().zip(&self.behind[places]);
@@ -67,7 +71,7 @@ impl Metrics {
         &self.points[self.places(from, to)]
     }
 
-    /// How a quantity is spread in a window. An operation counts when it ends, and a write when it becomes visible.
+    /// The distribution of a quantity in a window. An operation counts when it ends, and a write when it becomes visible.
     pub fn distribution(&self, of: Quantity, from: Time, to: Time) -> Distribution {
         let mut spread = Distribution::default();
         let inside = |time: Time| from <= time && time < to;

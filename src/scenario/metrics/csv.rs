@@ -1,4 +1,4 @@
-//! What was measured as comma-separated values (RFC 4180), for spreadsheets and statistics.
+//! Exports metrics, operations and writes as comma-separated values (RFC 4180).
 
 use std::fmt::Write;
 
@@ -16,7 +16,7 @@ pub enum Series {
 }
 
 impl Metrics {
-    /// What was measured in a window, with a line of headings. Lines end with CR LF.
+    /// A series for a window, with a header line. Lines end with CR LF.
     pub fn csv(&self, series: Series, from: Time, to: Time) -> String {
         let mut table = Table::default();
         match series {

@@ -1,13 +1,14 @@
-//! How measured times are spread: a high dynamic range histogram (Gil Tene's HdrHistogram) with three significant
+//! The distribution of measured times, as a high dynamic range histogram (Gil Tene's HdrHistogram) with three significant
 //! digits.
 //!
-//! Its quantiles are within 0.1 % of the exact ones. It is for charts; the named figures stay exact ([`crate::metrics`]).
+//! Its quantiles are within 0.1 % of the exact ones. Only charts use it; the named metrics stay exact
+//! ([`crate::metrics`]).
 
 use hdrhistogram::Histogram;
 use netsplit_sim::time::Span;
 
 const DIGITS: u8 = 3;
-/// The longest time that is told apart from longer ones: two days.
+/// Longer times are recorded as this one: two days.
 const MOST: u64 = 2 * 24 * 3_600 * 1_000_000_000;
 
 /// The quantiles that are marked, with their names.

@@ -1,7 +1,7 @@
-//! What a run measured: a fold over its trace and history that follows the playhead.
+//! Computes the metrics of a run, incrementally, from its trace and history as the playhead advances.
 //!
-//! An operation counts at the moment of its end, a write when it becomes visible. Quantiles are exact, by nearest
-//! rank. Everything is a function of the events so far, however many steps it took to get there.
+//! An operation counts when it ends, and a write when it becomes visible. Quantiles are exact, by nearest rank. The
+//! result depends only on the events so far, and not on how many calls it took to process them.
 
 pub(crate) mod attribution;
 pub mod availability;
@@ -35,9 +35,9 @@ use crate::build::TimedAction;
 use crate::metrics::availability::{MedianLatencies, Outages};
 use crate::metrics::load::Load;
 use crate::metrics::lost_writes::LostWrites;
-use crate::metrics::queueing::{Gathering, Queueing, Work};
+use crate::metrics::queueing::{Batches, Queueing, Work};
 use crate::metrics::sharding::Sharding;
-use crate::metrics::tally::{Instant, Tally};
+use crate::metrics::tally::{CurrentState, Tally};
 use crate::metrics::visibility::{Found, Visibility};
 use crate::model::Scenario;
 
@@ -63,7 +63,7 @@ struct Staleness {
 pub struct Metrics {
     nodes: Vec<String>,
     clients: Vec<String>,
-    /// How many events of the trace were taken in.
+    /// How many events of the trace have been processed.
     seen: usize,
     now: Time,
     points: Vec<Point>,
@@ -77,11 +77,11 @@ pub struct Metrics {
     /// Only if the data is sharded.
     queries: Option<Queries>,
     pub(crate) load: Load,
-    /// By client.
+    /// The median latencies, by client.
     usual: Vec<MedianLatencies>,
     felt: Outages,
     jobs: Jobs,
-    /// Of all nodes for an hour.
+    /// The price of all nodes per hour.
     price: f64,
     /// How many finished queries and rounds are in the tally.
     counted: (usize, usize),
@@ -126,12 +126,12 @@ impl Metrics {
         Self { nodes, clients, tally, visibility, load, ..Self::default() }
     }
 
-    /// Measures the run of a scenario: its data may be split, its nodes have workers and prices, its clients paces.
-    pub fn of(scenario: &Scenario, is_split: bool) -> Self {
+    /// Empty metrics for a scenario, with its nodes' workers and prices and its clients' paces.
+    pub fn of(scenario: &Scenario, is_sharded: bool) -> Self {
         let nodes = scenario.nodes.iter().map(|node| node.name.clone()).collect();
         let clients = scenario.clients.iter().map(|client| client.name.clone()).collect();
         Self {
-            queries: is_split.then(Queries::default),
+            queries: is_sharded.then(Queries::default),
             load: Load::of(scenario),
             jobs: Jobs::new(scenario.clients.iter().map(|client| client.pace).collect()),
             price: scenario.nodes.iter().map(|node| node.price).sum(),
@@ -139,36 +139,36 @@ impl Metrics {
         }
     }
 
-    /// Takes in what is new since the last call. After a rewind start from [`Metrics::of`].
-    pub fn observe(&mut self, machine: &Cluster, script: &[TimedAction]) {
-        let history = machine.history();
-        self.load.observe(machine, machine.extent());
-        for (id, event) in machine.trace().numbered(self.seen) {
+    /// Processes the events since the last call. After a rewind, start from [`Metrics::of`].
+    pub fn observe(&mut self, cluster: &Cluster, script: &[TimedAction]) {
+        let history = cluster.history();
+        self.load.observe(cluster, cluster.extent());
+        for (id, event) in cluster.trace().numbered(self.seen) {
             self.event(event, history);
             self.jobs.event(event, history, script);
             if let Some(queries) = &mut self.queries {
                 queries.event(id, event, history);
             }
         }
-        self.seen = machine.trace().len();
+        self.seen = cluster.trace().len();
     }
 
     pub fn refresh(
         &mut self,
         frame: &Frame,
-        machine: &Cluster,
+        cluster: &Cluster,
         sharding: Option<Sharding>,
-        fates: &LostWrites,
+        lost_writes: &LostWrites,
     ) {
-        let (history, totals) = (machine.history(), machine.totals());
+        let (history, totals) = (cluster.history(), cluster.totals());
         self.now = frame.now;
-        let instant = Instant {
+        let instant = CurrentState {
             pending: frame.clients.iter().map(|client| client.pending).sum(),
             diverged: diverged_keys(frame),
             siblings: self.siblings(frame),
             unseen: self.unseen_writes(frame),
-            thrown_away: fates.discarded.len(),
-            overwritten: fates.overwritten.len(),
+            thrown_away: lost_writes.discarded.len(),
+            overwritten: lost_writes.overwritten.len(),
             bytes: totals.bytes,
             dropped: totals.dropped,
             sharding,
@@ -176,7 +176,7 @@ impl Metrics {
         self.take_ended();
         self.tally.messages = Some(totals.messages);
         (self.tally.elapsed, self.tally.price) = (Span(self.now.0), self.price);
-        self.usual = self.tally.usual();
+        self.usual = self.tally.median_latencies();
         self.felt = self.outages(history, |_| true);
         self.tally.by_time = self.felt.between(Time::ZERO, Time::MAX);
         (self.tally.works, self.tally.gathered) = self.work(Time::ZERO, Time::MAX);
@@ -196,8 +196,8 @@ impl Metrics {
         self.get(name).and_then(|metric| metric.value)
     }
 
-    /// The metrics of what ended or became visible in a window, without what is known only of the present or of the
-    /// whole run.
+    /// The metrics of the operations that ended or became visible in a window. Metrics of the current state or of the
+    /// whole run are left out.
     pub fn window(&self, from: Time, to: Time) -> Vec<Metric> {
         let mut tally = Tally::new(self.nodes.len(), self.clients.len());
         let start = self.points.partition_point(|point| point.ended < from);
@@ -226,7 +226,7 @@ impl Metrics {
         for point in self.queries().iter().filter(|point| inside(&point.ended)) {
             tally.add_query(point);
             let messages = self.queries.as_ref().map_or(0, |queries| queries.messages(point.query));
-            tally.sharded.messages[queries::place(point.many)] += u64::from(messages);
+            tally.sharded.messages[queries::kind_index(point.many)] += u64::from(messages);
         }
         self.jobs.done.iter().filter(|(at, ..)| inside(at)).for_each(|(.., took)| tally.add_job(*took));
         tally.by_time = self.felt.between(from, to);
@@ -236,7 +236,7 @@ impl Metrics {
         tally.list(&self.nodes, &self.clients, None)
     }
 
-    /// When clients were served, judging by operations of some kinds.
+    /// The clients' outages, based on operations of the selected kinds.
     pub fn outages(&self, history: &History, has: impl Fn(CallKind) -> bool) -> Outages {
         Outages::new(history, self.now, &self.usual, has)
     }
@@ -262,13 +262,15 @@ impl Metrics {
     }
 
     /// The work of the nodes in a window, and the batches of clients, if they send any.
-    fn work(&self, from: Time, to: Time) -> (Vec<Option<Work>>, Option<Gathering>) {
+    fn work(&self, from: Time, to: Time) -> (Vec<Option<Work>>, Option<Batches>) {
         let works = (0..self.nodes.len()).map(|n| self.work_of(NodeId(n as u16), from, to)).collect();
-        (works, self.load.queueing.has_gathered().then(|| self.load.queueing.gathered(from, to)))
+        (works, self.load.queueing.has_batches().then(|| self.load.queueing.batches(from, to)))
     }
 
     fn work_of(&self, node: NodeId, from: Time, to: Time) -> Option<Work> {
-        Some(self.load.queueing.node(node).filter(|_| self.load.knows(from, to))?.between(from, to, self.now))
+        Some(
+            self.load.queueing.node(node).filter(|_| self.load.covers(from, to))?.between(from, to, self.now),
+        )
     }
 
     fn take_ended(&mut self) {
@@ -364,7 +366,7 @@ impl Metrics {
         }
     }
 
-    /// `None` where that can't be told.
+    /// `None` if the staleness can't be determined.
     fn staleness(&self, read: &Operation, found_nothing: bool) -> Option<Staleness> {
         let key = read.call.key();
         if self.gathering.contains(&key) || (read.version.is_none() && !found_nothing) {
@@ -384,7 +386,7 @@ impl Metrics {
         keys.difference(&self.gathering).count()
     }
 
-    /// Acknowledged writes that are newer than every copy, also on nodes that are down.
+    /// Counts the acknowledged writes that are newer than every replica, including those that are down.
     fn unseen_writes(&self, frame: &Frame) -> usize {
         let mut newest: BTreeMap<Key, Version> = BTreeMap::new();
         for view in frame.nodes.iter().flat_map(|node| &node.replica.keys) {

@@ -1,4 +1,4 @@
-//! Queries over several keys, and rounds of jobs.
+//! Measures queries over several keys, and the rounds of clients' jobs.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::{History, Many, QueryId};
@@ -10,11 +10,11 @@ use netsplit_sim::trace::{Event, EventKind};
 use crate::build::TimedAction;
 use crate::metrics::attribution::{Owner, Owners};
 
-/// As metrics call them.
+/// The kinds of queries, as they appear in the names of metrics.
 pub(crate) const KINDS: [&str; 3] = ["scan", "query_all", "pair"];
 
 /// The index in [`KINDS`].
-pub(crate) fn place(many: Many) -> usize {
+pub(crate) fn kind_index(many: Many) -> usize {
     match many {
         Many::Scan { .. } => 0,
         Many::All => 1,
@@ -29,7 +29,7 @@ pub struct QueryPoint {
     pub client: ClientId,
     pub many: Many,
     pub ended: Time,
-    /// From question to answer.
+    /// From request to response.
     pub latency_ms: f64,
     /// How many keys it asked for.
     pub parts: u32,
@@ -37,14 +37,14 @@ pub struct QueryPoint {
     pub done: u32,
     /// How many shards were asked.
     pub shards: u32,
-    /// Whether a node stumbled over one of its messages before it ended: see
+    /// Whether a node had a hiccup on one of its messages before it ended: see
     /// [`netsplit_sim::setup::NodeSetup::hiccup_share`].
     pub slow: bool,
 }
 
-/// A query so far.
+/// The counts of a query so far.
 #[derive(Clone, Copy, Debug, Default)]
-struct Met {
+struct QueryCounts {
     messages: u32,
     slow: bool,
     /// Its kind, once it has ended; late messages still count.
@@ -55,8 +55,8 @@ struct Met {
 pub(crate) struct Queries {
     owners: Owners,
     /// By query.
-    met: Vec<Met>,
-    /// Of finished queries, by kind.
+    met: Vec<QueryCounts>,
+    /// The messages of finished queries, by kind.
     pub(crate) messages: [u64; KINDS.len()],
     /// Finished queries, in the order of their ends.
     pub(crate) points: Vec<QueryPoint>,
@@ -68,9 +68,9 @@ impl Queries {
         if self.met.is_empty() && !matches!(event.kind, EventKind::Asked { .. }) {
             return;
         }
-        let owner = self.owners.follow(id, event);
+        let owner = self.owners.attribute(id, event);
         match (event.kind, owner) {
-            (EventKind::Asked { query }, _) => self.met.resize(query.0 as usize + 1, Met::default()),
+            (EventKind::Asked { query }, _) => self.met.resize(query.0 as usize + 1, QueryCounts::default()),
             (EventKind::Sent { .. }, Some(Owner::Query(query))) => {
                 let met = &mut self.met[query.0 as usize];
                 met.messages += 1;
@@ -82,8 +82,8 @@ impl Queries {
             (EventKind::Told { query }, _) => {
                 let Some(ended) = history.queries.get(query.0 as usize) else { return };
                 let met = &mut self.met[query.0 as usize];
-                met.ended = Some(place(ended.many));
-                self.messages[place(ended.many)] += u64::from(met.messages);
+                met.ended = Some(kind_index(ended.many));
+                self.messages[kind_index(ended.many)] += u64::from(met.messages);
                 self.points.push(QueryPoint {
                     query,
                     client: ended.client,
@@ -105,9 +105,9 @@ impl Queries {
     }
 }
 
-/// What a client's job is waiting for.
+/// The operation or query that a client's job is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Waits {
+enum Awaited {
     Operation(OpId),
     Query(QueryId),
 }
@@ -115,7 +115,7 @@ enum Waits {
 #[derive(Clone, Copy, Debug, Default)]
 struct Round {
     began: Option<Time>,
-    waits: Option<Waits>,
+    waits: Option<Awaited>,
     ended: u32,
 }
 
@@ -140,23 +140,23 @@ impl Jobs {
     }
 
     pub(crate) fn event(&mut self, event: &Event, history: &History, script: &[TimedAction]) {
-        let client_of = |waits: Waits| match waits {
-            Waits::Operation(op) => history.operations.get(op.index()).map(|operation| operation.client),
-            Waits::Query(query) => history.queries.get(query.0 as usize).map(|query| query.client),
+        let client_of = |waits: Awaited| match waits {
+            Awaited::Operation(op) => history.operations.get(op.index()).map(|operation| operation.client),
+            Awaited::Query(query) => history.queries.get(query.0 as usize).map(|query| query.client),
         };
         match event.kind {
-            // Operations asked by hand are not part of the job.
+            // Operations that the user requested are not part of the job.
             EventKind::Invoked { op } if event.cause == EventId::NONE => {
-                self.starts(client_of(Waits::Operation(op)), Waits::Operation(op), event.at);
+                self.starts(client_of(Awaited::Operation(op)), Awaited::Operation(op), event.at);
             }
             EventKind::Asked { query } if event.cause == EventId::NONE => {
-                self.starts(client_of(Waits::Query(query)), Waits::Query(query), event.at);
+                self.starts(client_of(Awaited::Query(query)), Awaited::Query(query), event.at);
             }
             EventKind::Returned { op } => {
-                self.ends(client_of(Waits::Operation(op)), Waits::Operation(op), event.at);
+                self.ends(client_of(Awaited::Operation(op)), Awaited::Operation(op), event.at);
             }
             EventKind::Told { query } => {
-                self.ends(client_of(Waits::Query(query)), Waits::Query(query), event.at);
+                self.ends(client_of(Awaited::Query(query)), Awaited::Query(query), event.at);
             }
             EventKind::Acted { index } => {
                 if let Some(Action::SetPace(client, pace)) =
@@ -171,13 +171,13 @@ impl Jobs {
         }
     }
 
-    fn starts(&mut self, client: Option<ClientId>, waits: Waits, at: Time) {
+    fn starts(&mut self, client: Option<ClientId>, waits: Awaited, at: Time) {
         let Some(round) = client.and_then(|client| self.rounds.get_mut(client.index())) else { return };
         round.began.get_or_insert(at);
         round.waits = Some(waits);
     }
 
-    fn ends(&mut self, client: Option<ClientId>, waits: Waits, at: Time) {
+    fn ends(&mut self, client: Option<ClientId>, waits: Awaited, at: Time) {
         let Some(client) = client else { return };
         let Some(round) = self.rounds.get_mut(client.index()) else { return };
         if round.waits != Some(waits) {

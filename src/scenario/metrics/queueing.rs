@@ -1,13 +1,12 @@
-//! How busy nodes were, how long their lines, and how long messages waited in them.
+//! Measures the utilisation of nodes, their queue lengths, and the waiting times of messages.
 //!
-//! A fold over the record of the nodes' work ([`netsplit_sim::activity`]). A node takes messages up in the order in
-//! which they came, as many at once as it has workers. Until then a message *waits*; until it is finished it is
-//! *served*. Both together are its response time, and queueing theory is about their ratio: for random arrivals,
-//! exponential work and one worker it is 1 / (1 - load), the M/M/1 queue. The network is no part of it. Waiting for the
-//! disk is work of the node, but of no message; only a worker that finds the disk at work for another one keeps its
-//! message until it is free.
+//! The input is the record of the nodes' work ([`netsplit_sim::activity`]). A node starts messages in arrival order, as
+//! many at a time as it has workers. A message first *waits*, and is then *served*; the sum is its response time. With
+//! random arrivals, exponential service times and one worker (the M/M/1 queue), the response time is 1 / (1 - load) times
+//! the service time. Network delay is not included. Waiting for the disk counts as work of the node but not of any
+//! message, except that a worker keeps its message while the disk is busy for another worker.
 //!
-//! Sums are kept as of every step, so any window of a run is two look-ups.
+//! Cumulative sums are stored at every step, so any window of a run takes two look-ups.
 
 use std::collections::VecDeque;
 
@@ -15,16 +14,16 @@ use netsplit_sim::activity::{Activity, What};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
-/// How many there are of something, from an instant on.
+/// A count, and the time from which it applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Level {
     at: Time,
     count: u32,
 }
 
-/// How many there were of something at any time.
+/// A count over time, as a step function.
 #[derive(Clone, Debug, Default)]
-struct Course {
+struct StepFunction {
     levels: Vec<Level>,
     /// By index in `levels`: the sum of count times nanoseconds up to there.
     sums: Vec<u128>,
@@ -42,15 +41,15 @@ struct Sums {
 #[derive(Clone, Debug)]
 pub(crate) struct NodeWork {
     workers: u16,
-    /// When each message came: first those that it works on, then those that wait.
-    line: VecDeque<Time>,
-    /// When it took up each that it works on.
+    /// The arrival time of each message: first those in service, then those that wait.
+    queue: VecDeque<Time>,
+    /// The start time of each message in service.
     began: Vec<Time>,
     is_flushing: bool,
-    busy_workers: Course,
-    waiting: Course,
-    /// In the part that is summed up.
-    longest_line: u32,
+    busy_workers: StepFunction,
+    waiting: StepFunction,
+    /// The longest queue in the summarised part of the run.
+    longest_queue: u32,
     /// When it finished each message, and the sums up to it.
     served: Vec<(Time, Sums)>,
 }
@@ -58,16 +57,16 @@ pub(crate) struct NodeWork {
 /// One node's work in a window.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Work {
-    /// The share of time at work, on average over its workers.
+    /// The fraction of time that its workers were busy, on average.
     pub(crate) utilisation: Option<f64>,
     /// Waiting messages on average.
-    pub(crate) line_mean: Option<f64>,
-    pub(crate) line_max: u32,
+    pub(crate) queue_mean: Option<f64>,
+    pub(crate) queue_max: u32,
     /// How long finished messages had waited, on average.
     pub(crate) waited_ms: Option<f64>,
     /// How long the node worked on each.
     pub(crate) served_ms: Option<f64>,
-    /// Waiting and service over service.
+    /// Response time divided by service time.
     pub(crate) response_over_service: Option<f64>,
     /// Finished operations for each millisecond in which all its workers are busy.
     pub(crate) operations_per_busy_ms: Option<f64>,
@@ -75,7 +74,7 @@ pub(crate) struct Work {
 
 /// Batches in a window.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Gathering {
+pub(crate) struct Batches {
     pub(crate) messages: u64,
     pub(crate) operations: u64,
     waited: u128,
@@ -87,16 +86,16 @@ pub(crate) struct Queueing {
     nodes: Vec<NodeWork>,
     seen: usize,
     /// When each batch was sent, and the sums up to it.
-    gathered: Vec<(Time, Gathering)>,
+    gathered: Vec<(Time, Batches)>,
 }
 
 impl Queueing {
-    /// With how many workers each node has.
+    /// `workers` has the number of workers of each node.
     pub(crate) fn new(workers: impl Iterator<Item = u16>) -> Self {
         Self { nodes: workers.map(NodeWork::new).collect(), ..Self::default() }
     }
 
-    /// Takes in what is new among the first `steps`.
+    /// Processes the new steps among the first `steps`.
     pub(crate) fn observe(&mut self, activity: &Activity, steps: usize) {
         for step in &activity.nodes.since(self.seen)[..steps - self.seen] {
             if let Some(node) = self.nodes.get_mut(step.node.index()) {
@@ -106,7 +105,7 @@ impl Queueing {
         self.seen = steps;
         for sent in activity.sent.get(self.gathered.len()..).unwrap_or_default() {
             let before = self.gathered.last().map(|(_, sums)| *sums).unwrap_or_default();
-            let sums = Gathering {
+            let sums = Batches {
                 messages: before.messages + 1,
                 operations: before.operations + u64::from(sent.operations),
                 waited: before.waited + u128::from(sent.waited.0),
@@ -115,13 +114,13 @@ impl Queueing {
         }
     }
 
-    /// Keeps only the last sums. Batches are taken in again, since the record keeps them all.
-    pub(crate) fn sum_up(&mut self) {
+    /// Keeps only the last sums. Batches are processed again, because the trace keeps them all.
+    pub(crate) fn summarise(&mut self) {
         self.gathered = Vec::new();
         for node in &mut self.nodes {
             // The last level may still change at its instant.
             let settled = node.waiting.levels.iter().rev().skip(1);
-            node.longest_line = settled.fold(node.longest_line, |most, level| most.max(level.count));
+            node.longest_queue = settled.fold(node.longest_queue, |most, level| most.max(level.count));
             for course in [&mut node.busy_workers, &mut node.waiting] {
                 keep_last(&mut course.levels, 2);
                 keep_last(&mut course.sums, 2);
@@ -135,18 +134,18 @@ impl Queueing {
         self.nodes.get(node.index()).filter(|node| !node.waiting.levels.is_empty())
     }
 
-    pub(crate) fn has_gathered(&self) -> bool {
+    pub(crate) fn has_batches(&self) -> bool {
         !self.gathered.is_empty()
     }
 
     /// Batches sent in a window.
-    pub(crate) fn gathered(&self, from: Time, to: Time) -> Gathering {
+    pub(crate) fn batches(&self, from: Time, to: Time) -> Batches {
         let before = |time: Time| {
             let place = self.gathered.partition_point(|(at, _)| *at < time);
             place.checked_sub(1).map(|last| self.gathered[last].1).unwrap_or_default()
         };
         let (start, end) = (before(from), before(to.max(from)));
-        Gathering {
+        Batches {
             messages: end.messages - start.messages,
             operations: end.operations - start.operations,
             waited: end.waited - start.waited,
@@ -158,7 +157,7 @@ fn keep_last<T>(list: &mut Vec<T>, count: usize) {
     *list = list.split_off(list.len().saturating_sub(count));
 }
 
-impl Gathering {
+impl Batches {
     /// How long an operation waited for its batch, on average.
     pub(crate) fn waited_ms(&self) -> Option<f64> {
         (self.operations > 0).then(|| self.waited as f64 / self.operations as f64 / 1e6)
@@ -170,10 +169,10 @@ impl Gathering {
     }
 }
 
-impl Course {
+impl StepFunction {
     fn set(&mut self, at: Time, count: u32) {
         match self.levels.last_mut() {
-            // What lasts for no time has not been: a message that waits for no time has not waited.
+            // A level that lasts no time is replaced, so that a message that starts immediately doesn't count as waiting.
             Some(last) if last.at == at => {
                 last.count = count;
                 if let [.., before, last] = self.levels.as_slice()
@@ -209,23 +208,23 @@ impl NodeWork {
     fn new(workers: u16) -> Self {
         Self {
             workers,
-            line: VecDeque::new(),
+            queue: VecDeque::new(),
             began: Vec::new(),
             is_flushing: false,
-            busy_workers: Course::default(),
-            waiting: Course::default(),
-            longest_line: 0,
+            busy_workers: StepFunction::default(),
+            waiting: StepFunction::default(),
+            longest_queue: 0,
             served: Vec::new(),
         }
     }
 
     fn step(&mut self, at: Time, what: What) {
         match what {
-            What::Came => self.line.push_back(at),
+            What::Came => self.queue.push_back(at),
             What::Began => self.began.push(at),
             What::Served { place, operations } => {
                 let place = usize::from(place);
-                let (came, began) = (self.line.remove(place), self.began.get(place).copied());
+                let (came, began) = (self.queue.remove(place), self.began.get(place).copied());
                 let (Some(came), Some(began)) = (came, began) else { return };
                 self.began.remove(place);
                 let before = self.served.last().map(|(_, sums)| *sums).unwrap_or_default();
@@ -243,17 +242,17 @@ impl NodeWork {
                 self.began.clear();
                 self.is_flushing = false;
                 if what == What::Crashed {
-                    self.line.clear();
+                    self.queue.clear();
                 }
             }
         }
         let at_work = self.began.len();
         self.busy_workers.set(at, (at_work + usize::from(self.is_flushing)) as u32);
-        self.waiting.set(at, self.line.len().saturating_sub(at_work) as u32);
+        self.waiting.set(at, self.queue.len().saturating_sub(at_work) as u32);
     }
 
-    /// The line's length at `from`, and every change before `to`.
-    fn line(&self, from: Time, to: Time) -> &[Level] {
+    /// The queue length at `from`, and every change before `to`.
+    fn queue_levels(&self, from: Time, to: Time) -> &[Level] {
         let levels = &self.waiting.levels;
         let start = levels.partition_point(|level| level.at <= from).saturating_sub(1);
         let end = levels.partition_point(|level| level.at < to).max(start);
@@ -274,11 +273,14 @@ impl NodeWork {
         let messages = end.messages - start.messages;
         let (waited, served) = ((end.waited - start.waited) as f64, (end.served - start.served) as f64);
         let each = |sum: f64| (messages > 0).then(|| sum / messages as f64 / 1e6);
-        let earlier = if from == Time::ZERO { self.longest_line } else { 0 };
+        let earlier = if from == Time::ZERO { self.longest_queue } else { 0 };
         Work {
             utilisation: share(busy),
-            line_mean: share(self.waiting.between(from, to)),
-            line_max: self.line(from, before_end).iter().fold(earlier, |most, level| most.max(level.count)),
+            queue_mean: share(self.waiting.between(from, to)),
+            queue_max: self
+                .queue_levels(from, before_end)
+                .iter()
+                .fold(earlier, |most, level| most.max(level.count)),
             waited_ms: each(waited),
             served_ms: each(served),
             response_over_service: (served > 0.0).then(|| (waited + served) / served),
@@ -333,7 +335,7 @@ mod tests {
     fn a_line_that_can_be_worked_out_by_hand() {
         let work = two().node(NODE).expect("it worked").between(ms(0), ms(50), ms(50));
         assert_eq!(work.utilisation, Some(0.5));
-        assert_eq!((work.line_mean, work.line_max), (Some(8.0 / 50.0), 1));
+        assert_eq!((work.queue_mean, work.queue_max), (Some(8.0 / 50.0), 1));
         assert_eq!((work.waited_ms, work.served_ms), (Some(4.0), Some(10.0)));
         assert_eq!(work.response_over_service, Some(1.4));
         assert_eq!(work.operations_per_busy_ms, Some(4.0 / 25.0));
@@ -346,8 +348,8 @@ mod tests {
         assert_eq!(of(0, 10).utilisation, Some(0.0));
         assert_eq!(of(10, 30).utilisation, Some(1.0));
         assert_eq!(of(33, 43).utilisation, Some(0.2));
-        assert_eq!(of(14, 24).line_mean, Some(0.6));
-        assert_eq!((of(0, 12).line_max, of(12, 13).line_max, of(13, 15).line_max), (0, 1, 1));
+        assert_eq!(of(14, 24).queue_mean, Some(0.6));
+        assert_eq!((of(0, 12).queue_max, of(12, 13).queue_max, of(13, 15).queue_max), (0, 1, 1));
         // The second message is done in the second window, and all its waiting belongs there.
         assert_eq!((of(0, 25).waited_ms, of(25, 50).waited_ms), (Some(0.0), Some(8.0)));
         assert_eq!(of(31, 50).waited_ms, None);
@@ -377,7 +379,8 @@ mod tests {
         assert_eq!(node.between(ms(0), ms(18), ms(30)).utilisation, Some(14.0 / 18.0));
         let one = node.between(ms(18), ms(19), ms(30));
         assert_eq!((one.waited_ms, one.served_ms), (Some(8.0), Some(10.0)));
-        let line: Vec<_> = node.line(ms(0), ms(100)).iter().map(|p| (p.at.0 / 1_000_000, p.count)).collect();
+        let line: Vec<_> =
+            node.queue_levels(ms(0), ms(100)).iter().map(|p| (p.at.0 / 1_000_000, p.count)).collect();
         assert_eq!(line, [(0, 0), (4, 1), (8, 0), (21, 1), (24, 0)]);
         assert_eq!(node.between(ms(18), ms(28), ms(30)).utilisation, Some(0.4));
         assert!(queueing(&[]).node(NODE).is_none());
@@ -406,7 +409,7 @@ mod tests {
         let all = node.between(ms(0), ms(20), ms(20));
         // 4, 8 and 10 ms of work by two workers in 20 ms; the third message waited for 3.
         assert_eq!((all.utilisation, all.waited_ms), (Some(22.0 / 40.0), Some(1.0)));
-        assert_eq!((all.line_mean, all.line_max), (Some(3.0 / 20.0), 1));
+        assert_eq!((all.queue_mean, all.queue_max), (Some(3.0 / 20.0), 1));
         assert_eq!(all.operations_per_busy_ms, Some(3.0 / 11.0));
     }
 
@@ -423,9 +426,9 @@ mod tests {
         queueing.observe(&activity, 0);
         activity.sent.push(sent(9, 5, 25));
         queueing.observe(&activity, 0);
-        let all = queueing.gathered(ms(0), ms(100));
+        let all = queueing.batches(ms(0), ms(100));
         assert_eq!((all.size(), all.waited_ms()), (Some(7.5), Some(3.0)));
-        assert_eq!(queueing.gathered(ms(6), ms(10)).waited_ms(), Some(5.0));
-        assert_eq!(queueing.gathered(ms(6), ms(9)).waited_ms(), None);
+        assert_eq!(queueing.batches(ms(6), ms(10)).waited_ms(), Some(5.0));
+        assert_eq!(queueing.batches(ms(6), ms(9)).waited_ms(), None);
     }
 }

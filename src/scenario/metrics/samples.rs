@@ -1,8 +1,8 @@
-//! Measured times, and their exact quantiles.
+//! Stores measured times, and computes their exact quantiles.
 
 use netsplit_sim::time::Span;
 
-/// Measured times, sorted only when somebody looks.
+/// Measured times, sorted lazily.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Samples {
     values: Vec<Span>,
@@ -25,7 +25,7 @@ impl Samples {
         (!self.values.is_empty()).then(|| self.sum as f64 / self.values.len() as f64 / 1e6)
     }
 
-    /// By nearest rank: the smallest value that this share of all values does not exceed.
+    /// By nearest rank: the smallest value that this fraction of all values does not exceed.
     pub(crate) fn quantile_ms(&mut self, of_10_000: usize) -> Option<f64> {
         self.sort();
         let rank = (self.values.len() * of_10_000).div_ceil(10_000);
@@ -44,13 +44,13 @@ impl Samples {
         }
     }
 
-    /// The quantile of several lots together.
+    /// The quantile of several sets of samples together.
     pub(crate) fn pooled_quantile_ms(lots: &mut [Self], of_10_000: usize) -> Option<f64> {
         lots.iter_mut().for_each(Self::sort);
         let count: usize = lots.iter().map(Self::count).sum();
         let rank = (count * of_10_000).div_ceil(10_000).max(1);
         let most = lots.iter().filter_map(|lot| lot.values.last()).max()?.0;
-        // Binary search over the values: each lot is in order, so counting is quick.
+        // Binary search over the values. Each set is sorted, so counting is fast.
         let (mut low, mut high) = (0, most);
         while low < high {
             let middle = low + (high - low) / 2;

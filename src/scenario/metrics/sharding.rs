@@ -1,5 +1,5 @@
-//! How sharded data is doing at one instant: what each shard and each node carries, how even that is, what the last
-//! change moved, and what can be read.
+//! Measures a sharded cluster at one instant: the load of each shard and node, its balance, the data that the last change
+//! moved, and the fraction of readable keys.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-/// How the data is sharded at one instant.
+/// The metrics of a sharded cluster at one instant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sharding {
     pub map: Rc<ShardMap>,
@@ -34,13 +34,13 @@ pub struct Sharding {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShardMetrics {
     pub id: ShardId,
-    /// Operations that its copies carried out since their nodes started.
+    /// Operations that its replicas executed since their nodes started.
     pub load: u64,
     /// Operations per second on its keys, in the last second.
     pub recent: f64,
     /// How many of its keys have been written.
     pub keys: u32,
-    /// Of one copy, estimated.
+    /// The estimated size of one replica.
     pub bytes: u64,
     pub leader: Option<NodeId>,
 }
@@ -51,15 +51,15 @@ pub struct NodeMetrics {
     /// Whether it is in the cluster.
     pub is_member: bool,
     pub up: bool,
-    /// Operations that its copies carried out since it started.
+    /// Operations that its replicas executed since it started.
     pub load: u64,
-    /// Its part of the last second's operations: a shard's are divided among its copies by their `load`.
+    /// Its part of the last second's operations. A shard's operations are divided among its replicas by their `load`.
     pub recent: f64,
-    /// Written keys in its copies.
+    /// Written keys in its replicas.
     pub keys: u32,
-    /// Of its copies, estimated.
+    /// The estimated size of its replicas.
     pub bytes: u64,
-    /// Including copies that come and go.
+    /// Including replicas that are being moved.
     pub replicas: u32,
 }
 
@@ -72,7 +72,7 @@ pub struct Balance {
     pub variation: f64,
 }
 
-/// What the last change by hand has moved.
+/// The data that the last manual change has moved.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moved {
     /// When it was asked for; `None` if there was none.
@@ -86,9 +86,9 @@ pub struct Moved {
     pub done: bool,
 }
 
-/// The state of the cluster just before a change by hand.
+/// The state of the cluster just before a manual change.
 #[derive(Clone, Debug)]
-pub(crate) struct Before {
+pub(crate) struct BeforeChange {
     at: Time,
     map: Rc<ShardMap>,
     /// By node: bytes of keys that it was sent.
@@ -96,30 +96,30 @@ pub(crate) struct Before {
     least_keys: u64,
 }
 
-impl Before {
+impl BeforeChange {
     /// `None` if the data is not sharded.
     pub(crate) fn new(frame: &Frame, change: &Reshape) -> Option<Self> {
-        let map = newest(frame)?;
-        let least_keys = least(frame, map, change);
+        let map = newest_map(frame)?;
+        let least_keys = fewest_moves(frame, map, change);
         Some(Self { at: frame.now, map: Rc::clone(map), traffic: traffic(frame), least_keys })
     }
 }
 
-/// What the figures are made of.
+/// The inputs of the sharding metrics.
 pub(crate) struct Sources<'a> {
     pub(crate) frame: &'a Frame,
     pub(crate) trace: &'a [Event],
     pub(crate) history: &'a History,
-    /// Before the last change by hand.
-    pub(crate) before: Option<&'a Before>,
-    /// What the protocol promises to a group of this size.
+    /// The state before the last manual change.
+    pub(crate) before: Option<&'a BeforeChange>,
+    /// The protocol's contract for a group of this size.
     pub(crate) contract: &'a dyn Fn(u16) -> Contract,
 }
 
 impl Sources<'_> {
     /// `None` if the data is not sharded.
     pub(crate) fn sharding(&self) -> Option<Sharding> {
-        let map = Rc::clone(newest(self.frame)?);
+        let map = Rc::clone(newest_map(self.frame)?);
         // A run may be younger than a second.
         let second = Span(self.frame.now.0).min(Span::from_s(1));
         let since = Time(self.frame.now.0 - second.0);
@@ -158,7 +158,7 @@ impl Sources<'_> {
 
     /// How evenly the operations of a window loaded the nodes.
     pub(crate) fn balance(&self, from: Time, to: Time) -> Option<Balance> {
-        let map = Rc::clone(newest(self.frame)?);
+        let map = Rc::clone(newest_map(self.frame)?);
         let shards = self.shards(&map, from, to);
         let loads: Vec<f64> = map.nodes.iter().map(|&node| self.node(&map, &shards, node).recent).collect();
         Some(Balance::of(&loads)).filter(|balance| balance.max_over_mean > 0.0)
@@ -190,7 +190,7 @@ impl Sources<'_> {
             recent,
             keys: copies.iter().map(|(_, copy)| copy.keys).max().unwrap_or(0),
             bytes: copies.iter().map(|(_, copy)| copy.bytes).max().unwrap_or(0),
-            // If two believe that they lead, the one with the later term does.
+            // If two replicas claim to lead, the one with the later term does.
             leader: leader.max_by_key(|(_, copy)| copy.term).map(|(node, _)| *node),
         }
     }
@@ -312,8 +312,8 @@ fn view(frame: &Frame, node: NodeId) -> Option<&ShardingView> {
     frame.nodes.get(node.index())?.replica.sharding.as_ref()
 }
 
-/// That of the node that keeps it, or else the newest that any node knows.
-pub(crate) fn newest(frame: &Frame) -> Option<&Rc<ShardMap>> {
+/// The shard map of the node that keeps it, or else the newest that any node knows.
+pub(crate) fn newest_map(frame: &Frame) -> Option<&Rc<ShardMap>> {
     let views = || frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
     let kept = views().find(|view| view.keeps_map);
     kept.or_else(|| views().max_by_key(|view| view.map.version)).map(|view| &view.map)
@@ -336,7 +336,7 @@ fn written(frame: &Frame) -> BTreeSet<Key> {
 }
 
 /// The fewest keys that a change has to send from node to node.
-fn least(frame: &Frame, map: &ShardMap, change: &Reshape) -> u64 {
+fn fewest_moves(frame: &Frame, map: &ShardMap, change: &Reshape) -> u64 {
     let written = written(frame);
     let written_of = |shard: &Shard| map.held(shard.id).filter(|key| written.contains(key)).count() as u64;
     // How many of these nodes have nothing of the shard yet.

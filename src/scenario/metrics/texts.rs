@@ -1,8 +1,8 @@
-//! What is measured: titles, and what each figure means.
+//! The titles and explanations of the metrics.
 
 use netsplit_texts::texts;
 
-// How a title goes on.
+// Endings of titles.
 texts! {
     p50(title) = "{title}, p50";
     p90(title) = "{title}, p90";
@@ -107,7 +107,7 @@ texts! {
     OLDEST_MEANS = "The longest time between the acknowledgement of a write and the start of a read that still missed it; 0 if no read missed one";
 }
 
-// Messages, and the state of the copies.
+// Messages, and the state of the replicas.
 texts! {
     MESSAGES = "Messages";
     MESSAGES_MEANS = "Messages sent, including those of clients";

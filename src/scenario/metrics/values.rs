@@ -18,10 +18,10 @@ pub struct Metric {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PointOutcome {
-    /// The client got what it asked for.
+    /// The operation succeeded.
     Success,
     Refused,
-    /// The client can't know.
+    /// The client doesn't know whether it succeeded.
     Unknown,
 }
 

@@ -1,12 +1,12 @@
-//! When each write became visible at each replica.
+//! Computes when each write became visible at each replica.
 //!
-//! A write is visible at a replica when the replica's own copy shows it, or a newer version of the key. The trace
-//! says which write a copy shows ([`netsplit_sim::trace::EventKind::Visible`]). Which of two writes is newer follows
-//! from their versions, and a version is known once a client was told it: by an acknowledgement or by a read. So a
-//! time may be found later than it was. Until then, a write that a copy showed after another counts as newer.
+//! A write is visible at a replica when the replica shows it, or a newer version of the key. The trace says which write a
+//! replica shows ([`netsplit_sim::trace::EventKind::Visible`]). Versions determine which of two writes is newer, but a
+//! version is known only once a client has received it, in an acknowledgement or a read. So a visibility time may be
+//! discovered after the fact. Until then, a write that a replica showed after another one counts as newer.
 //!
-//! Additions and insertions replace nothing, so a newer one says nothing about an older: each is visible where the
-//! trace says so, and nowhere else.
+//! Additions and insertions replace nothing, so a newer one says nothing about an older one. Each is visible only where
+//! the trace says so.
 
 use std::collections::BTreeMap;
 
@@ -45,18 +45,18 @@ pub(crate) struct Found {
 pub(crate) struct Visibility {
     nodes: usize,
     pub(crate) writes: Vec<WriteVisibility>,
-    facts: Vec<Facts>,
+    facts: Vec<WriteState>,
     /// The index in `writes` of each operation that writes.
     by_op: BTreeMap<OpId, usize>,
-    /// Writes whose version no client was told yet.
+    /// Writes whose version no client has received yet.
     unversioned: BTreeMap<(Key, Value), usize>,
-    copies: BTreeMap<(NodeId, Key), KeyCopy>,
+    copies: BTreeMap<(NodeId, Key), ReplicaKey>,
 }
 
-/// What is known of one write besides its strip.
+/// The internal state of one write, in addition to its [`WriteVisibility`].
 #[derive(Clone, Debug)]
-struct Facts {
-    /// `None` for what adds to the old value instead of replacing it.
+struct WriteState {
+    /// `None` for an addition or insertion.
     value: Option<Value>,
     version: Option<Version>,
     /// If its version is unknown: it is newer than this.
@@ -65,25 +65,25 @@ struct Facts {
     shown: Vec<(NodeId, Time)>,
 }
 
-/// What is known of one node's copy of one key.
+/// The state of one key at one replica.
 #[derive(Clone, Debug, Default)]
-struct KeyCopy {
+struct ReplicaKey {
     shows: Option<usize>,
-    /// Since when it shows at least which version; both rise.
+    /// The times from which it shows at least each version. Times and versions both increase.
     steps: Vec<(Time, Version)>,
     /// Writes with a version that are not visible here yet.
     waiting: BTreeMap<Version, usize>,
 }
 
-impl Facts {
-    /// It is not older than this.
+impl WriteState {
+    /// A lower bound for its version.
     fn at_least(&self) -> Option<Version> {
         self.version.or(self.newer_than)
     }
 }
 
-impl KeyCopy {
-    /// It shows at least `version` since `at`. Returns whether that is news.
+impl ReplicaKey {
+    /// Records that it shows at least `version` since `at`. Returns whether that is new information.
     fn rise(&mut self, at: Time, version: Version) -> bool {
         let place = self.steps.partition_point(|step| step.0 <= at);
         if place > 0 && self.steps[place - 1].1 >= version {
@@ -110,12 +110,12 @@ impl Visibility {
         self.by_op.get(&op).copied()
     }
 
-    /// `value` is `None` for what adds to the old one.
+    /// `value` is `None` for an addition or insertion.
     pub(crate) fn invoked(&mut self, op: OpId, key: Key, value: Option<Value>, at: Time) {
         let index = self.writes.len();
         let visible = vec![None; self.nodes];
         self.writes.push(WriteVisibility { op, key, invoked: at, acknowledged: None, visible });
-        self.facts.push(Facts { value, version: None, newer_than: None, shown: Vec::new() });
+        self.facts.push(WriteState { value, version: None, newer_than: None, shown: Vec::new() });
         self.by_op.insert(op, index);
         if let Some(value) = value {
             self.unversioned.insert((key, value), index);
@@ -328,7 +328,7 @@ mod tests {
 
     #[test]
     fn an_older_write_shown_late_does_not_hide_a_newer_one() {
-        let mut copy = KeyCopy::default();
+        let mut copy = ReplicaKey::default();
         assert!(copy.rise(Time(10), version(5)));
         assert!(!copy.rise(Time(20), version(3)));
         assert!(copy.rise(Time(5), version(4)));

@@ -1,4 +1,4 @@
-//! Cities with a region of a big cloud, so that a site can be given its true place by a name that people know.
+//! The cities in which the big clouds have regions, so that a site can get real coordinates from a familiar name.
 //!
 //! Regions and their cities are those that the providers name: Amazon in *AWS Regions* (docs.aws.amazon.com), Google in
 //! *Regions and zones* (cloud.google.com/compute/docs/regions-zones), Microsoft in the answer of `az account
@@ -16,7 +16,7 @@ pub struct City {
     /// Such as `São Paulo`.
     pub name: &'static str,
     pub place: Coordinates,
-    /// What the clouds call their region there, such as `ap-northeast-1`.
+    /// The clouds' names for their regions there, such as `ap-northeast-1`.
     pub regions: &'static [&'static str],
 }
 
@@ -119,7 +119,7 @@ impl City {
         })
     }
 
-    /// What a site at this place would be called after.
+    /// The city closest to this place.
     pub fn nearest(place: Coordinates) -> &'static Self {
         let km = |city: &Self| city.place.distance_km(place);
         let nearest = CITIES.iter().min_by(|one, other| km(one).total_cmp(&km(other)));
@@ -130,12 +130,12 @@ impl City {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::build::validate::Check;
+    use crate::build::validate::Validator;
     use crate::model::names::Names;
 
     #[test]
     fn every_city_can_be_a_site() {
-        let mut check = Check::new(Names::default());
+        let mut check = Validator::new(Names::default());
         for (place, city) in CITIES.iter().enumerate() {
             let Site { name, place: at, .. } = city.site();
             check.name(city.name, &name);

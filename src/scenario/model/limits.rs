@@ -1,4 +1,4 @@
-//! The most of everything that comes from outside. Within these limits a scenario can be run, drawn and shared.
+//! The limits on all input. A scenario within them can be run, drawn and shared.
 
 use netsplit_sim::time::{Span, Time};
 
@@ -8,32 +8,32 @@ pub const SITES: usize = 64;
 pub const KEYS: u32 = 1_000;
 pub const STEPS: usize = 2_000;
 pub const BOOKMARKS: usize = 100;
-/// Of a bookmark, in characters.
+/// The length of a bookmark's caption, in characters.
 pub const CAPTION: usize = 280;
 /// Groups of a partition, and endpoints in one.
 pub const ENDPOINTS: usize = NODES + CLIENTS;
 /// Every pair of endpoints.
 pub const LINKS: usize = ENDPOINTS * (ENDPOINTS - 1) / 2;
-/// Of a node, a client or a site, in characters.
+/// The length of the name of a node, a client or a site, in characters.
 pub const NAME: usize = 40;
 /// In characters.
 pub const TITLE: usize = 120;
 /// In characters.
 pub const NOTE: usize = 4_000;
-/// Of a link's payload.
+/// The length of a link's payload.
 pub const LINK_CHARACTERS: usize = 64 * 1024;
-/// Of a scenario as text, or of an inflated link.
+/// The size of a scenario file, or of an unpacked link.
 pub const TEXT_BYTES: usize = 1024 * 1024;
 /// The latest instant of a run: a day.
 pub const TIME: Time = Time(24 * 3_600 * 1_000_000_000);
 /// A timeout or a pause: an hour.
 pub const SPAN: Span = Span(3_600 * 1_000_000_000);
-/// Of a link besides distance, and the longest work on one message: a minute.
+/// A link's extra delay, or the work on one message: a minute.
 pub const DELAY: Span = Span(60 * 1_000_000_000);
-/// The shortest delay of a link: with none at all, endlessly many events could share one instant.
+/// The shortest delay of a link. With no delay at all, infinitely many events could share one instant.
 pub const BASE_LEAST: Span = Span::from_us(1);
 pub const TIMEOUT_LEAST: Span = Span::from_ms(1);
-/// From the origin, along each axis.
+/// The distance from the origin, along each axis.
 pub const KM: i32 = 100_000;
 /// Path length over straight distance.
 pub const STRETCH: f64 = 100.0;
@@ -43,19 +43,19 @@ pub const BANDWIDTH: u64 = 125_000_000_000;
 pub const BANDWIDTH_LEAST: u64 = 125;
 /// Operations per second of a client.
 pub const RATE: f64 = 100_000.0;
-/// Of a jitter, and the largest exponent of Zipf's law.
+/// The shape parameter of a jitter, or the exponent of Zipf's law.
 pub const SHAPE: f64 = 20.0;
-/// The largest whole number, such as a seed: what every tool can hold exactly.
+/// The largest integer, such as a seed. A 64-bit float, and therefore every tool, holds it exactly.
 pub const WHOLE: u64 = (1 << 53) - 1;
-/// The largest value that a scenario may name; larger ones are what lying nodes tell.
+/// The largest value that a scenario may name. Byzantine nodes forge larger ones.
 pub const VALUE: u64 = (1 << 52) - 1;
-/// What one operation may add or subtract.
+/// The amount that one operation may add or subtract.
 pub const AMOUNT: i64 = 1_000_000;
-/// In millionths: half as fast again, or half as fast.
+/// Clock drift, in parts per million: 50% faster or slower.
 pub const DRIFT_PPM: i32 = 500_000;
 /// How many times slower a node may get.
 pub const SLOW: u32 = 1_000;
-/// Of each kind of fault in a plan.
+/// The rate of each kind of fault in a plan.
 pub const FAULTS_PER_MINUTE: f64 = 60_000.0;
 /// Operations in one message.
 pub const BATCH: u16 = 1_000;
@@ -70,5 +70,5 @@ pub const UNDO: usize = 500;
 pub const CHECKPOINTS: usize = 64;
 /// Once the record is thinned, so that a step back takes no longer than before.
 pub const CHECKPOINTS_WHEN_LONG: usize = 256;
-/// Of all checkpoints of a session.
+/// The total size of a session's checkpoints.
 pub const CHECKPOINT_BYTES: usize = 64 * 1024 * 1024;

@@ -1,20 +1,20 @@
-//! What people who open a run can't touch. Locks are for teaching: they keep an exercise to its subject. They protect
-//! nothing, because the link holds the whole run.
+//! Locks disable parts of the lab for whoever opens a run, to keep an exercise focused. They are not a security feature,
+//! because the link contains the whole run.
 
 use std::collections::BTreeSet;
 
-/// A lock never changes the run, only what people may do to it on the page.
+/// A lock never changes the run. It only limits what the user can do on the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lock {
     /// Nodes and clients stay where they are.
     Move,
-    /// No cut, crash, loss of a single message or other fault by hand.
+    /// The user can't inject faults, such as cuts, crashes or lost messages.
     Faults,
-    /// The clients ask what they ask.
+    /// The user can't change the clients' requests.
     Workload,
     /// Protocol, parameters, network and cluster stay as they are.
     Protocol,
-    /// Time only passes: no going back and no jumping ahead.
+    /// The user can't rewind or skip ahead.
     Time,
 }
 
@@ -23,7 +23,7 @@ pub type Locks = BTreeSet<Lock>;
 impl Lock {
     pub const ALL: [Self; 5] = [Self::Move, Self::Faults, Self::Workload, Self::Protocol, Self::Time];
 
-    /// The word in a scenario.
+    /// Its name in a scenario file.
     pub fn id(self) -> &'static str {
         match self {
             Self::Move => "move",

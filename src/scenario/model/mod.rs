@@ -1,8 +1,8 @@
-//! The scenario: everything that a run is a function of, as plain data.
+//! The scenario, as plain data. It determines a run completely.
 //!
-//! Nodes, clients and actions are the kernel's own types ([`netsplit_sim::setup`], [`netsplit_sim::action`]) and
-//! refer to each other by number; only the text uses names. Any value can be made here; [`crate::build::build`] says
-//! what is wrong with it before a run starts.
+//! Nodes, clients and actions are the simulator's own types ([`netsplit_sim::setup`], [`netsplit_sim::action`]) and refer
+//! to each other by number; only files use names. These types allow invalid values. [`crate::build()`] validates a
+//! scenario before a run starts.
 
 pub mod cities;
 pub mod limits;
@@ -28,17 +28,17 @@ pub use netsplit_sim::sites::{Coordinates, Site};
 pub use partitioning::{Block, Partitioning};
 pub use step::{Step, StepAction};
 
-/// The version of the form of texts and links. Later builds still read it.
+/// The format version of files and links. Later builds still read it.
 pub const VERSION: u64 = 1;
 
-/// Everything that a run is a function of.
+/// Everything that determines a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// Which bug fixes apply to the run.
     pub revision: Revision,
     /// For the window's title; may be empty.
     pub title: String,
-    /// What it shows, in a few sentences; may be empty.
+    /// A description in a few sentences; may be empty.
     pub note: String,
     /// The root of every random stream.
     pub seed: u64,
@@ -57,9 +57,9 @@ pub struct Scenario {
     pub script: Vec<Step>,
     /// Moments worth showing, in the order of time. They change nothing in the run.
     pub bookmarks: Vec<Bookmark>,
-    /// What people who open it can't touch.
+    /// The parts of the lab that are disabled.
     pub locked: Locks,
-    /// If it comes from the theatre: the seat that it is about. It changes nothing in the run.
+    /// For a run from a drawn scene, the key that the scene shows as a seat. It doesn't affect the run.
     pub seat: Option<Key>,
 }
 
@@ -74,7 +74,7 @@ pub struct Bookmark {
 pub struct ProtocolChoice {
     /// Such as `primary-backup`.
     pub name: String,
-    /// Those that differ from their defaults.
+    /// The parameters that differ from their defaults.
     pub parameters: Parameters,
 }
 
@@ -91,11 +91,11 @@ pub enum ParameterValue {
     Choice(String),
 }
 
-/// In both directions.
+/// A link with its own quality, in both directions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     pub between: [Endpoint; 2],
-    /// What differs from the network's quality.
+    /// The differences from the network's quality.
     pub quality: Overrides,
 }
 
@@ -104,7 +104,7 @@ pub struct Link {
 pub struct Overrides {
     /// Path length over straight distance.
     pub stretch: Option<f64>,
-    /// Of every message, besides distance.
+    /// A fixed delay for every message, in addition to that of the distance.
     pub base: Option<Span>,
     /// Random delay on top.
     pub jitter: Option<Jitter>,
@@ -163,7 +163,7 @@ fn differs<T: PartialEq>(from: T, to: T) -> Option<T> {
 }
 
 impl ParameterValue {
-    /// From a value of the kernel.
+    /// Converts a raw parameter value of the simulator.
     pub fn from_value(range: &Range, value: u64) -> Self {
         match range {
             Range::Replicas { .. } | Range::Count { .. } => Self::Count(value),

@@ -1,4 +1,4 @@
-//! The names of nodes, clients and sites.
+//! Looks up the names of nodes, clients and sites by id, and their ids by name.
 
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
 

@@ -1,4 +1,4 @@
-//! How the data is sharded.
+//! The `[partitioning]` table of a scenario, which says how the data is sharded.
 
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Parameter;

@@ -1,4 +1,4 @@
-//! Who is at which site, and how far apart sites are.
+//! Looks up the members of a scenario's sites, and the distances between them.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
@@ -13,7 +13,7 @@ impl Scenario {
         netsplit_sim::sites::site_of(&self.sites, &self.nodes, &self.clients, endpoint)
     }
 
-    /// Who is at a site: its nodes, then its clients.
+    /// The endpoints at a site: its nodes, then its clients.
     pub fn members(&self, site: SiteId) -> Vec<Endpoint> {
         self.endpoints().filter(|endpoint| self.site_of(*endpoint) == Some(site)).collect()
     }
@@ -62,7 +62,7 @@ impl Scenario {
         }
     }
 
-    /// What a step does to single machines and links: where it is about a site as a whole, one action for each.
+    /// Expands a step about a whole site into one action for each node or link. Other steps are returned as they are.
     pub fn expand_sites(&self, step: &StepAction) -> Vec<StepAction> {
         match step {
             StepAction::Do(Action::Site(site, what)) if !matches!(what, Together::Move(_)) => {

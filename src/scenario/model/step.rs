@@ -1,4 +1,4 @@
-//! The steps of a script.
+//! The steps of a scenario's script: an action and the time at which it is applied.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
@@ -28,12 +28,12 @@ pub enum StepAction {
     /// In both directions.
     SetLink {
         between: [Endpoint; 2],
-        /// What changes; the rest stays as it is on this link then.
+        /// The changes. The link's other properties keep their current values.
         quality: Overrides,
     },
     /// Every link has the new quality then, also one that had its own.
     SetNetwork {
-        /// What changes; the rest stays as it is then.
+        /// The changes. The network's other properties keep their current values.
         quality: Overrides,
     },
     Configure {

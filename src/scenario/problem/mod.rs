@@ -1,10 +1,10 @@
-//! What is wrong with something from outside: where, and what was expected there.
+//! The error type for invalid input: where the mistake is, and what was expected there.
 
 pub(crate) mod texts;
 
 use std::fmt;
 
-/// Something that is wrong with a text, a link, a scenario or a gesture.
+/// A mistake in a file, a link, a scenario or a user's action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     /// The line of the text, from 1; `None` where there is no text.
@@ -15,7 +15,7 @@ pub struct Problem {
     pub message: String,
 }
 
-/// The most problems in one report; nobody reads more.
+/// The most problems in one report.
 pub(crate) const PROBLEMS: usize = 50;
 
 impl Problem {
@@ -54,7 +54,7 @@ pub fn did_you_mean<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) ->
 pub fn one_of<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<&str> = names.into_iter().collect();
     match names.as_slice() {
-        [] => crate::describe::texts::NOTHING.to_owned(),
+        [] => texts::NOTHING.to_owned(),
         [only] => (*only).to_owned(),
         [most @ .., last] => format!("{} or {last}", most.join(", ")),
     }

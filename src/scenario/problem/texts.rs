@@ -1,9 +1,11 @@
-//! What is wrong with a scenario, a link or a gesture: what was expected, and what was found. The field is named in front.
+//! The error messages for scenarios, links and actions. Each says what was expected and what was found; the caller
+//! prefixes the field.
 
 use netsplit_texts::texts;
 
-// What is wrong with one field.
+// Errors in one field.
 texts! {
+    NOTHING = "nothing";
     expected(what, found) = "expected {what} and found {found}";
     only_expected(what) = "expected {what}";
     missing(what) = "missing; expected {what}";
@@ -27,7 +29,7 @@ texts! {
     not_in_scenario(endpoint) = "there is no {endpoint} in this scenario";
 }
 
-// What is expected.
+// Descriptions of expected values.
 texts! {
     A_TABLE = "a table";
     A_LIST = "a list";
@@ -97,7 +99,7 @@ texts! {
     A_BANDWIDTH = "0 for no limit, or from 0.001 to 1000000 megabits per second";
 }
 
-// What does not fit together.
+// Conflicts between fields.
 texts! {
     CANT_RUN = "this scenario can't be run";
     name_is_taken(name, first) = "{name} is already the name of {first}";
@@ -149,7 +151,7 @@ texts! {
     no_sharding_parameter(id) = "the sharding has no parameter {id}";
 }
 
-// What is too much.
+// Exceeded limits.
 texts! {
     RECORD_IS_FULL = "the record of this run is full; go back or start over";
     script_is_full(most) = "the script is full: it has {most} steps";
@@ -174,7 +176,7 @@ texts! {
     UNREADABLE_LINE = "this line can't be read";
 }
 
-// Conditions and measured values in guided runs.
+// Conditions and templates.
 texts! {
     not_in_formula(text) = "{text} means nothing in a formula: expected numbers and x";
     not_in_condition(text) = "{text} means nothing in a condition";

@@ -1,5 +1,5 @@
-//! Which code handled an event: a copy of the run is replayed over that moment and watched. The run itself is not
-//! touched.
+//! Finds the protocol code that handled an event, by replaying a copy of the run with line tracing on. The session's own
+//! run is not changed.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use netsplit_sim::watch::{self, Mark, Source};
 
 use super::Session;
 
-/// How many events a replay goes past an action to find what a node did about it: a busy node takes it up later.
+/// How many events the replay continues past an action, because a busy node handles it later.
 const LATER: usize = 400;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct CodeTrace {
 pub struct TracedFunction {
     /// Within `src/protocols`.
     pub path: &'static str,
-    /// With its type's.
+    /// Including the name of its type.
     pub name: &'static str,
     pub from: u32,
     pub to: u32,
@@ -35,7 +35,7 @@ pub struct TracedFunction {
     pub executed: Vec<bool>,
 }
 
-/// As it was compiled.
+/// The metadata of a source file as it was compiled.
 pub fn source(path: &str) -> Option<&'static Source> {
     SOURCES.iter().find(|source| source.path == path)
 }
@@ -74,15 +74,15 @@ pub fn handled_event(trace: &Trace, id: EventId) -> Option<EventId> {
 impl Session {
     /// The code that handled an event, or that caused it. `None` if no protocol code ran.
     pub fn code_trace(&self, id: EventId) -> Option<CodeTrace> {
-        let trace = self.play.cluster.trace();
+        let trace = self.runner.cluster.trace();
         let handled = handled_event(trace, id)?;
         let event = *trace.get(handled.index())?;
         // Nodes start before the first checkpoint.
-        let mut copy = self.play.cluster.clone();
+        let mut copy = self.runner.cluster.clone();
         let mut cursor = self.checkpoints.before(&mut copy, event.at, handled.index());
         let marks = if copy.trace().len() > handled.index() {
             watch::watch(handled);
-            let _anew = self.play.built.new_cluster();
+            let _anew = self.runner.built.new_cluster();
             watch::seen()
         } else {
             watch::watch(handled);
@@ -104,7 +104,7 @@ impl Session {
 
     /// Like [`Session::step`], on a copy.
     fn step_copy(&self, copy: &mut Cluster, cursor: &mut usize) -> bool {
-        let action = self.play.built.script.get(*cursor);
+        let action = self.runner.built.script.get(*cursor);
         match (copy.next_at(), action) {
             (Some(at), action) if action.is_none_or(|action| at <= action.at) => copy.step(),
             (_, Some(action)) => {

@@ -1,4 +1,4 @@
-//! Which faults of this run go beyond what the protocol's contract tolerates.
+//! Finds the faults in a run that exceed what the protocol's contract tolerates.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
@@ -35,9 +35,9 @@ impl Session {
     /// How many nodes have suffered a fault so far. For retries, how many writes were retried.
     fn affected_by(&self, fault: Fault) -> u32 {
         if fault == Fault::Retry {
-            return self.play.cluster.retried_writes();
+            return self.runner.cluster.retried_writes();
         }
-        let built = &self.play.built;
+        let built = &self.runner.built;
         let first_clocks = (0..)
             .zip(&built.setup.nodes)
             .map(|(id, node)| Action::SetClock(NodeId(id), node.clock_skew_ns, node.clock_drift_ppm));
@@ -52,7 +52,7 @@ impl Session {
             nodes.insert(*node);
         };
         first_clocks.for_each(|action| count(&action));
-        built.script[..self.play.applied].iter().for_each(|timed| count(&timed.action));
+        built.script[..self.runner.applied].iter().for_each(|timed| count(&timed.action));
         nodes.count()
     }
 }

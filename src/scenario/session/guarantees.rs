@@ -1,4 +1,4 @@
-//! What the protocol promises now.
+//! Determines which guarantees apply to a session, given its current parameters, commands and faults.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
@@ -10,30 +10,30 @@ use super::texts;
 use crate::model::Home;
 
 impl Session {
-    /// What the protocol promises with its present parameters and after the commands so far. If nodes differ, only
-    /// what holds for each of them.
+    /// The contract with the current parameters and after the commands so far. If nodes have different parameters, it has
+    /// only the guarantees that hold for all of them.
     pub fn contract(&self) -> Contract {
-        self.contract_and_terms().0
+        self.contract_and_reasons().0
     }
 
-    /// The contract after the commands so far, and for each promise that a command ended, why.
-    fn contract_and_terms(&self) -> (Contract, Vec<(Promise, &'static str)>) {
-        let standing = &self.play.standing;
-        let mut contract = self.contract_of(standing.each_parameters(), standing.group());
+    /// The contract after the commands so far, and the reason for each guarantee that has ended.
+    fn contract_and_reasons(&self) -> (Contract, Vec<(Promise, &'static str)>) {
+        let script_state = &self.runner.script_state;
+        let mut contract = self.contract_of(script_state.parameters_by_node(), script_state.group_size());
         let mut ended = Vec::new();
         // Clients that read from a cache learn late of what others write.
-        if self.play.built.setup.clients.iter().any(|client| client.cache > Span::ZERO) {
+        if self.runner.built.setup.clients.iter().any(|client| client.cache > Span::ZERO) {
             contract.consistency = contract.consistency.max(Consistency::Eventual);
             if let Some(place) = contract.promises.iter().position(|one| *one == Promise::Linearizable) {
                 ended.push((contract.promises.remove(place), texts::CACHED));
             }
         }
         if let Some(place) = contract.promises.iter().position(|one| *one == Promise::ReadLocalWrites)
-            && self.clients_wander()
+            && self.clients_change_sites()
         {
             ended.push((contract.promises.remove(place), texts::WANDERS));
         }
-        for timed in &self.play.built.script[..self.play.applied] {
+        for timed in &self.runner.built.script[..self.runner.applied] {
             if let Action::Command(_, command, _) = timed.action {
                 let before = contract.promises.clone();
                 if let Some(why) = contract.after(command) {
@@ -46,14 +46,15 @@ impl Session {
     }
 
     /// Whether a client may ask nodes at several sites, one after the other.
-    fn clients_wander(&self) -> bool {
-        let clients = &self.play.scenario.clients;
+    fn clients_change_sites(&self) -> bool {
+        let clients = &self.runner.scenario.clients;
         clients
             .iter()
             .any(|client| client.home == Home::RoundRobin || client.retries > 0 || client.hedge > Span::ZERO)
     }
 
-    /// By checker: whether it is promised in this run, given its settings and its faults so far, and on what terms.
+    /// A lookup by checker name: whether this run guarantees the property, given its settings and its faults so far, and
+    /// a sentence that explains it.
     pub fn guarantee_status(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
         let (of_settings, ended) =
             (self.guarantee_status_without_faults(), self.ended_by_faults(&self.contract()));
@@ -65,7 +66,7 @@ impl Session {
 
     /// Like [`Session::guarantee_status`], whatever the faults.
     pub fn guarantee_status_without_faults(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
-        let (contract, ended) = self.contract_and_terms();
+        let (contract, ended) = self.contract_and_reasons();
         move |checker| {
             if contract.overwrites && checker == Promise::NoLostWrites.checker() {
                 return (false, texts::LAST_WRITER_WINS);
@@ -83,11 +84,13 @@ impl Session {
         self.contract().promises
     }
 
-    /// The operations that every node carries out with its present parameters.
+    /// The operations that every node supports with its current parameters.
     pub fn supported_calls(&self) -> Vec<CallKind> {
-        let standing = &self.play.standing;
-        let mut each =
-            standing.each_parameters().iter().map(|parameters| (self.play.built.entry.calls)(parameters));
+        let script_state = &self.runner.script_state;
+        let mut each = script_state
+            .parameters_by_node()
+            .iter()
+            .map(|parameters| (self.runner.built.entry.calls)(parameters));
         let mut calls = each.next().unwrap_or_default();
         for others in each {
             calls.retain(|kind| others.contains(kind));
@@ -95,17 +98,17 @@ impl Session {
         calls
     }
 
-    /// To a group of `members` nodes, given the parameters of each.
+    /// The contract for a group of `members` nodes, given the parameters of each.
     pub(super) fn contract_of(&self, parameters: &[Vec<u64>], members: u16) -> Contract {
         let of = |values: &Vec<u64>| {
             // A shard may have been given fewer nodes by hand.
-            let bounded = values.iter().zip(&self.play.built.about.parameters).map(|(value, parameter)| {
+            let bounded = values.iter().zip(&self.runner.built.about.parameters).map(|(value, parameter)| {
                 let (least, most) = parameter.range.bounds(members);
                 (*value).clamp(least, most)
             });
-            self.play.standing.placed(bounded.collect(), members)
+            self.runner.script_state.with_regions(bounded.collect(), members)
         };
         let placed: Vec<Vec<u64>> = parameters.iter().flat_map(of).collect();
-        crate::build::contract::weakest(&placed, |values| (self.play.built.entry.contract)(values, members))
+        crate::build::contract::weakest(&placed, |values| (self.runner.built.entry.contract)(values, members))
     }
 }

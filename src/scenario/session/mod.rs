@@ -1,7 +1,7 @@
-//! A session: a scenario that is being played, and everything a person can do to it.
+//! A session plays a scenario, and supports seeking, editing and undo.
 //!
-//! The scenario is the only state that matters. The cluster, the record and the measures can all be rebuilt from it,
-//! and after a change of the past they are: from the last checkpoint that is still valid, forward to the playhead.
+//! The scenario is the only essential state. The cluster, the trace and the metrics are derived from it, so a change to
+//! the past rebuilds them, from the last valid checkpoint forward to the playhead.
 
 pub(crate) mod checkpoints;
 pub mod code_trace;
@@ -41,8 +41,8 @@ use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::{Step, StepAction};
 use crate::session::checkpoints::Checkpoints;
-use crate::session::quiescence::is_settled;
-use crate::session::undo::{Affects, Changes};
+use crate::session::quiescence::is_quiescent;
+use crate::session::undo::{Affects, UndoHistory};
 use crate::{Metric, Metrics, Problem, Runner, Scenario};
 
 pub use saved::SavedSession;
@@ -58,48 +58,48 @@ pub type CheckResults = Vec<(&'static str, Verdict)>;
 /// call. After [`Session::undo`], [`Session::redo`] and [`Session::edit`] the playhead may be before
 /// [`Session::seek_target`]; call [`Session::resume`] until it answers [`Progress::Reached`].
 pub struct Session {
-    play: Runner,
-    /// With sharding it says more than the protocol's own.
+    runner: Runner,
+    /// With sharding, it also describes the sharding layer.
     about: About,
     /// Where the playhead is going, if a seek or a replay ran out of its budget.
     goal: Option<Time>,
     horizon: Time,
     checkpoints: Checkpoints,
-    changes: Changes,
-    measured: Measured,
+    changes: UndoHistory,
+    measured: Derived,
     /// Whether it thins a full record and goes on.
     is_long: bool,
 }
 
-/// What is derived from the record, and how far.
-struct Measured {
+/// The results derived from the trace, and how current they are.
+struct Derived {
     metrics: Metrics,
     live: Live,
-    verdicts: CheckResults,
-    fates: LostWrites,
+    results: CheckResults,
+    lost_writes: LostWrites,
     frame: Frame,
     /// By operation: whether some copy has shown its write.
     shown: Vec<bool>,
     shown_of: usize,
-    /// The length of the record and the time of the metrics; `None` after a rewind.
+    /// The trace length and the time for which the metrics were computed; `None` after a rewind.
     metrics_of: Option<(usize, Time)>,
-    /// As `metrics_of`, for the verdicts.
-    verdicts_of: Option<(usize, Time)>,
+    /// The same for the check results.
+    results_of: Option<(usize, Time)>,
 }
 
-impl Measured {
+impl Derived {
     fn new(Runner { scenario, built, .. }: &Runner) -> Self {
         let clients = scenario.clients.iter().map(|client| client.name.clone()).collect();
         Self {
             live: Live::with_names(clients, Vec::new()),
             metrics: Metrics::of(scenario, built.is_sharded()),
-            verdicts: Vec::new(),
-            fates: LostWrites::default(),
+            results: Vec::new(),
+            lost_writes: LostWrites::default(),
             frame: Frame::default(),
             shown: Vec::new(),
             shown_of: 0,
             metrics_of: None,
-            verdicts_of: None,
+            results_of: None,
         }
     }
 
@@ -120,67 +120,67 @@ impl Session {
         Ok(Self::of(scenario, built))
     }
 
-    /// With other protocols than the registered ones. Its past can't be changed.
+    /// A session with other protocols than the registered ones. Its past can't be edited.
     pub fn with_protocols(protocols: &'static [Entry], scenario: Scenario) -> Result<Self, Vec<Problem>> {
         let built = build_with(&scenario, protocols)?;
         Ok(Self::of(scenario, built))
     }
 
     fn of(scenario: Scenario, built: Built) -> Self {
-        let play = Runner::of(scenario, built);
+        let runner = Runner::of(scenario, built);
         Self {
-            about: play.cluster.about(),
+            about: runner.cluster.about(),
             goal: None,
             horizon: Time::ZERO,
-            checkpoints: Checkpoints::new(&play),
-            changes: Changes::default(),
-            measured: Measured::new(&play),
-            play,
+            checkpoints: Checkpoints::new(&runner),
+            changes: UndoHistory::default(),
+            measured: Derived::new(&runner),
+            runner,
             is_long: false,
         }
     }
 
-    /// Lets the run go on when its record is full, by thinning the older part ([`netsplit_sim::trace`]).
+    /// Lets the run continue when its trace is full, by thinning the older part ([`netsplit_sim::trace`]).
     pub fn with_thinning(self) -> Self {
         Self { is_long: true, ..self }
     }
 
-    /// Up to here most messages and timers are gone from the record. Going back there brings them back.
+    /// The time up to which most messages and timers were removed from the trace. Seeking back restores them.
     pub fn thinned_until(&self) -> Option<Time> {
         self.checkpoints.thinned.as_ref()?.thinned
     }
 
     pub fn scenario(&self) -> &Scenario {
-        &self.play.scenario
+        &self.runner.scenario
     }
 
     pub fn setup(&self) -> &Setup {
-        &self.play.built.setup
+        &self.runner.built.setup
     }
 
     pub fn names(&self) -> &Names {
-        &self.play.built.names
+        &self.runner.built.names
     }
 
-    /// The protocol's description, and with sharding what that adds.
+    /// The protocol's description, including the sharding layer if there is one.
     pub fn about(&self) -> &About {
         &self.about
     }
 
     /// The protocol's menu entries, glossary and other data for the lab.
     pub fn profile(&self) -> &'static Profile {
-        self.play.built.entry.profile()
+        self.runner.built.entry.profile()
     }
 
-    /// What a node's replica shows; of a crashed node, what its disk holds. Empty for a node that does not exist.
+    /// The inspector's view of a node, or of its disk if it has crashed. Empty for a node that does not exist.
     pub fn inspect(&self, node: NodeId) -> Inspection {
-        let exists = node.index() < self.play.scenario.nodes.len();
-        if exists { self.play.cluster.inspect(node) } else { Inspection::default() }
+        let exists = node.index() < self.runner.scenario.nodes.len();
+        if exists { self.runner.cluster.inspect(node) } else { Inspection::default() }
     }
 
     /// The time of the playhead.
     pub fn now(&self) -> Time {
-        self.play.cluster.now()
+        self.runner.cluster.now()
     }
 
     /// The furthest time that the playhead reached.
@@ -198,9 +198,9 @@ impl Session {
         self.goal.is_some()
     }
 
-    /// Whether the run can't go on because its record is full.
+    /// Whether the run can't continue because its trace is full.
     pub fn is_full(&self) -> bool {
-        self.play.is_full()
+        self.runner.is_full()
     }
 
     /// Plays on up to and including an instant, a day at most, and handles at most `budget` events. An earlier
@@ -213,7 +213,7 @@ impl Session {
         self.run(until.max(self.seek_target()), budget)
     }
 
-    /// Goes on with an unfinished seek or replay.
+    /// Continues an unfinished seek or replay.
     pub fn resume(&mut self, budget: u64) -> Progress {
         match self.goal {
             Some(goal) => self.run(goal, budget),
@@ -225,26 +225,26 @@ impl Session {
     /// record is full.
     pub fn step(&mut self) -> bool {
         self.resume(u64::MAX);
-        let before = self.play.cluster.trace().len();
-        while self.play.cluster.trace().len() == before && !self.is_full() {
-            let event = self.play.cluster.next_at().filter(|at| *at <= limits::TIME);
-            let action = self.play.built.script.get(self.play.applied).map(|timed| timed.at);
+        let before = self.runner.cluster.trace().len();
+        while self.runner.cluster.trace().len() == before && !self.is_full() {
+            let event = self.runner.cluster.next_at().filter(|at| *at <= limits::TIME);
+            let action = self.runner.built.script.get(self.runner.applied).map(|timed| timed.at);
             match (event, action) {
                 (None, None) => return false,
                 (Some(at), _) if action.is_none_or(|action| at <= action) => {
-                    self.play.cluster.step();
+                    self.runner.cluster.step();
                 }
                 (_, Some(at)) => {
                     // No event is due before it: this only moves the clock.
-                    self.play.cluster.run_until(at, 1);
-                    self.play.apply_next();
+                    self.runner.cluster.run_until(at, 1);
+                    self.runner.apply_next();
                 }
                 (Some(_), None) => unreachable!("an event without an action was handled above"),
             }
-            self.make_room();
+            self.thin_trace();
         }
         self.horizon = self.horizon.max(self.now());
-        self.play.cluster.trace().len() > before
+        self.runner.cluster.trace().len() > before
     }
 
     /// Moves the playhead, back or forward, and handles at most `budget` events.
@@ -270,27 +270,27 @@ impl Session {
 
     fn do_action(&mut self, action: &Action, group: Option<u64>) -> Result<(), Problem> {
         self.finish_instant();
-        let action = self.play.standing.step(&self.play.built.about, action)?;
+        let action = self.runner.script_state.step(&self.runner.built.about, action)?;
         self.add_step(action, group)
     }
 
     /// Does a step at this finished instant, and records it.
     fn add_step(&mut self, action: StepAction, group: Option<u64>) -> Result<(), Problem> {
-        let index = self.play.act(action)?;
-        self.changes.added(index, self.play.scenario.script[index].clone(), group);
+        let index = self.runner.act(action)?;
+        self.changes.added(index, self.runner.scenario.script[index].clone(), group);
         Ok(())
     }
 
     /// Puts a plan's faults into the script as one unit of undo, and replays if some of them lie in the past. Returns
     /// how many steps they are.
     pub fn add_faults(&mut self, plan: &FaultPlan) -> Result<usize, Problem> {
-        let steps = random_faults::steps(&self.play.scenario, plan)?;
+        let steps = random_faults::steps(&self.runner.scenario, plan)?;
         Ok(self.add_steps(steps))
     }
 
     /// Like [`Session::add_faults`], for crashes and repairs by wear.
     pub fn add_wear(&mut self, wear: &Wear) -> Result<usize, Problem> {
-        let steps = random_faults::wear_steps(&self.play.scenario, wear)?;
+        let steps = random_faults::wear_steps(&self.runner.scenario, wear)?;
         Ok(self.add_steps(steps))
     }
 
@@ -300,7 +300,7 @@ impl Session {
         if let (Some(index), Some((_, first))) = (index, steps.first()) {
             let affects = Affects::From(index, first.at);
             for (index, step) in &steps {
-                self.play.scenario.script.insert(*index, step.clone());
+                self.runner.scenario.script.insert(*index, step.clone());
             }
             self.changes.added_all(steps);
             self.rebuild(affects);
@@ -310,13 +310,13 @@ impl Session {
 
     /// Takes back the last change and replays to the present time; `false` if there is none. See [`Session::resume`].
     pub fn undo(&mut self) -> bool {
-        let affects = self.changes.undo(&mut self.play.scenario);
+        let affects = self.changes.undo(&mut self.runner.scenario);
         affects.is_some_and(|affects| self.rebuild(affects))
     }
 
     /// `false` if there is nothing to redo.
     pub fn redo(&mut self) -> bool {
-        let affects = self.changes.redo(&mut self.play.scenario);
+        let affects = self.changes.redo(&mut self.runner.scenario);
         affects.is_some_and(|affects| self.rebuild(affects))
     }
 
@@ -333,7 +333,7 @@ impl Session {
         self.changes.made()
     }
 
-    /// Grows with every change, undo and redo, so that a copy can tell whether it is old.
+    /// Increases with every change, undo and redo, so that a cached copy can detect that it is out of date.
     pub fn edit_revision(&self) -> u64 {
         self.changes.touched()
     }
@@ -347,7 +347,7 @@ impl Session {
     pub fn fork(&mut self) {
         self.finish_instant();
         self.horizon = self.now();
-        let (index, rest) = self.play.cut_off();
+        let (index, rest) = self.runner.truncate_script();
         if !rest.is_empty() {
             self.changes.cut_off(index, rest);
         }
@@ -365,11 +365,11 @@ impl Session {
     }
 
     fn do_edit(&mut self, scenario: Scenario, group: Option<u64>) -> Result<(), Vec<Problem>> {
-        if scenario == self.play.scenario {
+        if scenario == self.runner.scenario {
             return Ok(());
         }
         let built = build(&scenario)?;
-        let old = std::mem::replace(&mut self.play.scenario, scenario);
+        let old = std::mem::replace(&mut self.runner.scenario, scenario);
         self.changes.replaced(old, group);
         self.replay(built, Affects::All);
         Ok(())
@@ -377,41 +377,41 @@ impl Session {
 
     /// Reuses the buffers of `frame`.
     pub fn frame(&self, frame: &mut Frame) {
-        self.play.cluster.frame(frame);
+        self.runner.cluster.frame(frame);
     }
 
     pub fn cluster(&self) -> &Cluster {
-        &self.play.cluster
+        &self.runner.cluster
     }
 
     pub fn hash(&self) -> u64 {
-        self.play.cluster.hash()
+        self.runner.cluster.hash()
     }
 
     /// `?` for an endpoint that does not exist.
     pub fn name_of(&self, endpoint: Endpoint) -> &str {
-        self.play.built.names.endpoint(endpoint)
+        self.runner.built.names.endpoint(endpoint)
     }
 
     pub fn find(&self, name: &str) -> Option<Endpoint> {
-        self.play.built.names.find(name)
+        self.runner.built.names.find(name)
     }
 
     /// In the order of [`About::parameters`].
     pub fn parameters(&self, node: NodeId) -> Vec<u64> {
-        self.play.standing.parameters(node).to_vec()
+        self.runner.script_state.parameters(node).to_vec()
     }
 
     pub fn metrics(&mut self) -> &Metrics {
-        let state = (self.play.cluster.trace().len(), self.play.cluster.now());
+        let state = (self.runner.cluster.trace().len(), self.runner.cluster.now());
         if self.measured.metrics_of != Some(state) {
             let mut frame = std::mem::take(&mut self.measured.frame);
-            self.play.cluster.frame(&mut frame);
+            self.runner.cluster.frame(&mut frame);
             let sharding = self.sharding_in(&frame);
             let measured = &mut self.measured;
-            measured.metrics.observe(&self.play.cluster, &self.play.built.script);
-            measured.fates.update(&self.play.cluster);
-            measured.metrics.refresh(&frame, &self.play.cluster, sharding, &measured.fates);
+            measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
+            measured.lost_writes.update(&self.runner.cluster);
+            measured.metrics.refresh(&frame, &self.runner.cluster, sharding, &measured.lost_writes);
             measured.frame = frame;
             measured.metrics_of = Some(state);
         }
@@ -420,14 +420,14 @@ impl Session {
 
     /// The requests that overlap a window. This is much cheaper than [`Session::metrics`].
     pub fn requests(&mut self, window: Window) -> Vec<Request> {
-        self.measured.metrics.observe(&self.play.cluster, &self.play.built.script);
-        meters::requests(self.play.cluster.history(), self.measured.metrics.points(), window)
+        self.measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
+        meters::requests(self.runner.cluster.history(), self.measured.metrics.points(), window)
     }
 
     /// The metrics of the lab's meters, followed by those of [`Metrics::window`].
     pub fn window_metrics(&mut self, window: Window) -> Vec<Metric> {
-        let reading = Reading::of(&self.requests(window), self.play.scenario.clients.len(), window);
-        let mut list = meters::list(&reading, &self.play.scenario);
+        let reading = Reading::of(&self.requests(window), self.runner.scenario.clients.len(), window);
+        let mut list = meters::list(&reading, &self.runner.scenario);
         list.extend(self.metrics().window(window.from, Time(window.to.0.saturating_add(1))));
         list
     }
@@ -438,44 +438,45 @@ impl Session {
     }
 
     pub fn check_results(&mut self) -> &CheckResults {
-        let state = (self.play.cluster.trace().len(), self.play.cluster.now());
+        let state = (self.runner.cluster.trace().len(), self.runner.cluster.now());
         let measured = &mut self.measured;
-        if measured.verdicts_of != Some(state) {
-            measured.live.observe(self.play.cluster.history());
-            self.play.cluster.frame(&mut measured.frame);
+        if measured.results_of != Some(state) {
+            measured.live.observe(self.runner.cluster.history());
+            self.runner.cluster.frame(&mut measured.frame);
             let settled =
-                is_settled(&self.play.built.about, &measured.frame, self.play.cluster.trace().kept());
+                is_quiescent(&self.runner.built.about, &measured.frame, self.runner.cluster.trace().kept());
             let mut replicas = Replicas::from_frame(&measured.frame, settled);
             for replica in &mut replicas.replicas {
-                replica.name = self.play.built.names.node(replica.node).to_owned();
+                replica.name = self.runner.built.names.node(replica.node).to_owned();
             }
-            measured.follow_shown(self.play.cluster.trace(), self.play.cluster.history().operations.len());
+            measured
+                .follow_shown(self.runner.cluster.trace(), self.runner.cluster.history().operations.len());
             replicas.shown = std::mem::take(&mut measured.shown);
-            measured.verdicts = measured.live.verdicts(Some(&replicas));
+            measured.results = measured.live.verdicts(Some(&replicas));
             measured.shown = replicas.shown;
-            measured.fates.update(&self.play.cluster);
-            judge_losses(
-                &mut measured.verdicts,
-                measured.fates.witness(&self.play.cluster, &self.play.built.names),
+            measured.lost_writes.update(&self.runner.cluster);
+            apply_known_losses(
+                &mut measured.results,
+                measured.lost_writes.witness(&self.runner.cluster, &self.runner.built.names),
             );
-            measured.verdicts_of = Some(state);
+            measured.results_of = Some(state);
         }
-        &measured.verdicts
+        &measured.results
     }
 
-    /// What became of the acknowledged writes.
+    /// The acknowledged writes that were lost.
     pub fn lost_writes(&mut self) -> &LostWrites {
-        self.measured.fates.update(&self.play.cluster);
-        &self.measured.fates
+        self.measured.lost_writes.update(&self.runner.cluster);
+        &self.measured.lost_writes
     }
 
-    /// The writes that were thrown away, and those that were overwritten unseen.
+    /// The discarded writes and the overwritten writes, grouped by moment and reason.
     pub fn loss_groups(&mut self) -> [Vec<LossGroup>; 2] {
-        self.measured.fates.update(&self.play.cluster);
-        let (fates, names) = (&self.measured.fates, &self.play.built.names);
+        self.measured.lost_writes.update(&self.runner.cluster);
+        let (lost_writes, names) = (&self.measured.lost_writes, &self.runner.built.names);
         [
-            fates.discarded_groups(&self.play.cluster, names),
-            fates.overwritten_groups(&self.play.cluster, names),
+            lost_writes.discarded_groups(&self.runner.cluster, names),
+            lost_writes.overwritten_groups(&self.runner.cluster, names),
         ]
     }
 
@@ -490,41 +491,41 @@ impl Session {
         let mut left = budget;
         let progress = loop {
             // Stopping for a checkpoint changes nothing about the run.
-            let slice = left.min(self.checkpoints.due_in(&self.play).max(1));
-            let done = |play: &Runner| play.cluster.totals().events + play.applied as u64;
-            let before = done(&self.play);
-            let mut progress = self.play.run(until, slice);
-            if self.make_room() && progress == Progress::TraceFull {
+            let slice = left.min(self.checkpoints.due_in(&self.runner).max(1));
+            let done = |runner: &Runner| runner.cluster.totals().events + runner.applied as u64;
+            let before = done(&self.runner);
+            let mut progress = self.runner.run(until, slice);
+            if self.thin_trace() && progress == Progress::TraceFull {
                 progress = Progress::OutOfBudget;
             }
-            left = left.saturating_sub(done(&self.play) - before);
-            if self.checkpoints.due_in(&self.play) == 0 {
-                self.checkpoints.keep(&self.play);
+            left = left.saturating_sub(done(&self.runner) - before);
+            if self.checkpoints.due_in(&self.runner) == 0 {
+                self.checkpoints.save(&self.runner);
             }
             if progress != Progress::OutOfBudget || left == 0 {
                 break progress;
             }
         };
-        // With a full record there is nothing left to go on with.
+        // With a full trace there is nothing to resume.
         self.goal = (progress == Progress::OutOfBudget).then_some(until);
         self.horizon = self.horizon.max(self.now());
         progress
     }
 
-    /// Thins a full record, if it may and can.
-    fn make_room(&mut self) -> bool {
-        let old = (self.is_long && self.is_full()).then(|| self.play.cluster.old_part());
+    /// Thins a full trace, if that is enabled and possible.
+    fn thin_trace(&mut self) -> bool {
+        let old = (self.is_long && self.is_full()).then(|| self.runner.cluster.old_part());
         let Some(old) = old.flatten() else { return false };
-        // The load is taken in again from the summary. Its memory is free for making that.
+        // The load is rebuilt from the summary. Dropping it first frees memory for computing the summary.
         self.measured.metrics.load = Load::default();
-        self.measured.metrics.load = self.checkpoints.thin(&mut self.play, old).clone();
+        self.measured.metrics.load = self.checkpoints.thin(&mut self.runner, old).clone();
         self.measured.metrics_of = None;
         true
     }
 
     /// Whether something is still to come at this instant.
     fn is_due(&self, now: Time) -> bool {
-        self.play.next_at().is_some_and(|at| at <= now)
+        self.runner.next_at().is_some_and(|at| at <= now)
     }
 
     /// Finishes a replay, and everything at this instant.
@@ -535,29 +536,29 @@ impl Session {
 
     /// Goes back to `at` or before, with at most `applied` actions applied.
     fn rewind(&mut self, at: Time, applied: usize) {
-        self.checkpoints.rewind(&mut self.play, at, applied);
-        self.forget();
+        self.checkpoints.rewind(&mut self.runner, at, applied);
+        self.drop_derived();
     }
 
     /// Goes back to before the first event.
     fn start_over(&mut self) {
-        self.play.restart();
-        self.checkpoints = Checkpoints::new(&self.play);
-        self.forget();
+        self.runner.restart();
+        self.checkpoints = Checkpoints::new(&self.runner);
+        self.drop_derived();
     }
 
-    /// Drops what was measured; the next look starts over.
-    fn forget(&mut self) {
-        self.measured = Measured::new(&self.play);
+    /// Drops the derived results, so that they are recomputed on next use.
+    fn drop_derived(&mut self) {
+        self.measured = Derived::new(&self.runner);
         if let Some(summary) = &self.checkpoints.thinned {
             self.measured.metrics.load = summary.clone();
         }
     }
 
-    /// Takes up the changed scenario and heads for the present time. Always `true`.
+    /// Rebuilds after a change of the scenario, and seeks to the current time. Always `true`.
     fn rebuild(&mut self, affects: Affects) -> bool {
         if affects != Affects::Nothing {
-            match build(&self.play.scenario) {
+            match build(&self.runner.scenario) {
                 Ok(built) => self.replay(built, affects),
                 Err(problems) => unreachable!("every scenario in force was checked: {problems:?}"),
             }
@@ -568,17 +569,17 @@ impl Session {
     /// Replays from where the built scenario differs.
     fn replay(&mut self, built: Built, affects: Affects) {
         let goal = self.seek_target();
-        let old = std::mem::replace(&mut self.play.built, built);
+        let old = std::mem::replace(&mut self.runner.built, built);
         match affects {
             Affects::Nothing => return,
             Affects::All => {
                 self.start_over();
-                self.about = self.play.cluster.about();
+                self.about = self.runner.cluster.about();
             }
             Affects::From(step, at) => {
                 // Up to that step the old and the new script are the same.
                 let applied = old.script.partition_point(|timed| timed.step < step);
-                if self.play.applied > applied || self.now() > at {
+                if self.runner.applied > applied || self.now() > at {
                     self.rewind(at, applied);
                 }
             }
@@ -587,11 +588,11 @@ impl Session {
     }
 }
 
-/// The kernel knows which writes are lost, so clients needn't be asked. But copies may show a wrong number that no
-/// client's event proves.
-fn judge_losses(verdicts: &mut CheckResults, lost: Option<Witness>) {
+/// The simulator knows exactly which writes are lost, so that overrides the checker's result. But replicas may also show
+/// a wrong number that no client event proves.
+fn apply_known_losses(results: &mut CheckResults, lost: Option<Witness>) {
     let name = Promise::NoLostWrites.checker();
-    let Some((_, verdict)) = verdicts.iter_mut().find(|(checker, _)| *checker == name) else { return };
+    let Some((_, verdict)) = results.iter_mut().find(|(checker, _)| *checker == name) else { return };
     match (lost, &verdict) {
         (Some(witness), _) => *verdict = Verdict::Broken(witness),
         (None, Verdict::Broken(Witness { event: None, .. })) => {}

@@ -1,4 +1,4 @@
-//! Whether the cluster has come to rest, so that copies that differ will stay different.
+//! Detects whether the cluster is quiescent, so that replicas that differ will stay different.
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::frame::{FlightFrame, Frame, NodeFrame, Status};
@@ -8,7 +8,7 @@ use netsplit_sim::sharding::{ShardMap, ShardState};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::metrics::sharding::newest;
+use crate::metrics::sharding::newest_map;
 
 /// Whether the cluster is at rest: no cut between nodes, every node up, honest and at full speed, no client waiting,
 /// no message held or caused by an operation, and for a while nothing was called, returned, became visible or was
@@ -17,8 +17,8 @@ use crate::metrics::sharding::newest;
 /// That while is a second, or five times the longest time among the protocol's parameters, so that lost messages have
 /// been sent again. Nodes that keep talking, as in gossip, may still bring late news; they get four times as long.
 /// With sharding, only the nodes in the cluster count, and every member of every shard has to serve it.
-pub(crate) fn is_settled(about: &About, frame: &Frame, trace: &[Event]) -> bool {
-    let map = newest(frame).map(|map| &**map);
+pub(crate) fn is_quiescent(about: &About, frame: &Frame, trace: &[Event]) -> bool {
+    let map = newest_map(frame).map(|map| &**map);
     let inside = |node: NodeId| map.is_none_or(|map| map.nodes.contains(&node));
     let whole = frame.links.iter().all(|link| {
         let between_nodes = link.a.node().is_some_and(inside) && link.b.node().is_some_and(inside);
@@ -32,16 +32,16 @@ pub(crate) fn is_settled(about: &About, frame: &Frame, trace: &[Event]) -> bool 
     let quiet =
         |flight: &FlightFrame| flight.op.is_none() && flight.version.is_none() && flight.held.is_none();
     let quiet_wire = frame.flights.iter().all(quiet);
-    let patience = patience(about, frame);
+    let patience = quiet_period(about, frame);
     let long = Span(patience.0.saturating_mul(4));
-    let enough = if talk(trace, frame.now, patience) { long } else { patience };
+    let enough = if has_recent_messages(trace, frame.now, patience) { long } else { patience };
     let placed = map.is_none_or(|map| is_placed(frame, map));
     whole && up && honest && placed && idle && quiet_wire && is_quiet(trace, frame.now, enough)
 }
 
-fn patience(about: &About, frame: &Frame) -> Span {
+fn quiet_period(about: &About, frame: &Frame) -> Span {
     let times = frame.nodes.iter().flat_map(|node| {
-        // With sharding, its parameters stand in front of the protocol's.
+        // With sharding, its parameters come before the protocol's.
         let sharding = node.replica.sharding.as_ref().and_then(|_| Layout::from_words(&node.parameters));
         let (own, start) = sharding.map_or((0, 0), |(layout, length)| {
             (layout.pause().max(layout.linger()).max(layout.deadline()).0, length)
@@ -66,7 +66,7 @@ fn is_placed(frame: &Frame, map: &ShardMap) -> bool {
     map.moves.is_empty() && map.shards.iter().all(whole)
 }
 
-/// Whether nothing that people would call a change happened for a while.
+/// Whether there has been no operation, visible write or action for a while.
 fn is_quiet(trace: &[Event], now: Time, patience: Span) -> bool {
     let Some(since) = now.0.checked_sub(patience.0) else { return false };
     let change = |event: &Event| {
@@ -85,7 +85,7 @@ fn is_quiet(trace: &[Event], now: Time, patience: Span) -> bool {
 }
 
 /// Whether nodes sent each other anything lately.
-fn talk(trace: &[Event], now: Time, lately: Span) -> bool {
+fn has_recent_messages(trace: &[Event], now: Time, lately: Span) -> bool {
     let between_nodes = |event: &Event| match event.kind {
         EventKind::Sent { from, to, .. } => from.node().is_some() && to.node().is_some(),
         _ => false,

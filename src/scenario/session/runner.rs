@@ -1,8 +1,8 @@
-//! A scenario that is being played, up to an instant: what sessions and scenes have in common.
+//! Plays a scenario forward. Sessions and drawn scenes both build on it.
 //!
-//! What is done to the run is written into the script. Only the new step is checked then, and the later steps are
-//! read again, because the values that they change may be others now. The result is that of building the changed
-//! scenario from nothing.
+//! An action is also written into the script. Only the new step is validated, and the later steps are converted again,
+//! because the values that they modify may have changed. The result is the same as building the changed scenario from
+//! scratch.
 
 use netsplit_protocols::Entry;
 use netsplit_sim::action::Action;
@@ -10,10 +10,10 @@ use netsplit_sim::cluster::{Checkpoint, Cluster, Progress};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::time::Time;
 
-use crate::build::script::{ScriptState, check_values, concerns_others};
-use crate::build::validate::Check;
+use crate::build::script::{ScriptState, affects_value_check, check_values};
+use crate::build::validate::Validator;
 use crate::build::{Built, build_with};
-use crate::metrics::sharding::Before;
+use crate::metrics::sharding::BeforeChange;
 use crate::model::limits;
 use crate::model::{Step, StepAction};
 use crate::problem::texts;
@@ -26,20 +26,20 @@ pub struct Runner {
     /// How many actions of the script are applied.
     pub(crate) applied: usize,
     /// Link qualities and parameters after those actions.
-    pub(crate) standing: ScriptState,
+    pub(crate) script_state: ScriptState,
     /// The state before each change of the sharding, and how many actions were applied by then.
-    pub(crate) resharded: Vec<(usize, Before)>,
+    pub(crate) resharded: Vec<(usize, BeforeChange)>,
 }
 
 /// A state of a [`Runner`] to go back to.
-pub(crate) struct Moment {
+pub(crate) struct RunnerState {
     pub(crate) checkpoint: Checkpoint,
     pub(crate) applied: usize,
-    standing: ScriptState,
+    script_state: ScriptState,
 }
 
 impl Runner {
-    /// Begins a scenario in a program that carries only these protocols.
+    /// Starts a scenario that may use only these protocols.
     pub fn new(scenario: Scenario, protocols: &'static [Entry]) -> Result<Self, Vec<Problem>> {
         let built = build_with(&scenario, protocols)?;
         Ok(Self::of(scenario, built))
@@ -47,18 +47,18 @@ impl Runner {
 
     /// Begins a scenario that is already built.
     pub(crate) fn of(scenario: Scenario, built: Built) -> Self {
-        let (cluster, standing) = (built.new_cluster(), ScriptState::of(&scenario, &built));
-        Self { scenario, built, cluster, applied: 0, standing, resharded: Vec::new() }
+        let (cluster, script_state) = (built.new_cluster(), ScriptState::of(&scenario, &built));
+        Self { scenario, built, cluster, applied: 0, script_state, resharded: Vec::new() }
     }
 
     pub(crate) fn restart(&mut self) {
         self.cluster = self.built.new_cluster();
         self.applied = 0;
-        self.standing = ScriptState::of(&self.scenario, &self.built);
+        self.script_state = ScriptState::of(&self.scenario, &self.built);
         self.resharded.clear();
     }
 
-    /// With everything that was done, in its script.
+    /// The scenario, with all actions so far in its script.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -69,14 +69,14 @@ impl Runner {
 
     /// Link qualities and parameters after the steps so far.
     pub fn script_state(&self) -> &ScriptState {
-        &self.standing
+        &self.script_state
     }
 
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// Whether the run can go no further because its record is full.
+    /// Whether the run can't continue because its trace is full.
     pub fn is_full(&self) -> bool {
         self.cluster.is_full()
     }
@@ -108,10 +108,10 @@ impl Runner {
         if let Action::Reshape(change) = &timed.action {
             let mut frame = Frame::default();
             self.cluster.frame(&mut frame);
-            self.resharded.extend(Before::new(&frame, change).map(|before| (self.applied, before)));
+            self.resharded.extend(BeforeChange::new(&frame, change).map(|before| (self.applied, before)));
         }
         self.cluster.act(&timed.action);
-        self.standing.follow([&timed.action]);
+        self.script_state.apply([&timed.action]);
         self.applied += 1;
     }
 
@@ -128,9 +128,9 @@ impl Runner {
         }
         let index = script.partition_point(|step| step.at <= at);
         script.insert(index, Step { at, action });
-        let mut check = Check::new(self.built.names.clone());
-        let rest = self.standing.clone().script(&mut check, &self.built.about, &self.scenario, index);
-        if concerns_others(&self.scenario, index) {
+        let mut check = Validator::new(self.built.names.clone());
+        let rest = self.script_state.clone().script(&mut check, &self.built.about, &self.scenario, index);
+        if affects_value_check(&self.scenario, index) {
             check_values(&mut check, &self.scenario);
         }
         if let Some(problem) = check.problems.into_iter().next() {
@@ -144,14 +144,14 @@ impl Runner {
     }
 
     /// Drops the steps after this instant, and returns them with their index.
-    pub(crate) fn cut_off(&mut self) -> (usize, Vec<Step>) {
+    pub(crate) fn truncate_script(&mut self) -> (usize, Vec<Step>) {
         let now = self.cluster.now();
         let index = self.scenario.script.partition_point(|step| step.at <= now);
         self.built.script.truncate(self.built.script.partition_point(|timed| timed.step < index));
         (index, self.scenario.script.split_off(index))
     }
 
-    /// Does something to the cluster, and takes it back.
+    /// Runs `what` on the cluster, and then restores the cluster.
     pub fn dry_run<T>(&mut self, what: impl FnOnce(&mut Cluster) -> T) -> T {
         let now = self.cluster.checkpoint();
         let came = what(&mut self.cluster);
@@ -159,18 +159,18 @@ impl Runner {
         came
     }
 
-    pub(crate) fn moment(&self) -> Moment {
-        Moment {
+    pub(crate) fn state(&self) -> RunnerState {
+        RunnerState {
             checkpoint: self.cluster.checkpoint(),
             applied: self.applied,
-            standing: self.standing.clone(),
+            script_state: self.script_state.clone(),
         }
     }
 
-    pub(crate) fn go_back(&mut self, moment: &Moment) {
+    pub(crate) fn restore(&mut self, moment: &RunnerState) {
         self.cluster.restore(&moment.checkpoint);
         self.applied = moment.applied;
-        self.standing.clone_from(&moment.standing);
+        self.script_state.clone_from(&moment.script_state);
         self.resharded.retain(|(index, _)| *index < moment.applied);
     }
 }

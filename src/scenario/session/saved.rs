@@ -1,4 +1,4 @@
-//! Bookmarks, links, and sessions that are laid aside.
+//! Saves and restores sessions, converts them to and from links, and sets bookmarks.
 
 use std::cell::OnceCell;
 
@@ -10,17 +10,17 @@ use crate::link::{self, SharedRun};
 use crate::model::limits;
 use crate::model::{Bookmark, Locks};
 use crate::problem::texts;
-use crate::session::undo::Changes;
+use crate::session::undo::UndoHistory;
 use crate::{Problem, Scenario};
 
-/// A session laid aside: its scenario, its changes and its playhead. The run is replayed when it is taken up again.
+/// A saved session: its scenario, undo history and playhead. Restoring it replays the run.
 #[derive(Clone)]
 pub struct SavedSession {
     pub(super) scenario: Scenario,
-    pub(super) changes: Changes,
+    pub(super) changes: UndoHistory,
     pub(super) goal: Time,
     pub(super) horizon: Time,
-    /// Filled when somebody asks: writing links takes time.
+    /// Computed on first use, because writing links takes time.
     pub(super) links: OnceCell<Option<Links>>,
 }
 
@@ -52,7 +52,7 @@ impl Session {
 
     /// The payload of a link to this run at this instant.
     pub fn link(&self) -> Result<String, Problem> {
-        self.link_with(self.play.scenario.locked.clone())
+        self.link_with(self.runner.scenario.locked.clone())
     }
 
     /// With other locks; they change nothing about the run.
@@ -60,7 +60,7 @@ impl Session {
         // In the middle of an instant or a replay, the hash would match no other run.
         let mid = self.is_mid_instant();
         let shared = SharedRun {
-            scenario: Scenario { locked, ..self.play.scenario.clone() },
+            scenario: Scenario { locked, ..self.runner.scenario.clone() },
             until: self.seek_target(),
             hash: (!mid).then(|| self.hash()),
         };
@@ -69,7 +69,7 @@ impl Session {
 
     pub fn save(&self) -> SavedSession {
         SavedSession {
-            scenario: self.play.scenario.clone(),
+            scenario: self.runner.scenario.clone(),
             changes: self.changes.clone(),
             goal: self.seek_target(),
             horizon: self.horizon(),
@@ -77,7 +77,7 @@ impl Session {
         }
     }
 
-    /// Takes up a session that was laid aside, and heads for its playhead: see [`Session::resume`].
+    /// Restores a saved session, and starts seeking to its playhead: see [`Session::resume`].
     pub fn restore(kept: &SavedSession) -> Result<Self, Vec<Problem>> {
         let mut session = Self::new(kept.scenario.clone())?;
         session.changes = kept.changes.clone();
@@ -93,7 +93,7 @@ impl Session {
         if length > limits::CAPTION {
             return Err(Problem::general(texts::long_caption(limits::CAPTION, length)));
         }
-        let mut bookmarks = self.play.scenario.bookmarks.clone();
+        let mut bookmarks = self.runner.scenario.bookmarks.clone();
         let place = bookmarks.partition_point(|bookmark| bookmark.at < at);
         let here = bookmarks.get(place).is_some_and(|bookmark| bookmark.at == at);
         match (here, caption.is_empty()) {
@@ -107,8 +107,8 @@ impl Session {
             }
             (false, false) => bookmarks.insert(place, Bookmark { at, caption }),
         }
-        if bookmarks != self.play.scenario.bookmarks {
-            let old = std::mem::replace(&mut self.play.scenario.bookmarks, bookmarks);
+        if bookmarks != self.runner.scenario.bookmarks {
+            let old = std::mem::replace(&mut self.runner.scenario.bookmarks, bookmarks);
             self.changes.marked(old);
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! A session's sharding.
+//! Reads and changes the sharding of a session.
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::frame::Frame;
@@ -13,21 +13,21 @@ use crate::model::{ParameterValue, Parameters, StepAction};
 use crate::problem::texts;
 
 impl Session {
-    /// The sharding with its present parameters; `None` if every node holds all data. Membership and split points are
-    /// those of the start; [`Session::sharding`] tells what has become of them.
+    /// The sharding with its current parameters; `None` if every node holds all data. Membership and split points are the
+    /// initial ones; [`Session::sharding`] has the current ones.
     pub fn layout(&self) -> Option<Layout> {
-        self.play.standing.layout().cloned()
+        self.runner.script_state.layout().cloned()
     }
 
     /// Whether each node has only some of the keys, and clients may ask for several keys at once.
     pub fn is_sharded(&self) -> bool {
-        self.play.built.is_sharded()
+        self.runner.built.is_sharded()
     }
 
     /// How many nodes replicate a shard; without sharding, all of them. The bounds of the protocol's parameters
     /// depend on it.
     pub fn group_size(&self) -> u16 {
-        self.play.standing.group()
+        self.runner.script_state.group_size()
     }
 
     /// The sharding's parameters with their values: first those of every scheme, then the scheme's own. Empty without
@@ -58,11 +58,11 @@ impl Session {
         )
     }
 
-    /// How the shards are doing; `None` if every node holds all data.
+    /// The metrics of the shards; `None` if every node holds all data.
     pub fn sharding(&self) -> Option<Sharding> {
-        self.play.built.layout.as_ref()?;
+        self.runner.built.layout.as_ref()?;
         let mut frame = Frame::default();
-        self.play.cluster.frame(&mut frame);
+        self.runner.cluster.frame(&mut frame);
         self.sharding_in(&frame)
     }
 
@@ -74,19 +74,19 @@ impl Session {
     /// How evenly the operations of a window loaded the nodes, as the data lies now.
     pub(crate) fn balance_between(&self, from: Time, to: Time) -> Option<Balance> {
         let mut frame = Frame::default();
-        self.play.cluster.frame(&mut frame);
+        self.runner.cluster.frame(&mut frame);
         self.with_sources(&frame, |sources| sources.balance(from, to))
     }
 
     fn with_sources<T>(&self, frame: &Frame, tell: impl FnOnce(Sources<'_>) -> Option<T>) -> Option<T> {
-        self.play.built.layout.as_ref()?;
-        let standing = &self.play.standing;
-        let contract = |members: u16| self.contract_of(standing.each_parameters(), members);
+        self.runner.built.layout.as_ref()?;
+        let script_state = &self.runner.script_state;
+        let contract = |members: u16| self.contract_of(script_state.parameters_by_node(), members);
         let sources = Sources {
             frame,
-            trace: self.play.cluster.trace().kept(),
-            history: self.play.cluster.history(),
-            before: self.play.resharded.last().map(|(_, before)| before),
+            trace: self.runner.cluster.trace().kept(),
+            history: self.runner.cluster.history(),
+            before: self.runner.resharded.last().map(|(_, before)| before),
             contract: &contract,
         };
         tell(sources)

@@ -1,5 +1,5 @@
-//! Moving through the record event by event. The kernel only steps forward, so a step back replays from the
-//! checkpoint before it, and ends in exactly the state that was there.
+//! Steps through a run event by event. The simulator only runs forward, so a step back replays from the previous
+//! checkpoint, and ends in exactly the earlier state.
 
 use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
@@ -45,11 +45,11 @@ impl Session {
     /// Moves the playhead right after an event of the record. `false` if there is no such event.
     pub fn seek_event(&mut self, event: EventId) -> bool {
         self.resume(u64::MAX);
-        let Some(at) = self.play.cluster.trace().get(event.index()).map(|event| event.at) else {
+        let Some(at) = self.runner.cluster.trace().get(event.index()).map(|event| event.at) else {
             return false;
         };
         self.before(at);
-        while self.play.cluster.trace().len() <= event.index() {
+        while self.runner.cluster.trace().len() <= event.index() {
             if !self.step() {
                 break;
             }
@@ -59,10 +59,10 @@ impl Session {
 
     /// Plays on to the end of a step; `false` if none comes.
     pub fn step_by(&mut self, stride: Stride) -> bool {
-        let mut known = self.play.cluster.trace().len();
+        let mut known = self.runner.cluster.trace().len();
         let end = known + FAR;
         while known < end && self.step() {
-            let trace = self.play.cluster.trace();
+            let trace = self.runner.cluster.trace();
             if trace.since(known).iter().any(|event| stride.ends_with(event.kind)) {
                 return true;
             }
@@ -76,7 +76,9 @@ impl Session {
         self.resume(u64::MAX);
         let horizon = self.horizon;
         let end = self.moment_before().and_then(|before| {
-            Some(self.play.cluster.trace().before(before).find(|(_, event)| stride.ends_with(event.kind))?.0)
+            Some(
+                self.runner.cluster.trace().before(before).find(|(_, event)| stride.ends_with(event.kind))?.0,
+            )
         });
         let found = match end {
             Some(event) => self.seek_event(event),
@@ -92,15 +94,15 @@ impl Session {
     /// How many events came before the last thing that happened; all of them if time has passed since. `None` at the
     /// start.
     fn moment_before(&mut self) -> Option<usize> {
-        let length = self.play.cluster.trace().len();
-        let last = self.play.cluster.trace().kept().last().map(|event| event.at)?;
+        let length = self.runner.cluster.trace().len();
+        let last = self.runner.cluster.trace().kept().last().map(|event| event.at)?;
         if last < self.now() {
             return Some(length);
         }
         self.before(last);
         let mut before = None;
-        while self.play.cluster.trace().len() < length {
-            before = Some(self.play.cluster.trace().len());
+        while self.runner.cluster.trace().len() < length {
+            before = Some(self.runner.cluster.trace().len());
             if !self.step() {
                 break;
             }

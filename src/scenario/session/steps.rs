@@ -1,4 +1,4 @@
-//! What the steps of the script did so far: some find nothing to do.
+//! Adds script steps to a session, and describes the steps played so far, including those that had no effect.
 
 use netsplit_sim::trace::EventKind;
 
@@ -12,7 +12,7 @@ use crate::model::StepAction;
 impl Session {
     /// Including actions that are still to come.
     pub(crate) fn script(&self) -> &[TimedAction] {
-        &self.play.built.script
+        &self.runner.built.script
     }
 
     /// Puts a step into the script now, and does it. After an error nothing has changed.
@@ -23,27 +23,27 @@ impl Session {
 
     /// The index in the scenario's script of the step behind an [`EventKind::Acted`].
     pub fn step_of(&self, acted: u32) -> Option<usize> {
-        self.play.built.script.get(acted as usize).map(|timed| timed.step)
+        self.runner.built.script.get(acted as usize).map(|timed| timed.step)
     }
 
-    /// Steps so far that found nothing to do: the message had arrived, the node was already running.
+    /// The steps so far that had no effect, for example because the node was already running.
     pub fn no_op_steps(&self) -> impl Iterator<Item = usize> {
-        self.play.cluster.idle().iter().filter_map(|event| {
-            match self.play.cluster.trace()[event.index()].kind {
+        self.runner.cluster.idle().iter().filter_map(|event| {
+            match self.runner.cluster.trace()[event.index()].kind {
                 EventKind::Acted { index } => self.step_of(index),
                 _ => None,
             }
         })
     }
 
-    /// What a step of the script did, such as `cut n1–n2`.
+    /// Describes a step of the script, such as `cut n1–n2`.
     pub fn describe_step(&self, step: usize) -> String {
-        let Some(done) = self.play.scenario.script.get(step) else { return String::new() };
+        let Some(done) = self.runner.scenario.script.get(step) else { return String::new() };
         let phrasing = Phrasing::of_played(self.no_op_steps().all(|no_op| no_op != step));
-        describe::step(&self.play.built.names, &self.about, &done.action, phrasing)
+        describe::step(&self.runner.built.names, &self.about, &done.action, phrasing)
     }
 
     pub fn marks(&self) -> Vec<StepMarker> {
-        fault_spans::step_markers(&self.play.scenario, &self.about, &self.no_op_steps().collect::<Vec<_>>())
+        fault_spans::step_markers(&self.runner.scenario, &self.about, &self.no_op_steps().collect::<Vec<_>>())
     }
 }

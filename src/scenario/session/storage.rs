@@ -1,5 +1,5 @@
-//! A session that was laid aside, as text for a page that is loaded again. The run is a link, and so is each state
-//! that undo or redo leads to: whatever is read is checked as links are, and old texts open as long as old links do.
+//! Serialises a saved session for browser storage, so that it survives a reload. The run and each undo or redo state are
+//! stored as links, so they are validated like links, and stay readable as long as links do.
 
 use std::cell::OnceCell;
 
@@ -9,7 +9,7 @@ use super::SavedSession;
 use crate::Scenario;
 use crate::link::{SharedRun, decode, encode};
 use crate::model::limits;
-use crate::session::undo::Changes;
+use crate::session::undo::UndoHistory;
 
 /// The most steps of undo that are stored, and of redo.
 const STEPS: usize = 12;
@@ -20,7 +20,7 @@ const BETWEEN: &str = "~";
 pub(super) struct Links {
     /// Oldest state first.
     all: Vec<String>,
-    /// The index of the one in force.
+    /// The index of the current state.
     place: usize,
 }
 
@@ -41,8 +41,7 @@ impl Links {
 }
 
 impl SavedSession {
-    /// Writes it as one word, with at most `steps` steps of undo and of redo. `None` if the run is too long for a
-    /// link.
+    /// Serialises it, with at most `steps` steps of undo and of redo. `None` if the run is too long for a link.
     pub fn write(&self, steps: usize) -> Option<String> {
         let Links { all, place } = self.links.get_or_init(|| Links::of(self)).as_ref()?;
         let first = place.saturating_sub(steps);
@@ -69,7 +68,7 @@ impl SavedSession {
         let future = past.split_off(place + 1);
         let scenario = past.pop()?;
         past.reverse();
-        let changes = Changes::leading_to([past, future]);
+        let changes = UndoHistory::leading_to([past, future]);
         Some(Self { scenario, changes, goal: until, horizon: horizon.max(until), links: OnceCell::new() })
     }
 

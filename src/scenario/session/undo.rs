@@ -1,4 +1,4 @@
-//! What undo and redo know: gestures, edits and forks, as differences between scenarios.
+//! The undo and redo history. It stores actions, edits and forks as differences between scenarios.
 
 use netsplit_sim::time::Time;
 
@@ -9,20 +9,20 @@ use crate::model::{Bookmark, Step};
 /// One unit of undo.
 #[derive(Clone, Debug)]
 pub(crate) struct Change {
-    what: What,
+    what: Difference,
     /// Moves of one gesture share a number.
     group: Option<u64>,
 }
 
 #[derive(Clone, Debug)]
-enum What {
+enum Difference {
     /// Steps put into the script, each with its index.
     Added(Vec<(usize, Step)>),
     /// Steps cut off the end of the script, from this index on.
     CutOff(usize, Vec<Step>),
-    /// The bookmarks that are not in force.
+    /// The bookmarks to swap in.
     Marked(Vec<Bookmark>),
-    /// The scenario that is not in force.
+    /// The scenario to swap in.
     Replaced(Box<Scenario>),
 }
 
@@ -36,7 +36,7 @@ pub(crate) enum Affects {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Changes {
+pub(crate) struct UndoHistory {
     done: Vec<Change>,
     undone: Vec<Change>,
     /// How many changes were ever made.
@@ -48,7 +48,7 @@ pub(crate) struct Changes {
 /// The most steps and endpoints that the changes remember in all; about ten megabytes.
 const WEIGHT: usize = 50_000;
 
-impl What {
+impl Difference {
     fn weight(&self) -> usize {
         match self {
             Self::Added(steps) => steps.len(),
@@ -102,44 +102,44 @@ fn first(steps: &[(usize, Step)]) -> Affects {
     index.zip(at).map_or(Affects::Nothing, |(index, at)| Affects::From(index, at))
 }
 
-impl Changes {
+impl UndoHistory {
     pub(crate) fn added(&mut self, index: usize, step: Step, group: Option<u64>) {
         self.touched += 1;
-        if let Some(Change { what: What::Added(steps), group: Some(last) }) = self.done.last_mut()
+        if let Some(Change { what: Difference::Added(steps), group: Some(last) }) = self.done.last_mut()
             && group == Some(*last)
             && self.undone.is_empty()
         {
             steps.push((index, step));
         } else {
-            self.push(What::Added(vec![(index, step)]), group);
+            self.push(Difference::Added(vec![(index, step)]), group);
         }
     }
 
     pub(crate) fn added_all(&mut self, steps: Vec<(usize, Step)>) {
-        self.push(What::Added(steps), None);
+        self.push(Difference::Added(steps), None);
     }
 
     pub(crate) fn cut_off(&mut self, index: usize, steps: Vec<Step>) {
-        self.push(What::CutOff(index, steps), None);
+        self.push(Difference::CutOff(index, steps), None);
     }
 
     pub(crate) fn marked(&mut self, old: Vec<Bookmark>) {
-        self.push(What::Marked(old), None);
+        self.push(Difference::Marked(old), None);
     }
 
     pub(crate) fn replaced(&mut self, old: Scenario, group: Option<u64>) {
         self.touched += 1;
-        if let Some(Change { what: What::Replaced(_), group: Some(last) }) = self.done.last()
+        if let Some(Change { what: Difference::Replaced(_), group: Some(last) }) = self.done.last()
             && group == Some(*last)
             && self.undone.is_empty()
         {
             // Undo goes back to before the first of the group.
             return;
         }
-        self.push(What::Replaced(Box::new(old)), group);
+        self.push(Difference::Replaced(Box::new(old)), group);
     }
 
-    fn push(&mut self, what: What, group: Option<u64>) {
+    fn push(&mut self, what: Difference, group: Option<u64>) {
         self.undone.clear();
         self.made += 1;
         self.touched += 1;
@@ -160,7 +160,7 @@ impl Changes {
         self.touched
     }
 
-    /// What undo and redo lead to, at most `most` steps away, nearest first.
+    /// The scenarios that undo and redo lead to, at most `most` steps away, nearest first.
     pub(crate) fn around(&self, scenario: &Scenario, most: usize) -> [Vec<Scenario>; 2] {
         [(&self.done, true), (&self.undone, false)].map(|(changes, undo)| {
             let mut scenario = scenario.clone();
@@ -172,9 +172,9 @@ impl Changes {
         })
     }
 
-    /// The reverse of [`Changes::around`].
+    /// The reverse of [`UndoHistory::around`].
     pub(crate) fn leading_to([past, future]: [Vec<Scenario>; 2]) -> Self {
-        let change = |other| Change { what: What::Replaced(Box::new(other)), group: None };
+        let change = |other| Change { what: Difference::Replaced(Box::new(other)), group: None };
         let changes = |others: Vec<Scenario>| others.into_iter().rev().map(change).collect::<Vec<_>>();
         let (done, undone) = (changes(past), changes(future));
         Self { made: (done.len() + undone.len()) as u64, touched: 0, done, undone }

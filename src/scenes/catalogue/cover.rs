@@ -1,4 +1,4 @@
-//! The picture of a scene in a list.
+//! Draws the thumbnail of a scene for the list of scenes.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ const ROOM: f64 = 90.0;
 /// With more nodes than this, cables would cover each other.
 const CABLES: usize = 8;
 
-/// What a scene of the theatre shows first; for a run in the lab, its map.
+/// The first picture of a drawn scene, or the map of a scene that plays in the lab.
 pub fn cover(scene: &Rc<Scene>) -> Picture {
     if scene.stage == Stage::Theatre {
         let mut first = picture(&Player::new(Rc::clone(scene), &ALL), false);
@@ -53,7 +53,7 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
     Picture { size: SIZE, shapes }
 }
 
-/// A picture in a list can't be touched.
+/// Removes the touch targets, because a thumbnail isn't interactive.
 fn still(shapes: &mut [Shape]) {
     for shape in shapes {
         if let Shape::Group { shapes, touch, .. } = shape {

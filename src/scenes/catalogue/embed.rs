@@ -1,12 +1,12 @@
-//! What puts a scene or a run into somebody else's page: a frame, written as their system wants it.
+//! Generates the iframe snippets that embed a scene or a run in another site, for each supported site generator.
 
 use crate::markup::escaped;
 use crate::texts;
 
-/// Behind a page's name, it leaves only the scene or the guided run (`static/scripts/boot.js`).
+/// The query that reduces a page to the scene or the guided run (`static/scripts/boot.js`).
 pub const EMBED_QUERY: &str = "?embed";
 
-/// The system that makes the other page.
+/// The system that generates the embedding page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Host {
     #[default]
@@ -54,7 +54,7 @@ impl Host {
     }
 }
 
-/// On a phone it grows taller, since the words then stand below the picture.
+/// The frame is taller on a phone, because the text is below the picture there.
 fn frame(src: &str, title: &str, width: &str) -> String {
     let size = format!(
         "width=\"{width}\" height=\"480\" style=\"box-sizing: border-box; max-width: 100%; min-height: min(600px, 1000px - 100vw)\""

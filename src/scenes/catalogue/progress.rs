@@ -1,8 +1,8 @@
-//! Which scenes were played to their end, as the browser keeps it for both pages.
+//! Reads the list of completed scenes, which both pages keep in browser storage.
 
-/// The browser's key for their names, with spaces between them.
+/// The storage key for their names, separated by spaces.
 pub const STORAGE_KEY: &str = "netsplit.played";
-/// The lab's older key: `NAME ANSWER done`, with semicolons between them.
+/// The lab's older key, whose entries are `NAME ANSWER done`, separated by semicolons.
 pub const LEGACY_STORAGE_KEY: &str = "netsplit.progress";
 
 /// The names under either key.

@@ -1,15 +1,16 @@
-//! An entry of a list for a class, and the list as it is stored and shared.
+//! A slide of a presenter's list, and the format in which lists are stored and shared.
 //!
-//! Entries are joined by `,` and their fields by `~`: code, title and question. That is all of form 1. Form 2 goes on with its
-//! number, the view, the number of the right answer, and the answers. Form 3 adds what is hidden and the speed, and has the
-//! codes that are not one or two runs. Words are percent-encoded (RFC 3986), so that the list can end an address.
+//! Slides are joined by `,` and their fields by `~`. Version 1 has the code, the title and the question. Version 2
+//! continues with the version number, the view, the number of the right answer, and the answers. Version 3 adds the
+//! hidden part and the speed, and allows codes other than one or two runs. Texts are percent-encoded (RFC 3986), so that
+//! a list can be part of a URL.
 
 use netsplit_scenario::link::{self, SharedRun, percent_encoded};
 use netsplit_sim::time::{Span, Time};
 
 use crate::terms::See;
 
-/// As many as a hand shows at a glance.
+/// The most answers of a question. A class votes by holding up fingers.
 pub const ANSWERS: usize = 3;
 /// The most characters of a title, a question or an answer.
 pub const WORDS: usize = 200;
@@ -24,18 +25,18 @@ pub struct Slide {
     pub question: String,
     /// Empty ones aren't shown.
     pub answers: [String; ANSWERS],
-    /// Its place among the answers.
+    /// The index of the right answer.
     pub right: Option<usize>,
     pub view: View,
     pub hidden: Hidden,
-    /// How much of the run passes in a second. Without it, the wall chooses.
+    /// How much of the run passes in a second. If it is missing, the projector view chooses.
     pub speed: Option<Span>,
 }
 
-/// What a code stands for.
+/// The kind of content that a code refers to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind<'a> {
-    /// One, or two in a comparison.
+    /// One run, or two in a comparison.
     #[default]
     Runs,
     /// Three clusters in a table.
@@ -44,7 +45,7 @@ pub enum Kind<'a> {
     Guided(&'a str),
 }
 
-/// What the wall shows of a run.
+/// The projector's view of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
     #[default]
@@ -54,7 +55,7 @@ pub enum View {
     Votes,
 }
 
-/// What the class doesn't see until the reveal.
+/// The part that the class doesn't see until the reveal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Hidden {
     #[default]
@@ -99,7 +100,8 @@ impl Slide {
         Some(Self { code, title, ..Self::default() })
     }
 
-    /// For a place in the index or in a lesson's notes. A run plays from its start to that moment, which is a bookmark.
+    /// The slide for a link in the glossary or in a lesson. A run plays from its start to the linked moment, which
+    /// becomes a bookmark.
     pub fn of_place(see: &See) -> Option<Self> {
         Self::of_scene(&see.address, see.say.clone()).or_else(|| {
             let scenario = link::decode(&see.address).ok()?.scenario;
@@ -120,7 +122,7 @@ impl Slide {
     }
 }
 
-/// Each entry in the oldest form that holds it.
+/// Writes each slide in the oldest version that can hold it.
 pub fn write(list: &[Slide]) -> String {
     let one = |slide: &Slide| {
         let mut fields =

@@ -1,5 +1,5 @@
-//! The chart of a guided run: what its beats measured, as points, and over them the curves that a published formula
-//! gives. It compares, so both come from their own source: a point from the run, a curve from the file.
+//! Reads the chart of a guided run, which compares measured points with the curves of published formulas. The points come
+//! from the run's beats, and the curves from the scene's file.
 //!
 //! ```toml
 //! title = "Time of a job, by number of machines"
@@ -19,9 +19,9 @@ use netsplit_scenario::format::tree::{Tree, Value};
 
 use crate::texts;
 
-/// More could not be told apart without colour.
+/// More series couldn't be distinguished without colour.
 pub const SERIES: usize = 4;
-/// Names stand beside the end of a line.
+/// The longest name of a series. Names are drawn at the end of their line.
 const NAME: usize = 10;
 const POINTS: usize = 50;
 
@@ -29,7 +29,7 @@ const POINTS: usize = 50;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curves {
     pub title: String,
-    /// What the horizontal axis counts.
+    /// The label of the horizontal axis.
     pub x: String,
     pub x_is_log: bool,
     /// The unit of the vertical axis, which begins at zero.
@@ -43,7 +43,7 @@ pub struct Series {
     pub name: String,
     /// From left to right, at least two.
     pub points: Vec<Point>,
-    /// What the points should be; it has a value at every one of them.
+    /// The expected curve. It has a value at every point.
     pub formula: Option<Formula>,
 }
 
@@ -54,7 +54,7 @@ pub struct Point {
     pub y: Expression,
 }
 
-/// Calls `note` with everything that has to be measured.
+/// Reads a chart, and calls `note` with every measure that it needs.
 pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Option<Curves> {
     let mut fields = reader.table("curves", tree);
     let title = fields.require_text("title", texts::CHART_TITLE);
@@ -106,7 +106,7 @@ pub(crate) fn read(reader: &Reader, tree: &Tree, note: &dyn Fn(&Measure)) -> Opt
     Some(Curves { title, x, x_is_log, y, series })
 }
 
-/// Each point stands to the right of the one before.
+/// Reads the points, whose x values must increase.
 fn points(fields: &mut Fields<'_>, x_is_log: bool, note: &dyn Fn(&Measure)) -> Vec<Point> {
     let Some(list) = fields.require("points", texts::POINTS) else {
         return Vec::new();

@@ -1,5 +1,7 @@
-//! A guided run on the lab's cluster: how far somebody is in it, and what was measured on the way. It is plain data beside its
-//! scene. A press gives back what has to be done to the runs.
+//! Plays a scene on the lab's cluster (a guided run).
+//!
+//! A [`Guide`] holds the user's progress and the values measured so far, as plain data. It doesn't own the runs: a press
+//! returns a [`RunUpdate`], which the lab applies.
 
 pub mod curves;
 
@@ -25,7 +27,7 @@ use crate::scene::{Beat, Cue, Pace, Scene};
 /// Marks a measure of the second run.
 const SECOND: &str = "b.";
 
-/// How far somebody is in a guided run.
+/// The user's progress in a guided run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Guide {
     beat: usize,
@@ -58,12 +60,12 @@ impl Default for Guide {
     }
 }
 
-/// What a press does to the runs on the stage.
+/// The changes to the lab's runs that a press asks for.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunUpdate {
-    /// New runs: one, or two side by side. Empty: the old ones go on.
+    /// New runs: one, or two side by side. If it is empty, the current runs continue.
     pub runs: Vec<Scenario>,
-    /// What is done to each run.
+    /// The actions to apply to each run.
     pub actions: Vec<StepAction>,
     /// Whether the runs go back to where the beat began.
     pub rewinds: bool,
@@ -118,12 +120,12 @@ impl Guide {
         scene.knobs.first()?.options.get(*self.tried.last().filter(|_| is_tried)?)
     }
 
-    /// What measures call the beat that plays.
+    /// The name by which measures refer to the current beat.
     fn name<'a>(&self, scene: &'a Scene) -> &'a str {
         self.setting(scene).map_or(&scene.beats[self.beat].name, |setting| &setting.name)
     }
 
-    /// Takes a press. `None` if it changes nothing about the runs.
+    /// Handles a press. `None` if the runs don't change.
     pub fn press(&mut self, scene: &Scene, press: Press) -> Result<Option<RunUpdate>, Vec<Problem>> {
         let beat = &scene.beats[self.beat];
         match press {
@@ -137,7 +139,7 @@ impl Guide {
                 self.tried.push(option);
                 self.play(scene)
             }
-            // What was done by hand is forgotten.
+            // Starting over discards the user's own actions.
             Press::Again if self.ended && beat.act.until.is_some() => self.play(scene),
             Press::Again if self.ended => {
                 self.ended = false;
@@ -148,7 +150,7 @@ impl Guide {
         }
     }
 
-    /// Turns to the next beat, which begins at once if it has nothing to ask.
+    /// Moves to the next beat, which starts immediately if it has no question.
     fn next(&mut self, scene: &Scene) -> Result<Option<RunUpdate>, Vec<Problem>> {
         self.beat += 1;
         (self.waits, self.ended) = (true, false);
@@ -174,13 +176,13 @@ impl Guide {
         self.until = (now + scene.beats[self.beat].act.lasts).min(limits::TIME);
     }
 
-    /// The node through whose eyes the beat is seen. A beat that waits shows the one before.
+    /// The node from whose point of view the beat is shown. A waiting beat uses that of the previous beat.
     pub fn viewpoint(&self, scene: &Scene) -> Option<NodeId> {
         let place = if self.waits { self.beat.saturating_sub(1) } else { self.beat };
         scene.beats[place].eyes
     }
 
-    /// What the waiting beat will do: people may do it by hand instead.
+    /// The actions of the waiting beat. The user may perform them instead of pressing the button.
     pub fn pending_actions<'a>(&self, scene: &'a Scene) -> Vec<&'a Action> {
         let beat = &scene.beats[self.beat];
         let next =
@@ -228,12 +230,12 @@ impl Guide {
         }
     }
 
-    /// Whether people may do what they like, until what the beat waits for is true.
+    /// Whether the user is free to act until the beat's goal is reached.
     pub fn is_task(&self, scene: &Scene) -> bool {
         !self.waits && !self.ended && scene.beats[self.beat].act.until.is_some()
     }
 
-    /// Ends a task that is done, by what was measured last. Returns whether it has just ended.
+    /// Ends a task if the latest measurements meet its goal. Returns whether it has just ended.
     pub fn check_task(&mut self, scene: &Scene) -> bool {
         let until = scene.beats[self.beat].act.until.as_ref();
         let ends = self.is_task(scene) && until.is_some_and(|until| self.dialogue(scene).holds(until));
@@ -262,7 +264,7 @@ impl Guide {
         }
     }
 
-    /// As one word, for the browser to keep.
+    /// Serialises it for browser storage.
     pub fn write(&self) -> String {
         let (mut numbers, mut words) = (Vec::new(), Vec::new());
         for (name, value) in &self.measured {
@@ -286,7 +288,7 @@ impl Guide {
         Some(Self { beat, waits, bet, tried, from, until, ended, measured: gathered(numbers.chain(words)) })
     }
 
-    /// Whether it can belong to this scene: it may be of an older version.
+    /// Whether it is valid for this scene. It may have been stored for an older version.
     pub fn fits(&self, scene: &Scene) -> bool {
         let options = scene.knobs.first().map_or(0, |knob| knob.options.len());
         self.beat < scene.beats.len() && self.tried.iter().all(|tried| *tried < options)

@@ -1,4 +1,4 @@
-//! A scene as data: what stands in its file.
+//! A scene as plain data, as read from its file in `static/scenes`. `docs/author/write-a-scene.md` describes the file.
 
 pub mod read;
 pub(crate) mod validate;
@@ -20,7 +20,7 @@ use crate::cluster::curves::Curves;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     pub stage: Stage,
-    /// Its name in addresses, such as `news`.
+    /// Its name in URLs, such as `news`.
     pub slug: String,
     /// The number that its file's name begins with.
     pub order: u32,
@@ -28,63 +28,63 @@ pub struct Scene {
     pub title: String,
     /// The run that it begins with; beats merge changes into it.
     pub run: Tree,
-    /// Of shops and people.
+    /// The names of shops and people.
     pub names: Names,
     /// By [`ClientId`].
     pub people: Vec<Person>,
-    /// Machines that break down by themselves, and are repaired.
+    /// Random failures and repairs of nodes.
     pub wear: Option<Wear>,
     /// A seat is a key.
     pub seats: u32,
-    /// What a seat is drawn as.
+    /// The goods that a seat is drawn as.
     pub sells: Goods,
     /// Seats that are free when people come, from 0.
     pub free: Vec<u32>,
-    /// Between shops, or from somebody far away to a shop.
+    /// Links between shops, or from a remote person to a shop.
     pub cables: Vec<(Endpoint, Endpoint)>,
-    /// Whether the questions between shops are drawn.
+    /// Whether the requests between shops are drawn.
     pub asks: bool,
     pub below: Drawing,
-    /// What can be turned before a run begins.
+    /// The settings that the user can change before a run begins.
     pub knobs: Vec<Knob>,
     /// In order.
     pub beats: Vec<Beat>,
-    /// The same stage as a game, with a goal and its own knobs.
+    /// A game version of the scene, with a goal and its own knobs.
     pub play: Option<Rc<Self>>,
     /// Whether it is such a game.
     pub is_play: bool,
-    /// The sentence to take away; may be empty.
+    /// The scene's conclusion in one sentence; may be empty.
     pub card: String,
-    /// The field's words for it.
+    /// The technical terms for its idea.
     pub terms: String,
     /// Background for the curious, by paragraph.
     pub why: Vec<String>,
-    /// The section of the book: its name and its address.
+    /// The section of the book: its name and its URL.
     pub section: (String, String),
     /// The scene that shows the same with real machines; may be empty.
     pub cluster: String,
-    /// The button that leads on.
+    /// The label of the button to the next scene.
     pub next: String,
-    /// Where it leads; empty: to the next in order; [`LAB`]: to its run in the lab.
+    /// The scene that this button opens. Empty means the next in order, and [`LAB`] means this scene's run in the lab.
     pub next_scene: String,
-    /// Other ways on from its end, as a sentence with links; may be empty.
+    /// Further reading, as a sentence with links; may be empty.
     pub after: String,
     /// In the lab: how the second run differs.
     pub beside: Option<Tree>,
-    /// In the lab: what the two runs are called.
+    /// In the lab: the names of the two runs.
     pub sides: Vec<String>,
     /// In the lab: a chart of what the beats measure.
     pub curves: Option<Curves>,
-    /// What to try with this run in the lab.
+    /// A suggestion for experimenting with this run in the lab.
     pub task: String,
     /// Every measure that it names, with its beat.
     pub measures: Vec<Measure>,
 }
 
-/// Instead of a scene that leads on.
+/// The value of `next_scene` that opens the lab.
 pub const LAB: &str = "lab";
 
-/// Of the book's first chapter.
+/// The sections of the book's first chapter.
 pub const SECTIONS: [&str; 7] = [
     "Distributed systems at a high level",
     "Scalability",
@@ -97,14 +97,14 @@ pub const SECTIONS: [&str; 7] = [
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// Drawn, on the front page.
+    /// A drawn scene.
     #[default]
     Theatre,
-    /// In the lab.
+    /// A guided run in the lab.
     Cluster,
 }
 
-/// What the shops have in their windows.
+/// The goods in the shops' windows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Goods {
     #[default]
@@ -119,80 +119,80 @@ pub struct Person {
     pub at: NodeId,
     /// If they are far from it.
     pub position: Option<Position>,
-    /// The seat that they want, from 0; by default the first that is free. Where the data is split, they go to a shop that has it.
+    /// The seat that they want, from 0; by default the first free one. With sharding, they go to a shop that has it.
     pub wants: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawing {
-    /// Shops and people have all of the stage.
+    /// Only shops and people.
     #[default]
     Nothing,
     /// When each shop showed a sale, on a ruler.
     Ruler,
     /// How each setting of the knobs went, side by side.
     Ways,
-    /// What one answer's time was spent on.
+    /// The parts of one request's latency.
     Parts,
-    /// How long each answer took, on a ruler.
+    /// The latency of each request, on a ruler.
     Waits,
-    /// When each machine ran, and when somebody was served; without shops.
+    /// Timelines of each machine's uptime and of the shop's availability.
     Strips,
-    /// The days of a year on which somebody was served; without shops.
+    /// A year of availability, as a calendar.
     Year,
-    /// A month of nights, for each beat that let one pass, on which somebody was called; there are no shops then.
+    /// A month on call, for each beat.
     Nights,
-    /// A till and the line before it, for each setting that was tried; there are no shops then.
+    /// A till and its queue, for each setting that was tried.
     Till,
-    /// A bus that waits until enough people have come, for each setting that was tried; there are no shops then.
+    /// A bus that waits until it is full, for each setting that was tried.
     Bus,
-    /// A shop with its machines and, if one steps back, the street before it; there are no other shops then.
+    /// A healthy shop, and the blocked street in front of it.
     Street,
-    /// Helpers round their tables, who tell each other of every present, for each beat; there are no shops then.
+    /// Helpers around tables, who report every present to each other, for each beat.
     Table,
-    /// A band that begins to play when everybody is there, and its evenings; there are no shops then.
+    /// A band that starts when every musician has arrived, and its evenings.
     Band,
-    /// An evening in the hall, with a seat for the reader; there are no shops then.
+    /// An evening in the hall, with a seat for the reader.
     Evening,
-    /// The houses in which copies lie, and what a fire leaves, for each setting that was tried; there are no shops then.
+    /// The houses that hold the replicas, after a fire, for each setting that was tried.
     Houses,
-    /// Shops that share out the seats, and the people who carry some from one to another, for each beat.
+    /// Shops that divide the seats, and people who carry seats between them, for each beat.
     Moving,
-    /// What each shop has counted, and its guests, who sit if there is a chair for them; there are no other shops then.
+    /// Each shop's count of guests, and the chairs that the count provides.
     Slates,
-    /// Two shops with the rows that each has, and between them who wants a seat in which row.
+    /// Two shops with their rows, and the people who want a seat in each row.
     Lightning,
-    /// The hall in pieces, one for each shop: along its rows, and across them.
+    /// The hall, sharded by rows and by columns.
     Pieces,
-    /// Shops on a map, and how long the ways are on which people look and buy.
+    /// Shops on a map, and the distances that reads and purchases travel.
     Copy,
-    /// A photo of a shop's window, and how often it misled somebody, for each setting that was tried.
+    /// A photo of a shop's window, and how often it was stale, for each setting that was tried.
     Photo,
-    /// A curtain, and the answers that come from behind it, for each beat; there are no shops then but those behind it.
+    /// A curtain that hides which shop answers, for each beat.
     Curtain,
-    /// Four trades on a street, and then what came of each beat that let a night pass for the theatre; there are no other shops then.
+    /// Four businesses during a partition, and then the outcome of each of the theatre's plans.
     Promises,
-    /// Machines with their seats, and somebody who counts them all; there are no shops then.
+    /// Machines with their seats, and a person who counts them all.
     Seats,
-    /// Machines as houses, and somebody who brings tickets to the people in them, for each beat; there are no shops then.
+    /// Machines as libraries, and a person who fetches books from them, for each beat.
     Town,
 }
 
 impl Drawing {
-    /// Whether it is about people who come by themselves.
+    /// Whether it shows anonymous clients that send requests by themselves.
     #[must_use]
     pub fn is_crowd(self) -> bool {
         matches!(self, Self::Till | Self::Bus | Self::Table | Self::Band | Self::Seats | Self::Town)
     }
 
-    /// Whether what each beat showed stays, to be compared.
+    /// Whether the result of each beat stays visible, for comparison.
     #[must_use]
     pub fn compares_beats(self) -> bool {
         self.is_crowd()
             || matches!(self, Self::Nights | Self::Moving | Self::Pieces | Self::Curtain | Self::Promises)
     }
 
-    /// Whether it takes all of the stage, so that there are no shops.
+    /// Whether it fills the picture, instead of appearing below the shops.
     #[must_use]
     pub fn is_full_size(self) -> bool {
         matches!(
@@ -209,17 +209,17 @@ impl Drawing {
         ) || self.compares_beats()
     }
 
-    /// Whether it shows what people who ask by themselves are told.
+    /// Whether it shows the responses to clients that send requests by themselves.
     #[must_use]
     pub fn shows_answers(self) -> bool {
         matches!(self, Self::Photo | Self::Curtain)
     }
 }
 
-/// Something that can be turned before a run begins.
+/// A setting that the user can change before a run begins.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Knob {
-    /// The shop, or the part of an answer, that it is at. `None`: it is a button.
+    /// The shop, or the part of the latency, that it is drawn at. `None` makes it a button.
     pub at: Option<usize>,
     /// At least two.
     pub options: Vec<Setting>,
@@ -228,60 +228,60 @@ pub struct Knob {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setting {
     pub say: String,
-    /// What measures call it.
+    /// The name by which measures refer to it.
     pub name: String,
     /// How the run differs.
     pub change: Option<Tree>,
-    /// What is done to the run before anybody acts.
+    /// The actions that are applied before any client acts.
     pub actions: Vec<StepAction>,
-    /// How machines break down, if not as in the scene.
+    /// Random failures that replace the scene's.
     pub wear: Option<Wear>,
-    /// How long buyers come after each other.
+    /// The time between buyers.
     pub later: Span,
-    /// The seats that each shop may sell, if not as the beat says.
+    /// The seats that each shop may sell, replacing the beat's.
     pub own: Vec<(NodeId, u32)>,
 }
 
-/// Something that happens, and one sentence.
+/// One step of a scene: a cue, an action, and a sentence.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Beat {
-    /// What measures call it.
+    /// The name by which measures refer to it.
     pub name: String,
     /// Nodes and clients that are left out.
     pub without: Vec<String>,
-    /// In the lab: the node through whose eyes it is seen.
+    /// In the lab: the node from whose point of view it is shown.
     pub eyes: Option<NodeId>,
     pub cue: Cue,
-    /// What is said while it waits; empty: the last sentence stays. `{coins}` is how many are left.
+    /// The sentence while it waits; if empty, the previous sentence stays. `{coins}` is the number of coins left.
     pub ask: String,
     /// Whether a new run begins.
     pub again: bool,
-    /// Whether the knobs mean nothing in that run.
+    /// Whether that run ignores the knobs.
     pub plain: bool,
     /// How that run differs from the scene's.
     pub change: Option<Tree>,
-    /// What has been done to it before anybody looks.
+    /// The actions that are applied before the run is shown.
     pub given: Vec<StepAction>,
-    /// Whether only what somebody far away knows is visible.
+    /// Whether only a remote client's knowledge is visible.
     pub fog: bool,
     pub act: Act,
-    /// Shown again and again while it waits, as a run of its own.
+    /// Acts that loop in a separate run while the beat waits.
     pub meanwhile: Vec<Act>,
-    /// The first while it happens, the last true one after it.
+    /// The first caption is shown during the beat, and the last one whose condition holds is shown after it.
     pub say: Vec<Caption>,
     pub place: Place,
-    /// What must be true at its end; the tests check it.
+    /// Conditions that must hold at its end; the tests check them.
     pub claims: Vec<Condition>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Cue {
-    /// The end of the beat before, once its sentence can have been read.
+    /// The end of the previous beat, after enough time to read its sentence.
     #[default]
     Last,
     /// A button.
     Press(String),
-    /// A hand that crosses this cable, which is cut then.
+    /// A swipe across this cable, which cuts it.
     Cut(Endpoint, Endpoint),
     Bet(Vec<Answer>),
     /// A button, again and again, with the knobs turned in between.
@@ -294,18 +294,18 @@ pub enum Cue {
 
 impl Beat {
     pub fn reveals_bet(&self) -> bool {
-        self.say.iter().any(|saying| saying.text.contains(BET))
+        self.say.iter().any(|caption| caption.text.contains(BET))
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answer {
     pub say: String,
-    /// What makes it right.
+    /// The condition under which it is right.
     pub right: Condition,
-    /// What is said if it was right.
+    /// The sentence that is shown if it was right.
     pub praise: String,
-    /// Its flag stands beside these people.
+    /// Its flag is drawn next to these people.
     pub on: Vec<ClientId>,
     /// The seat that buyers want then, from 0. It is touched on the stage, and has no button.
     pub seat: Option<u32>,
@@ -313,7 +313,7 @@ pub struct Answer {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Act {
-    /// What is done to the run at once.
+    /// The actions that are applied immediately.
     pub actions: Vec<StepAction>,
     /// People who look at the first seat that is free as far as their shop knows, and buy it if it still is.
     pub buy: Vec<ClientId>,
@@ -360,7 +360,7 @@ pub struct Caption {
 }
 
 impl Caption {
-    /// Whether it tells a result, and so comes at the end of the beat.
+    /// Whether it states a result, and so comes at the end of the beat.
     pub fn is_result(&self) -> bool {
         self.when.is_some() || self.text.contains(BET)
     }
@@ -378,13 +378,13 @@ impl Scene {
         SECTIONS.contains(&self.section.0.as_str())
     }
 
-    /// Whether a beat between the last bet and this one has told how it went.
-    pub(crate) fn has_told_bet(&self, beat: usize) -> bool {
+    /// Whether a beat between the last bet and this one has revealed its result.
+    pub(crate) fn has_revealed_bet(&self, beat: usize) -> bool {
         let since = self.beats[..beat].iter().rev().take_while(|beat| !matches!(beat.cue, Cue::Bet(_)));
         since.into_iter().any(Beat::reveals_bet)
     }
 
-    /// The texts that may lead to the index and elsewhere.
+    /// The texts that may contain links to the glossary and elsewhere.
     pub(crate) fn linked(&self) -> impl Iterator<Item = &String> {
         self.why.iter().chain([&self.terms, &self.after])
     }
@@ -394,7 +394,7 @@ impl Scene {
     }
 }
 
-/// How the bet went.
+/// The placeholder for the result of the bet.
 pub const BET: &str = "{bet}";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,8 @@
-//! From a scene's file to the scene. People write it in TOML; a page gets its scenes as one text ([`pack`], [`unpack`]) and needs
-//! no parser for that. What can be wrong is found when they are packed.
+//! Reads scene files, and packs a folder of them into one text for a page.
 //!
-//! `docs/author/write-a-scene.md` shows a small complete scene. A mistake is told with its line and its field.
+//! Authors write TOML, but a page loads the packed text ([`pack`], [`unpack`]) and so needs no TOML parser. Packing
+//! validates the scenes, and reports each mistake with its line and field. `docs/author/write-a-scene.md` shows a small
+//! complete scene.
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -32,11 +33,12 @@ use crate::theatre::bundle::START_PAGE;
 use crate::theatre::facts;
 use crate::theatre::recorder::DOORS_OPEN;
 
-/// In any list of a scene.
+/// The most items in any list of a scene.
 const MOST: usize = 50;
-/// The highest number of a scene that the front door carries. The theatre plays the rest, so a first visit stays small.
-const LAST_AT_THE_DOOR: u32 = 80;
-/// In the order of [`crate::theatre::recording::Parts::all`].
+/// The highest number of a scene that the start page includes. The scenes page plays the rest, so that a first visit
+/// stays small.
+const LAST_ON_START_PAGE: u32 = 80;
+/// In the order of [`crate::theatre::recording::LatencyParts::all`].
 const PARTS: [&str; 4] = ["work", "disk", "line", "light"];
 /// Each has one thing to give: a seat of the run.
 const TRADES: [&str; 4] = ["bank", "basket", "theatre", "feed"];
@@ -47,13 +49,13 @@ pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
     packed(folder, |scene, tree| Some(if scene.stage == stage { tree } else { cover(&tree) }))
 }
 
-/// Packs the theatre's first scenes for the front door, those that it can play; of the others only what a menu shows.
+/// Packs the scenes that the start page can play. The other scenes keep only their menu entry.
 pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
     packed(folder, |scene, tree| {
         if scene.stage != Stage::Theatre {
             return None;
         }
-        Some(if scene.order <= LAST_AT_THE_DOOR && START_PAGE.plays(scene) {
+        Some(if scene.order <= LAST_ON_START_PAGE && START_PAGE.plays(scene) {
             tree
         } else {
             named_only(&tree)
@@ -71,7 +73,7 @@ pub fn warnings(folder: &Path) -> Result<Vec<FileProblem>, Vec<FileProblem>> {
     Ok(warnings.into_iter().flatten().collect())
 }
 
-/// `keep` says what a page needs of a scene.
+/// `keep` selects the part of a scene that the page needs.
 fn packed(folder: &Path, keep: impl Fn(&Scene, Tree) -> Option<Tree>) -> Result<String, Vec<FileProblem>> {
     let scenes = read_folder(folder, "toml", |file, text| {
         let tree = toml_tree::read(text)?;
@@ -89,7 +91,7 @@ fn only(tree: &Tree, fields: &[&str]) -> Tree {
     Value::Table(table.iter().filter(|(name, _)| fields.contains(&name.as_str())).cloned().collect()).into()
 }
 
-/// What a menu shows.
+/// The fields that a menu shows.
 fn named_only(tree: &Tree) -> Tree {
     let mut named = only(tree, &["title", "card", "run"]);
     if let Value::Table(fields) = &mut named.value {
@@ -98,7 +100,7 @@ fn named_only(tree: &Tree) -> Tree {
     named
 }
 
-/// What a list of scenes shows: no beats, and of the run only the places.
+/// The fields that the list of scenes shows: no beats, and only the positions from the run.
 fn cover(tree: &Tree) -> Tree {
     let mut cover = only(tree, &["stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
     let Value::Table(fields) = &mut cover.value else { return cover };
@@ -134,7 +136,7 @@ pub fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
 /// Reads a scene from its file's name and content.
 pub fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
     let reader = Reader::default();
-    let scene = whole(file_name(file)?, &reader, tree);
+    let scene = read_scene(file_name(file)?, &reader, tree);
     let problems = reader.problems();
     if problems.is_empty() { Ok(scene) } else { Err(problems) }
 }
@@ -147,14 +149,14 @@ fn file_name(file: &str) -> Result<(u32, String), Vec<Problem>> {
 }
 
 /// The names that a scene's file can use, and every measure so far.
-struct Cast {
+struct SceneReader {
     stage: Stage,
     names: Names,
     seats: u32,
     measures: RefCell<Vec<Measure>>,
 }
 
-fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
+fn read_scene((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
     let mut fields = reader.table("", tree);
     let title = fields.require_text("title", texts::TITLE);
     let run = fields.require("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
@@ -162,7 +164,7 @@ fn whole((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
     let clients = if stage == Stage::Cluster { named_in(&run, "clients") } else { Vec::new() };
     let names = Names { nodes: named_in(&run, "nodes"), clients, sites: named_in(&run, "sites") };
     let (seats, free) = hall(&mut fields);
-    let mut names = Cast { stage, names, seats, measures: RefCell::default() };
+    let mut names = SceneReader { stage, names, seats, measures: RefCell::default() };
     let people = items(&mut fields, "people", |fields| {
         let km = i64::from(limits::KM);
         let far = [fields.integer("x_km", -km..=km), fields.integer("y_km", -km..=km)];
@@ -286,8 +288,8 @@ fn hall(fields: &mut Fields<'_>) -> (u32, Vec<u32>) {
     (seats, free)
 }
 
-impl Cast {
-    /// Machines that break down by themselves.
+impl SceneReader {
+    /// Reads the random failures of nodes.
     fn wear(&self, fields: &mut Fields<'_>) -> Option<Wear> {
         let tree = fields.get("wear")?;
         let mut wear = fields.reader().table("wear", tree);
@@ -302,7 +304,7 @@ impl Cast {
         let regions = Breakdowns { mtbf, mttr };
         let seed = wear.integer("seed", 0..=limits::WHOLE as i64).unwrap_or(1);
         wear.finish();
-        // In the theatre everything runs until people come.
+        // In a drawn scene, nothing fails before the first people arrive.
         let from = Time::ZERO + if self.stage == Stage::Theatre { DOORS_OPEN } else { Span::ZERO };
         Some(Wear { machines, regions, nodes: None, seed, from, until: from + until })
     }
@@ -324,7 +326,7 @@ impl Cast {
                 .and_then(|tree| one(fields.reader(), &fields.path("eyes"), tree, &self.names.nodes))
                 .map(|place| NodeId(place as u16)),
             cue: self.cue(fields),
-            ask: self.told(fields, "ask"),
+            ask: self.template(fields, "ask"),
             again: fields.boolean("again").unwrap_or_default(),
             plain: fields.boolean("plain").unwrap_or_default(),
             change: fields.get("change").cloned(),
@@ -332,7 +334,7 @@ impl Cast {
             fog: fields.boolean("fog").unwrap_or_default(),
             act: self.act(fields),
             meanwhile: items(fields, "meanwhile", |fields| self.act(fields)),
-            say: items_of(fields, "say", |reader, path, tree| self.saying(reader, path, tree)),
+            say: items_of(fields, "say", |reader, path, tree| self.caption(reader, path, tree)),
             place: choice(
                 fields,
                 "place",
@@ -350,7 +352,7 @@ impl Cast {
         let cut = fields.get("cut").and_then(|tree| self.cable(fields.reader(), &fields.path("cut"), tree));
         let bet = items(fields, "bet", |fields| Answer {
             say: fields.require_text("say", texts::ANSWER),
-            right: self.need_condition(fields, "right"),
+            right: self.require_condition(fields, "right"),
             praise: Some(fields.text("praise"))
                 .filter(|praise| !praise.is_empty())
                 .unwrap_or(texts::RIGHT.to_owned()),
@@ -396,46 +398,46 @@ impl Cast {
         })
     }
 
-    fn saying(&self, reader: &Reader, path: &str, tree: &Tree) -> Caption {
+    fn caption(&self, reader: &Reader, path: &str, tree: &Tree) -> Caption {
         if let Value::Text(text) = &tree.value {
-            self.tells(reader, path, tree, text);
+            self.check_template(reader, path, tree, text);
             return Caption { when: None, text: text.clone(), goal: false };
         }
         let mut fields = reader.table(path, tree);
-        let saying = Caption {
-            when: Some(self.need_condition(&mut fields, "when")),
-            text: self.told(&mut fields, "text"),
+        let caption = Caption {
+            when: Some(self.require_condition(&mut fields, "when")),
+            text: self.template(&mut fields, "text"),
             goal: fields.boolean("goal").unwrap_or_default(),
         };
         fields.finish();
-        saying
+        caption
     }
 
     /// Texts that may contain measured values.
     fn paragraphs(&self, fields: &mut Fields<'_>, name: &'static str) -> Vec<String> {
         items_of(fields, name, |reader, path, tree| {
             let text = reader.text(path, tree).unwrap_or_default();
-            self.tells(reader, path, tree, &text);
+            self.check_template(reader, path, tree, &text);
             text
         })
     }
 
     /// A text that may contain measured values.
-    fn told(&self, fields: &mut Fields<'_>, name: &'static str) -> String {
+    fn template(&self, fields: &mut Fields<'_>, name: &'static str) -> String {
         let text = fields.text(name);
         if let Some(tree) = fields.get(name) {
-            self.tells(fields.reader(), &fields.path(name), tree, &text);
+            self.check_template(fields.reader(), &fields.path(name), tree, &text);
         }
         text
     }
 
-    fn tells(&self, reader: &Reader, path: &str, tree: &Tree, text: &str) {
+    fn check_template(&self, reader: &Reader, path: &str, tree: &Tree, text: &str) {
         if let Err(message) = template::measures(text, &mut |measure| self.note(measure)) {
             reader.add(tree.line, path, message);
         }
     }
 
-    /// Remembers what will have to be measured.
+    /// Records a measure that will have to be taken.
     fn note(&self, measure: &Measure) {
         let mut known = self.measures.borrow_mut();
         if !known.contains(measure) {
@@ -443,7 +445,7 @@ impl Cast {
         }
     }
 
-    fn need_condition(&self, fields: &mut Fields<'_>, name: &'static str) -> Condition {
+    fn require_condition(&self, fields: &mut Fields<'_>, name: &'static str) -> Condition {
         let tree = fields.require(name, texts::A_CONDITION);
         let condition = tree.and_then(|tree| self.condition(fields.reader(), &fields.path(name), tree));
         condition.unwrap_or_default()
@@ -549,7 +551,7 @@ pub(crate) fn items<T>(
     })
 }
 
-/// One thing stands for a list of it.
+/// A single value counts as a list of one.
 pub(crate) fn items_of<T>(
     fields: &mut Fields<'_>,
     name: &'static str,

@@ -1,5 +1,4 @@
-//! Checks a scene's runs, and what its beats do to them. This happens when scenes are packed, so no page has to do it
-//! again.
+//! Validates a scene's runs and the actions of its beats. This happens during packing, so that pages don't have to do it.
 
 use netsplit_scenario::build;
 use netsplit_scenario::format::tree::Tree;
@@ -13,7 +12,7 @@ use crate::texts;
 use crate::theatre::bundle::ALL;
 use crate::theatre::recorder::Recorder;
 
-/// Begins every run of a scene, and reports everything that is wrong.
+/// Starts every run of a scene, and reports all problems.
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     known_beats(scene)?;
     let began = match scene.stage {
@@ -42,7 +41,7 @@ pub(crate) fn section(scene: &Scene, tree: &Tree) -> Option<Problem> {
     Some(Problem { line, ..Problem::at("section", message) })
 }
 
-/// What is measured in a beat needs one with that name.
+/// Checks that every beat that a measure names exists.
 fn known_beats(scene: &Scene) -> Result<(), Vec<Problem>> {
     let settings = scene.knobs.iter().flat_map(|knob| &knob.options);
     let names: Vec<&String> =

@@ -1,4 +1,4 @@
-//! What is drawn is what there was: as many people, as many days, as many seats.
+//! Tests that the drawings show the same numbers of people, days and seats as the run had.
 
 use netsplit_scenario::model::ParameterValue;
 
@@ -6,8 +6,8 @@ use super::*;
 
 /// The share of the time in which enough machines ran, by the steps of the run's own script.
 fn share_by_script(player: &Player, needed: usize) -> f64 {
-    let shots = &player.recording().snapshots;
-    let (from, to) = (shots[0].at, shots[shots.len() - 1].at);
+    let snapshots = &player.recording().snapshots;
+    let (from, to) = (snapshots[0].at, snapshots[snapshots.len() - 1].at);
     let run = link::decode(&player.link().expect("short enough")).expect("a link").scenario;
     let mut down = vec![false; run.nodes.len()];
     let (mut open, mut since) = (0, from);
@@ -104,7 +104,7 @@ fn as_many_people_are_drawn_as_wait() {
             Drawing::Bus => way.end().crowd.waiting as usize,
             // The clerk at a second till is drawn like the customers.
             _ => {
-                let line = facts::crowd("line", &way.film.snapshots[0], way.end()).expect("it is known");
+                let line = facts::crowd("line", &way.recording.snapshots[0], way.end()).expect("it is known");
                 let tills: usize = way.end().shops.iter().map(|shop| usize::from(shop.workers)).sum();
                 libm::round(line) as usize + tills - 1
             }
@@ -129,8 +129,9 @@ fn as_many_things_are_drawn_as_there_were() {
         };
         counted += 1;
         let player = play(scene, 0, |_| {});
-        let wrong =
-            |way: &crate::theatre::player::Attempt| facts::number(fact, &scene.names, &way.film.snapshots);
+        let wrong = |way: &crate::theatre::player::Attempt| {
+            facts::number(fact, &scene.names, &way.recording.snapshots)
+        };
         let expected: Option<f64> = player.attempts().iter().map(wrong).sum();
         assert!(player.attempts().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
         for tall in [false, true] {
@@ -155,8 +156,9 @@ fn as_many_people_carry_seats_as_seats_move() {
         if !player.has_ended() || player.attempts().is_empty() {
             return;
         }
-        let moved =
-            |way: &crate::theatre::player::Attempt| facts::number("moved", &scene.names, &way.film.snapshots);
+        let moved = |way: &crate::theatre::player::Attempt| {
+            facts::number("moved", &scene.names, &way.recording.snapshots)
+        };
         let last = &player.attempts()[player.attempts().len().saturating_sub(2)..];
         let expected: Option<f64> = last.iter().map(moved).sum();
         for tall in [false, true] {

@@ -1,5 +1,5 @@
-//! The ideas of the book's first chapter, and where each can be seen: the scene, the guided run or the term of the index, and the
-//! measured outcome that makes it true. Other tests hold scenes and guided runs to their claims, and packing holds the index to its.
+//! Lists the ideas of the book's first chapter, and checks that each has a scene, guided run or glossary term with a
+//! claim that demonstrates it. Other tests check the claims themselves.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Every scene, played in every way: what `static/scenes` has to keep is kept by all of them, also by those to come.
+//! Plays every scene in `static/scenes` with every choice, and checks the rules that all scenes must follow.
 
 mod drawn;
 mod ideas;
@@ -136,13 +136,13 @@ fn everywhere(mut look: impl FnMut(&Player)) {
 #[test]
 fn what_a_beat_waits_for_happens_and_its_claims_hold() {
     everywhere(|player| {
-        let (film, beat) = (player.recording(), player.beat());
+        let (recording, beat) = (player.recording(), player.beat());
         let place = || format!("{} at {:?}", player.scene().slug, player.sentence());
-        assert!(film.complete || player.seconds() < film.ends, "{}: it did not happen", place());
+        assert!(recording.complete || player.seconds() < recording.ends, "{}: it did not happen", place());
         if player.has_ended() {
             for claim in &beat.claims {
                 assert!(
-                    facts::holds(claim, &player.scene().names, &film.snapshots),
+                    facts::holds(claim, &player.scene().names, &recording.snapshots),
                     "{}: {claim:?}",
                     place()
                 );
@@ -216,32 +216,37 @@ fn there_is_little_to_read_and_little_to_press() {
 #[test]
 fn an_eye_can_follow_what_moves() {
     everywhere(|player| {
-        let (film, beat) = (player.recording(), player.beat());
+        let (recording, beat) = (player.recording(), player.beat());
         if player.seconds() > LOOK_S || !matches!(beat.act.pace, Pace::Flight(_)) {
             return;
         }
-        for (shown, seconds) in flights(film) {
+        for (shown, seconds) in flights(recording) {
             assert!(FLIGHT_S.contains(&seconds), "{}: {shown} takes {seconds:.2} s", player.scene().slug);
         }
-        let most = film.snapshots.iter().map(|shot| shot.flights.len()).max().unwrap_or_default();
+        let most =
+            recording.snapshots.iter().map(|snapshot| snapshot.flights.len()).max().unwrap_or_default();
         assert!(most <= MOVERS, "{}: {most} things move at once", player.scene().slug);
     });
 }
 
 /// Every message that flies all of its way in a film, and for how many seconds.
-fn flights(film: &Recording) -> Vec<(String, f64)> {
+fn flights(recording: &Recording) -> Vec<(String, f64)> {
     let mut found = Vec::new();
-    for (index, shot) in film.snapshots.iter().enumerate() {
+    for (index, snapshot) in recording.snapshots.iter().enumerate() {
         let began = |message| {
-            index == 0 || film.snapshots[index - 1].flights.iter().all(|flight| flight.message != message)
+            index == 0
+                || recording.snapshots[index - 1].flights.iter().all(|flight| flight.message != message)
         };
-        for flight in shot.flights.iter().filter(|flight| began(flight.message)) {
-            let flies = |shot: &crate::theatre::recording::Snapshot| {
-                shot.flights.iter().any(|other| other.message == flight.message)
+        for flight in snapshot.flights.iter().filter(|flight| began(flight.message)) {
+            let flies = |snapshot: &crate::theatre::recording::Snapshot| {
+                snapshot.flights.iter().any(|other| other.message == flight.message)
             };
-            let lands = film.snapshots[index..].iter().position(|shot| !flies(shot));
+            let lands = recording.snapshots[index..].iter().position(|snapshot| !flies(snapshot));
             if let Some(lands) = lands.filter(|_| index > 0) {
-                found.push((format!("{:?}", flight.kind), film.starts[index + lands] - film.starts[index]));
+                found.push((
+                    format!("{:?}", flight.kind),
+                    recording.starts[index + lands] - recording.starts[index],
+                ));
             }
         }
     }
@@ -252,8 +257,11 @@ fn flights(film: &Recording) -> Vec<(String, f64)> {
 fn the_answer_is_nowhere_before_the_bet() {
     everywhere(|player| {
         let bets =
-            player.scene().beats.iter().any(|beat| beat.say.iter().any(|saying| saying.text.contains(BET)));
-        if bets && player.bet_on().is_empty() && !player.was_told() && player.scene().below == Drawing::Ruler
+            player.scene().beats.iter().any(|beat| beat.say.iter().any(|caption| caption.text.contains(BET)));
+        if bets
+            && player.bet_on().is_empty()
+            && !player.was_bet_revealed()
+            && player.scene().below == Drawing::Ruler
         {
             let texts = texts(&picture(player, false).shapes);
             assert!(!texts.iter().any(|text| text.contains("milliseconds")), "{texts:?}");
@@ -280,9 +288,9 @@ fn nothing_covers_anything_or_leaves_the_stage() {
         if player.scene().below.is_full_size() || from != to && share < 1.0 {
             return;
         }
-        let shot = player.recording().snapshot(player.seconds());
+        let snapshot = player.recording().snapshot(player.seconds());
         for tall in [false, true] {
-            let places = StageLayout::new(player.scene(), shot, tall, player.places());
+            let places = StageLayout::new(player.scene(), snapshot, tall, player.places());
             let mut boxes: Vec<(String, [f64; 4])> = Vec::new();
             let mut add = |what: &str, places: &[At], around: [f64; 4]| {
                 boxes.extend(places.iter().enumerate().map(|(index, place)| {
@@ -294,7 +302,7 @@ fn nothing_covers_anything_or_leaves_the_stage() {
             add("person", &places.people, PERSON);
             add("ticket", &places.tickets, TICKET);
             if to == Place::Shops {
-                add("shop", &places.shops[..shot.shops.len()], SHOP);
+                add("shop", &places.shops[..snapshot.shops.len()], SHOP);
             }
             let (width, height) = places.size;
             for (index, (name, [left, top, right, bottom])) in boxes.iter().enumerate() {
@@ -349,10 +357,10 @@ fn is_true_to_scale(player: &Player) {
             Shape::Path { class, d } if class == "cable" => cables.push(length(d)),
             _ => {}
         });
-        let shot = player.recording().snapshot(player.seconds());
-        if shot.shops.len() == cables.len() + 1 {
+        let snapshot = player.recording().snapshot(player.seconds());
+        if snapshot.shops.len() == cables.len() + 1 {
             let scales: Vec<f64> =
-                cables.iter().zip(&shot.shops[1..]).map(|(px, shop)| px / shop.km).collect();
+                cables.iter().zip(&snapshot.shops[1..]).map(|(px, shop)| px / shop.km).collect();
             let differ = scales.iter().any(|scale| (scale / scales[0] - 1.0).abs() > 0.1);
             assert!(!differ, "{}: cables are not as long as their ways: {scales:?}", place());
         }
@@ -503,12 +511,12 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
 
 #[test]
 fn a_refused_step_leaves_nothing_behind() {
-    let mut take = Recorder::new(&scenes()[0], ALL.protocols, [], []).expect("a scene that is played");
+    let mut recorder = Recorder::new(&scenes()[0], ALL.protocols, [], []).expect("a scene that is played");
     let act = |node| Act { actions: vec![StepAction::Do(Action::Crash(NodeId(node)))], ..Act::default() };
-    let before = take.link("");
-    assert!(take.record(&act(99)).is_err(), "there is no such shop");
-    assert_eq!(take.link(""), before);
-    assert!(take.record(&act(0)).is_ok());
+    let before = recorder.link("");
+    assert!(recorder.record(&act(99)).is_err(), "there is no such shop");
+    assert_eq!(recorder.link(""), before);
+    assert!(recorder.record(&act(0)).is_ok());
 }
 
 #[test]
@@ -537,14 +545,14 @@ fn seats_move_to_a_new_shop_and_a_copy_outlives_its_twin() {
     "#;
     let read = toml_tree::read(text).and_then(|tree| scene("10-t.toml", &tree));
     let scene = read.unwrap_or_else(|problems| panic!("{problems:?}"));
-    let mut take = Recorder::new(&scene, ALL.protocols, [], []).expect("it begins");
+    let mut recorder = Recorder::new(&scene, ALL.protocols, [], []).expect("it begins");
     let mut holds = |beat: usize, claim: &str| {
-        let film = take.record(&scene.beats[beat].act).expect("it can be done");
+        let recording = recorder.record(&scene.beats[beat].act).expect("it can be done");
         let claim = Condition::parse(claim).expect("a condition");
         assert!(
-            facts::holds(&claim, &scene.names, &film.snapshots),
+            facts::holds(&claim, &scene.names, &recording.snapshots),
             "{claim:?}: {:?}",
-            film.snapshots.last()
+            recording.snapshots.last()
         );
     };
     holds(0, "moved > 1 and moved < 3 and cairo.keeps < 3 and london.keeps > 1");

@@ -1,4 +1,4 @@
-//! What people are told about seats, and what is drawn of it.
+//! Tests the responses about seats that clients get, and how they are drawn.
 
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template::Value;

@@ -1,5 +1,5 @@
-//! What a page can play: the protocols that its scenes run, and the drawings that take the whole stage. The front door carries
-//! only what its first scenes need, so that it opens quickly.
+//! The protocols and full-size drawings that a page links. The start page links only those of its first scenes, so that
+//! it loads quickly.
 
 use netsplit_protocols::{Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, SINGLE_COPY};
 
@@ -8,7 +8,7 @@ use crate::drawings::chapter1::{
     slates, street, strips, table, till, town, year,
 };
 use crate::scene::{Drawing, Scene};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recorder::Recorder;
 use crate::theatre::shape::Shape;
 
@@ -17,15 +17,15 @@ pub struct Bundle {
     drawings: &'static [(Drawing, Draw)],
 }
 
-pub(crate) type Draw = fn(&Stage<'_>) -> Vec<Shape>;
+pub(crate) type Draw = fn(&DrawContext<'_>) -> Vec<Shape>;
 
-/// The front door's.
+/// The start page's bundle.
 pub static START_PAGE: Bundle = Bundle {
     protocols: &[Entry { sharded: None, ..QUORUM }],
     drawings: &[(Drawing::Strips, strips::draw), (Drawing::Year, year::draw)],
 };
 
-/// All that scenes may use.
+/// Everything that scenes may use.
 pub static ALL: Bundle = Bundle {
     protocols: &[QUORUM, GOSSIP, SINGLE_COPY, PRIMARY_BACKUP],
     drawings: &[
@@ -53,7 +53,7 @@ pub static ALL: Bundle = Bundle {
 };
 
 impl Bundle {
-    /// The drawing that takes all of the stage; without one, there are shops.
+    /// The function for a full-size drawing; `None` if the scene shows shops.
     pub(crate) fn drawing(&self, below: Drawing) -> Option<Draw> {
         self.drawings.iter().find(|(other, _)| *other == below).map(|(_, draw)| *draw)
     }

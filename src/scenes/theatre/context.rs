@@ -9,32 +9,32 @@ use crate::theatre::player::Player;
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::At;
 
-/// Their colours and faces stay the same in all scenes.
+/// The named characters. Their colours and faces are the same in all scenes.
 const CAST: [&str; 3] = ["ada", "bo", "chie"];
 
-/// What drawings can look at.
-pub(crate) struct Stage<'a> {
+/// Everything that a drawing can read.
+pub(crate) struct DrawContext<'a> {
     pub(crate) player: &'a Player,
     pub(crate) scene: &'a Scene,
-    pub(crate) film: &'a Recording,
-    pub(crate) shot: &'a Snapshot,
+    pub(crate) recording: &'a Recording,
+    pub(crate) snapshot: &'a Snapshot,
     pub(crate) seconds: f64,
-    pub(crate) places: StageLayout,
+    pub(crate) layout: StageLayout,
     /// How far the ground is open.
     pub(crate) gap: f64,
 }
 
-impl Stage<'_> {
+impl DrawContext<'_> {
     pub(crate) fn shop(&self, id: NodeId) -> At {
-        self.moved(self.places.shops[id.index()], id)
+        self.moved(self.layout.shops[id.index()], id)
     }
 
     pub(crate) fn endpoint(&self, endpoint: Endpoint) -> At {
         match endpoint.kind() {
             EndpointKind::Node(shop) => self.shop(shop),
             EndpointKind::Client(person) => {
-                let place = self.places.people[person.index()];
-                self.moved(place, self.shot.people[person.index()].at)
+                let place = self.layout.people[person.index()];
+                self.moved(place, self.snapshot.people[person.index()].at)
             }
         }
     }
@@ -45,10 +45,10 @@ impl Stage<'_> {
             return place;
         }
         let half = self.gap / 2.0;
-        let side = |x: f64| if x < self.places.tear { -half } else { half };
+        let side = |x: f64| if x < self.layout.tear { -half } else { half };
         // Callers from far away stand on the side opposite the shop.
-        let shop = if self.scene.is_far() { place } else { self.places.shops[shop.index()] };
-        if self.places.beside {
+        let shop = if self.scene.is_far() { place } else { self.layout.shops[shop.index()] };
+        if self.layout.beside {
             At { x: place.x + side(shop.x), ..place }
         } else {
             At { y: place.y + side(shop.y), ..place }
@@ -72,27 +72,27 @@ impl Stage<'_> {
         name.chars().next().map(|first| first.to_uppercase().collect())
     }
 
-    pub(crate) fn title(&self, name: &str) -> String {
+    pub(crate) fn display_name(&self, name: &str) -> String {
         display_name(name)
     }
 
-    /// How long people wait before they give up, if that is being tried.
-    pub(crate) fn patience(&self) -> Option<Span> {
+    /// The clients' timeout, if the scene is trying different ones.
+    pub(crate) fn client_timeout(&self) -> Option<Span> {
         let tries = !self.player.attempts().is_empty() || self.player.is_trying();
         tries.then(|| self.player.client_timeout())
     }
 
-    /// What they were told; if they didn't ask, what their shop's window says.
-    pub(crate) fn told(&self, person: ClientId) -> Reply {
-        let Person { at, told, .. } = self.shot.people[person.index()];
-        let seats = &self.shot.shops[at.index()].seats;
+    /// The response that a person got. If they didn't ask, it is derived from their shop's window.
+    pub(crate) fn reply(&self, person: ClientId) -> Reply {
+        let Person { at, told, .. } = self.snapshot.people[person.index()];
+        let seats = &self.snapshot.shops[at.index()].seats;
         let is_sold = |seat: &u32| seats.get(*seat as usize).is_none_or(Option::is_some);
         if told == Reply::Nothing && self.scene.free.iter().all(is_sold) { Reply::Sold } else { told }
     }
 
-    /// Whether their shop's plan now shows their promised seat as somebody else's.
+    /// Whether their shop's plan now shows their seat as sold to another person.
     pub(crate) fn is_overwritten(&self, person: ClientId, seat: u32) -> bool {
-        let shop = &self.shot.shops[self.shot.people[person.index()].at.index()];
+        let shop = &self.snapshot.shops[self.snapshot.people[person.index()].at.index()];
         shop.seats[seat as usize].is_some_and(|holder| holder != person)
     }
 }

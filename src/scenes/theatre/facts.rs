@@ -1,4 +1,5 @@
-//! What a condition can ask of the drawn stage, by name, with the names of shops and people from the scene's file:
+//! Evaluates the measures that conditions can use in a drawn scene. Shops and people have the names from the scene's
+//! file:
 //!
 //! - `SHOP.shows.PERSON`: the shop's plan has a seat as theirs;
 //! - `SHOP.keeps`, how many seats are at this shop, and `moved`, how many are elsewhere than when the beat began;
@@ -26,17 +27,19 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId};
 use netsplit_sim::time::Time;
 
-use crate::theatre::recording::{Reply, Shop, Snapshot, bad_nights, errands, share, slip, told};
+use crate::theatre::recording::{
+    Reply, Shop, Snapshot, all_answers, bad_nights, first_regression, requests, share,
+};
 
-/// Asks when a fact became true.
+/// The suffix for the time at which a fact became true.
 const WHEN: &str = ".at_ms";
-/// What begins the name of something about the crowd.
+/// The prefix for measures of the crowd.
 const CROWD: &str = "crowd.";
-/// Asks for which share of the time.
+/// The suffix for a fraction of the time.
 const SHARE: &str = ".up_share";
-/// Asks how many seats have changed shops.
+/// The measure of how many seats have changed shops.
 const MOVED: &str = "moved";
-/// Asks on how many nights something went wrong.
+/// The suffix for the number of nights with an outage.
 const BAD_NIGHTS: &str = ".nights";
 
 /// Something that can be true at a moment.
@@ -44,7 +47,7 @@ const BAD_NIGHTS: &str = ".nights";
 pub(crate) enum Fact {
     /// A shop's plan shows a seat as this person's.
     Shows(NodeId, ClientId),
-    Is(ClientId, Word),
+    Is(ClientId, Response),
     Runs(NodeId, Status),
     Keeps(NodeId),
     Counts(NodeId),
@@ -56,9 +59,9 @@ pub(crate) enum Fact {
     Twice(u32),
 }
 
-/// What a person was told.
+/// A response that a person got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Word {
+pub(crate) enum Response {
     Bought,
     Late,
     Refused,
@@ -91,11 +94,11 @@ impl Fact {
                 EndpointKind::Client(person) => Self::Is(
                     person,
                     match *word {
-                        "bought" => Word::Bought,
-                        "late" => Word::Late,
-                        "refused" => Word::Refused,
-                        "unsure" => Word::Unsure,
-                        "served" => Word::Served,
+                        "bought" => Response::Bought,
+                        "late" => Response::Late,
+                        "refused" => Response::Refused,
+                        "unsure" => Response::Unsure,
+                        "served" => Response::Served,
                         _ => return None,
                     },
                 ),
@@ -105,73 +108,73 @@ impl Fact {
     }
 
     /// 1 if it is true; of messages, seats, guests and coins, how many.
-    fn at(self, shot: &Snapshot) -> f64 {
+    fn at(self, snapshot: &Snapshot) -> f64 {
         let holds = match self {
-            Self::Lost => return shot.lost_so_far as f64,
+            Self::Lost => return snapshot.lost_so_far as f64,
             Self::Keeps(shop) => {
-                return shot.shops[shop.index()].keeps.iter().filter(|has| **has).count() as f64;
+                return snapshot.shops[shop.index()].keeps.iter().filter(|has| **has).count() as f64;
             }
-            Self::Counts(shop) => return shot.shops[shop.index()].slate.len() as f64,
-            Self::Price => return shot.shops.iter().map(|shop| shop.price).sum(),
-            Self::Shows(shop, person) => shot.shops[shop.index()].seats.contains(&Some(person)),
+            Self::Counts(shop) => return snapshot.shops[shop.index()].slate.len() as f64,
+            Self::Price => return snapshot.shops.iter().map(|shop| shop.price).sum(),
+            Self::Shows(shop, person) => snapshot.shops[shop.index()].seats.contains(&Some(person)),
             Self::Is(person, word) => {
-                let told = shot.people[person.index()].told;
+                let told = snapshot.people[person.index()].told;
                 match word {
-                    Word::Bought => matches!(told, Reply::Yours(_)),
-                    Word::Late => told == Reply::Sold,
-                    Word::Refused => told == Reply::Closed,
-                    Word::Unsure => matches!(told, Reply::Unsure(_)),
-                    Word::Served => !matches!(told, Reply::Nothing | Reply::Waits | Reply::Asks),
+                    Response::Bought => matches!(told, Reply::Yours(_)),
+                    Response::Late => told == Reply::Sold,
+                    Response::Refused => told == Reply::Closed,
+                    Response::Unsure => matches!(told, Reply::Unsure(_)),
+                    Response::Served => !matches!(told, Reply::Nothing | Reply::Waits | Reply::Asks),
                 }
             }
-            Self::Runs(shop, status) => shot.shops[shop.index()].status == status,
-            Self::Cut => shot.cut.contains(&true),
+            Self::Runs(shop, status) => snapshot.shops[shop.index()].status == status,
+            Self::Cut => snapshot.cut.contains(&true),
             Self::Twice(seat) => {
-                let sold = || shot.shops.iter().filter_map(|shop| *shop.seats.get(seat as usize)?);
+                let sold = || snapshot.shops.iter().filter_map(|shop| *shop.seats.get(seat as usize)?);
                 sold().any(|holder| sold().any(|other| other != holder))
             }
-            Self::Agree => shot.shops.windows(2).all(|two| two[0].seats == two[1].seats),
+            Self::Agree => snapshot.shops.windows(2).all(|two| two[0].seats == two[1].seats),
         };
         f64::from(holds)
     }
 
-    pub(crate) fn first(self, shots: &[Snapshot]) -> Option<Time> {
-        shots.iter().find(|shot| self.at(shot) > 0.0).map(|shot| shot.at)
+    pub(crate) fn first(self, snapshots: &[Snapshot]) -> Option<Time> {
+        snapshots.iter().find(|snapshot| self.at(snapshot) > 0.0).map(|snapshot| snapshot.at)
     }
 }
 
 /// The value of a name at the end of what was seen so far.
-pub(crate) fn number(name: &str, names: &Names, shots: &[Snapshot]) -> Option<f64> {
-    let last = shots.last()?;
+pub(crate) fn number(name: &str, names: &Names, snapshots: &[Snapshot]) -> Option<f64> {
+    let last = snapshots.last()?;
     if let Some(word) = name.strip_prefix(CROWD) {
-        return crowd(word, &shots[0], last);
+        return crowd(word, &snapshots[0], last);
     }
-    if let Some(value) = answers(name, names, shots) {
+    if let Some(value) = answers(name, names, snapshots) {
         return Some(value);
     }
     if let Some(name) = name.strip_suffix(SHARE) {
-        return Some(works(names.find(name)?, shots));
+        return Some(up_share(names.find(name)?, snapshots));
     }
     if let Some(name) = name.strip_suffix(BAD_NIGHTS) {
-        let (endpoint, whole) = (names.find(name)?, last.at.since(shots[0].at).0 as f64);
-        let bad = bad_nights(shots, whole, |shot| is_well(endpoint, shot));
+        let (endpoint, whole) = (names.find(name)?, last.at.since(snapshots[0].at).0 as f64);
+        let bad = bad_nights(snapshots, whole, |snapshot| is_up(endpoint, snapshot));
         return Some(bad.iter().filter(|is_bad| **is_bad).count() as f64);
     }
     if name == MOVED {
-        return Some(moved(&shots[0], last).len() as f64);
+        return Some(moved(&snapshots[0], last).len() as f64);
     }
     match name.strip_suffix(WHEN) {
         Some(name) => {
-            let first = Fact::parse(name, names)?.first(shots);
-            Some(first.map_or(f64::INFINITY, |first| first.since(shots[0].at).as_ms()))
+            let first = Fact::parse(name, names)?.first(snapshots);
+            Some(first.map_or(f64::INFINITY, |first| first.since(snapshots[0].at).as_ms()))
         }
         None => Some(Fact::parse(name, names)?.at(last)),
     }
 }
 
 /// At the end of what was seen so far.
-pub(crate) fn holds(condition: &Condition, names: &Names, shots: &[Snapshot]) -> bool {
-    condition.holds(&|measure| number(&measure.name, names, shots)) == Some(true)
+pub(crate) fn holds(condition: &Condition, names: &Names, snapshots: &[Snapshot]) -> bool {
+    condition.holds(&|measure| number(&measure.name, names, snapshots)) == Some(true)
 }
 
 pub(crate) fn is_known(name: &str, names: &Names) -> bool {
@@ -208,7 +211,7 @@ pub(crate) fn moved(before: &Snapshot, after: &Snapshot) -> Vec<(usize, NodeId)>
     shops.flat_map(came).collect()
 }
 
-/// How those fared who asked by themselves, from one moment to another.
+/// A measure of the crowd between two snapshots.
 pub(crate) fn crowd(word: &str, from: &Snapshot, to: &Snapshot) -> Option<f64> {
     let (before, after) = (from.crowd, to.crowd);
     let passed = to.at.since(from.at).as_ms().max(1.0);
@@ -227,21 +230,23 @@ pub(crate) fn crowd(word: &str, from: &Snapshot, to: &Snapshot) -> Option<f64> {
     })
 }
 
-/// What somebody was told, and how long they waited for it; `None` if the name asks for something else.
-fn answers(name: &str, names: &Names, shots: &[Snapshot]) -> Option<f64> {
+/// A measure of a person's responses and their latency; `None` if the name is not such a measure.
+fn answers(name: &str, names: &Names, snapshots: &[Snapshot]) -> Option<f64> {
     let (who, word) = name.rsplit_once('.')?;
     let who = names.find(who)?.client()?;
-    let told = told(shots).filter(|(answer, _)| answer.who == who);
-    let errand = |number: usize| {
-        let errand = errands(shots, who).get(number).copied();
-        errand.and_then(|errand| Some(errand.came?.since(errand.asked).as_ms())).unwrap_or(f64::INFINITY)
+    let told = all_answers(snapshots).filter(|(answer, _)| answer.who == who);
+    let purchase = |number: usize| {
+        let purchase = requests(snapshots, who).get(number).copied();
+        purchase
+            .and_then(|purchase| Some(purchase.came?.since(purchase.asked).as_ms()))
+            .unwrap_or(f64::INFINITY)
     };
     Some(match word {
-        "look_ms" => errand(0),
-        "buy_ms" => errand(1),
+        "look_ms" => purchase(0),
+        "buy_ms" => purchase(1),
         "asked" => told.filter(|(answer, _)| answer.shop.is_some()).count() as f64,
-        "misled" => told.filter(|(answer, shot)| answer.misleads(shot)).count() as f64,
-        "slip" => slip(shots, who).map_or(0.0, |number| number as f64 + 1.0),
+        "misled" => told.filter(|(answer, snapshot)| answer.misleads(snapshot)).count() as f64,
+        "slip" => first_regression(snapshots, who).map_or(0.0, |number| number as f64 + 1.0),
         "wait_ms" => {
             let waits: Vec<f64> = told.map(|(answer, _)| answer.came.since(answer.asked).as_ms()).collect();
             waits.iter().sum::<f64>() / waits.len().max(1) as f64
@@ -251,15 +256,15 @@ fn answers(name: &str, names: &Names, shots: &[Snapshot]) -> Option<f64> {
 }
 
 /// The share of time in which a machine ran, or somebody was served.
-fn works(endpoint: Endpoint, shots: &[Snapshot]) -> f64 {
-    let whole = shots.last().map_or(0.0, |last| last.at.since(shots[0].at).0 as f64);
-    share(shots, whole, |shot| is_well(endpoint, shot))
+fn up_share(endpoint: Endpoint, snapshots: &[Snapshot]) -> f64 {
+    let whole = snapshots.last().map_or(0.0, |last| last.at.since(snapshots[0].at).0 as f64);
+    share(snapshots, whole, |snapshot| is_up(endpoint, snapshot))
 }
 
 /// Whether a machine runs, or somebody is served.
-fn is_well(endpoint: Endpoint, shot: &Snapshot) -> bool {
+fn is_up(endpoint: Endpoint, snapshot: &Snapshot) -> bool {
     match endpoint.kind() {
-        EndpointKind::Node(shop) => shot.shops[shop.index()].status == Status::Up,
-        EndpointKind::Client(person) => shot.people[person.index()].served == Some(true),
+        EndpointKind::Node(shop) => snapshot.shops[shop.index()].status == Status::Up,
+        EndpointKind::Client(person) => snapshot.people[person.index()].served == Some(true),
     }
 }

@@ -1,4 +1,4 @@
-//! Where everything stands: on a wide stage of 1280 by 500, or on a tall one of 390 by 480.
+//! Computes the positions of shops, people and tickets, for a wide picture of 1280 by 500 or a tall one of 390 by 480.
 
 use crate::scene::{Drawing, Place, Scene};
 use crate::theatre::recording::Snapshot;
@@ -20,10 +20,10 @@ pub struct StageLayout {
     pub sag: f64,
     pub shops: Vec<At>,
     pub people: Vec<At>,
-    /// What each of them holds.
+    /// The position of each person's ticket.
     pub tickets: Vec<At>,
     pub fog: f64,
-    /// The one in the hall.
+    /// The seat in the hall.
     pub seat: At,
     /// The room below the shops: left, top, right, bottom.
     pub below: [f64; 4],
@@ -36,8 +36,13 @@ pub const TICKET: [f64; 4] = [-51.0, -25.0, 51.0, 25.0];
 
 impl StageLayout {
     /// People may be on their way from one place to another.
-    pub fn new(scene: &Scene, shot: &Snapshot, tall: bool, (from, to, share): (Place, Place, f64)) -> Self {
-        let mut places = if tall { tall_stage(scene, shot) } else { wide_stage(scene, shot) };
+    pub fn new(
+        scene: &Scene,
+        snapshot: &Snapshot,
+        tall: bool,
+        (from, to, share): (Place, Place, f64),
+    ) -> Self {
+        let mut places = if tall { tall_stage(scene, snapshot) } else { wide_stage(scene, snapshot) };
         let share = match (from, to) {
             (Place::Hall, Place::Hall) => 1.0,
             (_, Place::Hall) => share,
@@ -77,9 +82,9 @@ impl StageLayout {
 }
 
 /// How many people stand at the same shop, and how many of them before this one.
-fn company(shot: &Snapshot, person: usize) -> (usize, usize) {
-    let shop = shot.people[person].at;
-    let mates = || shot.people.iter().enumerate().filter(move |(_, other)| other.at == shop);
+fn company(snapshot: &Snapshot, person: usize) -> (usize, usize) {
+    let shop = snapshot.people[person].at;
+    let mates = || snapshot.people.iter().enumerate().filter(move |(_, other)| other.at == shop);
     (mates().count(), mates().filter(|(index, _)| *index < person).count())
 }
 
@@ -87,10 +92,10 @@ fn company(shot: &Snapshot, person: usize) -> (usize, usize) {
 const FAR_KM: f64 = 9_560.0;
 
 /// Moves the shops towards the first one, until each cable is as long as its distance.
-fn bring_near(shops: &mut [At], shot: &Snapshot) {
+fn bring_near(shops: &mut [At], snapshot: &Snapshot) {
     let [left, top, right, bottom] = SHOP;
     let first = shops[0];
-    for (place, shop) in shops.iter_mut().zip(&shot.shops).skip(1) {
+    for (place, shop) in shops.iter_mut().zip(&snapshot.shops).skip(1) {
         let near = |from: f64, to: f64, size: f64| {
             let way = (to - from).abs();
             let size = (size * place.scale).min(way);
@@ -117,16 +122,16 @@ struct Layout {
 }
 
 impl Layout {
-    /// The people, and what they hold.
-    fn people(&self, shot: &Snapshot, middle: f64) -> (Vec<At>, Vec<At>) {
+    /// The positions of the people, and of their tickets.
+    fn people(&self, snapshot: &Snapshot, middle: f64) -> (Vec<At>, Vec<At>) {
         let place = |index: usize, from: At| {
-            let shop = self.shops[shot.people[index].at.index().min(self.shops.len() - 1)];
-            let (mates, before) = company(shot, index);
+            let shop = self.shops[snapshot.people[index].at.index().min(self.shops.len() - 1)];
+            let (mates, before) = company(snapshot, index);
             let row = before as f64 - (mates as f64 - 1.0) / 2.0;
             let side = if shop.x < middle { -1.0 } else { 1.0 };
             // Callers who are nearer stand nearer to the shop.
             let nearest = if middle > 500.0 { 0.4 } else { 0.45 };
-            let near = if self.is_far { nearness(shot.people[index].km, nearest) } else { 1.0 };
+            let near = if self.is_far { nearness(snapshot.people[index].km, nearest) } else { 1.0 };
             let size = if mates > 1 { self.next.scale } else { 1.0 };
             at(
                 shop.x + side * (self.person.x * near + from.x - self.person.x) + row * self.next.x,
@@ -134,11 +139,11 @@ impl Layout {
                 from.scale * size,
             )
         };
-        (0..shot.people.len()).map(|index| (place(index, self.person), place(index, self.ticket))).unzip()
+        (0..snapshot.people.len()).map(|index| (place(index, self.person), place(index, self.ticket))).unzip()
     }
 }
 
-fn wide_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
+fn wide_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
     let low = scene.below == Drawing::Ways;
     let (mut shops, person, ticket, next) = match scene.names.nodes.len() {
         // A caller far away.
@@ -168,9 +173,9 @@ fn wide_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
         ),
     };
     let three = shops.len() > 2;
-    bring_near(&mut shops, shot);
+    bring_near(&mut shops, snapshot);
     let layout = Layout { is_far: scene.is_far(), shops, person, ticket, next };
-    let (people, tickets) = layout.people(shot, 640.0);
+    let (people, tickets) = layout.people(snapshot, 640.0);
     StageLayout {
         size: (1280.0, 500.0),
         ground: [24.0, 4.0, 1256.0, if low { 262.0 } else { 496.0 }],
@@ -192,7 +197,7 @@ fn wide_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
     }
 }
 
-fn tall_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
+fn tall_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
     let low = scene.below == Drawing::Ways;
     let (mut shops, person, ticket) = match scene.names.nodes.len() {
         _ if scene.is_far() => {
@@ -214,9 +219,9 @@ fn tall_stage(scene: &Scene, shot: &Snapshot) -> StageLayout {
         ),
     };
     let three = shops.len() > 2;
-    bring_near(&mut shops, shot);
+    bring_near(&mut shops, snapshot);
     let layout = Layout { is_far: scene.is_far(), shops, person, ticket, next: at(0.0, 50.0, 0.5) };
-    let (people, tickets) = layout.people(shot, 390.0);
+    let (people, tickets) = layout.people(snapshot, 390.0);
     StageLayout {
         size: (390.0, 480.0),
         ground: [10.0, 6.0, 380.0, if low { 256.0 } else { 474.0 }],

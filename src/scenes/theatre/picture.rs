@@ -1,9 +1,9 @@
-//! One moment of a scene as a picture.
+//! Draws the current moment of a scene, with its full-size drawing or with the standard shops.
 
 use crate::drawings::insets::{parts, ruler, waits, ways};
 use crate::drawings::props::{bet, cable, flight, fog, ground, hall, person, shop, ticket};
 use crate::scene::{Drawing, Place};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::layout::StageLayout;
 use crate::theatre::player::Player;
 use crate::theatre::recording::{Recording, Snapshot};
@@ -23,17 +23,17 @@ pub struct Picture {
 
 /// On a wide stage or a tall one.
 pub fn picture(player: &Player, tall: bool) -> Picture {
-    let (scene, film, seconds) = (&**player.scene(), player.recording(), player.seconds());
-    let shot = film.snapshot(seconds);
-    let places = StageLayout::new(scene, shot, tall, player.places());
-    let gap = if player.is_foggy() { 0.0 } else { places.gap * torn(film, seconds) };
-    let stage = Stage { player, scene, film, shot, seconds, places, gap };
-    let shapes = player.repertoire.drawing(scene.below).unwrap_or(shops)(&stage);
-    Picture { size: stage.places.size, shapes }
+    let (scene, recording, seconds) = (&**player.scene(), player.recording(), player.seconds());
+    let snapshot = recording.snapshot(seconds);
+    let places = StageLayout::new(scene, snapshot, tall, player.places());
+    let gap = if player.is_foggy() { 0.0 } else { places.gap * torn(recording, seconds) };
+    let stage = DrawContext { player, scene, recording, snapshot, seconds, layout: places, gap };
+    let shapes = player.bundle.drawing(scene.below).unwrap_or(shops)(&stage);
+    Picture { size: stage.layout.size, shapes }
 }
 
 /// Each drawing is always one group, so that the page can match it with the last picture and show the change.
-fn shops(stage: &Stage<'_>) -> Vec<Shape> {
+fn shops(stage: &DrawContext<'_>) -> Vec<Shape> {
     let is_hall = stage.player.places().1 == Place::Hall;
     let mut shops = cable::draw(stage);
     shops.extend(shop::draw(stage));
@@ -49,7 +49,7 @@ fn shops(stage: &Stage<'_>) -> Vec<Shape> {
     };
     let layer = |shapes| group("", At::default(), shapes);
     let unless_hall =
-        |draw: fn(&Stage<'_>) -> Vec<Shape>| layer(if is_hall { Vec::new() } else { draw(stage) });
+        |draw: fn(&DrawContext<'_>) -> Vec<Shape>| layer(if is_hall { Vec::new() } else { draw(stage) });
     vec![
         layer(ground::draw(stage)),
         group(if is_hall { "shops far" } else { "shops" }, At::default(), shops),
@@ -63,13 +63,13 @@ fn shops(stage: &Stage<'_>) -> Vec<Shape> {
     ]
 }
 
-/// 0 to 1: the ground tears where nobody can reach the other side any more.
-fn torn(film: &Recording, seconds: f64) -> f64 {
-    let is_torn = |shot: &Snapshot| !shot.cut.is_empty() && shot.cut.iter().all(|cut| *cut);
-    if let Some(since) = film.since(seconds, is_torn) {
+/// How far the ground is torn, from 0 to 1. It tears when every cable is cut.
+fn torn(recording: &Recording, seconds: f64) -> f64 {
+    let is_torn = |snapshot: &Snapshot| !snapshot.cut.is_empty() && snapshot.cut.iter().all(|cut| *cut);
+    if let Some(since) = recording.since(seconds, is_torn) {
         let rest = 1.0 - (since / TEARS_S).min(1.0);
         return 1.0 - rest * rest * rest;
     }
-    let since = film.since(seconds, |shot| !is_torn(shot)).unwrap_or(f64::INFINITY);
+    let since = recording.since(seconds, |snapshot| !is_torn(snapshot)).unwrap_or(f64::INFINITY);
     1.0 - ease(since / CLOSES_S)
 }

@@ -1,5 +1,5 @@
-//! What there was to see of a run, from moment to moment, as plain data: the seats in every plan, what people were
-//! told, and the messages. Drawings and facts read this, and nothing else of a run.
+//! The recording of a run, as plain data: a list of snapshots with each shop's seats, each person's last response, and
+//! the messages in flight. Drawings and facts read only this, and never the run itself.
 
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, MessageId, NodeId};
@@ -9,25 +9,25 @@ use netsplit_sim::time::Time;
 use crate::scene::Pace;
 use crate::theatre::pace;
 
-/// A stretch of a run: its moments, and when each is shown.
+/// A part of a run: its snapshots, and when each is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recording {
     /// The moments at which something visible changed; the first is how it was before. Never empty once played.
     pub snapshots: Vec<Snapshot>,
-    /// In seconds since the film began.
+    /// The start of each snapshot, in seconds of screen time.
     pub starts: Vec<f64>,
-    /// When all of it has been shown.
+    /// The total duration, in seconds.
     pub ends: f64,
     pub calls: Vec<Call>,
     /// Whether what it waited for has happened.
     pub complete: bool,
-    /// How many machines have to answer somebody who asks.
+    /// How many nodes have to respond to a request.
     pub needed: u64,
     /// The first window as it was when people came.
     pub photo: Vec<Option<ClientId>>,
 }
 
-/// What can be seen at one moment.
+/// The visible state at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
     /// In the run's own time.
@@ -42,32 +42,32 @@ pub struct Snapshot {
     pub cut: Vec<bool>,
     /// Messages on their way, as far as they are drawn.
     pub flights: Vec<Flight>,
-    /// What the last answer's time was spent on.
+    /// The parts of the last response's latency.
     pub parts: Option<LatencyParts>,
     /// Messages lost at this moment.
     pub lost: Vec<Flight>,
-    /// Since the film began.
+    /// Messages lost since the recording began.
     pub lost_so_far: usize,
-    /// Those who ask by themselves, where they are what is drawn.
+    /// The anonymous clients, if the scene draws them.
     pub crowd: Crowd,
-    /// What people who ask by themselves were told at this moment, where that is drawn.
+    /// The responses at this moment to clients that send requests by themselves, if the scene draws them.
     pub answers: Vec<Answer>,
 }
 
-/// What somebody was told about a seat.
+/// A response about a seat.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Answer {
     pub who: ClientId,
-    /// Who told them; `None` if they trusted what they had been told before (their cache).
+    /// The shop that responded; `None` if the response came from the client's cache.
     pub shop: Option<NodeId>,
     pub seat: u32,
-    /// Who has the seat, as they were told; `None`: it is free.
+    /// The holder of the seat according to the response; `None` if it is free.
     pub holder: Option<ClientId>,
     pub asked: Time,
     pub came: Time,
 }
 
-/// People without a name, who ask by themselves, one after the other.
+/// Anonymous clients that send requests by themselves.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Crowd {
     /// How many wait for an answer now.
@@ -84,7 +84,7 @@ pub struct Crowd {
     pub together: u32,
     /// How many have waited several times as long as others.
     pub late: u32,
-    /// The machines that have hesitated since somebody last asked.
+    /// The nodes that have had a hiccup since the last request.
     pub slow: Nodes,
 }
 
@@ -95,7 +95,7 @@ pub struct Shop {
     pub km: f64,
     /// By seat; `None`: free.
     pub seats: Vec<Option<ClientId>>,
-    /// By seat: whether this shop has it. Unless the data is split, each has all.
+    /// By seat: whether this shop stores it. Without sharding, each shop stores all seats.
     pub keeps: Vec<bool>,
     /// Where guests are counted, who counted each that stands on its slate.
     pub slate: Vec<ClientId>,
@@ -106,12 +106,12 @@ pub struct Shop {
     pub workers: u16,
 }
 
-/// Somebody who buys.
+/// A buyer.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Person {
     /// The shop that they stand at.
     pub at: NodeId,
-    /// What they were told last.
+    /// The last response that they got.
     pub told: Reply,
     pub told_at: Time,
     /// From their shop.
@@ -134,7 +134,7 @@ pub enum Reply {
     Sold,
     /// The shop does not sell now.
     Closed,
-    /// Nobody knows whether this seat is theirs.
+    /// They don't know whether this seat is theirs.
     Unsure(u32),
     /// They asked from far away whether the shop is open.
     Asks,
@@ -147,21 +147,21 @@ pub struct Flight {
     pub kind: FlightKind,
     pub from: Endpoint,
     pub to: Endpoint,
-    /// Whose sale it is about.
+    /// The buyer whose sale it is about.
     pub who: ClientId,
     pub seat: u32,
     pub sent: Time,
     pub arrives: Time,
 }
 
-/// What an answer's time was spent on, in milliseconds.
+/// The parts of a response's latency, in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct LatencyParts {
     pub work: f64,
     pub disk: f64,
-    /// Getting the bytes into the cable, and other delays of the network.
+    /// Transmission time, and other network delays.
     pub line: f64,
-    /// Light on its way.
+    /// Propagation time.
     pub light: f64,
 }
 
@@ -182,23 +182,23 @@ pub struct Call {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlightKind {
-    /// Somebody buys.
+    /// A purchase request.
     Order,
-    /// A shop tells another of a sale.
+    /// A shop replicates a sale to another.
     News,
-    /// A shop asks another and is answered, or somebody calls a shop.
+    /// A request or response between shops, or a remote person's call.
     Question,
-    /// A shop answers somebody far away.
+    /// A response to a remote person.
     Answer,
 }
 
 impl Recording {
-    pub fn new(shots: Vec<Snapshot>, calls: Vec<Call>, complete: bool, pace: Pace) -> Self {
-        let (starts, ends) = pace::times(&shots, pace);
-        Self { snapshots: shots, starts, ends, calls, complete, needed: 1, photo: Vec::new() }
+    pub fn new(snapshots: Vec<Snapshot>, calls: Vec<Call>, complete: bool, pace: Pace) -> Self {
+        let (starts, ends) = pace::times(&snapshots, pace);
+        Self { snapshots, starts, ends, calls, complete, needed: 1, photo: Vec::new() }
     }
 
-    /// What is shown after `seconds`.
+    /// The snapshot that is shown after `seconds`.
     pub fn snapshot(&self, seconds: f64) -> &Snapshot {
         &self.snapshots[self.index(seconds)]
     }
@@ -220,30 +220,33 @@ impl Recording {
     /// For how many seconds something has been true without a break; infinite if from the start, `None` if it isn't
     /// true.
     pub fn since(&self, seconds: f64, is_so: impl Fn(&Snapshot) -> bool) -> Option<f64> {
-        let shots = &self.snapshots[..=self.index(seconds)];
-        let length = shots.iter().rev().take_while(|shot| is_so(shot)).count();
-        let first = shots.len() - length;
+        let snapshots = &self.snapshots[..=self.index(seconds)];
+        let length = snapshots.iter().rev().take_while(|snapshot| is_so(snapshot)).count();
+        let first = snapshots.len() - length;
         (length > 0).then(|| if first == 0 { f64::INFINITY } else { seconds - self.starts[first] })
     }
 
-    /// What was told by then, each with its moment.
+    /// The responses up to then, each with its snapshot.
     pub fn answers(&self, seconds: f64) -> impl Iterator<Item = (&Answer, &Snapshot)> {
-        told(&self.snapshots[..=self.index(seconds)])
+        all_answers(&self.snapshots[..=self.index(seconds)])
     }
 
-    /// What was lost by then, and how many seconds ago.
+    /// The messages lost up to then, each with the seconds since its loss.
     pub fn lost(&self, seconds: f64) -> impl Iterator<Item = (&Flight, f64)> {
-        let shots = self.snapshots.iter().zip(&self.starts).take_while(move |(_, start)| **start <= seconds);
-        shots.flat_map(move |(shot, start)| shot.lost.iter().map(move |flight| (flight, seconds - start)))
+        let snapshots =
+            self.snapshots.iter().zip(&self.starts).take_while(move |(_, start)| **start <= seconds);
+        snapshots.flat_map(move |(snapshot, start)| {
+            snapshot.lost.iter().map(move |flight| (flight, seconds - start))
+        })
     }
 }
 
-/// Everything that was told, each with its moment.
-pub(crate) fn told(shots: &[Snapshot]) -> impl Iterator<Item = (&Answer, &Snapshot)> {
-    shots.iter().flat_map(|shot| shot.answers.iter().map(move |answer| (answer, shot)))
+/// All responses, each with its snapshot.
+pub(crate) fn all_answers(snapshots: &[Snapshot]) -> impl Iterator<Item = (&Answer, &Snapshot)> {
+    snapshots.iter().flat_map(|snapshot| snapshot.answers.iter().map(move |answer| (answer, snapshot)))
 }
 
-/// A question of somebody who buys: first whether the seat is free, then for the seat.
+/// One request of a buyer: first a read of whether the seat is free, and then the purchase.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Purchase {
     pub asked: Time,
@@ -253,10 +256,10 @@ pub struct Purchase {
     pub came: Option<Time>,
 }
 
-/// Everything that somebody asked when they bought, in order.
-pub(crate) fn errands(shots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
+/// All requests of a buyer, in order.
+pub(crate) fn requests(snapshots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
     let mut errands: Vec<Purchase> = Vec::new();
-    for person in shots.iter().map(|shot| &shot.people[who.index()]) {
+    for person in snapshots.iter().map(|snapshot| &snapshot.people[who.index()]) {
         let asks = person.told == Reply::Waits;
         let last =
             errands.last_mut().filter(|last| last.came.is_none() && (!asks || last.asked != person.told_at));
@@ -272,22 +275,23 @@ pub(crate) fn errands(shots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
     errands
 }
 
-/// Everything that somebody bought or tried to buy, in order: from the first question to the last answer.
-pub(crate) fn purchases(shots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
+/// All purchases that a buyer attempted, in order, each from its first request to its last response.
+pub(crate) fn purchases(snapshots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
     let mut purchases: Vec<Purchase> = Vec::new();
-    for errand in errands(shots, who) {
+    for purchase in requests(snapshots, who) {
         match purchases.last_mut().filter(|last| last.told == Reply::Open) {
-            Some(last) => *last = Purchase { asked: last.asked, ..errand },
-            None => purchases.push(errand),
+            Some(last) => *last = Purchase { asked: last.asked, ..purchase },
+            None => purchases.push(purchase),
         }
     }
     purchases
 }
 
-/// Which answer to somebody no single shop could have given: it called a seat free that an earlier one had called sold. Counted from 0.
-pub(crate) fn slip(shots: &[Snapshot], who: ClientId) -> Option<usize> {
+/// The index of the first response that no single replica could have given: it calls a seat free that an earlier response
+/// had called sold.
+pub(crate) fn first_regression(snapshots: &[Snapshot], who: ClientId) -> Option<usize> {
     let told: Vec<&Answer> =
-        told(shots).map(|(answer, _)| answer).filter(|answer| answer.who == who).collect();
+        all_answers(snapshots).map(|(answer, _)| answer).filter(|answer| answer.who == who).collect();
     let was_sold = |number: usize| {
         told[..number].iter().any(|earlier| earlier.seat == told[number].seat && earlier.holder.is_some())
     };
@@ -296,25 +300,25 @@ pub(crate) fn slip(shots: &[Snapshot], who: ClientId) -> Option<usize> {
 
 impl Answer {
     /// Whether it called a seat free that was sold.
-    pub fn misleads(&self, shot: &Snapshot) -> bool {
+    pub fn misleads(&self, snapshot: &Snapshot) -> bool {
         let is_sold = |shop: &Shop| shop.seats[self.seat as usize].is_some();
-        self.holder.is_none() && shot.shops.iter().any(is_sold)
+        self.holder.is_none() && snapshot.shops.iter().any(is_sold)
     }
 }
 
 /// The share of time in which something was true.
-pub(crate) fn share(shots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> f64 {
-    let lost: f64 = gaps(shots, until, is_so).iter().map(|(from, to)| to - from).sum();
+pub(crate) fn share(snapshots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> f64 {
+    let lost: f64 = gaps(snapshots, until, is_so).iter().map(|(from, to)| to - from).sum();
     if until > 0.0 { 1.0 - lost / until } else { 0.0 }
 }
 
 /// When something was not true, in nanoseconds since the first moment.
-pub(crate) fn gaps(shots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> Vec<(f64, f64)> {
+pub(crate) fn gaps(snapshots: &[Snapshot], until: f64, is_so: impl Fn(&Snapshot) -> bool) -> Vec<(f64, f64)> {
     let mut gaps: Vec<(f64, f64)> = Vec::new();
-    for (index, shot) in shots.iter().enumerate() {
-        let since = |shot: &Snapshot| shot.at.since(shots[0].at).0 as f64;
-        let (from, to) = (since(shot), shots.get(index + 1).map_or(until, since).min(until));
-        if from >= until || is_so(shot) {
+    for (index, snapshot) in snapshots.iter().enumerate() {
+        let since = |snapshot: &Snapshot| snapshot.at.since(snapshots[0].at).0 as f64;
+        let (from, to) = (since(snapshot), snapshots.get(index + 1).map_or(until, since).min(until));
+        if from >= until || is_so(snapshot) {
             continue;
         }
         match gaps.last_mut() {
@@ -330,12 +334,12 @@ pub(crate) const NIGHTS: usize = 30;
 
 /// On which nights something was not true for a while, if all of these moments are a month.
 pub(crate) fn bad_nights(
-    shots: &[Snapshot],
+    snapshots: &[Snapshot],
     until: f64,
     is_so: impl Fn(&Snapshot) -> bool,
 ) -> [bool; NIGHTS] {
-    let night = shots[shots.len() - 1].at.since(shots[0].at).0 as f64 / NIGHTS as f64;
-    let gaps = gaps(shots, until, is_so);
+    let night = snapshots[snapshots.len() - 1].at.since(snapshots[0].at).0 as f64 / NIGHTS as f64;
+    let gaps = gaps(snapshots, until, is_so);
     std::array::from_fn(|number| {
         let (begins, ends) = (night * number as f64, night * (number + 1) as f64);
         gaps.iter().any(|(from, to)| *from < ends && *to > begins)

@@ -1,10 +1,11 @@
-//! What drawings are made of. A painter turns shapes into whatever the screen takes; it knows nothing of what they mean.
+//! The shapes that drawings are made of, and helpers for positioning them. The page renders shapes without knowing what
+//! they depict.
 
 use std::borrow::Cow;
 
 use crate::dialogue::Press;
 
-/// For the style sheet.
+/// A CSS class.
 pub type Class = Cow<'static, str>;
 
 /// Lengths are in the picture's own units.
@@ -47,7 +48,7 @@ pub enum Shape {
     },
 }
 
-/// For a hand, a keyboard or a screen reader.
+/// A target for touch, keyboard and screen readers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Touch {
     pub press: Press,
@@ -76,12 +77,12 @@ pub const fn at(x: f64, y: f64, scale: f64) -> At {
 }
 
 impl At {
-    /// A point that is given in its own lengths.
+    /// Converts a point from local units to the picture's.
     pub fn point(self, x: f64, y: f64) -> (f64, f64) {
         (self.x + x * self.scale, self.y + y * self.scale)
     }
 
-    /// A share of the way to another place.
+    /// Interpolates towards another place.
     pub fn towards(self, other: Self, share: f64) -> Self {
         let mix = |a: f64, b: f64| a + (b - a) * share;
         Self {

@@ -1,4 +1,4 @@
-//! Gestures as steps.
+//! Converts an action that the user performs into a script step.
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::action::Action;
@@ -12,7 +12,7 @@ use crate::problem::Problem;
 use crate::problem::texts;
 
 impl ScriptState {
-    /// A gesture as a step, which says only what changes.
+    /// The step for an action. It stores only the values that the action changes.
     pub(crate) fn step(&self, about: &About, action: &Action) -> Result<StepAction, Problem> {
         Ok(match action {
             Action::Command(node, command, target) => {
@@ -53,7 +53,9 @@ impl ScriptState {
     /// The changed parameters of the sharding, and the protocol's values. A gesture may name only the latter.
     fn sharding_change(&self, words: &[u64]) -> (Parameters, Vec<u64>) {
         let whole = self.layout.as_ref().and_then(|layout| Some((layout, Layout::from_words(words)?)));
-        let Some((layout, (told, length))) = whole else { return (Parameters::new(), self.own(words)) };
+        let Some((layout, (told, length))) = whole else {
+            return (Parameters::new(), self.protocol_parameters(words));
+        };
         let known: Vec<Parameter> = sharding::parameters(layout.partitioner());
         let (before, after) = (sharding::values(layout), sharding::values(&told));
         let changed =

@@ -1,7 +1,7 @@
-//! The script as actions, and gestures as steps.
+//! Converts script steps into the simulator's actions.
 //!
-//! A step may say only what changes ("loss = 0.3 on this link"). [`ScriptState`] knows the rest: the qualities and
-//! parameters after the steps so far. It depends on nothing but the scenario.
+//! A step may state only a change, such as "loss = 0.3 on this link". [`ScriptState`] supplies the rest, by tracking link
+//! qualities and parameters through the earlier steps. It depends only on the scenario.
 
 mod gesture;
 mod rules;
@@ -18,7 +18,7 @@ use netsplit_sim::setup::{LinkQuality, Setup};
 use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::Time;
 
-use crate::build::validate::Check;
+use crate::build::validate::Validator;
 use crate::build::{Built, TimedAction, given_values, sharding};
 use crate::model::limits;
 use crate::model::{Parameters, Scenario, StepAction};
@@ -26,19 +26,19 @@ use crate::problem::texts;
 
 use rules::command;
 
-pub(crate) use rules::{check_values, concerns_others, parameter_value};
+pub(crate) use rules::{affects_value_check, check_values, parameter_value};
 
 /// Link qualities and parameters after the steps so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScriptState {
     network: LinkQuality,
     links: BTreeMap<(Endpoint, Endpoint), LinkQuality>,
-    /// The protocol's, by node.
+    /// The protocol's parameters, by node.
     parameters: Vec<Vec<u64>>,
-    /// Who is in which region, as it stands behind those parameters.
+    /// The encoded regions of the nodes, which follow those parameters.
     regions: Vec<u64>,
-    /// The sharding with its present parameters. Membership and split points are those of the start; later ones are
-    /// the cluster's business.
+    /// The sharding with its current parameters. Membership and split points are the initial ones; only the cluster
+    /// tracks later changes.
     layout: Option<Layout>,
 }
 
@@ -51,7 +51,7 @@ impl ScriptState {
     ) -> Self {
         let links = gathered(setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)));
         let parameters = vec![parameters.to_vec(); scenario.nodes.len()];
-        let regions = sharding::region_words(scenario);
+        let regions = sharding::encoded_regions(scenario);
         Self { network: scenario.network, links, parameters, regions, layout: layout.cloned() }
     }
 
@@ -59,7 +59,7 @@ impl ScriptState {
         Self::new(scenario, &built.setup, built.layout.as_ref(), &built.parameters)
     }
 
-    pub(crate) fn follow<'a>(&mut self, actions: impl IntoIterator<Item = &'a Action>) {
+    pub(crate) fn apply<'a>(&mut self, actions: impl IntoIterator<Item = &'a Action>) {
         for action in actions {
             match action {
                 Action::SetLink(a, b, quality) => {
@@ -70,7 +70,7 @@ impl ScriptState {
                     self.links.clear();
                 }
                 Action::Configure(only, words) => {
-                    let (layout, values) = self.part(words);
+                    let (layout, values) = self.split_parameters(words);
                     self.layout = layout;
                     match only {
                         None => self.parameters.fill(values),
@@ -86,16 +86,16 @@ impl ScriptState {
         }
     }
 
-    /// Splits what a cluster is told into the sharding and the protocol's parameters.
-    fn part(&self, words: &[u64]) -> (Option<Layout>, Vec<u64>) {
+    /// Splits a cluster's encoded parameters into the sharding and the protocol's parameters.
+    fn split_parameters(&self, words: &[u64]) -> (Option<Layout>, Vec<u64>) {
         match self.layout.as_ref().and_then(|_| Layout::from_words(words)) {
             Some((layout, length)) => (Some(layout), words[length..].to_vec()),
-            None => (self.layout.clone(), self.own(words)),
+            None => (self.layout.clone(), self.protocol_parameters(words)),
         }
     }
 
-    /// The protocol's own parameters, without the regions behind them.
-    fn own(&self, words: &[u64]) -> Vec<u64> {
+    /// The protocol's own parameters, without the regions that follow them.
+    fn protocol_parameters(&self, words: &[u64]) -> Vec<u64> {
         words
             .strip_suffix(&*self.regions)
             .filter(|own| own.len() >= self.parameters(NodeId(0)).len())
@@ -108,7 +108,7 @@ impl ScriptState {
     }
 
     /// How many nodes replicate a shard; without sharding, all of them.
-    pub(crate) fn group(&self) -> u16 {
+    pub(crate) fn group_size(&self) -> u16 {
         self.layout.as_ref().map_or(self.parameters.len(), Layout::copies) as u16
     }
 
@@ -116,9 +116,9 @@ impl ScriptState {
         self.parameters.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
-    /// What a contract is asked with: the parameters of a node, and where the replicas are. Which regions hold a shard is not
-    /// known, so there it is asked for the two extremes: all in one region, and each in another.
-    pub(crate) fn placed(&self, parameters: Vec<u64>, members: u16) -> Vec<Vec<u64>> {
+    /// The parameter lists to evaluate a contract with: a node's parameters plus the regions of the replicas. The regions
+    /// of a shard aren't known, so this returns both extremes: all replicas in one region, and each in a different one.
+    pub(crate) fn with_regions(&self, parameters: Vec<u64>, members: u16) -> Vec<Vec<u64>> {
         if self.regions.is_empty() {
             return vec![parameters];
         }
@@ -129,14 +129,15 @@ impl ScriptState {
         vec![[&*parameters, &regions::words(&apart, &[])].concat(), parameters]
     }
 
-    pub(crate) fn each_parameters(&self) -> &[Vec<u64>] {
+    pub(crate) fn parameters_by_node(&self) -> &[Vec<u64>] {
         &self.parameters
     }
 
-    /// The script from a step on as actions, with a problem for each wrong step. `self` is the state before it.
+    /// Converts the script, from the given step on, into actions, and reports each invalid step. `self` is the state
+    /// before that step.
     pub(crate) fn script(
         &mut self,
-        check: &mut Check,
+        check: &mut Validator,
         about: &About,
         scenario: &Scenario,
         from: usize,
@@ -154,16 +155,16 @@ impl ScriptState {
             }
             last = last.max(step.at);
             let actions = self.actions(check, &field, about, scenario.keys, &step.action);
-            self.follow(&actions);
+            self.apply(&actions);
             script.extend(actions.into_iter().map(|action| TimedAction { at: step.at, step: index, action }));
         }
         script
     }
 
-    /// Nothing if the step is wrong.
+    /// The actions of one step; none if the step is invalid.
     pub(crate) fn actions(
         &self,
-        check: &mut Check,
+        check: &mut Validator,
         field: &str,
         about: &About,
         keys: u32,
@@ -201,7 +202,7 @@ impl ScriptState {
 
     fn configure(
         &self,
-        check: &mut Check,
+        check: &mut Validator,
         field: &str,
         about: &About,
         only: Option<NodeId>,
@@ -217,12 +218,12 @@ impl ScriptState {
             for &(index, value) in &changes {
                 values[index] = value;
             }
-            // With fewer copies a count of replicas may be too high.
+            // With fewer replicas, a parameter that counts replicas may be too high.
             for (value, parameter) in values.iter_mut().zip(&about.parameters) {
                 let (least, most) = parameter.range.bounds(group);
                 *value = (*value).clamp(least, most);
             }
-            sharding::words(layout.as_ref(), &values, &self.regions)
+            sharding::encode_parameters(layout.as_ref(), &values, &self.regions)
         };
         let each: Vec<Vec<u64>> = self.parameters.iter().map(|before| changed(before)).collect();
         match only {

@@ -1,4 +1,4 @@
-//! The rules for single steps and for the script as a whole.
+//! Validates individual script steps, and the script as a whole.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use netsplit_sim::protocol::{About, Range};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
 
-use crate::build::validate::Check;
+use crate::build::validate::Validator;
 use crate::model::limits;
 use crate::model::settings;
 use crate::model::{ParameterValue, Scenario, Step, StepAction};
@@ -19,7 +19,14 @@ use crate::problem::texts;
 use super::ScriptState;
 
 impl ScriptState {
-    pub(super) fn check(&self, check: &mut Check, field: &str, about: &About, keys: u32, action: &Action) {
+    pub(super) fn check(
+        &self,
+        check: &mut Validator,
+        field: &str,
+        about: &About,
+        keys: u32,
+        action: &Action,
+    ) {
         let at = |name: &str| format!("{field}.{name}");
         if action.needs_a_split() {
             self.check_sharded(check, field, about, action);
@@ -44,7 +51,7 @@ impl ScriptState {
                     }
                 }
             }
-            Action::Slow(_, times) => check.whole(&at("times"), (*times).into(), 1, limits::SLOW.into()),
+            Action::Slow(_, times) => check.integer(&at("times"), (*times).into(), 1, limits::SLOW.into()),
             Action::SetClock(_, ahead_ns, drift_ppm) => {
                 check.clock(&at("ahead_ms"), *ahead_ns, &at("drift_ppm"), *drift_ppm);
             }
@@ -56,13 +63,13 @@ impl ScriptState {
                 }
             }
             Action::Operate(_, Call::Cas { from: Some(from), .. }) => {
-                check.whole(&at("from"), from.0, 1, limits::VALUE);
+                check.integer(&at("from"), from.0, 1, limits::VALUE);
             }
             Action::Operate(_, Call::Add { amount, .. }) => {
                 check.signed(&at("amount"), *amount, limits::AMOUNT);
             }
             Action::Operate(_, Call::Remove { value, .. }) => {
-                check.whole(&at("value"), value.0, 1, limits::VALUE);
+                check.integer(&at("value"), value.0, 1, limits::VALUE);
             }
             Action::SetPace(_, pace) => {
                 check.settings(field, |each| _ = settings::pace(&mut pace.clone(), true, each));
@@ -77,7 +84,7 @@ impl ScriptState {
 
 /// The index of the command, if it exists and has a target where it needs one.
 pub(super) fn command(
-    check: &mut Check,
+    check: &mut Validator,
     field: &str,
     about: &About,
     id: &str,
@@ -106,22 +113,22 @@ pub(super) fn command(
     None
 }
 
-/// Whether clients write values of their own at this pace.
-fn writes_by_itself(pace: Pace) -> bool {
+/// Whether a client with this pace generates writes by itself.
+fn generates_writes(pace: Pace) -> bool {
     pace != Pace::Silent
 }
 
-/// Whether the kernel draws values for a step, which no other step may name.
-fn draws(step: &Step) -> bool {
+/// Whether the simulator generates the values for this step. No other step may name such a value.
+fn generates_values(step: &Step) -> bool {
     match step.action {
-        StepAction::Do(Action::SetPace(_, pace)) => writes_by_itself(pace),
+        StepAction::Do(Action::SetPace(_, pace)) => generates_writes(pace),
         StepAction::Do(Action::Operate(_, call)) => call.writes() == Some(Value::FRESH),
         _ => false,
     }
 }
 
 /// The value that a step names, with its field and the set that it goes into.
-fn named(step: &Step) -> Option<(&'static str, Value, Option<Key>)> {
+fn named_value(step: &Step) -> Option<(&'static str, Value, Option<Key>)> {
     let StepAction::Do(Action::Operate(_, call)) = &step.action else { return None };
     let named = match *call {
         Call::Write { value, .. } => ("value", value, None),
@@ -133,24 +140,24 @@ fn named(step: &Step) -> Option<(&'static str, Value, Option<Key>)> {
 }
 
 /// Whether this step can break [`check_values`] in a script that was fine without it.
-pub(crate) fn concerns_others(scenario: &Scenario, index: usize) -> bool {
+pub(crate) fn affects_value_check(scenario: &Scenario, index: usize) -> bool {
     let step = &scenario.script[index];
-    named(step).is_some()
-        || draws(step) && !scenario.clients.iter().any(|client| writes_by_itself(client.pace))
+    named_value(step).is_some()
+        || generates_values(step) && !scenario.clients.iter().any(|client| generates_writes(client.pace))
 }
 
-/// A read must tell which write it saw: no two operations may write the same value.
-pub(crate) fn check_values(check: &mut Check, scenario: &Scenario) {
-    let drawn = scenario.clients.iter().any(|client| writes_by_itself(client.pace))
-        || scenario.script.iter().any(draws);
+/// Checks that no two operations write the same value, because a read must identify the write that it saw.
+pub(crate) fn check_values(check: &mut Validator, scenario: &Scenario) {
+    let drawn = scenario.clients.iter().any(|client| generates_writes(client.pace))
+        || scenario.script.iter().any(generates_values);
     let least = if drawn { limits::SCRIPT_VALUES } else { 1 };
     let mut written: BTreeMap<u64, (usize, Option<Key>)> = BTreeMap::new();
     for (index, step) in scenario.script.iter().enumerate() {
-        let Some((name, value, set)) = named(step) else { continue };
+        let Some((name, value, set)) = named_value(step) else { continue };
         let value = value.0;
         let field = format!("script[{}].{name}", index + 1);
-        check.whole(&field, value, least, limits::VALUE);
-        // An element may come into a set again, to show sets that can't take it back.
+        check.integer(&field, value, least, limits::VALUE);
+        // The same element may be inserted into a set again, to demonstrate sets that can't re-add it.
         if let Some((other, other_set)) = written.insert(value, (index, set))
             && (set.is_none() || set != other_set)
         {
@@ -159,7 +166,7 @@ pub(crate) fn check_values(check: &mut Check, scenario: &Scenario) {
     }
 }
 
-/// For the kernel, or what was expected.
+/// The value for the simulator, or a description of the expected value.
 pub(crate) fn parameter_value(range: &Range, nodes: u16, value: &ParameterValue) -> Result<u64, String> {
     let (least, most) = range.bounds(nodes);
     match (range, value) {
@@ -206,7 +213,7 @@ mod tests {
     }
 
     fn judged(about: &About, id: &str, has_target: bool) -> (Option<u8>, String) {
-        let mut check = Check::new(Names::of(&Scenario::default()));
+        let mut check = Validator::new(Names::of(&Scenario::default()));
         let index = command(&mut check, "script[1]", about, id, has_target);
         let problems: Vec<String> = check.problems.iter().map(ToString::to_string).collect();
         (index, problems.join("; "))

@@ -1,4 +1,4 @@
-//! Steps that need sharded data.
+//! Validates the script steps that need sharded data.
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::action::{Action, Reshape};
@@ -7,16 +7,15 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::About;
 
 use super::ScriptState;
-use crate::build::validate::Check;
+use crate::build::validate::Validator;
 use crate::build::{given_values, sharding};
 use crate::model::Parameters;
 use crate::model::limits;
 use crate::problem::texts;
 
 impl ScriptState {
-    /// Checks an action that needs sharded data. What can never be done is refused here; the cluster decides about
-    /// the rest.
-    pub(super) fn check_sharded(&self, check: &mut Check, field: &str, about: &About, action: &Action) {
+    /// Rejects an action that can never succeed. The cluster decides about the others when they run.
+    pub(super) fn check_sharded(&self, check: &mut Validator, field: &str, about: &About, action: &Action) {
         let at = |name: &str| format!("{field}.{name}");
         let asks = matches!(action, Action::Ask(..));
         if self.layout.is_none() && !(asks && about.transactions) {
@@ -25,7 +24,7 @@ impl ScriptState {
         }
         match action {
             Action::Ask(_, Many::Scan { count, .. }) => {
-                check.whole(&at("count"), u64::from(*count), 1, limits::KEYS.into());
+                check.integer(&at("count"), u64::from(*count), 1, limits::KEYS.into());
             }
             Action::Ask(_, Many::Pair { first, second }) if first == second => {
                 check.add(at("second"), texts::TWO_KEYS);
@@ -45,7 +44,7 @@ impl ScriptState {
     /// The sharding with some parameters changed.
     pub(super) fn configured(
         &self,
-        check: &mut Check,
+        check: &mut Validator,
         field: &str,
         only: Option<NodeId>,
         given: &Parameters,

@@ -1,4 +1,5 @@
-//! What is so at the end of a window: who leads, what the copies hold, and what clients were told.
+//! Measures the state at the end of a window: the leader, the values that replicas hold, and the values that clients
+//! read.
 
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{CallKind, Operation, Outcome};
@@ -8,7 +9,7 @@ use netsplit_sim::trace::EventKind;
 use super::Window;
 
 impl Window<'_> {
-    pub(super) fn moment(&self, name: &[&str]) -> Option<f64> {
+    pub(super) fn end_state(&self, name: &[&str]) -> Option<f64> {
         match *name {
             ["leads", node] => {
                 let node = self.session.find(node)?.node()?;
@@ -16,8 +17,8 @@ impl Window<'_> {
                 let node = frame.nodes.get(node.index())?;
                 Some(f64::from(node.status == Status::Up && node.replica.leads))
             }
-            ["holds", node, key, ref figure @ ..] => counted(&self.held(node, key)?, figure),
-            ["told", client, ref figure @ ..] => counted(&self.told(client)?, figure),
+            ["holds", node, key, ref statistic @ ..] => counted(&self.stored_values(node, key)?, statistic),
+            ["told", client, ref statistic @ ..] => counted(&self.last_read(client)?, statistic),
             ["unsure", client] => {
                 let is_unsure = |operation: &&Operation| matches!(operation.outcome, Outcome::Unknown(_));
                 Some(self.ended(client)?.filter(is_unsure).count() as f64)
@@ -33,8 +34,8 @@ impl Window<'_> {
         frame
     }
 
-    /// The values that a node's copy has for a key such as `k1`.
-    fn held(&self, node: &str, key: &str) -> Option<Vec<Value>> {
+    /// The values that a replica has for a key such as `k1`.
+    fn stored_values(&self, node: &str, key: &str) -> Option<Vec<Value>> {
         let node = self.session.find(node)?.node()?;
         let number: u32 = key.strip_prefix('k')?.parse().ok()?;
         let frame = self.last_frame();
@@ -43,7 +44,7 @@ impl Window<'_> {
     }
 
     /// The values that a client's last read returned.
-    fn told(&self, client: &str) -> Option<Vec<Value>> {
+    fn last_read(&self, client: &str) -> Option<Vec<Value>> {
         let reads = self.ended(client)?.filter(|operation| operation.call.kind() == CallKind::Read);
         let answers = reads.filter(|operation| operation.outcome.is_success());
         match answers.max_by_key(|operation| operation.returned_event)?.outcome {
@@ -76,9 +77,9 @@ impl Window<'_> {
     }
 }
 
-/// The only value, or 0 if there is none; of several, only how many there are.
-fn counted(values: &[Value], figure: &[&str]) -> Option<f64> {
-    match (figure, values) {
+/// The only value, or 0 if there is none. If there are several, only their count can be measured.
+fn counted(values: &[Value], statistic: &[&str]) -> Option<f64> {
+    match (statistic, values) {
         (["count"], _) => Some(values.len() as f64),
         ([], []) => Some(0.0),
         // A sum may be negative.

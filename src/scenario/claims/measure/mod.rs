@@ -1,4 +1,4 @@
-//! What can be measured between two instants of a run.
+//! Evaluates the named measures that conditions use, over a window of a run.
 //!
 //! A window counts the operations that began and ended in it, so an operation that a cut interrupted belongs to neither
 //! side of the cut. Names of nodes and clients are those of the scenario:
@@ -28,10 +28,10 @@
 //!   change, `available.keys`, and `load.NODE`, `keys.NODE`, `bytes.NODE`, `copies.NODE`, at the end of the run so far;
 //! - where a client has a job, `job.…` with `count`, `mean_ms`, `p50_ms`, `p99_ms`, `max_ms` of the rounds that ended in
 //!   the window, and `job.NAME.…` of those of one client;
-//! - `range.FIRST.LAST.…` with the figures of `client.NAME.…` for all operations about these keys, counted from 1;
-//! - `broken.CHECKER`: 1 if the promise is known to be broken by the end of the window, else 0;
-//!   in words, `verdict.CHECKER` and `witness.CHECKER`, the sentence that says how it is broken;
-//! - what is so at the end of the window (`moment`): `leads.NODE`, 1 if it runs and acts as leader; `holds.NODE.KEY`, the value
+//! - `range.FIRST.LAST.…` with the measures of `client.NAME.…` for all operations about these keys, counted from 1;
+//! - `broken.CHECKER`: 1 if the guarantee is known to be violated by the end of the window, else 0;
+//!   in words, `verdict.CHECKER` and `witness.CHECKER`, the sentence that describes the violation;
+//! - the state at the end of the window (`end_state`): `leads.NODE`, 1 if it runs and acts as leader; `holds.NODE.KEY`, the value
 //!   in its copy, such as 2 for v2, or 0; `told.CLIENT`, the value that its last read returned, or 0; `holds.NODE.KEY.count` and
 //!   `told.CLIENT.count`, how many values that were; `unsure.CLIENT`, of how many operations it can't know whether they worked;
 //!   and `noted.NODE.WHAT`, how often the protocol noted something there, such as `noted.n1.became-leader`.
@@ -62,7 +62,7 @@ pub struct Window<'a> {
     session: &'a mut Session,
     from: Time,
     to: Time,
-    /// Filled when the first of them is asked for.
+    /// Computed on first use.
     metrics: Option<Vec<Metric>>,
 }
 
@@ -75,7 +75,7 @@ impl<'a> Window<'a> {
 
     /// `None` if there was nothing to measure, or no measure has this name.
     pub fn value(&mut self, name: &str) -> Option<Value> {
-        self.words(name).map(Value::Text).or_else(|| self.number(name).map(Value::Number))
+        self.text(name).map(Value::Text).or_else(|| self.number(name).map(Value::Number))
     }
 
     fn number(&mut self, name: &str) -> Option<f64> {
@@ -84,38 +84,40 @@ impl<'a> Window<'a> {
             // A shard that was moved arrives with its values, and the trace does not show them one by one.
             ["diverged_keys"] if self.session.is_sharded() => self.session.metrics().value(name),
             ["diverged_keys"] => Some(self.diverged_keys()),
-            ["visible", node, figure] => self.visible(node, figure),
+            ["visible", node, statistic] => self.visible(node, statistic),
             ["unseen_writes" | "thrown_away_writes" | "overwritten_writes"] => {
                 self.session.metrics().value(name)
             }
             ["client", one, other, "keys_written_by_both"] => self.written_by_both(one, other),
-            ["client", client, figure] => {
+            ["client", client, statistic] => {
                 let client = self.session.find(client)?.client()?;
-                self.operations(&|operation, _| operation.client == client, figure)
+                self.operations(&|operation, _| operation.client == client, statistic)
             }
-            ["job", client, figure] => self.rounds(self.session.find(client)?.client()?, figure),
-            ["range", first, last, figure] => {
+            ["job", client, statistic] => self.rounds(self.session.find(client)?.client()?, statistic),
+            ["range", first, last, statistic] => {
                 let keys = first.parse::<u32>().ok()?..=last.parse().ok()?;
-                self.operations(&|operation, _| keys.contains(&(operation.call.key().0 + 1)), figure)
+                self.operations(&|operation, _| keys.contains(&(operation.call.key().0 + 1)), statistic)
             }
-            ["link", a, b, figure] => self.link(a, b, figure),
+            ["link", a, b, statistic] => self.link(a, b, statistic),
             ["up_share"] => {
                 let nodes = self.session.scenario().nodes.len() as u16;
                 let shares: Option<Vec<f64>> = (0..nodes).map(|n| self.up_share(NodeId(n))).collect();
                 shares.and_then(|shares| share(shares.iter().sum(), shares.len() as f64))
             }
             ["node", node, "up_share"] => self.up_share(self.session.find(node)?.node()?),
-            ["heard", node, from, "count"] => Some(self.heard(node, from)?.len() as f64),
-            ["seen", node, figure] => self.seen(self.session.find(node)?.node()?, figure),
-            ["broken", checker] => self.broken(checker),
-            ["leads" | "holds" | "told" | "unsure" | "noted", ..] => self.moment(&parts),
-            ["balance", figure] => self.balance(figure),
+            ["heard", node, from, "count"] => Some(self.received_kinds(node, from)?.len() as f64),
+            ["seen", node, statistic] => self.seen(self.session.find(node)?.node()?, statistic),
+            ["broken", checker] => self.violated(checker),
+            ["leads" | "holds" | "told" | "unsure" | "noted", ..] => self.end_state(&parts),
+            ["balance", statistic] => self.balance(statistic),
             ["moved" | "available" | "load" | "keys" | "bytes" | "copies", _] => {
                 self.session.metrics().value(name)
             }
-            [kind, figure] => {
+            [kind, statistic] => {
                 let kind = CallKind::ALL.into_iter().find(|call| call.name() == *kind);
-                kind.and_then(|kind| self.operations(&|operation, _| operation.call.kind() == kind, figure))
+                kind.and_then(|kind| {
+                    self.operations(&|operation, _| operation.call.kind() == kind, statistic)
+                })
             }
             _ => None,
         };
@@ -127,15 +129,15 @@ impl<'a> Window<'a> {
         })
     }
 
-    fn words(&mut self, name: &str) -> Option<String> {
+    fn text(&mut self, name: &str) -> Option<String> {
         if let ["heard", node, from, "first"] = name.split('.').collect::<Vec<_>>().as_slice() {
-            let label = *self.heard(node, from)?.first()?;
+            let label = *self.received_kinds(node, from)?.first()?;
             return Some(describe::message_kind(label, self.session.about()).to_owned());
         }
         let (kind, checker) =
             name.split_once('.').filter(|(kind, _)| ["verdict", "witness"].contains(kind))?;
-        let broken = self.broken(checker);
-        let verdict = self.verdict(checker)?;
+        let broken = self.violated(checker);
+        let verdict = self.check_result(checker)?;
         Some(match (kind, broken) {
             ("verdict", Some(broken)) if broken > 0.0 => texts::BROKEN.to_owned(),
             ("verdict", Some(_)) => texts::HOLDS.to_owned(),
@@ -146,21 +148,21 @@ impl<'a> Window<'a> {
     }
 
     /// Rounds of one client's job whose accesses ended in the window.
-    fn rounds(&mut self, client: ClientId, figure: &str) -> Option<f64> {
+    fn rounds(&mut self, client: ClientId, statistic: &str) -> Option<f64> {
         let (from, to) = (self.from, self.to);
         let ended = self.session.metrics().rounds().iter();
         let inside = ended.filter(|(at, of, _)| *of == client && from <= *at && *at < to);
         let took: Vec<f64> = inside.map(|(.., took)| took.as_ms()).collect();
-        match figure {
+        match statistic {
             "count" => Some(took.len() as f64),
             "mean_ms" => share(took.iter().sum(), took.len() as f64),
-            _ => spread(took, figure),
+            _ => compute_statistic(took, statistic),
         }
     }
 
-    fn balance(&self, figure: &str) -> Option<f64> {
+    fn balance(&self, statistic: &str) -> Option<f64> {
         let balance = self.session.balance_between(self.from, self.to)?;
-        match figure {
+        match statistic {
             "max_over_mean" => Some(balance.max_over_mean),
             "variation" => Some(balance.variation),
             _ => None,
@@ -171,7 +173,7 @@ impl<'a> Window<'a> {
         self.from <= from && to <= self.to
     }
 
-    fn operations(&mut self, which: &dyn Fn(&Operation, &Point) -> bool, figure: &str) -> Option<f64> {
+    fn operations(&mut self, which: &dyn Fn(&Operation, &Point) -> bool, statistic: &str) -> Option<f64> {
         let (from, to) = (self.from, self.to);
         self.session.metrics();
         let (points, history) = (self.session.cached_metrics().points(), self.session.cluster().history());
@@ -190,19 +192,19 @@ impl<'a> Window<'a> {
         let succeeded = |operation: &Operation, _: &Point| operation.outcome.is_success();
         let stale = |_: &Operation, point: &Point| point.versions_behind.is_some_and(|behind| behind > 0);
         let reads = |_: &Operation, point: &Point| point.versions_behind.is_some();
-        match figure {
+        match statistic {
             "count" => Some(count(&|_, _| true)),
             "success_share" => share(count(&succeeded), chosen.len() as f64),
             "stale_count" => Some(count(&stale)),
             "stale_share" => share(count(&stale), count(&reads)),
             _ => {
                 let succeeded = chosen.iter().filter(|(operation, _)| operation.outcome.is_success());
-                spread(succeeded.map(|(_, point)| point.latency_ms).collect(), figure)
+                compute_statistic(succeeded.map(|(_, point)| point.latency_ms).collect(), statistic)
             }
         }
     }
 
-    fn visible(&mut self, node: &str, figure: &str) -> Option<f64> {
+    fn visible(&mut self, node: &str, statistic: &str) -> Option<f64> {
         let node = self.session.find(node)?.node()?;
         let (from, to) = (self.from, self.to);
         let delay = |write: &WriteVisibility| {
@@ -210,7 +212,7 @@ impl<'a> Window<'a> {
             (from <= write.invoked && visible <= to).then(|| visible.since(write.invoked).as_ms())
         };
         let delays: Vec<f64> = self.session.metrics().writes().iter().filter_map(delay).collect();
-        if figure == "count" { Some(delays.len() as f64) } else { spread(delays, figure) }
+        if statistic == "count" { Some(delays.len() as f64) } else { compute_statistic(delays, statistic) }
     }
 
     fn written_by_both(&mut self, one: &str, other: &str) -> Option<f64> {
@@ -227,14 +229,14 @@ impl<'a> Window<'a> {
         Some(keys(one)?.intersection(&keys(other)?).count() as f64)
     }
 
-    /// Keys of which the copies show different writes at the end of the window.
+    /// The number of keys for which the replicas show different writes at the end of the window.
     fn diverged_keys(&self) -> f64 {
-        let machine = self.session.cluster();
+        let cluster = self.session.cluster();
         let mut shown: BTreeMap<Key, BTreeMap<NodeId, BTreeSet<OpId>>> = BTreeMap::new();
-        for event in machine.trace().kept().iter().take_while(|event| event.at <= self.to) {
+        for event in cluster.trace().kept().iter().take_while(|event| event.at <= self.to) {
             if let EventKind::Visible { node, key, op } = event.kind {
                 let copy = shown.entry(key).or_default().entry(node).or_default();
-                let call = machine.history().operations.get(op.index()).map(|operation| operation.call);
+                let call = cluster.history().operations.get(op.index()).map(|operation| operation.call);
                 // A write replaces the old value; additions, insertions and removals add to it.
                 if matches!(call, Some(Call::Write { .. } | Call::Cas { .. })) {
                     copy.clear();
@@ -249,10 +251,10 @@ impl<'a> Window<'a> {
         shown.values().filter(|copies| differ(copies)).count() as f64
     }
 
-    fn link(&self, a: &str, b: &str, figure: &str) -> Option<f64> {
+    fn link(&self, a: &str, b: &str, statistic: &str) -> Option<f64> {
         let (a, b) = (self.session.find(a)?, self.session.find(b)?);
         let link = self.session.cluster().link(a, b)?;
-        match figure {
+        match statistic {
             "distance_km" => Some(link.distance_km),
             "light_ms" => Some(2.0 * light(link.distance_km * link.quality.stretch).as_ms()),
             _ => None,
@@ -286,7 +288,7 @@ impl<'a> Window<'a> {
         share(up_ns as f64, self.to.since(self.from).0 as f64)
     }
 
-    /// `None` if the window begins where the record is thinned.
+    /// `None` if the window begins in the thinned part of the trace.
     fn every_event(&self) -> Option<impl Iterator<Item = &Event>> {
         let events = self.session.cluster().trace().kept().iter();
         let is_whole = self.session.thinned_until().is_none_or(|thinned| self.from > thinned);
@@ -294,7 +296,7 @@ impl<'a> Window<'a> {
     }
 
     /// The kinds of messages that reached a node from an endpoint in the window.
-    fn heard(&self, node: &str, endpoint: &str) -> Option<Vec<u8>> {
+    fn received_kinds(&self, node: &str, endpoint: &str) -> Option<Vec<u8>> {
         let (node, endpoint) = (self.session.find(node)?, self.session.find(endpoint)?);
         let inside = self.every_event()?;
         let label = |event: &Event| match event.kind {
@@ -304,10 +306,11 @@ impl<'a> Window<'a> {
         Some(inside.filter_map(label).collect())
     }
 
-    fn seen(&self, node: NodeId, figure: &str) -> Option<f64> {
+    fn seen(&self, node: NodeId, statistic: &str) -> Option<f64> {
         let inside = self.every_event()?;
-        let seen = inside.filter_map(|event| Some((event.at.since(self.from).0, noticed(event, node)?)));
-        match figure {
+        let seen =
+            inside.filter_map(|event| Some((event.at.since(self.from).0, fingerprint_of(event, node)?)));
+        match statistic {
             "count" => Some(seen.count() as f64),
             "fingerprint" => {
                 // FNV-1a (Fowler, Noll, Vo) over whole words.
@@ -321,14 +324,14 @@ impl<'a> Window<'a> {
         }
     }
 
-    fn verdict(&mut self, checker: &str) -> Option<&Verdict> {
+    fn check_result(&mut self, checker: &str) -> Option<&Verdict> {
         self.session.check_results().iter().find(|(name, _)| *name == checker).map(|(_, verdict)| verdict)
     }
 
-    /// A promise counts as broken from the instant of its witness on.
-    fn broken(&mut self, checker: &str) -> Option<f64> {
+    /// A guarantee counts as violated from the time of its witness on.
+    fn violated(&mut self, checker: &str) -> Option<f64> {
         let to = self.to;
-        match self.verdict(checker)? {
+        match self.check_result(checker)? {
             Verdict::Holds => Some(0.0),
             Verdict::Broken(witness) => Some(f64::from(witness.at.is_none_or(|at| at <= to))),
             Verdict::Unknown(_) => None,
@@ -338,12 +341,11 @@ impl<'a> Window<'a> {
 
 /// Whether a node itself can notice an event.
 pub fn is_visible_to(event: &Event, node: NodeId) -> bool {
-    noticed(event, node).is_some()
+    fingerprint_of(event, node).is_some()
 }
 
-/// An event as the node itself notices it, in numbers. Messages have no ids here: a node counts only those that it
-/// sends and gets.
-fn noticed(event: &Event, node: NodeId) -> Option<[u64; 3]> {
+/// Encodes an event as the node sees it. Message ids are left out, because they count the messages of all nodes.
+fn fingerprint_of(event: &Event, node: NodeId) -> Option<[u64; 3]> {
     let me = Endpoint::from(node);
     let place = |endpoint: Endpoint| match (endpoint.node(), endpoint.client()) {
         (Some(node), _) => u64::from(node.0),
@@ -368,13 +370,13 @@ fn share(part: f64, whole: f64) -> Option<f64> {
 }
 
 /// By nearest rank.
-fn spread(mut numbers: Vec<f64>, figure: &str) -> Option<f64> {
+fn compute_statistic(mut numbers: Vec<f64>, statistic: &str) -> Option<f64> {
     numbers.put_in_order_by(f64::total_cmp);
     let rank = |share: f64| {
         let rank = (share * numbers.len() as f64).ceil() as usize;
         numbers.get(rank.max(1) - 1).copied()
     };
-    match figure {
+    match statistic {
         "mean_ms" => share(numbers.iter().sum(), numbers.len() as f64),
         "min_ms" => rank(0.0),
         "p50_ms" => rank(0.5),
@@ -474,11 +476,11 @@ mod tests {
     #[test]
     fn figures_take_the_nearest_rank() {
         let numbers = || vec![4.0, 1.0, 3.0, 2.0];
-        assert_eq!(spread(numbers(), "min_ms"), Some(1.0));
-        assert_eq!(spread(numbers(), "p50_ms"), Some(2.0));
-        assert_eq!(spread(numbers(), "p99_ms"), Some(4.0));
-        assert_eq!(spread(numbers(), "max_ms"), Some(4.0));
-        assert_eq!(spread(Vec::new(), "p50_ms"), None);
-        assert_eq!(spread(numbers(), "p51_ms"), None);
+        assert_eq!(compute_statistic(numbers(), "min_ms"), Some(1.0));
+        assert_eq!(compute_statistic(numbers(), "p50_ms"), Some(2.0));
+        assert_eq!(compute_statistic(numbers(), "p99_ms"), Some(4.0));
+        assert_eq!(compute_statistic(numbers(), "max_ms"), Some(4.0));
+        assert_eq!(compute_statistic(Vec::new(), "p50_ms"), None);
+        assert_eq!(compute_statistic(numbers(), "p51_ms"), None);
     }
 }

@@ -1,4 +1,4 @@
-//! Reads a scenario from the neutral form. Every field is documented at its type in [`crate::model`].
+//! Reads a scenario from a document tree. Every field is documented at its type in [`crate::model`].
 
 mod step;
 
@@ -23,7 +23,7 @@ pub use step::{ACTIONS, step_action};
 
 pub(crate) use step::HONEST;
 
-/// Reads a scenario. What its numbers and names mean is checked later.
+/// Reads a scenario. Ranges and references are validated later.
 pub fn scenario(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
     let reader = Reader::default();
     let scenario = read(&reader, tree);
@@ -31,12 +31,12 @@ pub fn scenario(tree: &Tree) -> Result<Scenario, Vec<Problem>> {
     if problems.is_empty() { Ok(scenario) } else { Err(problems) }
 }
 
-/// Every field that reading this scenario asks for, with what is expected of it.
+/// Every field that reading this scenario looks up, with its expected content.
 #[must_use]
 pub fn expected_fields(tree: &Tree) -> Vec<ExpectedField> {
-    let reader = Reader::listening();
+    let reader = Reader::recording();
     read(&reader, tree);
-    reader.asked()
+    reader.into_expected_fields()
 }
 
 fn read(reader: &Reader, tree: &Tree) -> Scenario {
@@ -116,7 +116,7 @@ fn named<T>(
 }
 
 /// Like [`named`], for a field that must be there.
-fn need_named<T>(
+fn require_named<T>(
     fields: &mut Fields<'_>,
     name: &'static str,
     names: &Names,
@@ -249,24 +249,24 @@ fn network(fields: &mut Fields<'_>) -> LinkQuality {
 /// The given parts of a link's quality.
 fn overrides(fields: &mut Fields<'_>) -> Overrides {
     let mut given = Overrides::default();
-    given.settings(&mut Reading::of(fields));
+    given.settings(&mut SettingsReader::of(fields));
     given
 }
 
-/// Puts what a table says into the settings.
-struct Reading<'f, 'a> {
+/// A visitor that reads settings from a table.
+struct SettingsReader<'f, 'a> {
     fields: &'f mut Fields<'a>,
-    /// The table's name; empty for the thing's own table, where missing settings stay as they are.
+    /// The table's name. It is empty for the value's own table, where missing settings keep their values.
     table: &'static str,
 }
 
-impl<'f, 'a> Reading<'f, 'a> {
+impl<'f, 'a> SettingsReader<'f, 'a> {
     fn of(fields: &'f mut Fields<'a>) -> Self {
         Self { fields, table: "" }
     }
 }
 
-impl Visitor for Reading<'_, '_> {
+impl Visitor for SettingsReader<'_, '_> {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
         let (name, expected) = (setting.name_in(self.table), setting.expected(place.is_whole()));
         self.fields.expects(name, &expected, setting.needed);
@@ -300,13 +300,13 @@ impl Visitor for Reading<'_, '_> {
     fn table(&mut self, name: &'static str, _: bool, inner: Inner<'_>) -> bool {
         let Some(tree) = self.fields.get(name) else { return false };
         let mut fields = self.fields.reader().table(&self.fields.path(name), tree);
-        inner(&mut Reading { fields: &mut fields, table: name });
+        inner(&mut SettingsReader { fields: &mut fields, table: name });
         fields.finish();
         true
     }
 }
 
-/// Reports an unknown word. The other fields can't be judged then.
+/// Reports an unknown keyword. The table's other fields can't be checked then.
 fn unknown<'a, T>(
     fields: &mut Fields<'_>,
     name: &'static str,
@@ -334,17 +334,17 @@ fn unknown<'a, T>(
 fn site(fields: &mut Fields<'_>) -> Site {
     let name = fields.require_text("name", texts::NAME_OF_A_SITE);
     let mut site = Site { name, place: Coordinates::default(), replicas: 0 };
-    settings::site(&mut site, &mut Reading::of(fields));
+    settings::site(&mut site, &mut SettingsReader::of(fields));
     site
 }
 
 fn coordinates(fields: &mut Fields<'_>) -> Coordinates {
     let mut place = Coordinates::default();
-    settings::coordinates(&mut place, &mut Reading::of(fields));
+    settings::coordinates(&mut place, &mut SettingsReader::of(fields));
     place
 }
 
-/// Where a node or client is. If there are sites, everybody is at one of them.
+/// The site of a node or client. If the scenario has sites, it is required.
 fn own_site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
     fields.expects("site", texts::A_SITE, false);
     match fields.get("site") {
@@ -378,7 +378,7 @@ fn node(fields: &mut Fields<'_>, names: &Names) -> Node {
     let name = fields.require_text("name", texts::NAME_OF_A_NODE);
     let site = own_site(fields, names);
     let mut node = Node::new(name, position(fields));
-    settings::node(&mut node, &mut Reading::of(fields));
+    settings::node(&mut node, &mut SettingsReader::of(fields));
     if let Some(site) = site {
         if let Some(tree) = fields.get("region") {
             fields.reader().add(tree.line, &fields.path("region"), texts::SITE_IS_REGION.to_owned());
@@ -390,7 +390,7 @@ fn node(fields: &mut Fields<'_>, names: &Names) -> Node {
 
 fn position(fields: &mut Fields<'_>) -> Position {
     let mut position = Position::default();
-    settings::position(&mut position, &mut Reading::of(fields));
+    settings::position(&mut position, &mut SettingsReader::of(fields));
     position
 }
 
@@ -398,7 +398,7 @@ fn link(fields: &mut Fields<'_>, names: &Names) -> Link {
     Link { between: between(fields, names), quality: overrides(fields) }
 }
 
-/// If something is wrong, any two ends will do.
+/// After an error, it returns an arbitrary pair.
 fn between(fields: &mut Fields<'_>, names: &Names) -> [Endpoint; 2] {
     let (what, nobody) = (texts::TWO_NAMES, [NodeId(0).into(), NodeId(1).into()]);
     let Some(tree) = fields.require("between", what) else { return nobody };
@@ -426,7 +426,7 @@ fn client(fields: &mut Fields<'_>, names: &Names) -> Client {
             }
         },
     };
-    settings::client(&mut client, &mut Reading::of(fields));
+    settings::client(&mut client, &mut SettingsReader::of(fields));
     if let (Some(tree), Some(_)) = (fields.get("keys"), fields.get("zipf")) {
         fields.report_wrong(tree, "keys", texts::ZIPF_OR_KEYS);
     }

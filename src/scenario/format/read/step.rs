@@ -7,8 +7,8 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
 
 use super::{
-    Reading, all_named, between, coordinates, named, named_site, need_named, overrides, owners, parameters,
-    position, unknown,
+    SettingsReader, all_named, between, coordinates, named, named_site, overrides, owners, parameters,
+    position, require_named, unknown,
 };
 use crate::format::fields::{Fields, ms};
 use crate::format::tree::Value as Written;
@@ -25,8 +25,8 @@ pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoi
     set-network read write cas add insert remove scan query-all pair join leave remove-node split merge \
     shift assign set-pace configure";
 
-/// What people mean by a word that other tools have for an action.
-fn other_word(word: &str) -> Option<&'static str> {
+/// The action that a user probably means by a name that other tools use.
+fn synonym(word: &str) -> Option<&'static str> {
     Some(match word {
         "netsplit" => "partition",
         "disconnect" | "block" => "cut",
@@ -63,11 +63,12 @@ pub fn step_action(mut fields: Fields<'_>, names: &Names) -> Option<StepAction> 
 
 /// `None` if there is no such action or a field is wrong; both are reported.
 fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<StepAction> {
-    let node = |fields: &mut Fields<'_>| need_named(fields, "node", names, texts::A_NODE, Endpoint::node);
+    let node = |fields: &mut Fields<'_>| require_named(fields, "node", names, texts::A_NODE, Endpoint::node);
     let client =
-        |fields: &mut Fields<'_>| need_named(fields, "client", names, texts::A_CLIENT, Endpoint::client);
-    let endpoint = |fields: &mut Fields<'_>, name| need_named(fields, name, names, texts::AN_ENDPOINT, Some);
-    // People count keys from 1. Key 0 becomes one that no scenario has, and is refused.
+        |fields: &mut Fields<'_>| require_named(fields, "client", names, texts::A_CLIENT, Endpoint::client);
+    let endpoint =
+        |fields: &mut Fields<'_>, name| require_named(fields, name, names, texts::AN_ENDPOINT, Some);
+    // Files count keys from 1. Key 0 maps to a key that no scenario has, so it is rejected later.
     let key = |fields: &mut Fields<'_>| {
         let key = fields.integer::<u32>("key", 1..=limits::KEYS.into());
         Key(key.map_or(0, |key| key.wrapping_sub(1)))
@@ -100,9 +101,9 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "heal" => two(fields, Action::Heal),
         "heal-all" => Some(Action::HealAll),
         "partition" => Some(Action::Partition(groups(fields, names))),
-        "isolate" => match somewhere(fields, names) {
-            Place::Site(site) => Some(Action::Site(site, Together::CutOff)),
-            Place::Endpoint(endpoint) => endpoint.map(Action::Isolate),
+        "isolate" => match target(fields, names) {
+            Target::Site(site) => Some(Action::Site(site, Together::CutOff)),
+            Target::Endpoint(endpoint) => endpoint.map(Action::Isolate),
         },
         "rejoin" => site(fields, names).map(|site| Action::Site(site, Together::Rejoin)),
         "lose" => site(fields, names).map(|site| Action::Site(site, Together::Lose)),
@@ -145,9 +146,9 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
             };
             return Some(StepAction::Command { node: node?, command, target });
         }
-        "move" => match somewhere(fields, names) {
-            Place::Site(site) => Some(Action::Site(site, Together::Move(coordinates(fields)))),
-            Place::Endpoint(endpoint) => {
+        "move" => match target(fields, names) {
+            Target::Site(site) => Some(Action::Site(site, Together::Move(coordinates(fields)))),
+            Target::Endpoint(endpoint) => {
                 let position = position(fields);
                 endpoint.map(|endpoint| Action::Move(endpoint, position))
             }
@@ -195,11 +196,11 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         "set-pace" => {
             let (client, mut pace) = (client(fields), Pace::Silent);
             fields.require("pace", texts::PACE_TABLE);
-            settings::pace(&mut pace, true, &mut Reading::of(fields));
+            settings::pace(&mut pace, true, &mut SettingsReader::of(fields));
             client.map(|client| Action::SetPace(client, pace))
         }
         "configure" => return configure(fields, names),
-        word => match other_word(word) {
+        word => match synonym(word) {
             Some(meant) => {
                 let (path, line) = (fields.path("action"), fields.get("action").and_then(|tree| tree.line));
                 let meant = texts::did_you_mean(format_args!("{meant:?}"));
@@ -213,27 +214,27 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
     done.map(StepAction::Do)
 }
 
-/// What a step may be about.
-enum Place {
+/// The target of a step.
+enum Target {
     Site(SiteId),
     /// `None` if there is no such endpoint, which is reported.
     Endpoint(Option<Endpoint>),
 }
 
 /// The field `site` of a step that takes a site, or a single node or client.
-fn somewhere(fields: &mut Fields<'_>, names: &Names) -> Place {
-    let Some(tree) = fields.require("site", texts::ANY_PLACE) else { return Place::Endpoint(None) };
+fn target(fields: &mut Fields<'_>, names: &Names) -> Target {
+    let Some(tree) = fields.require("site", texts::ANY_PLACE) else { return Target::Endpoint(None) };
     let name = if let Written::Text(name) = &tree.value { name } else { "" };
     match (names.find_site(name), names.find(name)) {
-        (Some(site), _) => Place::Site(site),
+        (Some(site), _) => Target::Site(site),
         (None, None) if !names.sites.is_empty() && !name.is_empty() => {
             let known = names.sites.iter().chain(&names.nodes).chain(&names.clients);
             let expected = texts::name_of(texts::SITE_NODE_OR_CLIENT, one_of(known.map(String::as_str)));
             let message = texts::expected(expected, format_args!("{name:?}"));
             fields.reader().add(tree.line, &fields.path("site"), message);
-            Place::Endpoint(None)
+            Target::Endpoint(None)
         }
-        _ => Place::Endpoint(named(fields.reader(), &fields.path("site"), tree, names, Some)),
+        _ => Target::Endpoint(named(fields.reader(), &fields.path("site"), tree, names, Some)),
     }
 }
 
@@ -243,7 +244,7 @@ fn site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
     named_site(fields, tree, names)
 }
 
-/// No lie at all.
+/// The value that makes a node honest again.
 pub(crate) const HONEST: &str = "honest";
 
 fn lie(fields: &mut Fields<'_>) -> Option<Option<Lie>> {

@@ -1,4 +1,4 @@
-//! Writes a scenario in the neutral form. Fields with their default are left out.
+//! Writes a scenario as a document tree. Fields that have their default value are left out.
 
 mod step;
 
@@ -18,11 +18,11 @@ use crate::model::{
 pub(crate) fn scenario(scenario: &Scenario) -> Table {
     let (names, empty) = (&Names::of(scenario), Scenario::empty(""));
     let mut fields = Writer::default();
-    fields.put("version", whole(VERSION));
+    fields.put("version", integer(VERSION));
     fields.put_unless("title", &scenario.title, &empty.title, |title| text(title));
     fields.put_unless("note", &scenario.note, &empty.note, |note| text(note));
-    fields.put_unless("seed", &scenario.seed, &empty.seed, |seed| whole(*seed));
-    fields.put_unless("keys", &scenario.keys, &empty.keys, |keys| whole(*keys));
+    fields.put_unless("seed", &scenario.seed, &empty.seed, |seed| integer(*seed));
+    fields.put_unless("keys", &scenario.keys, &empty.keys, |keys| integer(*keys));
     let mut protocol = Writer::default();
     protocol.put("name", text(&scenario.protocol.name));
     parameters(&mut protocol, &scenario.protocol.parameters);
@@ -41,7 +41,7 @@ pub(crate) fn scenario(scenario: &Scenario) -> Table {
         scenario.locked.iter().map(|lock| text(lock.id()).into()).collect(),
         Value::List,
     );
-    fields.put_some("seat", scenario.seat.map(|seat| whole(seat.0 + 1)));
+    fields.put_some("seat", scenario.seat.map(|seat| integer(seat.0 + 1)));
     fields.put_list(
         "script",
         scenario.script.iter().map(|one| step::step(names, one)).collect(),
@@ -49,7 +49,7 @@ pub(crate) fn scenario(scenario: &Scenario) -> Table {
     );
     fields.put_list("bookmarks", scenario.bookmarks.iter().map(bookmark).collect(), Value::List);
     // Always written, because files and links have different defaults. In last place it costs a link the fewest bits.
-    fields.put("revision", whole(u64::from(scenario.revision.0)));
+    fields.put("revision", integer(u64::from(scenario.revision.0)));
     fields.0
 }
 
@@ -95,7 +95,7 @@ fn text(text: &str) -> Value {
     Value::Text(text.to_owned())
 }
 
-fn whole(number: impl Into<i128>) -> Value {
+fn integer(number: impl Into<i128>) -> Value {
     Value::Integer(number.into())
 }
 
@@ -117,7 +117,7 @@ fn signed_ms(ns: i64) -> Value {
 fn parameters(fields: &mut Writer, parameters: &Parameters) {
     for (id, value) in parameters {
         let (is_time, value) = match value {
-            ParameterValue::Count(count) => (false, whole(*count)),
+            ParameterValue::Count(count) => (false, integer(*count)),
             ParameterValue::Time(span) => (true, ms(*span)),
             ParameterValue::Choice(id) => (false, text(id)),
         };
@@ -142,9 +142,9 @@ fn block(names: &Names, block: &Block) -> Tree {
     fields.table().into()
 }
 
-/// People count keys from 1.
+/// Files count keys from 1.
 fn key_of(fields: &mut Writer, name: &str, key: u32) {
-    fields.put(name, whole(i128::from(key) + 1));
+    fields.put(name, integer(i128::from(key) + 1));
 }
 
 fn overrides(fields: &mut Writer, quality: &Overrides) {
@@ -153,20 +153,20 @@ fn overrides(fields: &mut Writer, quality: &Overrides) {
 
 /// Writes the settings that differ from the usual ones.
 fn given(fields: &mut Writer, thing: impl FnOnce(&mut dyn Visitor), usual: impl FnOnce(&mut dyn Visitor)) {
-    let (mut all, mut known) = (Writing::default(), Writing::default());
+    let (mut all, mut known) = (SettingsWriter::default(), SettingsWriter::default());
     thing(&mut all);
     usual(&mut known);
     fields.0.extend(all.fields.0.into_iter().filter(|field| !known.fields.0.contains(field)));
 }
 
 #[derive(Default)]
-struct Writing {
+struct SettingsWriter {
     fields: Writer,
-    /// The table's name. A named table leaves out what readers assume.
+    /// The table's name. A named table omits the values that the reader assumes.
     table: &'static str,
 }
 
-impl Visitor for Writing {
+impl Visitor for SettingsWriter {
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool {
         let is_granted = |value: &f64| !self.table.is_empty() && !setting.needed && *value == setting.least;
         let value = place.get().filter(|value| !is_granted(value));
@@ -194,15 +194,15 @@ impl Visitor for Writing {
 }
 
 fn position(fields: &mut Writer, position: Position) {
-    fields.put("x_km", whole(position.x_km));
-    fields.put("y_km", whole(position.y_km));
+    fields.put("x_km", integer(position.x_km));
+    fields.put("y_km", integer(position.y_km));
 }
 
 fn site(site: &Site) -> Tree {
     let mut fields = Writer::default();
     fields.put("name", text(&site.name));
     coordinates(&mut fields, site.place);
-    fields.put_unless("replicas", &site.replicas, &0, |replicas| whole(*replicas));
+    fields.put_unless("replicas", &site.replicas, &0, |replicas| integer(*replicas));
     fields.table().into()
 }
 
@@ -210,8 +210,8 @@ fn coordinates(fields: &mut Writer, mut place: Coordinates) {
     given(fields, |each| settings::coordinates(&mut place, each), |_| ());
 }
 
-/// Where a node or client is, by the number of its site. From the middle of a site to itself needs no words.
-fn whereabouts(fields: &mut Writer, names: &Names, region: u16, at: Position) {
+/// Writes the site and position of a node or client. A position at the middle of its site is omitted.
+fn location(fields: &mut Writer, names: &Names, region: u16, at: Position) {
     if names.sites.is_empty() {
         return position(fields, at);
     }
@@ -224,7 +224,7 @@ fn whereabouts(fields: &mut Writer, names: &Names, region: u16, at: Position) {
 fn node(names: &Names, node: &Node) -> Tree {
     let mut fields = Writer::default();
     fields.put("name", text(&node.name));
-    whereabouts(&mut fields, names, node.region, node.position);
+    location(&mut fields, names, node.region, node.position);
     let mut usual = Node::new("", node.position);
     let mut node = node.clone();
     if !names.sites.is_empty() {
@@ -256,7 +256,7 @@ fn link(names: &Names, link: &Link) -> Tree {
 fn client(names: &Names, client: &Client) -> Tree {
     let mut fields = Writer::default();
     fields.put("name", text(&client.name));
-    whereabouts(&mut fields, names, client.region, client.position);
+    location(&mut fields, names, client.region, client.position);
     let home = match client.home {
         Home::Node(node) => Some(text(names.node(node))),
         Home::Nearest => None,

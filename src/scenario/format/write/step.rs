@@ -7,8 +7,8 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::time::Span;
 
 use super::{
-    Writer, between, coordinates, endpoints, given, key_of, ms, overrides, owners, parameters, position,
-    signed_ms, text, whole,
+    Writer, between, coordinates, endpoints, given, integer, key_of, ms, overrides, owners, parameters,
+    position, signed_ms, text,
 };
 use crate::format::read::HONEST;
 use crate::format::tree::Tree;
@@ -71,12 +71,12 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
         Action::Resume(one) => node("resume", one),
         Action::Slow(one, times) => {
             node("slow", one);
-            fields.put("times", whole(*times));
+            fields.put("times", integer(*times));
         }
         Action::SetClock(one, ahead_ns, drift_ppm) => {
             node("clock", one);
             fields.put_unless("ahead_ms", ahead_ns, &0, |ns| signed_ms(*ns));
-            fields.put_unless("drift_ppm", drift_ppm, &0, |ppm| whole(*ppm));
+            fields.put_unless("drift_ppm", drift_ppm, &0, |ppm| integer(*ppm));
         }
         Action::Lie(one, how) => {
             node("lie", one);
@@ -122,7 +122,7 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
             match many {
                 Many::Scan { from, count } => {
                     key(fields, *from);
-                    fields.put("count", whole(*count));
+                    fields.put("count", integer(*count));
                 }
                 Many::All => {}
                 Many::Pair { first, second } => {
@@ -173,7 +173,7 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
             key_of(fields, "key", at.0);
             fields.put("owners", owners(names, to));
         }
-        // No script has them: its steps say only what changes.
+        // A script never contains these, because its steps store only the changes.
         Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {}
     }
 }
@@ -191,16 +191,16 @@ fn call_word(call: &Call) -> &'static str {
 
 fn operate(fields: &mut Writer, call: &Call) {
     key(fields, call.key());
-    let fresh = |value: Value| (value != Value::FRESH).then(|| whole(value.0));
+    let fresh = |value: Value| (value != Value::FRESH).then(|| integer(value.0));
     match *call {
         Call::Read { .. } => {}
         Call::Write { value, .. } | Call::Insert { value, .. } => fields.put_some("value", fresh(value)),
         Call::Cas { from, to, .. } => {
-            fields.put_some("from", from.map(|from| whole(from.0)));
+            fields.put_some("from", from.map(|from| integer(from.0)));
             fields.put_some("to", fresh(to));
         }
-        Call::Add { amount, .. } => fields.put("amount", whole(amount)),
-        Call::Remove { value, .. } => fields.put("value", whole(value.0)),
+        Call::Add { amount, .. } => fields.put("amount", integer(amount)),
+        Call::Remove { value, .. } => fields.put("value", integer(value.0)),
     }
 }
 
@@ -213,5 +213,5 @@ fn key(fields: &mut Writer, key: Key) {
 
 fn message_step(fields: &mut Writer, action: &str, message: MessageId) {
     fields.put("action", text(action));
-    fields.put("message", whole(message.0));
+    fields.put("message", integer(message.0));
 }

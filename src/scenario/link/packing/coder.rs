@@ -1,7 +1,7 @@
-//! Arithmetic coding of answers to yes-or-no questions: an answer of probability p takes log2(1/p) bits (Witten, Neal and
-//! Cleary, 1987). As in Mahoney's PAQ, a byte leaves when both ends of the range agree on it, so nothing is ever carried.
+//! A binary arithmetic coder: a decision of probability p takes log2(1/p) bits (Witten, Neal and Cleary, 1987). As in
+//! Mahoney's PAQ, a byte is emitted when both ends of the range agree on it, so there is never a carry.
 //!
-//! Writing and reading ask the same questions through the same code, so they can't drift apart.
+//! Encoding and decoding go through the same code, so they can't drift apart.
 
 pub(super) struct Coder<'a> {
     low: u32,
@@ -16,8 +16,8 @@ impl<'a> Coder<'a> {
         Self { low: 0, high: u32::MAX, given, written: Vec::new() }
     }
 
-    /// Writes the answer, or reads it and ignores the one that is passed. `yes` of `all` cases say yes.
-    pub(super) fn ask(&mut self, yes: u64, all: u64, answer: bool) -> bool {
+    /// Encodes `answer`, or ignores it and decodes one. The probability of `true` is `yes / all`.
+    pub(super) fn bit(&mut self, yes: u64, all: u64, answer: bool) -> bool {
         let share = ((yes << 16) / all).clamp(1, 0xFFFF);
         let middle = self.low + ((u64::from(self.high - self.low) * share) >> 16) as u32;
         let answer = self.given.map_or(answer, |given| {
@@ -36,12 +36,12 @@ impl<'a> Coder<'a> {
         answer
     }
 
-    /// One of `count` numbers that are equally likely.
-    pub(super) fn any(&mut self, count: u32, number: u32) -> u32 {
+    /// Codes one of `count` equally likely numbers.
+    pub(super) fn uniform(&mut self, count: u32, number: u32) -> u32 {
         let (mut least, mut count) = (0, count);
         while count > 1 {
             let half = count / 2;
-            if self.ask(half.into(), count.into(), number < least + half) {
+            if self.bit(half.into(), count.into(), number < least + half) {
                 count = half;
             } else {
                 (least, count) = (least + half, count - half);
@@ -50,14 +50,14 @@ impl<'a> Coder<'a> {
         least
     }
 
-    /// Whether more was read than there is.
+    /// Whether decoding has run past the end of the input.
     pub(super) fn is_past_the_end(&self) -> bool {
         self.given.is_some_and(|given| self.written.len() >= given.len())
     }
 
-    /// The bytes of all answers; `None` if others were given, so that no two links stand for the same answers.
+    /// The encoded bytes. `None` if the input differs from them, so that no two links decode to the same content.
     pub(super) fn finish(mut self) -> Option<Vec<u8>> {
-        // With zeros behind it, this byte lies within the range.
+        // Followed by zeros, this byte is within the range.
         self.written.push((self.low >> 24) as u8 + 1);
         self.given.is_none_or(|given| given == self.written).then_some(self.written)
     }

@@ -1,18 +1,19 @@
-//! What has followed each context so far, and from that, what is likely to come next.
+//! The context model of the link compressor. It records the symbols that followed each context, and predicts the next
+//! symbol from them.
 
 use super::coder::Coder;
 
-/// The contexts of a symbol as hashes, the most telling first.
+/// The hashes of a symbol's contexts, the most specific first.
 pub(super) type Contexts = [u32; 7];
 
-/// How far each of the [`Contexts`] is trusted.
-pub(super) struct Trust {
+/// The weight of each of the [`Contexts`].
+pub(super) struct Weights {
     pub(super) of: [u16; 7],
-    /// Of what was new there, the sixteenths that speak for something new again.
+    /// The weight, in sixteenths, with which a context's first-time symbols predict another new symbol.
     pub(super) new: [u16; 7],
-    /// What speaks for none of the guesses, among the first four contexts and among the others.
+    /// The weight of the outcome that no prediction is right: for the first four contexts, and for the others.
     pub(super) other: [u16; 2],
-    /// How many times more this link counts than the beginnings.
+    /// How many times more this link's own symbols count than those of the priming scenarios.
     pub(super) own: u16,
 }
 
@@ -20,12 +21,12 @@ const SLOTS: usize = 1 << 16;
 /// How far a context is followed back, which bounds the work for a symbol.
 const REACH: usize = 64;
 
-/// A symbol that came in a context, once or several times in a row.
+/// A symbol that occurred in a context, once or several times in a row.
 #[derive(Clone, Copy, Default)]
-struct Seen {
+struct Occurrence {
     context: u32,
     symbol: u32,
-    /// The place of the one before it in its slot; 0 if there is none.
+    /// The index of the previous entry in the same slot; 0 if there is none.
     older: u32,
     times: u8,
     kind: Kind,
@@ -37,16 +38,16 @@ pub(super) enum Kind {
     #[default]
     Known,
     New,
-    /// New and unlikely to come back, as an instant is: the next of this kind takes its place.
+    /// New and unlikely to recur, such as a time. The next symbol of this kind replaces it.
     Fleeting,
 }
 
 #[derive(Clone)]
-pub(super) struct Memory {
-    /// For each slot, the place of the latest that was seen.
+pub(super) struct ContextModel {
+    /// For each slot, the index of its latest entry.
     latest: Vec<u32>,
-    seen: Vec<Seen>,
-    /// Whether the beginnings are over.
+    seen: Vec<Occurrence>,
+    /// Whether priming is finished.
     pub(super) is_own: bool,
 }
 
@@ -56,12 +57,12 @@ pub(super) fn mix(hash: u32, more: u32) -> u32 {
     mixed ^ mixed >> 15
 }
 
-impl Memory {
+impl ContextModel {
     pub(super) fn new() -> Self {
-        Self { latest: vec![0; SLOTS], seen: vec![Seen::default()], is_own: false }
+        Self { latest: vec![0; SLOTS], seen: vec![Occurrence::default()], is_own: false }
     }
 
-    /// The place of the latest in this context, from `place` on; 0 if there is none within reach.
+    /// The index of the latest entry in this context, starting at `place`; 0 if there is none within reach.
     fn find(&self, context: u32, mut place: u32, reach: &mut usize) -> usize {
         while place != 0 && *reach > 0 {
             *reach -= 1;
@@ -84,7 +85,7 @@ impl Memory {
         (place != 0).then(|| self.seen[place].symbol)
     }
 
-    pub(super) fn note(&mut self, context: u32, symbol: u32, kind: Kind) {
+    pub(super) fn record(&mut self, context: u32, symbol: u32, kind: Kind) {
         let (place, is_own) = (self.first(context), self.is_own);
         let seen = &mut self.seen[place];
         if place != 0 && seen.symbol == symbol && seen.is_own == is_own {
@@ -92,19 +93,20 @@ impl Memory {
             return;
         }
         if (seen.kind, kind) == (Kind::Fleeting, Kind::Fleeting) {
-            *seen = Seen { symbol, times: 1, is_own, ..*seen };
+            *seen = Occurrence { symbol, times: 1, is_own, ..*seen };
             return;
         }
         let older = std::mem::replace(&mut self.latest[context as usize % SLOTS], self.seen.len() as u32);
-        self.seen.push(Seen { context, symbol, older, times: 1, kind, is_own });
+        self.seen.push(Occurrence { context, symbol, older, times: 1, kind, is_own });
     }
 
-    /// Asks “is it this one?” for all that came in these contexts, the likeliest first. `None` if it is none of them.
-    pub(super) fn guess(
+    /// Codes one yes-or-no decision for each symbol seen in these contexts, the most likely first. `None` if the symbol
+    /// is none of them.
+    pub(super) fn predict(
         &self,
         coder: &mut Coder<'_>,
         contexts: &Contexts,
-        trust: &Trust,
+        trust: &Weights,
         symbol: Option<u32>,
     ) -> Option<u32> {
         let mut wrong = Vec::new();
@@ -119,7 +121,7 @@ impl Memory {
                     let seen = &self.seen[place];
                     let (times, own) = (u64::from(seen.times), if seen.is_own { trust.own } else { 1 });
                     (next, age) = (seen.older, age + times);
-                    // What came lately counts more.
+                    // Recent symbols count more.
                     let once = u64::from(trust.of[level]) * u64::from(own) * 1_024 / age;
                     all += u64::from(seen.kind != Kind::Known) * once * u64::from(trust.new[level]) / 16;
                     match guesses.iter_mut().find(|(symbol, _)| *symbol == seen.symbol) {
@@ -132,7 +134,7 @@ impl Memory {
             }
             while let Some(best) = (0..guesses.len()).max_by_key(|place| guesses[*place].1) {
                 let (guess, weight) = guesses.swap_remove(best);
-                if coder.ask(weight, all, symbol == Some(guess)) {
+                if coder.bit(weight, all, symbol == Some(guess)) {
                     return Some(guess);
                 }
                 all -= weight;

@@ -1,7 +1,7 @@
-//! Trees and bytes as text for the address bar: made short, sealed with a checksum, and written in base64url.
+//! Packs trees and bytes for a URL: it compresses them, adds a checksum, and encodes them as base64url.
 //!
-//! What is written today is made short by [`predictor`]. Versions 1 and 2 of the link were deflated from a dictionary of the
-//! words that every scenario has; they are only read, and their dictionaries must never change.
+//! Current links are compressed by [`predictor`]. Versions 1 and 2 used Deflate with a preset dictionary; they are only
+//! read, and their dictionaries must never change.
 
 mod coder;
 mod contexts;
@@ -19,20 +19,20 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 use crate::format::tree::{Tree, Value};
 use predictor::{Packer, UNKNOWN};
 
-/// What is most common stands last, where it is cheapest to refer to.
+/// The most common strings come last, where references to them are cheapest.
 pub(crate) type Dictionary = &'static [&'static [u8]];
 
-/// The words of version 1.
+/// The dictionary of version 1.
 pub(crate) const PLAIN: Dictionary = &[include_bytes!("../frozen/dictionary-1.txt")];
 
-/// The words of version 2, for scenarios with sites.
+/// The dictionary of version 2, for scenarios with sites.
 pub(crate) const WITH_SITES: Dictionary = &[PLAIN[0], include_bytes!("../frozen/dictionary-2.txt")];
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Damage {
-    /// A character that packed text never has, and its place from 1.
+    /// An invalid character, and its position, counted from 1.
     Character(usize, char),
     Short,
     /// The checksum does not match.
@@ -41,16 +41,16 @@ pub(crate) enum Damage {
     Large,
 }
 
-/// Of a stored value.
+/// The size limit of a stored value.
 const MOST_STORED: usize = 20_000;
 
-/// Added to the checksum, so that nothing is unpacked in another way than it was packed.
+/// Added to the checksum, so that data can't be unpacked with a different method than it was packed with.
 const DEFLATED: u32 = 0;
 const TOLD: u32 = 3;
 
-/// Writes a value as one word, for the browser to keep or for a link.
+/// Packs a value into a string without spaces, for browser storage or a link.
 pub fn write<T: Serialize>(value: &T) -> String {
-    // Numbers and words can always be written.
+    // Serialising numbers and strings can't fail.
     pack_bytes(&postcard::to_allocvec(value).unwrap_or_default())
 }
 
@@ -62,11 +62,11 @@ pub fn read<T: DeserializeOwned>(word: &str) -> Option<T> {
 fn pack_bytes(bytes: &[u8]) -> String {
     let mut packer = Packer::new(None, usize::MAX);
     packer.letters(bytes, 0);
-    seal(TOLD, &packer.finish().unwrap_or_default())
+    add_checksum(TOLD, &packer.finish().unwrap_or_default())
 }
 
 fn unpack_bytes(word: &str) -> Option<Vec<u8>> {
-    let Ok(told) = unseal(TOLD, word) else { return unpack_deflated(PLAIN, word, MOST_STORED).ok() };
+    let Ok(told) = verify_checksum(TOLD, word) else { return unpack_deflated(PLAIN, word, MOST_STORED).ok() };
     let mut packer = Packer::new(Some(&told), 3 * MOST_STORED);
     let bytes = packer.letters(&[], 0)?;
     packer.finish().and(Some(bytes))
@@ -87,20 +87,21 @@ pub(crate) fn pack((until, hash): Moment, value: Value, most: usize) -> Option<S
     if let Some(hash) = hash {
         bytes.extend_from_slice(&hash.to_be_bytes());
     }
-    bytes.extend_from_slice(&told(value, most)?);
-    Some(seal(TOLD, &bytes))
+    bytes.extend_from_slice(&compress_cached(value, most)?);
+    Some(add_checksum(TOLD, &bytes))
 }
 
-fn told(value: Value, most: usize) -> Option<Vec<u8>> {
-    /// A tree, the room that it had, and what it became.
-    type Told = (Value, usize, Option<Vec<u8>>);
-    const NONE: Told = (Value::Other(""), 0, None);
+fn compress_cached(value: Value, most: usize) -> Option<Vec<u8>> {
+    /// A tree, its size limit, and its compressed bytes.
+    type CacheEntry = (Value, usize, Option<Vec<u8>>);
+    const NONE: CacheEntry = (Value::Other(""), 0, None);
     thread_local! {
-        /// While one run plays, or two side by side, their links are written again and again, and only the moment moves.
-        static LATEST: RefCell<[Told; 2]> = const { RefCell::new([NONE; 2]) };
+        /// A cache of two entries. While one or two runs play, their links are rewritten constantly, and only the time
+        /// changes.
+        static LATEST: RefCell<[CacheEntry; 2]> = const { RefCell::new([NONE; 2]) };
     }
     LATEST.with_borrow_mut(|latest| {
-        let is_it = |(known, room, _): &Told| *room == most && *known == value;
+        let is_it = |(known, room, _): &CacheEntry| *room == most && *known == value;
         if !is_it(&latest[0]) {
             latest.swap(0, 1);
         }
@@ -114,7 +115,7 @@ fn told(value: Value, most: usize) -> Option<Vec<u8>> {
 }
 
 pub(crate) fn unpack(text: &str, most: usize) -> Result<(Moment, Tree), Damage> {
-    let bytes = unseal(TOLD, text)?;
+    let bytes = verify_checksum(TOLD, text)?;
     let (number, mut told) = postcard::take_from_bytes::<u64>(&bytes).map_err(|_| Damage::Short)?;
     let mut hash = None;
     if number & 1 == 1 {
@@ -130,14 +131,14 @@ pub(crate) fn unpack(text: &str, most: usize) -> Result<(Moment, Tree), Damage> 
 }
 
 pub(crate) fn unpack_deflated(words: Dictionary, text: &str, most: usize) -> Result<Vec<u8>, Damage> {
-    inflate(words, &unseal(DEFLATED, text)?, most)
+    inflate(words, &verify_checksum(DEFLATED, text)?, most)
 }
 
-fn seal(way: u32, bytes: &[u8]) -> String {
+fn add_checksum(way: u32, bytes: &[u8]) -> String {
     to_base64(&[&(crc32(bytes) ^ way).to_be_bytes(), bytes].concat())
 }
 
-fn unseal(way: u32, text: &str) -> Result<Vec<u8>, Damage> {
+fn verify_checksum(way: u32, text: &str) -> Result<Vec<u8>, Damage> {
     let sealed = from_base64(text)?;
     let Some((seal, bytes)) = sealed.split_first_chunk::<4>() else { return Err(Damage::Short) };
     if u32::from_be_bytes(*seal) == crc32(bytes) ^ way { Ok(bytes.to_vec()) } else { Err(Damage::Checksum) }
@@ -211,7 +212,7 @@ fn from_base64(text: &str) -> Result<Vec<u8>, Damage> {
             out.push((bits >> count) as u8);
         }
     }
-    // Bits that are left over must be zero, so that no two texts stand for the same bytes.
+    // Leftover bits must be zero, so that no two strings decode to the same bytes.
     if count == 6 || bits & ((1 << count) - 1) != 0 { Err(Damage::Checksum) } else { Ok(out) }
 }
 
@@ -267,7 +268,7 @@ mod tests {
     #[test]
     fn a_bomb_is_not_unpacked() {
         let spaces = miniz_oxide::deflate::compress_to_vec(&vec![b' '; 3 << 20], 1);
-        assert_eq!(unpack_deflated(PLAIN, &seal(DEFLATED, &spaces), 1 << 20), Err(Damage::Large));
+        assert_eq!(unpack_deflated(PLAIN, &add_checksum(DEFLATED, &spaces), 1 << 20), Err(Damage::Large));
         let zeros = Value::List(vec![Value::Integer(0).into(); 10_000]);
         assert_eq!(pack((0, None), zeros.clone(), 10_000), None);
         assert_eq!(unpack(&pack((0, None), zeros, 1 << 20).expect("it fits"), 10_000), Err(Damage::Large));
@@ -278,8 +279,8 @@ mod tests {
     fn noise_is_read_or_refused() {
         let tree = crate::format::plain::read(&crate::format::text::write(&crate::Scenario::default()))
             .expect("plain");
-        let good =
-            unseal(TOLD, &pack((0, None), tree.value.clone(), 1 << 20).expect("short")).expect("sealed");
+        let good = verify_checksum(TOLD, &pack((0, None), tree.value.clone(), 1 << 20).expect("short"))
+            .expect("sealed");
         let mut state = 1u32;
         for length in 0..300 {
             let noise: Vec<u8> = (0..length)
@@ -289,14 +290,14 @@ mod tests {
                 })
                 .collect();
             let _ = inflate(PLAIN, &noise, 1 << 20);
-            let _ = unpack_bytes(&seal(TOLD, &noise));
+            let _ = unpack_bytes(&add_checksum(TOLD, &noise));
             let late = [&good[..length % good.len()], &noise].concat();
             for bytes in [noise, late, vec![0; length], vec![0xFF; length]] {
-                let _ = unpack(&seal(TOLD, &bytes), 1 << 14);
+                let _ = unpack(&add_checksum(TOLD, &bytes), 1 << 14);
             }
         }
         for end in 0..good.len() {
-            assert_ne!(unpack(&seal(TOLD, &good[..end]), 1 << 20), Ok(((0, None), tree.clone())));
+            assert_ne!(unpack(&add_checksum(TOLD, &good[..end]), 1 << 20), Ok(((0, None), tree.clone())));
         }
     }
 }

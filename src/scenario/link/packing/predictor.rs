@@ -1,39 +1,40 @@
-//! Version 3: a tree is told word by word to a reader who guesses along, and only wrong guesses cost bits.
+//! The compressor of link version 3. It predicts each token of a tree from the earlier ones, so only mispredictions cost
+//! bits.
 //!
-//! Both sides begin with the scenarios of `frozen/beginnings-3.txt` in mind. What is as in one of them is almost free, a
-//! known word in another place takes a few bits, and a new word is spelled, with 3.3 bits for a digit. No field is known
-//! here by its name, so one that is added later is just a new word.
+//! Encoder and decoder are both primed with the scenarios in `frozen/beginnings-3.txt`. Content that matches one of them
+//! is almost free, a known token in a new position takes a few bits, and a new token is spelled out, at 3.3 bits per
+//! digit. The code knows no field by name, so a field that is added later is just a new token.
 //!
-//! **Nothing that this module, `memory` or `coder` computes may ever change, and neither may the beginnings.** Better
-//! guesses need a new version of the link.
+//! **The output of this module, `contexts` and `coder` must never change, and neither may the priming scenarios.** Better
+//! prediction needs a new link version.
 
 use std::sync::LazyLock;
 
 use super::coder::Coder;
-use super::contexts::{Contexts, Kind, Memory, Trust, mix};
+use super::contexts::{ContextModel, Contexts, Kind, Weights, mix};
 use crate::format::plain;
 use crate::format::tree::{Table, Tree, Value};
 
 pub(super) const BEGINNINGS: &str = include_str!("../frozen/beginnings-3.txt");
 
-// Fitted to the lab's presets and to seventy clusters that were built by chance, other than those that are measured.
-const NAMES: Trust =
-    Trust { of: [2048, 1024, 256, 64, 256, 4, 1], new: [1, 0, 4, 0, 4, 4, 8], other: [128, 16], own: 4 };
-const VALUES: Trust =
-    Trust { of: [2048, 256, 32, 128, 8, 2, 1], new: [1, 2, 8, 8, 64, 32, 64], other: [512, 16], own: 2 };
-const LETTERS: Trust =
-    Trust { of: [8192, 128, 64, 32, 8, 4, 1], new: [1, 0, 1, 0, 1, 1, 0], other: [256, 16], own: 2 };
+// Fitted to the lab's examples and to seventy random clusters, which are different from those used for measuring.
+const NAMES: Weights =
+    Weights { of: [2048, 1024, 256, 64, 256, 4, 1], new: [1, 0, 4, 0, 4, 4, 8], other: [128, 16], own: 4 };
+const VALUES: Weights =
+    Weights { of: [2048, 256, 32, 128, 8, 2, 1], new: [1, 2, 8, 8, 64, 32, 64], other: [512, 16], own: 2 };
+const LETTERS: Weights =
+    Weights { of: [8192, 128, 64, 32, 8, 4, 1], new: [1, 0, 1, 0, 1, 1, 0], other: [256, 16], own: 2 };
 
-// The words that are no names, and no values as `plain` writes them.
+// Structural tokens. They can't be confused with a name, or with a value as `plain` writes it.
 const LIST: &str = "[";
 const TABLE: &str = "{";
 const END: &str = "]";
-/// As `n8` after `n7`.
+/// The successor of an earlier value, such as `n8` after `n7`.
 const NEXT: &str = "+";
-/// The letter behind the last one.
+/// The symbol that ends a spelled token.
 const STOP: u32 = 256;
 
-/// What sets apart the uses of the memory.
+/// Keeps the contexts of different purposes apart.
 enum Use {
     Word = 1,
     Latest,
@@ -45,13 +46,13 @@ enum Use {
 
 #[derive(Clone)]
 struct Known {
-    memory: Memory,
-    /// A word's symbol is its place.
+    memory: ContextModel,
+    /// A token's symbol is its index.
     words: Vec<String>,
 }
 
 static KNOWN: LazyLock<Known> = LazyLock::new(|| {
-    let mut packer = Packer::with(Known { memory: Memory::new(), words: Vec::new() }, None, usize::MAX);
+    let mut packer = Packer::with(Known { memory: ContextModel::new(), words: Vec::new() }, None, usize::MAX);
     for text in BEGINNINGS.split("\n---\n") {
         packer.recent = [0; 6];
         let told = plain::read(text).ok().and_then(|tree| packer.tree(&tree.value));
@@ -61,18 +62,18 @@ static KNOWN: LazyLock<Known> = LazyLock::new(|| {
     packer.known
 });
 
-/// Writes or reads. A reader passes empty values, and gets those that were written. Methods fail when the bytes or the
-/// room are used up, or on nonsense.
+/// Encodes or decodes. When decoding, callers pass placeholders and get the decoded values back. Methods fail at the end
+/// of the input, at the size limit, and on malformed data.
 pub(super) struct Packer<'a> {
     known: Known,
     coder: Coder<'a>,
     /// The hashes of the last values, the latest first.
     recent: [u32; 6],
-    /// About the bytes of text that may still be told.
+    /// The remaining size limit, in approximate bytes of text.
     pub(super) room: usize,
 }
 
-/// What a reader passes for a value.
+/// The placeholder for a value when decoding.
 pub(super) const UNKNOWN: &Value = &Value::Other("");
 
 fn hash(seed: u32, bytes: &[u8]) -> u32 {
@@ -112,7 +113,8 @@ impl<'a> Packer<'a> {
         self.value(Some(value), 0, 0, plain::DEPTH)?
     }
 
-    /// A value, or with `None` the end of a list. `place` is the hash of the way to it, `field` that of its last name.
+    /// Codes a value, or with `None` the end of a list. `place` is the hash of its path, and `field` that of the last
+    /// name in the path.
     fn value(&mut self, value: Option<&Value>, place: u32, field: u32, depth: usize) -> Option<Option<Tree>> {
         let deeper = depth.checked_sub(1)?;
         let mut word = String::new();
@@ -172,19 +174,20 @@ impl<'a> Packer<'a> {
         symbol.filter(|symbol| self.known.words.get(*symbol as usize).is_some_and(|known| known == word))
     }
 
-    /// The symbol of a word, and whether it has just got it.
+    /// The symbol of a token, and whether the token is new.
     fn learn(&mut self, word: &str) -> (u32, bool) {
         if let Some(symbol) = self.symbol(word) {
             return (symbol, false);
         }
         let symbol = self.known.words.len() as u32;
-        self.known.memory.note(hash(Use::Word as u32, word.as_bytes()), symbol, Kind::Known);
+        self.known.memory.record(hash(Use::Word as u32, word.as_bytes()), symbol, Kind::Known);
         self.known.words.push(word.to_owned());
         (symbol, true)
     }
 
-    /// A word, guessed from what stood at this place after the same values, after the same word, at all, and at its kin.
-    fn word(&mut self, word: &str, place: u32, kin: u32, trust: &Trust) -> Option<String> {
+    /// Codes a token. It is predicted from the tokens seen at this path after the same values, after the same token, and
+    /// at all, and from those at related paths.
+    fn word(&mut self, word: &str, place: u32, kin: u32, trust: &Weights) -> Option<String> {
         let latest = mix(place, Use::Latest as u32);
         let before = self.known.memory.last(latest);
         let next = before.and_then(|before| next(self.known.words.get(before as usize)?));
@@ -197,7 +200,7 @@ impl<'a> Packer<'a> {
         let told = if next.as_deref() == Some(word) { NEXT } else { word };
         let mut symbol = self.symbol(told);
         if self.known.memory.is_own {
-            symbol = self.known.memory.guess(&mut self.coder, &contexts, trust, symbol);
+            symbol = self.known.memory.predict(&mut self.coder, &contexts, trust, symbol);
         }
         let told = match symbol {
             Some(symbol) => self.known.words.get(symbol as usize)?.clone(),
@@ -211,16 +214,17 @@ impl<'a> Packer<'a> {
         };
         // The last context holds only new words: a site that was just named is soon named again.
         for context in &contexts[..6 + usize::from(is_new)] {
-            self.known.memory.note(*context, symbol, kind);
+            self.known.memory.record(*context, symbol, kind);
         }
         let word = if told == NEXT { next? } else { told };
         let (symbol, _) = self.learn(&word);
-        self.known.memory.note(latest, symbol, Kind::Known);
+        self.known.memory.record(latest, symbol, Kind::Known);
         self.spend(word.len() + 2)?;
         Some(word)
     }
 
-    /// Spells bytes. Of a digit it is only guessed that it is one, so a number costs its shape and its digits.
+    /// Spells out bytes. For a digit, only the fact that it is a digit is predicted, so a number costs its shape plus its
+    /// digits.
     pub(super) fn letters(&mut self, given: &[u8], kin: u32) -> Option<Vec<u8>> {
         let (mut bytes, mut start, mut last) = (Vec::new(), Use::Letter as u32, 0u64);
         loop {
@@ -233,13 +237,16 @@ impl<'a> Packer<'a> {
             let zero = u32::from(b'0');
             let mut letter = if (zero..zero + 10).contains(&byte) { zero } else { byte };
             if self.known.memory.is_own {
-                let guessed = self.known.memory.guess(&mut self.coder, &contexts, &LETTERS, Some(letter));
-                letter = guessed.unwrap_or_else(|| self.coder.any(STOP + 1, letter));
-                byte =
-                    if letter == zero { zero + self.coder.any(10, byte.wrapping_sub(zero)) } else { letter };
+                let guessed = self.known.memory.predict(&mut self.coder, &contexts, &LETTERS, Some(letter));
+                letter = guessed.unwrap_or_else(|| self.coder.uniform(STOP + 1, letter));
+                byte = if letter == zero {
+                    zero + self.coder.uniform(10, byte.wrapping_sub(zero))
+                } else {
+                    letter
+                };
             }
             for context in contexts {
-                self.known.memory.note(context, letter, Kind::New);
+                self.known.memory.record(context, letter, Kind::New);
             }
             if byte == STOP {
                 return Some(bytes);

@@ -16,11 +16,11 @@ use crate::model::names::Names;
 
 impl LostWrites {
     /// Records which nodes had applied the writes that were lost since the last call.
-    pub(super) fn find_holders(&mut self, machine: &Cluster) {
-        let lost: OrderedSet<OpId> = machine.losses()[self.taken.0..].iter().map(|loss| loss.op).collect();
+    pub(super) fn find_holders(&mut self, cluster: &Cluster) {
+        let lost: OrderedSet<OpId> = cluster.losses()[self.taken.0..].iter().map(|loss| loss.op).collect();
         let Some(first) = lost.iter().next() else { return };
-        let invoked = machine.history().operations[first.index()].invoked_event;
-        for event in machine.trace().since(invoked.index()) {
+        let invoked = cluster.history().operations[first.index()].invoked_event;
+        for event in cluster.trace().since(invoked.index()) {
             if let EventKind::Visible { node, op, .. } = event.kind
                 && lost.contains(&op)
             {
@@ -30,7 +30,7 @@ impl LostWrites {
     }
 
     /// `None` if no write was lost.
-    pub(crate) fn witness(&self, machine: &Cluster, names: &Names) -> Option<Witness> {
+    pub(crate) fn witness(&self, cluster: &Cluster, names: &Names) -> Option<Witness> {
         let first = self.discarded.first()?;
         let mut operations: Vec<OpId> = self.discarded.iter().map(|lost| lost.op).collect();
         operations.put_in_order();
@@ -39,17 +39,17 @@ impl LostWrites {
         let sentence = texts::writes_lost(
             operations.len(),
             if operations.len() == 1 { texts::was(all) } else { texts::were(all) },
-            self.who_had(&operations, names),
+            self.describe_holders(&operations, names),
             if more { texts::BEGAN_AT } else { texts::AT },
-            units::playhead(time_of(first.event, machine)),
-            first.because(machine, names),
+            units::playhead(time_of(first.event, cluster)),
+            first.describe_cause(cluster, names),
         );
         let (event, at) = (Some(u64::from(first.event.0)), Some(first.certain));
         Some(Witness { operations, nodes: vec![first.node], event, at, sentence })
     }
 
     /// A sentence with a space after it, or nothing if no holder is known.
-    fn who_had(&self, writes: &[OpId], names: &Names) -> String {
+    fn describe_holders(&self, writes: &[OpId], names: &Names) -> String {
         let each = || writes.iter().map(|op| self.holders.get(op).copied().unwrap_or_default());
         if each().any(|holders| holders.count() == 0) {
             return String::new();
@@ -71,16 +71,16 @@ impl LostWrites {
 /// More holders than this are counted, not named.
 const NAMED: usize = 5;
 
-pub(super) fn time_of(event: EventId, machine: &Cluster) -> Time {
-    machine.trace().get(event.index()).map_or(Time::ZERO, |event| event.at)
+pub(super) fn time_of(event: EventId, cluster: &Cluster) -> Time {
+    cluster.trace().get(event.index()).map_or(Time::ZERO, |event| event.at)
 }
 
 impl LostWrite {
-    pub(super) fn because(&self, machine: &Cluster, names: &Names) -> String {
+    pub(super) fn describe_cause(&self, cluster: &Cluster, names: &Names) -> String {
         let node = names.node(self.node);
         match self.cause {
-            LossCause::Gone(How::Replaced) => match self.resynced_from(machine) {
-                Some(source) => match self.wipe_of(source, machine) {
+            LossCause::Gone(How::Replaced) => match self.resynced_from(cluster) {
+                Some(source) => match self.wipe_of(source, cluster) {
                     Some(at) => texts::resynced_from_wiped(node, names.node(source), units::playhead(at)),
                     None => texts::resynced(node, names.node(source)),
                 },
@@ -93,17 +93,17 @@ impl LostWrite {
         }
     }
 
-    fn resynced_from(&self, machine: &Cluster) -> Option<NodeId> {
-        match machine.trace().get(self.event.index())?.kind {
+    fn resynced_from(&self, cluster: &Cluster) -> Option<NodeId> {
+        match cluster.trace().get(self.event.index())?.kind {
             EventKind::Delivered { from, .. } => from.node(),
             _ => None,
         }
     }
 
     /// When a node's disk was wiped between this write and its loss.
-    fn wipe_of(&self, node: NodeId, machine: &Cluster) -> Option<Time> {
-        let between = machine.history().operations[self.op.index()].invoked_event..self.event;
-        let (_, wipe) = machine.wipes().iter().find(|(wiped, at)| *wiped == node && between.contains(at))?;
-        Some(time_of(*wipe, machine))
+    fn wipe_of(&self, node: NodeId, cluster: &Cluster) -> Option<Time> {
+        let between = cluster.history().operations[self.op.index()].invoked_event..self.event;
+        let (_, wipe) = cluster.wipes().iter().find(|(wiped, at)| *wiped == node && between.contains(at))?;
+        Some(time_of(*wipe, cluster))
     }
 }

@@ -1,12 +1,12 @@
-//! What became of the writes that clients were told are done.
+//! Finds the acknowledged writes that were lost.
 //!
-//! A write was **thrown away** if no copy is left from which it could come back ([`netsplit_sim::ledger`]), or if a
-//! copy kept an older value in its place that had the newer timestamp.
+//! A write was **discarded** if no replica is left from which it could come back ([`netsplit_sim::ledger`]), or if a
+//! replica kept an older value with a newer timestamp instead.
 //!
-//! A write was **overwritten unseen** if another one replaced it without having heard of it. That happens where the
-//! last writer wins, and two people are promised one seat.
+//! A write was **overwritten** if a concurrent write replaced it without having seen it. That happens under
+//! last-write-wins.
 //!
-//! Both are known because the simulator sees every disk. What clients alone can tell is for the checkers.
+//! Both are known because the simulator sees every disk. The checkers, in contrast, use only what clients observe.
 
 mod explanation;
 mod texts;
@@ -28,19 +28,19 @@ pub struct LostWrites {
     pub acknowledged: usize,
     /// In the order in which they were lost.
     pub discarded: Vec<LostWrite>,
-    /// Replaced by a write that had not heard of them.
+    /// Writes that were replaced by a write that had not seen them.
     pub overwritten: Vec<Overwrite>,
     /// The length of the trace when `acknowledged` was counted.
     counted_at: usize,
     /// The nodes that had applied each lost write.
     holders: OrderedMap<OpId, Nodes>,
-    /// What each write had heard of when it was acknowledged.
+    /// The writes that each write had seen when it was acknowledged.
     heard: OrderedMap<OpId, Vec<OpId>>,
-    /// Overwrites that can't be judged yet.
+    /// Overwrites that can't be classified yet.
     open: Vec<Overwrite>,
-    /// The writes in `thrown_away` and `overwritten`.
+    /// The writes in `discarded` and `overwritten`.
     known: OrderedSet<OpId>,
-    /// How many losses and overwrites of the cluster were taken in.
+    /// How many of the cluster's losses and overwrites have been processed.
     taken: (usize, usize),
 }
 
@@ -48,14 +48,14 @@ pub struct LostWrites {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostWrite {
     pub op: OpId,
-    /// The node that gave it up.
+    /// The node that discarded it.
     pub node: NodeId,
     pub event: EventId,
     pub cause: LossCause,
     pub certain: Time,
 }
 
-/// Writes that went at one moment, for one reason.
+/// Writes that were lost at the same moment, for the same reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LossGroup {
     pub at: Time,
@@ -71,35 +71,35 @@ pub enum LossCause {
 }
 
 impl LostWrites {
-    /// Takes in what is new. After a rewind start from an empty value.
-    pub fn update(&mut self, machine: &Cluster) {
-        let history = machine.history();
+    /// Processes the new events. After a rewind, start from an empty value.
+    pub fn update(&mut self, cluster: &Cluster) {
+        let history = cluster.history();
         // The lab calls this several times a frame, and only a new event can acknowledge a write.
-        if std::mem::replace(&mut self.counted_at, machine.trace().len()) != self.counted_at {
+        if std::mem::replace(&mut self.counted_at, cluster.trace().len()) != self.counted_at {
             self.acknowledged =
                 history.operations.iter().filter(|operation| is_acknowledged(operation)).count();
         }
-        for &Loss { op, node, event, how, certain } in &machine.losses()[self.taken.0..] {
+        for &Loss { op, node, event, how, certain } in &cluster.losses()[self.taken.0..] {
             self.overwritten.retain(|overwrite| overwrite.op != op);
             self.known.insert(op);
             self.discarded.push(LostWrite { op, node, event, cause: LossCause::Gone(how), certain });
         }
-        self.find_holders(machine);
-        for overwrite in &machine.overwrites()[self.taken.1..] {
+        self.find_holders(cluster);
+        for overwrite in &cluster.overwrites()[self.taken.1..] {
             if overwrite.heard {
                 self.heard.or_default(overwrite.by).push(overwrite.op);
             } else {
                 self.open.push(*overwrite);
             }
         }
-        self.taken = (machine.losses().len(), machine.overwrites().len());
+        self.taken = (cluster.losses().len(), cluster.overwrites().len());
         for overwrite in std::mem::take(&mut self.open) {
-            self.judge(overwrite, history);
+            self.classify(overwrite, history);
         }
         self.discarded.put_in_order_by_key(|lost| (lost.event, lost.op));
     }
 
-    fn judge(&mut self, overwrite: Overwrite, history: &History) {
+    fn classify(&mut self, overwrite: Overwrite, history: &History) {
         let Overwrite { op, by, node, event, .. } = overwrite;
         let operations = [op, by].map(|op| history.operations.get(op.index()));
         let [Some(first), Some(second)] = operations else { return };
@@ -107,7 +107,7 @@ impl LostWrites {
             self.open.push(overwrite);
             return;
         }
-        if !is_acknowledged(first) || self.known.contains(&op) || self.has_heard(by, first, history) {
+        if !is_acknowledged(first) || self.known.contains(&op) || self.has_seen(by, first, history) {
             return;
         }
         self.known.insert(op);
@@ -119,15 +119,15 @@ impl LostWrites {
         }
     }
 
-    /// Whether a write was confirmed by a node that had `op`, or by one that had a write that had heard of it.
-    fn has_heard(&self, by: OpId, op: &Operation, history: &History) -> bool {
+    /// Whether the write `by` was confirmed by a node that had `op`, or that had a write that had seen `op`.
+    fn has_seen(&self, by: OpId, op: &Operation, history: &History) -> bool {
         let (mut next, mut seen) = (vec![by], OrderedSet::default());
         while let Some(write) = next.pop() {
             for &of in self.heard.get(&write).into_iter().flatten() {
                 if of == op.id {
                     return true;
                 }
-                // No write has heard of a later one.
+                // A write can't have seen a later one.
                 let may_have = history.operations[of.index()].returned_event > op.invoked_event;
                 if may_have && seen.insert(of) {
                     next.push(of);
@@ -137,25 +137,25 @@ impl LostWrites {
         false
     }
 
-    /// Thrown-away writes, grouped by moment and reason.
-    pub fn discarded_groups(&self, machine: &Cluster, names: &Names) -> Vec<LossGroup> {
-        let of = |lost: &LostWrite| (lost.event, lost.op, lost.because(machine, names));
-        together(machine, self.discarded.iter().map(of))
+    /// Discarded writes, grouped by moment and reason.
+    pub fn discarded_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
+        let of = |lost: &LostWrite| (lost.event, lost.op, lost.describe_cause(cluster, names));
+        group_losses(cluster, self.discarded.iter().map(of))
     }
 
     /// Writes that were overwritten unseen, grouped by moment and reason.
-    pub fn overwritten_groups(&self, machine: &Cluster, names: &Names) -> Vec<LossGroup> {
+    pub fn overwritten_groups(&self, cluster: &Cluster, names: &Names) -> Vec<LossGroup> {
         let of = |overwrite: &Overwrite| {
             (overwrite.event, overwrite.op, texts::overwritten_unseen(names.node(overwrite.node)))
         };
-        together(machine, self.overwritten.iter().map(of))
+        group_losses(cluster, self.overwritten.iter().map(of))
     }
 }
 
-fn together(machine: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<LossGroup> {
+fn group_losses(cluster: &Cluster, writes: impl Iterator<Item = (EventId, OpId, String)>) -> Vec<LossGroup> {
     let mut all: Vec<LossGroup> = Vec::new();
     for (event, op, why) in writes {
-        let at = explanation::time_of(event, machine);
+        let at = explanation::time_of(event, cluster);
         match all.last_mut() {
             Some(last) if last.at == at && last.explanation == why => last.writes.push(op),
             _ => all.push(LossGroup { at, explanation: why, writes: vec![op] }),

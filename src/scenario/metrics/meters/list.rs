@@ -1,4 +1,4 @@
-//! A reading as named metrics, for the command line.
+//! Converts a reading of the meters to named metrics, for the command line.
 
 use netsplit_sim::ids::ClientId;
 use netsplit_texts::texts;

@@ -1,4 +1,4 @@
-//! Sums and samples, and the metrics made of them: of a whole run, or of a window.
+//! Accumulates sums and samples for a whole run or a window, and lists them as named metrics.
 
 mod sharding;
 mod work;
@@ -10,7 +10,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use crate::metrics::availability::{MedianLatencies, Uptime};
-use crate::metrics::queueing::{Gathering, Work};
+use crate::metrics::queueing::{Batches, Work};
 use crate::metrics::samples::Samples;
 use crate::metrics::sharding::Sharding;
 use crate::metrics::texts;
@@ -23,11 +23,11 @@ use sharding::ShardedTally;
 pub(crate) struct Tally {
     latency: [Samples; KINDS],
     by_client: Vec<[Samples; KINDS]>,
-    all: Share,
+    all: Fraction,
     /// In the order of [`CallKind::ALL`].
-    of_kind: [Share; KINDS],
-    of_client: Vec<Share>,
-    of_node: Vec<Share>,
+    of_kind: [Fraction; KINDS],
+    of_client: Vec<Fraction>,
+    of_node: Vec<Fraction>,
     refused: usize,
     unknown: usize,
     pub(crate) acknowledged: usize,
@@ -37,8 +37,8 @@ pub(crate) struct Tally {
     after_acknowledgement: Vec<Samples>,
     everywhere: Samples,
     everywhere_after_acknowledgement: Samples,
-    reads: Share,
-    cached: Share,
+    reads: Fraction,
+    cached: Fraction,
     versions_behind: u64,
     versions_behind_most: u32,
     /// How many reads were how many versions behind.
@@ -46,18 +46,18 @@ pub(crate) struct Tally {
     behind: Samples,
     pub(crate) messages: Option<u64>,
     pub(crate) elapsed: Span,
-    /// Of all nodes for an hour.
+    /// The price of all nodes per hour.
     pub(crate) price: f64,
     pub(crate) by_time: Uptime,
     /// By node; `None` if its work takes no time.
     pub(crate) works: Vec<Option<Work>>,
     /// If clients send batches.
-    pub(crate) gathered: Option<Gathering>,
+    pub(crate) gathered: Option<Batches>,
     pub(crate) sharded: ShardedTally,
 }
 
-/// What is known only of the present or of the whole run.
-pub(crate) struct Instant {
+/// The inputs that are known only for the current state or the whole run, and not for a window.
+pub(crate) struct CurrentState {
     pub(crate) pending: usize,
     pub(crate) diverged: usize,
     pub(crate) siblings: usize,
@@ -71,12 +71,12 @@ pub(crate) struct Instant {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Share {
+struct Fraction {
     part: usize,
     whole: usize,
 }
 
-impl Share {
+impl Fraction {
     fn add(&mut self, counts: bool) {
         self.part += usize::from(counts);
         self.whole += 1;
@@ -93,7 +93,7 @@ fn ratio(part: f64, whole: f64) -> Option<f64> {
 
 const KINDS: usize = CallKind::ALL.len();
 
-fn place(kind: CallKind) -> usize {
+fn kind_index(kind: CallKind) -> usize {
     kind as usize
 }
 
@@ -101,8 +101,8 @@ impl Tally {
     pub(crate) fn new(nodes: usize, clients: usize) -> Self {
         Self {
             by_client: vec![<[Samples; KINDS]>::default(); clients],
-            of_client: vec![Share::default(); clients],
-            of_node: vec![Share::default(); nodes],
+            of_client: vec![Fraction::default(); clients],
+            of_node: vec![Fraction::default(); nodes],
             missing: vec![0; nodes],
             visible: vec![Samples::default(); nodes],
             after_acknowledgement: vec![Samples::default(); nodes],
@@ -115,7 +115,7 @@ impl Tally {
         let latency = Span::from_ms_f64(point.latency_ms);
         let success = point.outcome == PointOutcome::Success;
         self.all.add(success);
-        self.of_kind[place(point.kind)].add(success);
+        self.of_kind[kind_index(point.kind)].add(success);
         self.of_client[point.client.index()].add(success);
         if let Some(node) = point.node {
             self.of_node[node.index()].add(success);
@@ -128,8 +128,8 @@ impl Tally {
             if point.kind == CallKind::Read {
                 self.cached.add(point.node.is_none());
             }
-            self.latency[place(point.kind)].add(latency);
-            self.by_client[point.client.index()][place(point.kind)].add(latency);
+            self.latency[kind_index(point.kind)].add(latency);
+            self.by_client[point.client.index()][kind_index(point.kind)].add(latency);
         }
         if let Some(versions) = point.versions_behind {
             self.reads.add(versions > 0);
@@ -167,7 +167,7 @@ impl Tally {
     }
 
     /// The median latency of each client.
-    pub(crate) fn usual(&mut self) -> Vec<MedianLatencies> {
+    pub(crate) fn median_latencies(&mut self) -> Vec<MedianLatencies> {
         let median = |samples: &mut Samples| samples.quantile_ms(5_000).map_or(Span::ZERO, Span::from_ms_f64);
         self.by_client.iter_mut().map(|kinds| kinds.each_mut().map(median)).collect()
     }
@@ -177,9 +177,9 @@ impl Tally {
         &mut self,
         nodes: &[String],
         clients: &[String],
-        instant: Option<&Instant>,
+        instant: Option<&CurrentState>,
     ) -> Vec<Metric> {
-        let mut list = List::default();
+        let mut list = MetricList::default();
         self.list_by_time(&mut list);
         self.list_clients_view(&mut list, nodes, clients);
         self.list_latencies(&mut list, clients);
@@ -196,7 +196,7 @@ impl Tally {
         list.0
     }
 
-    fn list_clients_view(&self, list: &mut List, nodes: &[String], clients: &[String]) {
+    fn list_clients_view(&self, list: &mut MetricList, nodes: &[String], clients: &[String]) {
         list.share("availability", texts::SERVED, self.all.value(), texts::SERVED_MEANS);
         for (name, share) in clients.iter().zip(&self.of_client) {
             let title = texts::served_client(name);
@@ -218,8 +218,8 @@ impl Tally {
         ratio(self.all.part as f64, self.elapsed.as_ms() / 1e3)
     }
 
-    /// Nothing if nobody gave a price.
-    fn list_prices(&self, list: &mut List) {
+    /// Adds nothing if no node has a price.
+    fn list_prices(&self, list: &mut MetricList) {
         if self.price > 0.0 {
             let per_hour = self.throughput_per_s().map_or(0.0, |per_s| per_s * 3_600.0);
             let million = ratio(self.price * 1e6, per_hour);
@@ -229,7 +229,7 @@ impl Tally {
         }
     }
 
-    fn list_latencies(&mut self, list: &mut List, clients: &[String]) {
+    fn list_latencies(&mut self, list: &mut MetricList, clients: &[String]) {
         let titles =
             [texts::READS, texts::WRITES, texts::CAS, texts::ADDITIONS, texts::INSERTIONS, texts::REMOVALS];
         for (place, kind) in CallKind::ALL.iter().enumerate() {
@@ -251,7 +251,7 @@ impl Tally {
         }
     }
 
-    fn list_visibility(&mut self, list: &mut List, nodes: &[String]) {
+    fn list_visibility(&mut self, list: &mut MetricList, nodes: &[String]) {
         // With sharding no write is ever everywhere, and the record does not say where it has to be.
         let whole = !self.sharded.is_sharded;
         if whole {
@@ -283,7 +283,7 @@ impl Tally {
         }
     }
 
-    fn list_staleness(&mut self, list: &mut List) {
+    fn list_staleness(&mut self, list: &mut MetricList) {
         let reads = self.reads.whole as f64;
         let versions = [
             ("mean", texts::BEHIND_MEAN, ratio(self.versions_behind as f64, reads), texts::BEHIND_MEAN_MEANS),
@@ -318,7 +318,7 @@ impl Tally {
         place.map(|(versions, _)| f64::from(*versions))
     }
 
-    fn list_cost(&self, list: &mut List, instant: Option<&Instant>) {
+    fn list_cost(&self, list: &mut MetricList, instant: Option<&CurrentState>) {
         let messages = self.messages.map(|messages| messages as f64);
         list.add("messages", texts::MESSAGES, "count", messages, texts::MESSAGES_MEANS);
         let each = |sum: f64| ratio(sum, self.all.whole as f64);
@@ -349,9 +349,9 @@ impl Tally {
 }
 
 #[derive(Default)]
-struct List(Vec<Metric>);
+struct MetricList(Vec<Metric>);
 
-impl List {
+impl MetricList {
     fn add(
         &mut self,
         name: impl Into<String>,
@@ -402,7 +402,7 @@ impl List {
         self.three(name, title, quantiles, meaning);
     }
 
-    /// Of several lots together.
+    /// The quantiles of several sets of samples together.
     fn pooled(&mut self, name: &str, title: &str, lots: &mut [Samples], meaning: &'static str) {
         let quantiles = [5_000, 9_900, 10_000].map(|part| Samples::pooled_quantile_ms(lots, part));
         self.three(name, title, quantiles, meaning);

@@ -1,9 +1,9 @@
-//! What is counted only with sharding, or where clients have jobs.
+//! Lists the metrics of sharding, queries and jobs.
 
 use netsplit_sim::time::Span;
 
-use super::{List, Share, Tally, ratio};
-use crate::metrics::queries::{KINDS, QueryPoint, place};
+use super::{Fraction, MetricList, Tally, ratio};
+use crate::metrics::queries::{KINDS, QueryPoint, kind_index};
 use crate::metrics::samples::Samples;
 use crate::metrics::sharding::Sharding;
 use crate::metrics::texts;
@@ -19,19 +19,19 @@ pub(crate) struct QueryTally {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ShardedTally {
-    /// Decides which figures are of use.
+    /// Decides which metrics apply.
     pub(crate) is_sharded: bool,
     pub(crate) has_jobs: bool,
     queries: [QueryTally; KINDS.len()],
-    /// Of finished queries, by kind.
+    /// The messages of finished queries, by kind.
     pub(crate) messages: [u64; KINDS.len()],
-    slow: Share,
+    slow: Fraction,
     jobs: Samples,
 }
 
 impl Tally {
     pub(crate) fn add_query(&mut self, point: &QueryPoint) {
-        let tally = &mut self.sharded.queries[place(point.many)];
+        let tally = &mut self.sharded.queries[kind_index(point.many)];
         tally.ended += 1;
         tally.exact += usize::from(point.done == point.parts);
         tally.partial += usize::from(0 < point.done && point.done < point.parts);
@@ -46,7 +46,7 @@ impl Tally {
         self.sharded.jobs.add(took);
     }
 
-    pub(super) fn list_queries(&mut self, list: &mut List) {
+    pub(super) fn list_queries(&mut self, list: &mut MetricList) {
         if !self.sharded.is_sharded {
             return;
         }
@@ -68,7 +68,7 @@ impl Tally {
         list.share("slow.share", texts::SLOW_QUERIES, self.sharded.slow.value(), texts::SLOW_QUERIES_MEANS);
     }
 
-    pub(super) fn list_jobs(&mut self, list: &mut List) {
+    pub(super) fn list_jobs(&mut self, list: &mut MetricList) {
         if !self.sharded.has_jobs {
             return;
         }
@@ -79,7 +79,7 @@ impl Tally {
     }
 }
 
-pub(super) fn list_sharding(list: &mut List, names: &[String], sharding: &Sharding) {
+pub(super) fn list_sharding(list: &mut MetricList, names: &[String], sharding: &Sharding) {
     let balance = Some(sharding.balance).filter(|_| sharding.nodes.iter().any(|node| node.load > 0));
     let moved = sharding.moved;
     let since = |value: u64| moved.since.map(|_| value as f64);

@@ -1,15 +1,15 @@
-//! Availability by time, the work of nodes, and batches of clients.
+//! Lists the metrics of availability by time, of the nodes' work, and of the clients' batches.
 
-use super::{List, Tally};
+use super::{MetricList, Tally};
 use crate::metrics::availability::{downtime_per_year_s, nines};
 use crate::metrics::texts;
 
 impl Tally {
-    pub(super) fn list_by_time(&self, list: &mut List) {
+    pub(super) fn list_by_time(&self, list: &mut MetricList) {
         let by_time = self.by_time;
         let share = by_time.availability();
         list.share("availability_by_time", texts::BY_TIME, share, texts::BY_TIME_MEANS);
-        // Each has two names, because programs know both.
+        // Each metric has two names, because existing consumers use both.
         for name in ["", "availability_by_time."] {
             let nines = share.and_then(nines);
             list.add(format!("{name}nines"), texts::NINES, "nines", nines, texts::NINES_MEANS);
@@ -23,15 +23,15 @@ impl Tally {
         list.add("availability_by_time.mttr_ms", texts::MTTR, "ms", mttr, texts::MTTR_MEANS);
     }
 
-    pub(super) fn list_work(&self, list: &mut List, nodes: &[String]) {
+    pub(super) fn list_work(&self, list: &mut MetricList, nodes: &[String]) {
         for (node, work) in nodes.iter().zip(&self.works) {
             let busy = work.and_then(|work| work.utilisation).unwrap_or(0.0);
             let title = texts::utilisation(node);
             list.share(format!("utilisation.{node}"), title, Some(busy), texts::UTILISATION_MEANS);
             let Some(work) = work else { continue };
-            let most = Some(f64::from(work.line_max));
+            let most = Some(f64::from(work.queue_max));
             let figures = [
-                ("queue.{}.mean", texts::line_mean(node), "count", work.line_mean, texts::LINE_MEAN_MEANS),
+                ("queue.{}.mean", texts::line_mean(node), "count", work.queue_mean, texts::LINE_MEAN_MEANS),
                 ("queue.{}.max", texts::line_max(node), "count", most, texts::LINE_MAX_MEANS),
                 ("waiting.{}.mean_ms", texts::wait(node), "ms", work.waited_ms, texts::WAIT_MEANS),
                 ("service.{}.mean_ms", texts::service(node), "ms", work.served_ms, texts::SERVICE_MEANS),

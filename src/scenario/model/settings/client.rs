@@ -1,4 +1,4 @@
-//! A client's workload: when it sends, what it asks for, which keys, and how patient it is.
+//! Declares a client's settings: its pace, its mix of operations, its choice of keys, and its timeouts and retries.
 
 use netsplit_sim::setup::{KeyPick, Mix, Pace};
 use netsplit_sim::time::Span;
@@ -25,7 +25,7 @@ const PATTERNS: [Kind<KeyPick>; 5] = [
     ("growing", texts::GROWING, KeyPick::Growing { tenants: 6, doubling: Span::from_s(1) }),
 ];
 
-/// Goes through a client's workload. Its home is a name in texts, and is read there.
+/// Visits a client's settings. Its home is a node's name in a file, so the file reader handles that.
 pub fn client(client: &mut Client, each: &mut dyn Visitor) {
     pace(&mut client.pace, true, each);
     workload(client, each);
@@ -78,7 +78,7 @@ fn restraint(client: &mut Client, each: &mut dyn Visitor) {
     each.number(&hedge.zero(texts::NEVER), &mut client.hedge);
 }
 
-/// Which keys. Favourites are given by `zipf` alone: that is the oldest way to say it.
+/// Visits the choice of keys. A skewed choice is written as just `zipf`, which is the oldest syntax.
 fn keys(keys: &mut KeyPick, each: &mut dyn Visitor) {
     let has_table = !matches!(*keys, KeyPick::Uniform | KeyPick::Zipf { .. });
     each.table("keys", has_table, &mut |each| pattern(keys, each));

@@ -1,4 +1,4 @@
-//! The quality of the network, or of one link.
+//! Declares the settings for the quality of the network, or of one link.
 
 use netsplit_sim::random::Jitter;
 
@@ -23,7 +23,7 @@ const JITTERS: [Kind<Jitter>; 6] = [
 ];
 
 impl Overrides {
-    /// Goes through the parts of a quality that are given.
+    /// Visits the parts of a link quality.
     pub fn settings(&mut self, each: &mut dyn Visitor) {
         let scale = ("×", 1.0, limits::STRETCH, 0.05, 3.0);
         let stretch = Setting::new("stretch", texts::STRETCH, texts::STRETCH_HELP, scale);

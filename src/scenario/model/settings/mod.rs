@@ -1,7 +1,7 @@
-//! The settings of a scenario, each declared once: its name, its texts, its range, and where its value is kept.
+//! Declares each setting of a scenario once, with its name, texts, range and storage location.
 //!
-//! Everything that is done with all settings goes through these declarations as a [`Visitor`]: reading and writing
-//! texts, checks, the page's controls, the knobs of a sweep.
+//! Code that handles all settings is a [`Visitor`] of these declarations: the file reader and writer, validation, the
+//! lab's controls, and the parameters of a sweep.
 
 mod client;
 mod link;
@@ -19,18 +19,18 @@ use crate::problem::texts as problems;
 /// A setting without its value.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
-    /// With the unit of a time. In a text it stands without the table's name.
+    /// The name of a time includes its unit. In a file, the table's name is not repeated.
     pub name: &'static str,
     /// A label; empty if no form shows it.
     pub title: &'static str,
     pub help: &'static str,
     /// `share` for 0 to 1, empty for a plain number.
     pub unit: &'static str,
-    /// Stands behind a 0 instead of the unit, where 0 is no amount.
+    /// Shown after a 0 instead of the unit, where 0 has a special meaning.
     pub zero: &'static str,
     pub least: f64,
     pub most: f64,
-    /// Of a slider.
+    /// The step of its slider.
     pub step: f64,
     /// Where the slider ends; larger numbers are typed. Without a range there is no slider.
     pub reach: f64,
@@ -42,13 +42,13 @@ pub struct Setting {
 pub type Scale = (&'static str, f64, f64, f64, f64);
 
 impl Setting {
-    /// A number that forms show.
+    /// A number that has a control in the lab.
     pub const fn new(name: &'static str, title: &'static str, help: &'static str, scale: Scale) -> Self {
         let (unit, least, most, step, reach) = scale;
         Self { name, title, help, unit, zero: unit, least, most, step, reach, needed: false }
     }
 
-    /// A number that only texts have.
+    /// A number that appears only in files.
     const fn plain(name: &'static str, (unit, least, most): (&'static str, f64, f64)) -> Self {
         Self::new(name, "", "", (unit, least, most, 1.0, least))
     }
@@ -58,7 +58,7 @@ impl Setting {
         Self::new(name, title, help, ("", 0.0, 0.0, 0.0, 0.0))
     }
 
-    /// What 0 means.
+    /// Sets the meaning of 0.
     const fn zero(mut self, means: &'static str) -> Self {
         self.zero = means;
         self
@@ -91,9 +91,9 @@ impl Setting {
     }
 }
 
-/// Does something with every setting of a thing.
+/// Visits every setting of a value.
 pub trait Visitor {
-    /// Returns whether a person has just entered it, so that others can follow.
+    /// Returns whether the user has just entered the number, so that dependent settings can adapt.
     fn number(&mut self, setting: &Setting, place: &mut dyn Number) -> bool;
 
     /// The words are for no and for yes.
@@ -104,7 +104,7 @@ pub trait Visitor {
         true
     }
 
-    /// Settings with a table of their own in texts. Returns whether they were visited.
+    /// Visits settings that have their own table in a file. Returns whether they were visited.
     fn table(&mut self, name: &'static str, is_there: bool, inner: Inner<'_>) -> bool;
 }
 
@@ -180,10 +180,11 @@ impl<T: Number + Default> Number for Option<T> {
     }
 }
 
-/// Its id, its title, and the values that it begins with.
+/// A kind's id, title and initial value.
 type Kind<K> = (&'static str, &'static str, K);
 
-/// Chooses a kind; another kind begins with its own values. `false` if the kind is unknown.
+/// Visits a choice of kind. Switching to another kind resets to that kind's initial value. `false` if the kind is
+/// unknown.
 fn kind<K: Copy>(each: &mut dyn Visitor, setting: &Setting, kinds: &[Kind<K>], place: &mut K) -> bool {
     let same = |(.., begins): &Kind<K>| std::mem::discriminant(begins) == std::mem::discriminant(place);
     let old = kinds.iter().position(same).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Where endpoints and sites are, and what a node is like.
+//! Declares the settings of nodes and sites, and of positions.
 
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;

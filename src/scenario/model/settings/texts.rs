@@ -1,4 +1,4 @@
-//! What can be set: titles, and below each what it does.
+//! The titles and help texts of the settings.
 
 use netsplit_texts::texts;
 
@@ -119,7 +119,7 @@ texts! {
     HEDGE_HELP = "If a read has no answer after this long, it asks the next node too, and takes the first answer. 0: never.";
 }
 
-// What clients ask for. Each help says how a weight counts.
+// The mix of operations. Each help text says how its weight counts.
 texts! {
     READS = "Reads";
     READS_HELP = "How often it reads, compared with the other kinds.";

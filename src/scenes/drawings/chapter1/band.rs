@@ -1,5 +1,6 @@
-//! A band on its stage, with an empty chair for each musician who comes late, and Ada, who wants to hear it. The first machine is the
-//! conductor, who is always there. Below lie a hundred evenings, dark where the music began late.
+//! Draws tail latency as a band that can start only when every musician has arrived. A late musician leaves an empty
+//! chair; the first node is the conductor, who is always there. Below, a hundred evenings are dark where the music began
+//! late.
 
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::nodes::Nodes;
@@ -8,7 +9,7 @@ use crate::drawings::props::bystander;
 use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 
@@ -22,10 +23,10 @@ struct Evening {
     slow: Nodes,
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
-    let wide = stage.places.wide;
-    let evenings = evenings(stage.film, stage.seconds);
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
+    let wide = stage.layout.wide;
+    let evenings = evenings(stage.recording, stage.seconds);
     // In a time-lapse the last one on which somebody was late, so that nothing flashes.
     let is_one = |evening: &&Evening| !evening.slow.is_empty() || !stage.player.is_trying();
     let last = evenings.iter().rev().find(is_one);
@@ -45,7 +46,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// Chairs in rows, one of them empty for each musician who is late.
-fn band(stage: &Stage<'_>, [left, top, right, bottom]: [f64; 4], slow: Nodes) -> Vec<Shape> {
+fn band(stage: &DrawContext<'_>, [left, top, right, bottom]: [f64; 4], slow: Nodes) -> Vec<Shape> {
     let (width, height) = (right - left, bottom - top);
     let curtain = height * 0.13;
     let mut shapes = vec![
@@ -58,8 +59,8 @@ fn band(stage: &Stage<'_>, [left, top, right, bottom]: [f64; 4], slow: Nodes) ->
             At { turn: f64::from(number % 2) * 16.0 - 8.0, ..at(x, top + curtain * 0.5, curtain / 34.0) };
         shapes.push(group("notes", place, vec![path("", NOTES)]));
     }
-    let count = stage.shot.shops.len() - 1;
-    let across = count.min(if stage.places.wide { 10 } else { 6 });
+    let count = stage.snapshot.shops.len() - 1;
+    let across = count.min(if stage.layout.wide { 10 } else { 6 });
     let down = count.div_ceil(across.max(1));
     let (step, row) = (width / (across as f64 + 0.6), (height - curtain) / down as f64);
     let size = (step / 74.0).min(row / 84.0).min(1.7);
@@ -76,27 +77,27 @@ fn band(stage: &Stage<'_>, [left, top, right, bottom]: [f64; 4], slow: Nodes) ->
 }
 
 /// The evenings that have passed after some seconds.
-fn evenings(film: &Recording, seconds: f64) -> Vec<Evening> {
-    let now = film.time_ns(seconds);
-    let shots = film.snapshots.windows(2).take_while(|two| two[1].at.0 as f64 <= now);
-    let ended = shots.filter(|two| two[1].crowd.served > two[0].crowd.served);
+fn evenings(recording: &Recording, seconds: f64) -> Vec<Evening> {
+    let now = recording.time_ns(seconds);
+    let snapshots = recording.snapshots.windows(2).take_while(|two| two[1].at.0 as f64 <= now);
+    let ended = snapshots.filter(|two| two[1].crowd.served > two[0].crowd.served);
     ended
         .map(|two| Evening { is_late: two[1].crowd.late > two[0].crowd.late, slow: two[1].crowd.slow })
         .take(EVENINGS)
         .collect()
 }
 
-fn row(film: &Recording, seconds: f64) -> Row {
-    let evenings = evenings(film, seconds);
+fn row(recording: &Recording, seconds: f64) -> Row {
+    let evenings = evenings(recording, seconds);
     let cell = |number| match evenings.get(number) {
         None => ("to-come", None),
         Some(Evening { is_late: true, .. }) => ("called", None),
         Some(_) => ("lit", None),
     };
     Row {
-        name: match film.snapshots[0].shops.len() - 1 {
+        name: match recording.snapshots[0].shops.len() - 1 {
             1 => texts::ONE_MUSICIAN.to_owned(),
-            count => texts::needed(film.needed - 1, count),
+            count => texts::needed(recording.needed - 1, count),
         },
         cells: (0..EVENINGS).map(cell).collect(),
         count: (!evenings.is_empty()).then(|| evenings.iter().filter(|evening| evening.is_late).count()),

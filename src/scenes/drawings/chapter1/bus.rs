@@ -1,9 +1,10 @@
-//! A bus for each number of people that it waits for: who sits in it, who stands at the stop, and a beard for the longest wait.
+//! Draws batching as buses, one for each batch size: its passengers, the people at the stop, and a beard for the longest
+//! wait.
 
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Crowd;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
@@ -13,15 +14,15 @@ const MINUTE_MS: f64 = 10.0;
 const BEARD: f64 = 40.0;
 
 /// All of them.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
     let mut rows: Vec<Crowd> = stage.player.attempts().iter().map(|way| way.end().crowd).collect();
     if stage.scene.is_play {
-        rows = vec![stage.shot.crowd];
+        rows = vec![stage.snapshot.crowd];
     } else if stage.player.is_trying() {
-        rows.push(stage.shot.crowd);
+        rows.push(stage.snapshot.crowd);
     }
     let is_first = rows.is_empty();
     if is_first {
@@ -31,7 +32,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     rows.sort_by_key(|crowd| crowd.together);
     // A single road lies in the middle.
     let height =
-        ((bottom - top - 16.0) / rows.len() as f64).min(if stage.places.wide { 240.0 } else { 170.0 });
+        ((bottom - top - 16.0) / rows.len() as f64).min(if stage.layout.wide { 240.0 } else { 170.0 });
     let first = (top + bottom - height * rows.len() as f64) / 2.0;
     let cups = if stage.player.is_over() && rows.len() > 2 { cups(&rows) } else { Vec::new() };
     for (number, crowd) in rows.iter().enumerate() {
@@ -39,12 +40,12 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         shapes.push(rect("road", ((left + right) / 2.0, road), (right - left, 7.0), 0.0));
         let room = if cups.is_empty() {
             0.0
-        } else if stage.places.wide {
+        } else if stage.layout.wide {
             150.0
         } else {
             74.0
         };
-        let size = (height / 128.0).min(if stage.places.wide { 1.7 } else { 0.62 });
+        let size = (height / 128.0).min(if stage.layout.wide { 1.7 } else { 0.62 });
         shapes.push(group(
             "ride",
             At::default(),
@@ -52,7 +53,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         ));
         if let Some(word) = cups.get(number) {
             shapes.push(cup(
-                at(right - room / 2.0, road - height * 0.52, if stage.places.wide { 1.0 } else { 0.6 }),
+                at(right - room / 2.0, road - height * 0.52, if stage.layout.wide { 1.0 } else { 0.6 }),
                 word,
             ));
         }
@@ -60,7 +61,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// A vehicle on its road, and before it those who find no seat.
+/// A vehicle on its road, with the people who found no seat in front of it.
 fn ride(crowd: &Crowd, early: usize, [left, right]: [f64; 2], road: f64, size: f64) -> Vec<Shape> {
     let inside = crowd.waiting.min(crowd.together) as usize;
     let outside = crowd.waiting as usize - inside + early;
@@ -135,7 +136,7 @@ fn wheels(places: [f64; 2], floor: f64, size: f64) -> impl Iterator<Item = Shape
         .flat_map(move |x| [circle("wheel", (x, floor), 11.0 * size), circle("hub", (x, floor), 4.5 * size)])
 }
 
-/// Somebody who has waited for a very long time.
+/// A person who has waited for a very long time.
 fn old(place: At) -> Shape {
     let shapes = vec![
         circle("skin", (0.0, -10.0), 19.0),
@@ -149,7 +150,7 @@ fn old(place: At) -> Shape {
     group("folk old", place, shapes)
 }
 
-/// What each of them is best at.
+/// The category that each bus wins.
 fn cups(crowds: &[Crowd]) -> Vec<&'static str> {
     let rides = |crowd: &Crowd| crowd.served.div_ceil(crowd.together.max(1));
     let wait = |crowd: &Crowd| crowd.waited_ms / f64::from((crowd.served + crowd.waiting).max(1));

@@ -1,5 +1,5 @@
-//! Shops in a row, as they lie on the map, and how far somebody's question has to travel: one for looking at a seat, one for buying it. A
-//! way is as long as its answer takes. Below sits everybody who was told that the seat is theirs.
+//! Draws replica placement: shops in a row, as on a map, and the trips of a person's two requests, one to look at a seat
+//! and one to buy it. A trip's length is its latency. Below sit all people who were told that the seat is theirs.
 
 use netsplit_sim::ids::ClientId;
 
@@ -7,8 +7,8 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
-use crate::theatre::recording::{Purchase, Reply, errands};
+use crate::theatre::context::DrawContext;
+use crate::theatre::recording::{Purchase, Reply, requests};
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
 /// From London to Tokyo, and how far light gets in a millisecond and back.
@@ -25,22 +25,22 @@ struct Trip {
     time: At,
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
-    let people = (0..stage.shot.people.len()).map(|index| ClientId(index as u16));
+    let people = (0..stage.snapshot.people.len()).map(|index| ClientId(index as u16));
     for id in people.clone() {
-        for (number, errand) in errands(&stage.film.snapshots, id).iter().enumerate().take(2) {
-            shapes.extend(trip(stage, id, number, errand));
+        for (number, purchase) in requests(&stage.recording.snapshots, id).iter().enumerate().take(2) {
+            shapes.extend(trip(stage, id, number, purchase));
         }
     }
-    for (shop, name) in stage.shot.shops.iter().zip(&stage.scene.names.nodes) {
+    for (shop, name) in stage.snapshot.shops.iter().zip(&stage.scene.names.nodes) {
         shapes.push(shop::front(stage, place_of_shop(stage, shop.km), name, &shop.seats));
     }
     let mut seated = Vec::new();
     for id in people {
-        let told = stage.shot.people[id.index()].told;
+        let told = stage.snapshot.people[id.index()].told;
         let sits = matches!(told, Reply::Yours(_));
         let mood = match told {
             Reply::Yours(_) => Mood::Glad,
@@ -52,14 +52,14 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         shapes.push(group(if sits { "away" } else { "" }, At::default(), vec![person]));
         seated.extend(sits.then_some(id));
     }
-    let chair = if stage.places.wide { at(640.0, 406.0, 9.4) } else { at(306.0, 240.0, 6.4) };
+    let chair = if stage.layout.wide { at(640.0, 406.0, 9.4) } else { at(306.0, 240.0, 6.4) };
     shapes.extend(sitting(stage, chair, &seated));
     shapes
 }
 
-fn place_of_shop(stage: &Stage<'_>, km: f64) -> At {
+fn place_of_shop(stage: &DrawContext<'_>, km: f64) -> At {
     let share = km / FAR_KM;
-    if stage.places.wide {
+    if stage.layout.wide {
         at(326.0 + 628.0 * share, 116.0, 1.5)
     } else {
         at(178.0, 68.0 + 340.0 * share, 0.9)
@@ -67,14 +67,14 @@ fn place_of_shop(stage: &Stage<'_>, km: f64) -> At {
 }
 
 /// How far somebody is from the first shop, if they are on this side of their own.
-fn km_of(stage: &Stage<'_>, id: ClientId) -> f64 {
-    let person = stage.shot.people[id.index()];
-    stage.shot.shops[person.at.index()].km + person.km
+fn km_of(stage: &DrawContext<'_>, id: ClientId) -> f64 {
+    let person = stage.snapshot.people[id.index()];
+    stage.snapshot.shops[person.at.index()].km + person.km
 }
 
-fn place_of_person(stage: &Stage<'_>, id: ClientId) -> At {
+fn place_of_person(stage: &DrawContext<'_>, id: ClientId) -> At {
     let is_far = km_of(stage, id) > FAR_KM / 2.0;
-    match (stage.places.wide, is_far) {
+    match (stage.layout.wide, is_far) {
         (true, false) => at(92.0, 106.0, 1.45),
         (true, true) => at(1188.0, 106.0, 1.45),
         (false, false) => at(44.0, 62.0, 0.85),
@@ -83,9 +83,9 @@ fn place_of_person(stage: &Stage<'_>, id: ClientId) -> At {
 }
 
 /// To the farthest shop that light can have reached until the answer came.
-fn trip(stage: &Stage<'_>, id: ClientId, number: usize, errand: &Purchase) -> Option<Shape> {
-    let now = stage.film.time_ns(stage.seconds);
-    let (asked, came) = (errand.asked.0 as f64, errand.came?.0 as f64);
+fn trip(stage: &DrawContext<'_>, id: ClientId, number: usize, purchase: &Purchase) -> Option<Shape> {
+    let now = stage.recording.time_ns(stage.seconds);
+    let (asked, came) = (purchase.asked.0 as f64, purchase.came?.0 as f64);
     let share = (now - asked) / (came - asked).max(1.0);
     if share <= 0.0 {
         return None;
@@ -93,9 +93,9 @@ fn trip(stage: &Stage<'_>, id: ClientId, number: usize, errand: &Purchase) -> Op
     let (km, ms) = (km_of(stage, id), (came - asked) / 1e6);
     let away = |shop: &crate::theatre::recording::Shop| (shop.km - km).abs();
     let reached = |shop: &&crate::theatre::recording::Shop| away(shop) <= ms * KM_PER_MS + NEAR_KM;
-    let shop = stage.shot.shops.iter().filter(reached).max_by(|a, b| away(a).total_cmp(&away(b)))?;
+    let shop = stage.snapshot.shops.iter().filter(reached).max_by(|a, b| away(a).total_cmp(&away(b)))?;
     let person = place_of_person(stage, id);
-    let trip = route(stage.places.wide, person, place_of_shop(stage, shop.km), number, away(shop) < NEAR_KM);
+    let trip = route(stage.layout.wide, person, place_of_shop(stage, shop.km), number, away(shop) < NEAR_KM);
     // There and back.
     let there = (share * 2.0).min(1.0);
     let here = if share < 0.5 { there } else { (2.0 - share * 2.0).max(0.0) };
@@ -109,7 +109,7 @@ fn trip(stage: &Stage<'_>, id: ClientId, number: usize, errand: &Purchase) -> Op
     let badge = [circle("", (0.0, 0.0), 21.0)].into_iter().chain(sign).collect();
     shapes.extend((there > 0.55).then(|| group("badge", trip.sign, badge)));
     if share < 1.0 {
-        shapes.push(circle("dot", along(&trip.points, here).1, if stage.places.wide { 10.0 } else { 7.0 }));
+        shapes.push(circle("dot", along(&trip.points, here).1, if stage.layout.wide { 10.0 } else { 7.0 }));
     } else {
         let digits = if ms < 10.0 { format!("{ms:.1}") } else { format!("{ms:.0}") };
         shapes.push(group("", trip.time, vec![text("time", (0.0, 0.0), texts::ms(digits))]));

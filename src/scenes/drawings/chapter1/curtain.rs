@@ -1,5 +1,6 @@
-//! Somebody asks three times who has a seat, and a curtain hides who answers. Behind it each answer has its shop, and if that has to ask
-//! others first, those too. A second evening stands beside the first, with how long the answers took.
+//! Draws a client that asks three times who has a seat, while a curtain hides which replica answers. Behind the curtain,
+//! each answer has its shop, and the other shops that this shop had to ask. A second evening can be shown next to the
+//! first, with the latencies.
 
 use netsplit_sim::ids::{ClientId, NodeId};
 
@@ -9,8 +10,8 @@ use crate::drawings::props::seat::seat;
 use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::scene::Beat;
-use crate::theatre::context::Stage;
-use crate::theatre::recording::{Answer, Recording, Shop, slip};
+use crate::theatre::context::DrawContext;
+use crate::theatre::recording::{Answer, Recording, Shop, first_regression};
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
 
 /// How long the curtain takes to open, in seconds.
@@ -18,7 +19,7 @@ const OPENS_S: f64 = 0.7;
 /// How many answers find room.
 const ANSWERS: usize = 3;
 
-/// Where things stand on an evening.
+/// The layout of one evening.
 struct Evening {
     ground: [f64; 4],
     person: At,
@@ -33,12 +34,12 @@ struct Evening {
     bar: [f64; 3],
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let player = stage.player;
     let mut films: Vec<(&Recording, f64)> =
-        player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+        player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
     if player.is_trying() {
-        films.push((stage.film, stage.seconds));
+        films.push((stage.recording, stage.seconds));
     }
     if stage.scene.is_play {
         films.drain(..films.len().saturating_sub(1));
@@ -51,32 +52,32 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         0.0
     };
     let count = films.len().max(1);
-    let longest = films.iter().map(|(film, _)| waited_ns(film, f64::INFINITY)).fold(1.0, f64::max);
+    let longest = films.iter().map(|(recording, _)| waited_ns(recording, f64::INFINITY)).fold(1.0, f64::max);
     let mut shapes = Vec::new();
     for number in 0..count {
         let evening = evening(stage, number, count);
         let [left, top, right, bottom] = evening.ground;
         let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
         shapes.push(rect("ground", middle, (right - left, bottom - top), 8.0));
-        let film = films.get(number).copied();
-        shapes.extend(asks(stage, &evening, film, opens));
-        if let Some((film, seconds)) = film.filter(|_| count > 1 || stage.scene.is_play) {
-            shapes.extend(wait(&evening, film, seconds, longest));
+        let recording = films.get(number).copied();
+        shapes.extend(asks(stage, &evening, recording, opens));
+        if let Some((recording, seconds)) = recording.filter(|_| count > 1 || stage.scene.is_play) {
+            shapes.extend(wait(&evening, recording, seconds, longest));
         }
     }
     shapes
 }
 
-/// Whether people have seen who answers.
-fn was_opened(stage: &Stage<'_>) -> bool {
+/// Whether the user has seen which shops answer.
+fn was_opened(stage: &DrawContext<'_>) -> bool {
     stage.scene.is_play || stage.scene.beats[..stage.player.beat_index()].iter().any(Beat::reveals_bet)
 }
 
-fn evening(stage: &Stage<'_>, number: usize, count: usize) -> Evening {
-    let ground = stage.places.ground;
+fn evening(stage: &DrawContext<'_>, number: usize, count: usize) -> Evening {
+    let ground = stage.layout.ground;
     let [left, top, right, bottom] = ground;
-    let bar = if stage.places.wide { [64.0, 410.0, 300.0] } else { [60.0, 450.0, 220.0] };
-    match (stage.places.wide, count) {
+    let bar = if stage.layout.wide { [64.0, 410.0, 300.0] } else { [60.0, 450.0, 220.0] };
+    match (stage.layout.wide, count) {
         (true, 1) => Evening {
             ground,
             person: at(180.0, 200.0, 1.8),
@@ -122,16 +123,21 @@ fn evening(stage: &Stage<'_>, number: usize, count: usize) -> Evening {
     }
 }
 
-/// Who asks, the curtain, and the answers so far.
-fn asks(stage: &Stage<'_>, evening: &Evening, film: Option<(&Recording, f64)>, open: f64) -> Vec<Shape> {
+/// Draws the client, the curtain, and the answers so far.
+fn asks(
+    stage: &DrawContext<'_>,
+    evening: &Evening,
+    recording: Option<(&Recording, f64)>,
+    open: f64,
+) -> Vec<Shape> {
     let (first, size) = (evening.first, evening.first.scale);
     let slot = |number: usize| at(first.x + evening.step * number as f64, first.y, size);
-    let told: Vec<&Answer> = film.map_or_else(Vec::new, |(film, _)| {
-        film.answers(f64::INFINITY).map(|(answer, _)| answer).take(ANSWERS).collect()
+    let told: Vec<&Answer> = recording.map_or_else(Vec::new, |(recording, _)| {
+        recording.answers(f64::INFINITY).map(|(answer, _)| answer).take(ANSWERS).collect()
     });
-    let now = film.map_or(0.0, |(film, seconds)| film.time_ns(seconds));
+    let now = recording.map_or(0.0, |(recording, seconds)| recording.time_ns(seconds));
     let came = |answer: &Answer| answer.came.0 as f64 <= now;
-    let odd = film.and_then(|(film, _)| slip(&film.snapshots, chie(stage)));
+    let odd = recording.and_then(|(recording, _)| first_regression(&recording.snapshots, chie(stage)));
     // Only a second look tells her.
     let is_seen = open > 0.0 || was_opened(stage);
     let odd = odd.filter(|odd| is_seen && told.get(*odd).is_some_and(|answer| came(answer)));
@@ -141,7 +147,11 @@ fn asks(stage: &Stage<'_>, evening: &Evening, film: Option<(&Recording, f64)>, o
         let Some(shop) = answer.shop else { continue };
         let name = &stage.scene.names.nodes[shop.index()];
         shapes.push(shop::front(stage, at(place.x, y, scale), name, &[answer.holder]));
-        let behind = asked(&stage.shot.shops, shop, film.map_or(1, |(film, _)| film.needed as usize));
+        let behind = asked(
+            &stage.snapshot.shops,
+            shop,
+            recording.map_or(1, |(recording, _)| recording.needed as usize),
+        );
         let tie = |other: &usize| {
             // Shops stand in the order in which they answer.
             let there = told.iter().position(|told| told.shop.is_some_and(|shop| shop.index() == *other));
@@ -196,15 +206,15 @@ fn asked(shops: &[Shop], shop: NodeId, needed: usize) -> Vec<usize> {
 }
 
 /// The one who asks comes last in the cast.
-fn chie(stage: &Stage<'_>) -> ClientId {
-    ClientId(stage.shot.people.len() as u16 - 1)
+fn chie(stage: &DrawContext<'_>) -> ClientId {
+    ClientId(stage.snapshot.people.len() as u16 - 1)
 }
 
 fn question(place: At) -> Shape {
     group("ask", place, vec![rect("", (0.0, 0.0), (44.0, 44.0), 22.0), text("", (0.0, 10.0), "?")])
 }
 
-fn card(stage: &Stage<'_>, answer: &Answer, is_odd: bool) -> Vec<Shape> {
+fn card(stage: &DrawContext<'_>, answer: &Answer, is_odd: bool) -> Vec<Shape> {
     let mut shapes =
         vec![rect("reply", (0.0, 0.0), (68.0, 56.0), 5.0), seat(stage, at(0.0, 1.0, 2.0), answer.holder)];
     if is_odd {
@@ -243,17 +253,17 @@ fn curtain([left, top, width, height]: [f64; 4], open: f64) -> Vec<Shape> {
 }
 
 /// How long all answers have taken, up to a moment.
-fn waited_ns(film: &Recording, now: f64) -> f64 {
+fn waited_ns(recording: &Recording, now: f64) -> f64 {
     let waits = |answer: &Answer| {
         let (asked, came) = (answer.asked.0 as f64, answer.came.0 as f64);
         (now.min(came) - asked).max(0.0)
     };
-    film.answers(f64::INFINITY).take(ANSWERS).map(|(answer, _)| waits(answer)).sum()
+    recording.answers(f64::INFINITY).take(ANSWERS).map(|(answer, _)| waits(answer)).sum()
 }
 
-fn wait(evening: &Evening, film: &Recording, seconds: f64, longest: f64) -> Vec<Shape> {
+fn wait(evening: &Evening, recording: &Recording, seconds: f64, longest: f64) -> Vec<Shape> {
     let [left, middle, width] = evening.bar;
-    let waited = waited_ns(film, film.time_ns(seconds));
+    let waited = waited_ns(recording, recording.time_ns(seconds));
     let long = width * waited / longest;
     vec![
         rect("waited", (left + long / 2.0, middle), (long, 26.0), 4.0),

@@ -1,5 +1,5 @@
-//! The last evening. How the seat was sold decides who sits; then one seat is left for the reader, and that is what
-//! can be seen from it.
+//! Draws the closing scene. The way in which the seat was sold decides who sits; then one seat is left for the reader,
+//! and the view changes to that seat.
 
 use netsplit_sim::ids::ClientId;
 
@@ -9,7 +9,7 @@ use crate::drawings::props::seat::{CHAIR, armchair};
 use crate::drawings::props::shop::shop;
 use crate::drawings::props::ticket::{TICKET, ticket};
 use crate::scene::Place;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect};
 
@@ -26,8 +26,8 @@ const RESTING: &str = "M-26 40L-32 -22V-66a8 8 0 0 1 16 0V-80a8 8 0 0 1 16 0V-76
 const FINGERS: &str = "M-16 -66V-36M0 -74V-36M16 -64V-36";
 const KNEES: &str = "M520 520L532 452Q536 424 566 424H598Q626 426 628 454L632 520ZM648 520L652 454Q654 426 682 424H714Q744 424 748 452L760 520Z";
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let ground = ((left + right) / 2.0, (top + bottom) / 2.0);
     let size = (right - left, bottom - top);
     let (class, inside) = match stage.player.places().1 {
@@ -35,20 +35,20 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         Place::Taken => ("night", from_the_seat(stage)),
         Place::Shops | Place::Hall => ("ground", who_sits(stage)),
     };
-    // What reaches out of the picture is covered.
-    let (width, height) = stage.places.size;
+    // Masks the parts that reach out of the picture.
+    let (width, height) = stage.layout.size;
     let around =
         format!("M-80 0H{:.0}V{:.0}H-80ZM{left} {top}V{bottom}H{right}V{top}Z", width + 80.0, height + 90.0);
     vec![rect(class, ground, size, 8.0), group("", At::default(), inside), path("gap", around)]
 }
 
 /// Those who have a seat of their own sit in it; the others stand there with what they were told.
-fn who_sits(stage: &Stage<'_>) -> Vec<Shape> {
-    let wide = stage.places.wide;
+fn who_sits(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let wide = stage.layout.wide;
     let mut shapes = Vec::new();
     let (count, step, size) = if wide { (9_usize, 136.0, 1.15) } else { (4, 90.0, 0.78) };
     let buyers = &stage.player.beat().act.buy;
-    let told = |person: &ClientId| stage.shot.people[person.index()].told;
+    let told = |person: &ClientId| stage.snapshot.people[person.index()].told;
     let sits = |person: &ClientId| {
         let is_alone = buyers.iter().filter(|other| told(other) == told(person)).count() == 1;
         match told(person) {
@@ -66,7 +66,7 @@ fn who_sits(stage: &Stage<'_>) -> Vec<Shape> {
     let setting = stage.scene.knobs.first().map(|knob| &knob.options[stage.player.set[0]]);
     let has_spare = setting.is_some_and(|setting| setting.own.len() > 1);
     for number in 0..count {
-        let x = stage.places.ground[0] + step * (number as f64 + 0.53);
+        let x = stage.layout.ground[0] + step * (number as f64 + 0.53);
         let seat = at(x, 92.0 + 14.0 * size, 4.4 * size);
         if number < count - 1 {
             let guest = bystander::one(number, at(x, 92.0 - 12.0 * size, 0.8 * size), Mood::Glad);
@@ -119,8 +119,8 @@ fn who_sits(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// Whether all shops say that a seat is the same person's.
-fn is_settled(stage: &Stage<'_>, seat: u32) -> bool {
-    stage.shot.shops.windows(2).all(|two| two[0].seats[seat as usize] == two[1].seats[seat as usize])
+fn is_settled(stage: &DrawContext<'_>, seat: u32) -> bool {
+    stage.snapshot.shops.windows(2).all(|two| two[0].seats[seat as usize] == two[1].seats[seat as usize])
 }
 
 /// A closed or an open curtain: how wide each half is.
@@ -165,9 +165,9 @@ fn yours(place: At) -> Shape {
 }
 
 /// Everybody has turned round, and Bo and Chie keep the seat between them free.
-fn one_is_left(stage: &Stage<'_>) -> Vec<Shape> {
-    let wide = stage.places.wide;
-    let [left, top, right, _] = stage.places.ground;
+fn one_is_left(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let wide = stage.layout.wide;
+    let [left, top, right, _] = stage.layout.ground;
     let cast = |number: usize, place: At| {
         let person = stage.scene.people.get(number)?;
         Some(figure(stage, ClientId(number as u16), place, Mood::Glad, false))
@@ -222,13 +222,13 @@ fn one_is_left(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// The curtain opens on the shops; beside you sit those who kept the seat, and on the arms lie your own hands.
-fn from_the_seat(stage: &Stage<'_>) -> Vec<Shape> {
-    let wide = stage.places.wide;
+fn from_the_seat(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let wide = stage.layout.wide;
     // The tall picture is the middle of the wide one.
     let place = if wide { At::default() } else { at(-266.0, 114.0, 0.72) };
     let lit = [180.0, 26.0, 1100.0, 262.0];
     let mut shapes = vec![rect("scenery", (640.0, 144.0), (920.0, 236.0), 0.0)];
-    let count = stage.shot.shops.len();
+    let count = stage.snapshot.shops.len();
     let x = |number: usize| 640.0 + 330.0 * (number as f64 - (count as f64 - 1.0) / 2.0);
     for number in 1..count {
         let (from, to) = (x(number - 1) + 84.0, x(number) - 84.0);

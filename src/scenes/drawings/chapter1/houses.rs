@@ -1,5 +1,5 @@
-//! Houses with shelves, and on them the copies that lie there. Where machines were lost, it has burnt. Below stand the people, each
-//! with their seat as long as some copy still knows of it.
+//! Draws disaster recovery as houses whose shelves hold the replicas. A house whose nodes were lost has burnt. The people
+//! below keep their seat as long as some replica still has it.
 
 use netsplit_sim::ids::ClientId;
 
@@ -7,7 +7,7 @@ use crate::drawings::props::machine::runs;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Shop, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
@@ -20,29 +20,29 @@ const SIZE: (f64, f64) = (610.0, 540.0);
 const FLAME: &str = "M0 0C-26 -2 -30 -30 -14 -46C-12 -34 -4 -36 -6 -50C-8 -66 4 -76 10 -84C8 -64 30 -52 28 -28C28 -10 18 0 0 0Z";
 const CORE: &str = "M2 0C-10 0 -14 -14 -4 -24C-2 -16 4 -20 6 -32C16 -22 18 0 2 0Z";
 
-/// What was tried, side by side.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let mut shots: Vec<&Snapshot> = stage.player.attempts().iter().map(|way| way.end()).collect();
-    if stage.player.is_trying() || shots.is_empty() {
-        shots.push(stage.shot);
+/// Draws the attempts side by side.
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let mut snapshots: Vec<&Snapshot> = stage.player.attempts().iter().map(|way| way.end()).collect();
+    if stage.player.is_trying() || snapshots.is_empty() {
+        snapshots.push(stage.snapshot);
     }
     let mut shapes = Vec::new();
-    for (shot, [x, y, width, height]) in shots.iter().zip(stage.places.split(shots.len())) {
+    for (snapshot, [x, y, width, height]) in snapshots.iter().zip(stage.layout.split(snapshots.len())) {
         let middle = (x + width / 2.0, y + height / 2.0);
         shapes.push(rect("ground", middle, (width, height), 8.0));
         let size = (width / SIZE.0).min(height / SIZE.1);
-        shapes.push(group("houses", at(middle.0, middle.1 + 42.0 * size, size), houses(stage, shot)));
+        shapes.push(group("houses", at(middle.0, middle.1 + 42.0 * size, size), houses(stage, snapshot)));
     }
     shapes
 }
 
-fn houses(stage: &Stage<'_>, shot: &Snapshot) -> Vec<Shape> {
+fn houses(stage: &DrawContext<'_>, snapshot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let is_waiting = stage.player.attempts().is_empty() && !stage.player.is_trying();
     for (number, name) in HOUSES.iter().enumerate() {
         let x = 196.0 * (number as f64 - 1.0);
         let here = |(_, shop): &(usize, &Shop)| (shop.km - KM[number]).abs() < NEAR_KM;
-        let machines: Vec<usize> = shot
+        let machines: Vec<usize> = snapshot
             .shops
             .iter()
             .enumerate()
@@ -50,11 +50,11 @@ fn houses(stage: &Stage<'_>, shot: &Snapshot) -> Vec<Shape> {
             .filter(|_| !is_waiting)
             .map(|(index, _)| index)
             .collect();
-        let burns = machines.iter().any(|machine| !runs(shot, *machine));
-        shapes.push(house(stage, shot, at(x, -92.0, 1.0), name, &machines, burns));
+        let burns = machines.iter().any(|machine| !runs(snapshot, *machine));
+        shapes.push(house(stage, snapshot, at(x, -92.0, 1.0), name, &machines, burns));
     }
     if is_waiting {
-        for (number, shop) in shot.shops.iter().enumerate() {
+        for (number, shop) in snapshot.shops.iter().enumerate() {
             let step = number as f64 - 1.0;
             shapes.push(copy(
                 stage,
@@ -63,11 +63,11 @@ fn houses(stage: &Stage<'_>, shot: &Snapshot) -> Vec<Shape> {
             ));
         }
     }
-    for index in 0..shot.people.len().min(3) {
+    for index in 0..snapshot.people.len().min(3) {
         let id = ClientId(index as u16);
         let x = 150.0 * (index as f64 - 1.0);
-        let knows = |place: usize| runs(shot, place) && shot.shops[place].seats.contains(&Some(id));
-        let is_known = (0..shot.shops.len()).any(knows);
+        let knows = |place: usize| runs(snapshot, place) && snapshot.shops[place].seats.contains(&Some(id));
+        let is_known = (0..snapshot.shops.len()).any(knows);
         let mood = if is_known { Mood::Glad } else { Mood::Sad };
         shapes.push(figure(stage, id, at(x - 26.0, 152.0, 1.1), mood, true));
         let place = at(x + 46.0, 152.0, 2.1);
@@ -81,8 +81,8 @@ fn houses(stage: &Stage<'_>, shot: &Snapshot) -> Vec<Shape> {
 }
 
 fn house(
-    stage: &Stage<'_>,
-    shot: &Snapshot,
+    stage: &DrawContext<'_>,
+    snapshot: &Snapshot,
     place: At,
     name: &str,
     machines: &[usize],
@@ -97,11 +97,11 @@ fn house(
         let y = -48.0 + 62.0 * f64::from(shelf);
         shapes.push(rect("shelf-board", (0.0, y), (140.0, 52.0), 4.0));
         let Some(machine) = machines.get(shelf as usize) else { continue };
-        if !runs(shot, *machine) {
+        if !runs(snapshot, *machine) {
             shapes.push(path("ash", format!("M-52 {:.0}q18 -22 40 -12q22 -18 34 2q18 -4 30 10Z", y + 24.0)));
             continue;
         }
-        shapes.push(copy(stage, &shot.shops[*machine], at(0.0, y, 1.0)));
+        shapes.push(copy(stage, &snapshot.shops[*machine], at(0.0, y, 1.0)));
     }
     if burns {
         for (x, y, size) in [
@@ -123,7 +123,7 @@ pub(crate) fn flame(place: At) -> Shape {
 }
 
 /// The list of seats, as one machine has it.
-fn copy(stage: &Stage<'_>, shop: &Shop, place: At) -> Shape {
+fn copy(stage: &DrawContext<'_>, shop: &Shop, place: At) -> Shape {
     let mut shapes = vec![rect("plan", (0.0, 0.0), (128.0, 44.0), 4.0)];
     let step = 120.0 / shop.seats.len() as f64;
     for (number, holder) in (0..).zip(&shop.seats) {

@@ -1,5 +1,5 @@
-//! Two shops, and the rows of the hall that each of them has. Between the windows stand the people, each at the height of the row that
-//! they want, with a way to every shop that has it.
+//! Draws two shops with the rows of the hall that each one stores. The people stand between them, each level with the row
+//! that they want, with a path to every shop that has it.
 
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::ClientId;
@@ -7,7 +7,7 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{ground, window};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 
@@ -39,8 +39,8 @@ impl Layout {
     }
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let layout = if stage.places.wide {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let layout = if stage.layout.wide {
         Layout { corner: (64.0, 18.0), width: 430.0, gap: 292.0, front: 60.0, row: 128.0, size: 1.3 }
     } else {
         Layout { corner: (18.0, 34.0), width: 124.0, gap: 106.0, front: 38.0, row: 122.0, size: 0.9 }
@@ -49,12 +49,12 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     let wishes: Vec<(ClientId, usize)> =
         people.filter_map(|(id, person)| Some((id, person.wants? as usize))).collect();
     let mut shapes = ground::draw(stage);
-    for number in 0..stage.shot.shops.len() {
+    for number in 0..stage.snapshot.shops.len() {
         shapes.extend(shop(stage, &layout, number, &wishes));
     }
     for (person, seat) in wishes {
         let x = layout.corner.0 + layout.width + layout.gap / 2.0;
-        let mood = match stage.shot.people[person.index()].told {
+        let mood = match stage.snapshot.people[person.index()].told {
             Reply::Nothing | Reply::Waits => Mood::Calm,
             Reply::Yours(_) => Mood::Glad,
             _ => Mood::Sad,
@@ -65,11 +65,11 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// A shop with its rows, and the ways that lead there.
-fn shop(stage: &Stage<'_>, layout: &Layout, number: usize, wishes: &[(ClientId, usize)]) -> Vec<Shape> {
-    let (shop, Layout { width, gap, front, .. }) = (&stage.shot.shops[number], *layout);
+fn shop(stage: &DrawContext<'_>, layout: &Layout, number: usize, wishes: &[(ClientId, usize)]) -> Vec<Shape> {
+    let (shop, Layout { width, gap, front, .. }) = (&stage.snapshot.shops[number], *layout);
     let (x, top) = (layout.corner.0 + (width + gap) * number as f64, layout.corner.1);
     let (middle, height) = (x + width / 2.0, front + layout.row * shop.keeps.len().div_ceil(ROW) as f64);
-    let name = stage.title(&stage.scene.names.nodes[number]);
+    let name = stage.display_name(&stage.scene.names.nodes[number]);
     let mut inside = vec![rect("box", (middle, top + height / 2.0), (width, height), 8.0)];
     inside.extend(window::front(name, (x, top), (width, front)));
     for (number, holder) in shop.seats.iter().enumerate().filter(|(number, _)| shop.keeps[*number]) {
@@ -80,7 +80,8 @@ fn shop(stage: &Stage<'_>, layout: &Layout, number: usize, wishes: &[(ClientId, 
             *holder,
         ));
     }
-    let since = stage.film.since(stage.seconds, |shot| shot.shops[number].status == Status::Down);
+    let since =
+        stage.recording.since(stage.seconds, |snapshot| snapshot.shops[number].status == Status::Down);
     let fallen = since.map_or(0.0, |since| (since / STRIKES_S).min(1.0));
     let burns = fallen >= 1.0;
     if burns {

@@ -1,6 +1,5 @@
-//! Shops that share out the seats, each with a colour of its own. On the day on which some seats move, they keep the colour of the shop that
-//! had them, which has a gap now, and are carried to their new shop over somebody's head. Who only swaps seats between old shops is not glad
-//! of it.
+//! Draws rebalancing. Each shop has a colour and some of the seats. A seat that moves keeps the colour of its old shop,
+//! where it leaves a gap, and a person carries it to the new shop. People who only swap seats between old shops look sad.
 
 use netsplit_sim::ids::NodeId;
 
@@ -8,7 +7,7 @@ use crate::dialogue::Press;
 use crate::drawings::props::person::Mood;
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{bystander, shop, window};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::facts::moved;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
@@ -20,7 +19,7 @@ const SEAT: (f64, f64) = (49.0, 41.0);
 const TOP: f64 = 8.0;
 /// How long it takes to push a new shop into its place, in seconds.
 const PUSHED_S: f64 = 0.6;
-/// What somebody who carries a seat takes up, in their own lengths: width, height above the middle, and below it.
+/// The size of a person who carries a seat, in local units: width, height above the middle, and height below it.
 const CARRIER: (f64, f64, f64) = (76.0, 112.0, 70.0);
 const LEGS: [&str; 2] =
     ["M-12 36L-24 62L-33 58M10 36L22 54L20 68H31", "M12 36L24 62L33 58M-10 36L-22 54L-20 68H-31"];
@@ -37,25 +36,25 @@ struct Journey {
 }
 
 /// The last two days, side by side.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, way.film.ends)).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, way.recording.ends)).collect();
     if stage.player.is_trying() || films.is_empty() || stage.scene.is_play {
-        films.push((stage.film, stage.seconds));
+        films.push((stage.recording, stage.seconds));
     }
     let most = if stage.scene.is_play { 1 } else { 2 };
     let films = &films[films.len().saturating_sub(most)..];
     let mut shapes = Vec::new();
-    for ((film, seconds), [x, y, width, height]) in films.iter().zip(stage.places.split(films.len())) {
+    for ((recording, seconds), [x, y, width, height]) in films.iter().zip(stage.layout.split(films.len())) {
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        shapes.push(group("day", at(x, y, 1.0), day(stage, film, *seconds, (width, height))));
+        shapes.push(group("day", at(x, y, 1.0), day(stage, recording, *seconds, (width, height))));
     }
     shapes
 }
 
-/// How everything on one ground is laid out.
+/// The layout of one day.
 struct Day {
-    /// Who carries what; nobody, while the day has not begun.
+    /// The seats that move; empty before the day begins.
     journeys: Vec<Journey>,
     /// By shop: how many seats it has at first, and how many come.
     had: Vec<usize>,
@@ -121,14 +120,14 @@ impl Day {
     }
 }
 
-fn day(stage: &Stage<'_>, film: &Recording, seconds: f64, size: (f64, f64)) -> Vec<Shape> {
-    let waits = stage.player.is_waiting() && std::ptr::eq(film, stage.film);
+fn day(stage: &DrawContext<'_>, recording: &Recording, seconds: f64, size: (f64, f64)) -> Vec<Shape> {
+    let waits = stage.player.is_waiting() && std::ptr::eq(recording, stage.recording);
     let day = if waits {
-        Day::new(stage.shot, Vec::new(), size)
+        Day::new(stage.snapshot, Vec::new(), size)
     } else {
-        Day::new(&film.snapshots[0], journeys(film), size)
+        Day::new(&recording.snapshots[0], journeys(recording), size)
     };
-    let before = if waits { stage.shot } else { &film.snapshots[0] };
+    let before = if waits { stage.snapshot } else { &recording.snapshots[0] };
     let (mut shapes, mut carriers) = (Vec::new(), Vec::new());
     for (number, journey) in
         day.journeys.iter().enumerate().filter(|(number, _)| seconds > day.leaves(*number))
@@ -169,13 +168,16 @@ fn day(stage: &Stage<'_>, film: &Recording, seconds: f64, size: (f64, f64)) -> V
     shapes
 }
 
-fn journeys(film: &Recording) -> Vec<Journey> {
-    let (first, last) = (&film.snapshots[0], &film.snapshots[film.snapshots.len() - 1]);
+fn journeys(recording: &Recording) -> Vec<Journey> {
+    let (first, last) = (&recording.snapshots[0], &recording.snapshots[recording.snapshots.len() - 1]);
     let journey = |(seat, to): (usize, NodeId)| {
         let from = first.shops.iter().position(|shop| shop.keeps[seat]).unwrap_or_default();
-        let here =
-            film.snapshots.iter().position(|shot| shot.shops[to.index()].keeps[seat]).unwrap_or_default();
-        Journey { seat, from, to: to.index(), arrives: film.starts[here] }
+        let here = recording
+            .snapshots
+            .iter()
+            .position(|snapshot| snapshot.shops[to.index()].keeps[seat])
+            .unwrap_or_default();
+        Journey { seat, from, to: to.index(), arrives: recording.starts[here] }
     };
     let mut journeys: Vec<Journey> = moved(first, last).into_iter().map(journey).collect();
     journeys.sort_by_key(|journey| journey.seat);
@@ -183,9 +185,9 @@ fn journeys(film: &Recording) -> Vec<Journey> {
 }
 
 /// A shop and its seats; `false`: this one has left.
-fn store(stage: &Stage<'_>, number: usize, slots: &[bool], height: f64) -> Shape {
+fn store(stage: &DrawContext<'_>, number: usize, slots: &[bool], height: f64) -> Shape {
     let mut shapes = vec![rect("box", (0.0, -48.0 + height / 2.0), (112.0, height), 6.0)];
-    let name = stage.title(&stage.scene.names.nodes[number]);
+    let name = stage.display_name(&stage.scene.names.nodes[number]);
     shapes.extend(window::front(name, (-56.0, -48.0), (112.0, 36.0)));
     for (place, is_here) in slots.iter().enumerate() {
         let x = SEAT.0 * ((place % ACROSS) as f64 - (ACROSS as f64 - 1.0) / 2.0);
@@ -197,7 +199,7 @@ fn store(stage: &Stage<'_>, number: usize, slots: &[bool], height: f64) -> Shape
 }
 
 /// Somebody with a seat over their head.
-fn carrier(stage: &Stage<'_>, number: usize, mood: Mood, legs: &'static str) -> Vec<Shape> {
+fn carrier(stage: &DrawContext<'_>, number: usize, mood: Mood, legs: &'static str) -> Vec<Shape> {
     vec![
         path("limb", legs),
         seat(stage, at(0.0, -80.0, 3.3), None),

@@ -1,5 +1,5 @@
-//! A month of nights, each with a moon, or with the phone that got Bo out of bed because nobody was served. Above it stand the
-//! machines, cracked on the night on which they break, the sign of the shop, and Bo's bed.
+//! Draws a month on call. Each night has a moon, or a phone if an outage got Bo out of bed. Above are the machines, which
+//! crack on the night they fail, the shop's sign, and Bo's bed.
 
 use netsplit_sim::ids::ClientId;
 
@@ -9,20 +9,20 @@ use crate::drawings::props::machine::runs;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{NIGHTS, Recording, bad_nights};
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
 
 const MOON: &str = "M3 -9.5A10 10 0 1 0 3 9.5A10.6 10.6 0 0 1 3 -9.5Z";
 const PHONE: &str = "M-5 -9H5V9H-5ZM-9 -6Q-12 0 -9 6M9 -6Q12 0 9 6";
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
-    let wide = stage.places.wide;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
+    let wide = stage.layout.wide;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let night = shown_ns(stage.film, f64::INFINITY) / NIGHTS as f64;
-    let now = shown_ns(stage.film, stage.seconds);
+    let night = shown_ns(stage.recording, f64::INFINITY) / NIGHTS as f64;
+    let now = shown_ns(stage.recording, stage.seconds);
     // The last night is over when the film is.
     let tonight = ((now / night.max(1.0)) as usize).min(NIGHTS - 1);
     let (wall, sign, bed) = if wide {
@@ -36,9 +36,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         )
     };
     shapes.extend(machines(stage, wall, |machine| {
-        bad_nights(&stage.film.snapshots, now, |shot| runs(shot, machine))[tonight]
+        bad_nights(&stage.recording.snapshots, now, |snapshot| runs(snapshot, machine))[tonight]
     }));
-    let is_called = bad_nights(&stage.film.snapshots, now, is_open)[tonight];
+    let is_called = bad_nights(&stage.recording.snapshots, now, is_open)[tonight];
     shapes.push(plate(sign, if is_called { texts::SIGN_CLOSED } else { texts::SIGN_OPEN }, !is_called));
     shapes.push(group("", bed, in_bed(stage, is_called)));
     shapes.extend(calendar::draw(stage, month));
@@ -47,12 +47,12 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 
 /// As large as they fit into this room, in a few rows.
 fn machines(
-    stage: &Stage<'_>,
+    stage: &DrawContext<'_>,
     [left, top, right, bottom]: [f64; 4],
     is_broken: impl Fn(usize) -> bool,
 ) -> Vec<Shape> {
-    let count = stage.shot.shops.len();
-    let across = count.div_ceil(if stage.places.wide { 3 } else { 5 });
+    let count = stage.snapshot.shops.len();
+    let across = count.div_ceil(if stage.layout.wide { 3 } else { 5 });
     let down = count.div_ceil(across);
     let (width, height) = ((right - left) / across as f64, (bottom - top) / down as f64);
     let size = (width / 70.0).min(height / 70.0).min(2.2);
@@ -70,7 +70,7 @@ fn machines(
     (0..count).map(machine).collect()
 }
 
-fn in_bed(stage: &Stage<'_>, is_called: bool) -> Vec<Shape> {
+fn in_bed(stage: &DrawContext<'_>, is_called: bool) -> Vec<Shape> {
     let bo = ClientId(0);
     let mut shapes = vec![
         rect("wood", (-130.0, 14.0), (14.0, 124.0), 5.0),
@@ -98,9 +98,9 @@ fn in_bed(stage: &Stage<'_>, is_called: bool) -> Vec<Shape> {
 }
 
 /// How many machines it took, the nights that have passed, and how many calls there were.
-fn month(film: &Recording, seconds: f64) -> Row {
-    let (whole, now) = (shown_ns(film, f64::INFINITY), shown_ns(film, seconds));
-    let calls = bad_nights(&film.snapshots, now, is_open);
+fn month(recording: &Recording, seconds: f64) -> Row {
+    let (whole, now) = (shown_ns(recording, f64::INFINITY), shown_ns(recording, seconds));
+    let calls = bad_nights(&recording.snapshots, now, is_open);
     let cell = |(number, is_called): (usize, &bool)| {
         let has_begun = whole > 0.0 && number as f64 * whole / (NIGHTS as f64) < now;
         match (has_begun, is_called) {
@@ -110,9 +110,9 @@ fn month(film: &Recording, seconds: f64) -> Row {
         }
     };
     Row {
-        name: match film.snapshots[0].shops.len() {
+        name: match recording.snapshots[0].shops.len() {
             1 => texts::ONE_MACHINE.to_owned(),
-            count => texts::needed(film.needed, count),
+            count => texts::needed(recording.needed, count),
         },
         cells: calls.iter().enumerate().map(cell).collect(),
         count: (now > 0.0).then(|| calls.iter().filter(|is_called| **is_called).count()),

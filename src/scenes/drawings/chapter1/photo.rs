@@ -1,5 +1,6 @@
-//! A photo of a shop's window. While the shop is out of sight it tells what was free once; so somebody who trusts it may find their seat
-//! taken. For each time that an answer was trusted, an hour of looks: pale where it told the truth, red where it misled.
+//! Draws caching as a photo of a shop's window. The photo shows which seats were free when it was taken, so a person who
+//! trusts it may find their seat sold. For each cache lifetime there is an hour of lookups: pale where the photo was
+//! right, and red where it was stale.
 
 use netsplit_sim::ids::ClientId;
 
@@ -7,7 +8,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recorder::DOORS_OPEN;
 use crate::theatre::recording::{Recording, Reply};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect, text};
@@ -20,8 +21,8 @@ const WALK_S: f64 = 0.8;
 const LOOKS: usize = 60;
 const CURL: &str = "M60 64V40Q57 58 34 64Z";
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
     if stage.scene.is_play || stage.player.is_trying() || !stage.player.attempts().is_empty() {
@@ -35,8 +36,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// At the window, and then farther and farther away from it.
-fn walk(stage: &Stage<'_>) -> Vec<Shape> {
-    let hours = (stage.film.time_ns(stage.seconds) - DOORS_OPEN.0 as f64) / HOUR_NS;
+fn walk(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let hours = (stage.recording.time_ns(stage.seconds) - DOORS_OPEN.0 as f64) / HOUR_NS;
     let is_long_ago = hours >= 1.0;
     let away = if hours <= 0.0 {
         0.0
@@ -45,7 +46,7 @@ fn walk(stage: &Stage<'_>) -> Vec<Shape> {
     } else {
         ease(stage.seconds / WALK_S)
     };
-    let [from, to] = if stage.places.wide {
+    let [from, to] = if stage.layout.wide {
         [
             [at(236.0, 246.0, 3.0), at(690.0, 232.0, 3.0), at(1080.0, 250.0, 2.0)],
             [at(112.0, 92.0, 1.1), at(560.0, 232.0, 3.4), at(1080.0, 250.0, 2.0)],
@@ -57,10 +58,10 @@ fn walk(stage: &Stage<'_>) -> Vec<Shape> {
         ]
     };
     let place = |index: usize| from[index].towards(to[index], away);
-    let clock = if stage.places.wide { at(860.0, 132.0, 1.5) } else { at(300.0, 404.0, 1.1) };
+    let clock = if stage.layout.wide { at(860.0, 132.0, 1.5) } else { at(300.0, 404.0, 1.1) };
     let name = &stage.scene.names.nodes[0];
     // From afar nobody can see which seats are free.
-    let seats = if away > 0.0 { &[][..] } else { &stage.shot.shops[0].seats };
+    let seats = if away > 0.0 { &[][..] } else { &stage.snapshot.shops[0].seats };
     let mut shapes = vec![
         shop::front(stage, place(0), name, seats),
         photo(stage, At { turn: 3.0 - 6.0 * away, ..place(1) }, is_long_ago, None),
@@ -73,15 +74,15 @@ fn walk(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// She comes for the seat that she has picked, and finds who sits on it.
-fn arrival(stage: &Stage<'_>, picked: u32) -> Vec<Shape> {
-    let (card, person, chair) = if stage.places.wide {
+fn arrival(stage: &DrawContext<'_>, picked: u32) -> Vec<Shape> {
+    let (card, person, chair) = if stage.layout.wide {
         (at(240.0, 228.0, 3.2), at(600.0, 262.0, 2.0), at(966.0, 300.0, 18.0))
     } else {
         (at(106.0, 124.0, 1.42), at(290.0, 118.0, 1.25), at(195.0, 362.0, 8.6))
     };
     let id = chie(stage);
-    let is_there = stage.shot.people[id.index()].told != Reply::Waits;
-    let holder = stage.shot.shops[0].seats[picked as usize].filter(|_| is_there);
+    let is_there = stage.snapshot.people[id.index()].told != Reply::Waits;
+    let holder = stage.snapshot.shops[0].seats[picked as usize].filter(|_| is_there);
     let mood = if holder.is_some_and(|holder| holder != id) { Mood::Startled } else { Mood::Glad };
     let mut shapes = vec![
         photo(stage, At { turn: -3.0, ..card }, true, Some(picked)),
@@ -92,17 +93,17 @@ fn arrival(stage: &Stage<'_>, picked: u32) -> Vec<Shape> {
 }
 
 /// The one who trusts the photo comes last in the cast.
-fn chie(stage: &Stage<'_>) -> ClientId {
-    ClientId(stage.shot.people.len() as u16 - 1)
+fn chie(stage: &DrawContext<'_>) -> ClientId {
+    ClientId(stage.snapshot.people.len() as u16 - 1)
 }
 
 /// What the window showed when people came. Free seats may be picked.
-fn photo(stage: &Stage<'_>, place: At, is_old: bool, picked: Option<u32>) -> Shape {
+fn photo(stage: &DrawContext<'_>, place: At, is_old: bool, picked: Option<u32>) -> Shape {
     let mut shapes = vec![
         rect("print", (0.0, 7.0), (120.0, 114.0), 3.0),
         rect(if is_old { "scene old" } else { "scene" }, (0.0, -2.0), (104.0, 80.0), 1.0),
     ];
-    let seats = &stage.film.photo;
+    let seats = &stage.recording.photo;
     for (number, holder) in (0..).zip(seats) {
         let inside = shop::place_among(number, seats.len());
         let place = at(inside.x, inside.y - 18.0, inside.scale);
@@ -127,34 +128,34 @@ fn photo(stage: &Stage<'_>, place: At, is_old: bool, picked: Option<u32>) -> Sha
 }
 
 /// An hour for each time that she trusted an answer, below each other.
-fn hours(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+fn hours(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let name = |set: &[usize]| stage.scene.knobs[0].options[set[0]].say.clone();
     let mut rows: Vec<(String, &Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (name(&way.set), &*way.film, f64::INFINITY)).collect();
+        stage.player.attempts().iter().map(|way| (name(&way.set), &*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() || rows.is_empty() {
-        rows.push((name(&stage.player.set), stage.film, stage.seconds));
+        rows.push((name(&stage.player.set), stage.recording, stage.seconds));
     }
     if stage.scene.is_play {
         rows.drain(..rows.len() - 1);
     }
     let height = (bottom - top - 16.0) / 3.0;
     let first = (top + bottom - height * rows.len() as f64) / 2.0;
-    let rows = rows.into_iter().enumerate().flat_map(|(number, (name, film, seconds))| {
-        hour(stage, name, film, seconds, [left, first + height * number as f64, right])
+    let rows = rows.into_iter().enumerate().flat_map(|(number, (name, recording, seconds))| {
+        hour(stage, name, recording, seconds, [left, first + height * number as f64, right])
     });
     rows.collect()
 }
 
 /// Each look is a cell, with a way to the shop if she asked there; without one it was the photo that answered.
 fn hour(
-    stage: &Stage<'_>,
+    stage: &DrawContext<'_>,
     name: String,
-    film: &Recording,
+    recording: &Recording,
     seconds: f64,
     [left, top, right]: [f64; 3],
 ) -> Vec<Shape> {
-    let wide = stage.places.wide;
+    let wide = stage.layout.wide;
     // On a tall stage half an hour lies above the shop, and half below it.
     let (lines, from, to, shop, way) = if wide {
         (1, left + 200.0, right - 150.0, [top + 24.0, 24.0], 32.0)
@@ -163,13 +164,13 @@ fn hour(
     };
     let across = LOOKS / lines;
     let (step, high) = ((to - from) / across as f64, if wide { 44.0 } else { 24.0 });
-    let has_photo = film.answers(f64::INFINITY).any(|(answer, _)| answer.shop.is_none());
+    let has_photo = recording.answers(f64::INFINITY).any(|(answer, _)| answer.shop.is_none());
     let (mut shapes, mut ways, mut misled) = (Vec::new(), String::new(), 0);
-    for (number, (answer, shot)) in film.answers(seconds).take(LOOKS).enumerate() {
+    for (number, (answer, snapshot)) in recording.answers(seconds).take(LOOKS).enumerate() {
         let x = from + step * ((number % across) as f64 + 0.5);
         let is_above = !wide && number < across;
         let (door, side) = if is_above { (shop[0], -1.0) } else { (shop[0] + shop[1], 1.0) };
-        let is_wrong = answer.misleads(shot);
+        let is_wrong = answer.misleads(snapshot);
         misled += usize::from(is_wrong);
         let class = if is_wrong { "look misled" } else { "look" };
         let y = door + side * (way + high / 2.0);
@@ -181,7 +182,7 @@ fn hour(
     shapes.push(path("asks", ways));
     let (middle, board) = ((from + to) / 2.0, shop[0] + shop[1] / 2.0);
     shapes.push(rect("board", (middle, board), (to - from, shop[1]), 4.0));
-    shapes.push(text("board-name", (middle, board + 4.5), stage.title(&stage.scene.names.nodes[0])));
+    shapes.push(text("board-name", (middle, board + 4.5), stage.display_name(&stage.scene.names.nodes[0])));
     let (called, count) = if wide {
         ((left + 98.0, top + 122.0), (right - 76.0, top + 108.0))
     } else {

@@ -1,5 +1,5 @@
-//! The hall before its stage, in pieces with a shop's counter and colour on each: on the left along the rows, on the right across them. Who
-//! wants seats goes to every counter that has some of them.
+//! Draws two ways to shard the hall: by rows on the left, and by columns on the right. Each piece has a shop's counter
+//! and colour. A buyer goes to every counter that has some of their seats.
 
 use netsplit_sim::ids::{ClientId, NodeId};
 
@@ -8,7 +8,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{self, seat};
 use crate::drawings::props::shop::COLOURS;
 use crate::drawings::props::{bystander, cable};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 
@@ -16,28 +16,32 @@ use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 const ROW: usize = 4;
 /// The width and height of one hall in its own lengths.
 const SIZE: (f64, f64) = (606.0, 492.0);
-/// Who waits this many times as long as the one who was served first is annoyed.
+/// A person who waits this many times as long as the first one served is annoyed.
 const LATE: u64 = 5;
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, &Snapshot)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, way.end())).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, way.end())).collect();
     if stage.player.is_trying() {
-        films.push((stage.film, stage.shot));
+        films.push((stage.recording, stage.snapshot));
     }
-    let is_rush = came(stage, stage.shot).next().is_some();
+    let is_rush = came(stage, stage.snapshot).next().is_some();
     let mut shapes = Vec::new();
-    for (side, [x, y, width, height]) in stage.places.split(2).into_iter().enumerate() {
+    for (side, [x, y, width, height]) in stage.layout.split(2).into_iter().enumerate() {
         let size = (width / SIZE.0).min(height / SIZE.1);
         let place = at(x + (width - SIZE.0 * size) / 2.0, y, size);
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        let is_it = |(_, shot): &&(&Recording, &Snapshot)| is_along(shot) == (side == 0);
+        let is_it = |(_, snapshot): &&(&Recording, &Snapshot)| is_along(snapshot) == (side == 0);
         shapes.push(match films.iter().rev().find(is_it) {
-            Some((film, shot)) => {
+            Some((recording, snapshot)) => {
                 // While everybody wants the front row, the other cut waits for them too.
-                let waits = is_rush && came(stage, shot).next().is_none();
-                let shot = if waits { &film.snapshots[0] } else { shot };
-                let cut = if side == 0 { along(stage, film, shot) } else { across(stage, film, shot) };
+                let waits = is_rush && came(stage, snapshot).next().is_none();
+                let snapshot = if waits { &recording.snapshots[0] } else { snapshot };
+                let cut = if side == 0 {
+                    along(stage, recording, snapshot)
+                } else {
+                    across(stage, recording, snapshot)
+                };
                 group("hall-cut", place, cut)
             }
             None => Shape::Group {
@@ -52,9 +56,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// Whether the first shop has seats of one row only.
-fn is_along(shot: &Snapshot) -> bool {
-    let has = |seat: &usize| shot.shops[0].keeps[*seat];
-    let mut rows = (0..shot.shops[0].keeps.len()).filter(has).map(|seat| seat / ROW);
+fn is_along(snapshot: &Snapshot) -> bool {
+    let has = |seat: &usize| snapshot.shops[0].keeps[*seat];
+    let mut rows = (0..snapshot.shops[0].keeps.len()).filter(has).map(|seat| seat / ROW);
     rows.next().is_some_and(|first| rows.all(|row| row == first))
 }
 
@@ -68,7 +72,7 @@ fn apron(x: f64, y: f64, width: f64) -> [Shape; 2] {
 }
 
 /// Not cut yet, with the lines along which it could be.
-fn whole(stage: &Stage<'_>, along: bool) -> Vec<Shape> {
+fn whole(stage: &DrawContext<'_>, along: bool) -> Vec<Shape> {
     let (middle, first, step) = (303.0, 112.0, 92.0);
     let mut shapes = Vec::from(apron(middle - 190.0, 16.0, 380.0));
     for (number, colour) in (0..4).zip(COLOURS) {
@@ -108,52 +112,53 @@ fn whole(stage: &Stage<'_>, along: bool) -> Vec<Shape> {
 }
 
 /// A piece for each row, with its counter on the left.
-fn along(stage: &Stage<'_>, film: &Recording, shot: &Snapshot) -> Vec<Shape> {
+fn along(stage: &DrawContext<'_>, recording: &Recording, snapshot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::from(apron(228.0, 16.0, 360.0));
-    for (number, shop) in shot.shops.iter().enumerate() {
+    for (number, shop) in snapshot.shops.iter().enumerate() {
         let y = 107.0 + 98.0 * number as f64;
         shapes.push(piece(COLOURS[number % COLOURS.len()], (355.0, y), (478.0, 86.0)));
         shapes.push(counter(stage, number, 170.0, y));
         let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
         for (column, number) in seats.enumerate() {
-            shapes.push(chair(stage, shot, number, at(271.0 + 90.0 * column as f64, y, 3.7)));
+            shapes.push(chair(stage, snapshot, number, at(271.0 + 90.0 * column as f64, y, 3.7)));
         }
-        if buys(shot, number) {
+        if buys(snapshot, number) {
             shapes.push(path("trail ada", format!("M58 {y:.0}H112")));
         }
-        let line = line(stage, shot, NodeId(number as u16));
+        let line = line(stage, snapshot, NodeId(number as u16));
         let step = 31.0_f64.min((470.0 - y) / line.len().max(1) as f64);
         for (place, person) in line.iter().enumerate() {
             let spot = at(62.0, y + step * place as f64, 0.72);
-            shapes.push(bystander::one(person.index(), spot, patience(film, shot, *person)));
+            shapes.push(bystander::one(person.index(), spot, patience(recording, snapshot, *person)));
         }
     }
-    let y = (0..shot.shops.len()).find(|shop| buys(shot, *shop)).map(|shop| 104.0 + 98.0 * shop as f64);
-    shapes.extend(ada(stage, shot, y.map_or(at(56.0, 430.0, 1.25), |y| at(50.0, y, 1.25))));
+    let y =
+        (0..snapshot.shops.len()).find(|shop| buys(snapshot, *shop)).map(|shop| 104.0 + 98.0 * shop as f64);
+    shapes.extend(ada(stage, snapshot, y.map_or(at(56.0, 430.0, 1.25), |y| at(50.0, y, 1.25))));
     shapes
 }
 
 /// A piece for each column, with its counter below.
-fn across(stage: &Stage<'_>, film: &Recording, shot: &Snapshot) -> Vec<Shape> {
+fn across(stage: &DrawContext<'_>, recording: &Recording, snapshot: &Snapshot) -> Vec<Shape> {
     let mut shapes = Vec::from(apron(34.0, 16.0, 502.0));
-    for (number, shop) in shot.shops.iter().enumerate() {
+    for (number, shop) in snapshot.shops.iter().enumerate() {
         let x = 90.0 + 130.0 * number as f64;
         shapes.push(piece(COLOURS[number % COLOURS.len()], (x, 223.0), (112.0, 326.0)));
         shapes.push(counter(stage, number, x, 364.0));
         let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
         for (row, number) in seats.enumerate() {
-            shapes.push(chair(stage, shot, number, at(x, 98.0 + 72.0 * row as f64, 3.5)));
+            shapes.push(chair(stage, snapshot, number, at(x, 98.0 + 72.0 * row as f64, 3.5)));
         }
-        if buys(shot, number) {
+        if buys(snapshot, number) {
             shapes.push(path("trail ada", format!("M560 470H{x:.0}V392")));
         }
-        let line = line(stage, shot, NodeId(number as u16));
+        let line = line(stage, snapshot, NodeId(number as u16));
         for (place, person) in line.iter().enumerate() {
             let spot = at(x + 41.0 * (place % 3) as f64 - 41.0, 440.0 + 20.0 * (place / 3) as f64, 0.68);
-            shapes.push(bystander::one(person.index(), spot, patience(film, shot, *person)));
+            shapes.push(bystander::one(person.index(), spot, patience(recording, snapshot, *person)));
         }
     }
-    shapes.extend(ada(stage, shot, at(562.0, 430.0, 1.25)));
+    shapes.extend(ada(stage, snapshot, at(562.0, 430.0, 1.25)));
     shapes
 }
 
@@ -162,16 +167,16 @@ fn piece(colour: &'static str, middle: (f64, f64), size: (f64, f64)) -> Shape {
     group(colour, At::default(), vec![rect("own", middle, size, 8.0)])
 }
 
-fn counter(stage: &Stage<'_>, shop: usize, x: f64, y: f64) -> Shape {
-    let name = stage.title(&stage.scene.names.nodes[shop]);
+fn counter(stage: &DrawContext<'_>, shop: usize, x: f64, y: f64) -> Shape {
+    let name = stage.display_name(&stage.scene.names.nodes[shop]);
     let shapes = vec![rect("board", (0.0, 0.0), (94.0, 32.0), 5.0), text("house-name", (0.0, 6.0), name)];
     group("counter", at(x, y, 1.0), shapes)
 }
 
 /// Ada's, or one that people stand in line for, or any other.
-fn chair(stage: &Stage<'_>, shot: &Snapshot, number: usize, place: At) -> Shape {
-    let is_hers = shot.shops.iter().any(|shop| shop.seats[number] == Some(ClientId(0)));
-    let is_wanted = came(stage, shot).any(|(_, wants)| wants == number);
+fn chair(stage: &DrawContext<'_>, snapshot: &Snapshot, number: usize, place: At) -> Shape {
+    let is_hers = snapshot.shops.iter().any(|shop| shop.seats[number] == Some(ClientId(0)));
+    let is_wanted = came(stage, snapshot).any(|(_, wants)| wants == number);
     match (is_hers, is_wanted) {
         (true, _) => seat(stage, place, Some(ClientId(0))),
         (_, true) => seat::wanted(place),
@@ -180,42 +185,45 @@ fn chair(stage: &Stage<'_>, shot: &Snapshot, number: usize, place: At) -> Shape 
 }
 
 /// Whether Ada has a seat from this shop.
-fn buys(shot: &Snapshot, shop: usize) -> bool {
-    shot.shops[shop].seats.contains(&Some(ClientId(0)))
+fn buys(snapshot: &Snapshot, shop: usize) -> bool {
+    snapshot.shops[shop].seats.contains(&Some(ClientId(0)))
 }
 
 /// She is glad of a single counter. When the others come she has gone.
-fn ada(stage: &Stage<'_>, shot: &Snapshot, place: At) -> Option<Shape> {
-    let counters = (0..shot.shops.len()).filter(|shop| buys(shot, *shop)).count();
+fn ada(stage: &DrawContext<'_>, snapshot: &Snapshot, place: At) -> Option<Shape> {
+    let counters = (0..snapshot.shops.len()).filter(|shop| buys(snapshot, *shop)).count();
     let mood = match counters {
         0 => Mood::Calm,
         1 => Mood::Glad,
         _ => Mood::Sad,
     };
-    came(stage, stage.shot).next().is_none().then(|| figure(stage, ClientId(0), place, mood, false))
+    came(stage, stage.snapshot).next().is_none().then(|| figure(stage, ClientId(0), place, mood, false))
 }
 
 /// Everybody who came for a certain seat.
-fn came(stage: &Stage<'_>, shot: &Snapshot) -> impl Iterator<Item = (ClientId, usize)> {
-    let people = (0..).map(ClientId).zip(stage.scene.people.iter().zip(&shot.people));
+fn came(stage: &DrawContext<'_>, snapshot: &Snapshot) -> impl Iterator<Item = (ClientId, usize)> {
+    let people = (0..).map(ClientId).zip(stage.scene.people.iter().zip(&snapshot.people));
     people
         .filter(|(_, (_, now))| now.told != Reply::Nothing)
         .filter_map(|(id, (person, _))| Some((id, person.wants? as usize)))
 }
 
-/// Who came to this shop's counter.
-fn line(stage: &Stage<'_>, shot: &Snapshot, shop: NodeId) -> Vec<ClientId> {
-    came(stage, shot).filter(|(_, wants)| shot.shops[shop.index()].keeps[*wants]).map(|(id, _)| id).collect()
+/// The people who came to this shop's counter.
+fn line(stage: &DrawContext<'_>, snapshot: &Snapshot, shop: NodeId) -> Vec<ClientId> {
+    came(stage, snapshot)
+        .filter(|(_, wants)| snapshot.shops[shop.index()].keeps[*wants])
+        .map(|(id, _)| id)
+        .collect()
 }
 
 /// How somebody feels after a wait of this length.
-fn patience(film: &Recording, shot: &Snapshot, person: ClientId) -> Mood {
+fn patience(recording: &Recording, snapshot: &Snapshot, person: ClientId) -> Mood {
     let waited = |person: &Person| {
         let is_served = !matches!(person.told, Reply::Nothing | Reply::Waits);
-        is_served.then(|| person.told_at.since(film.snapshots[0].at).0)
+        is_served.then(|| person.told_at.since(recording.snapshots[0].at).0)
     };
-    let shortest = shot.people.iter().filter_map(waited).min().unwrap_or_default();
-    match waited(&shot.people[person.index()]) {
+    let shortest = snapshot.people.iter().filter_map(waited).min().unwrap_or_default();
+    match waited(&snapshot.people[person.index()]) {
         None => Mood::Calm,
         Some(waited) if waited > shortest * LATE => Mood::Sad,
         Some(_) => Mood::Glad,

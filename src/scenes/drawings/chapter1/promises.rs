@@ -1,5 +1,5 @@
-//! Four trades on a street, each open in two cities, and the line between them is cut. Each has one thing to give: before anybody has
-//! asked for it, after both cities gave it away, or behind a shutter.
+//! Draws four businesses during a partition between their two cities. Each has one item to give away, and is shown in one
+//! of three states: before any request, after both cities gave the item away, or closed behind a shutter.
 
 use netsplit_sim::ids::ClientId;
 
@@ -9,7 +9,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::{bystander, cable, shop};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 
 const NAMES: [&str; 4] = [texts::BANK, texts::BASKET, texts::THEATRE, texts::FEED];
@@ -26,12 +26,12 @@ enum State {
     Closed,
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return plans::draw(stage);
     }
-    let [left, top, right, bottom] = stage.places.ground;
-    let wide = stage.places.wide;
+    let [left, top, right, bottom] = stage.layout.ground;
+    let wide = stage.layout.wide;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];
     shapes.extend(line(stage));
@@ -43,7 +43,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         };
         let knob = stage.scene.knobs.iter().position(|knob| knob.at == Some(trade));
         let is_closed = knob.is_some_and(|knob| stage.player.set[knob] > 0);
-        let mut holders = stage.shot.shops.iter().filter_map(|shop| shop.seats[trade]);
+        let mut holders = stage.snapshot.shops.iter().filter_map(|shop| shop.seats[trade]);
         let state = match (is_closed, holders.next(), holders.next()) {
             (true, ..) => State::Closed,
             (_, Some(one), Some(other)) if one != other => State::Twice,
@@ -61,9 +61,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// The line between the cities, with its ends apart.
-fn line(stage: &Stage<'_>) -> Vec<Shape> {
+fn line(stage: &DrawContext<'_>) -> Vec<Shape> {
     let (from, to, y, size) =
-        if stage.places.wide { (96.0, 1184.0, 35.0, 1.5) } else { (48.0, 342.0, 23.0, 0.82) };
+        if stage.layout.wide { (96.0, 1184.0, 35.0, 1.5) } else { (48.0, 342.0, 23.0, 0.82) };
     let middle = (from + to) / 2.0;
     let mut shapes = Vec::new();
     for (name, x, side) in [(texts::LONDON, from, 1.0), (texts::TOKYO, to, -1.0)] {
@@ -85,7 +85,7 @@ fn line(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// A shop, around its middle.
-fn front(stage: &Stage<'_>, trade: usize, state: State) -> Vec<Shape> {
+fn front(stage: &DrawContext<'_>, trade: usize, state: State) -> Vec<Shape> {
     let (width, height) = SHOP;
     let top = -height / 2.0;
     let mut shapes = vec![rect("box", (0.0, 0.0), SHOP, 9.0)];
@@ -102,8 +102,8 @@ fn front(stage: &Stage<'_>, trade: usize, state: State) -> Vec<Shape> {
     shapes
 }
 
-/// What a trade gives away, as a sign.
-fn thing(stage: &Stage<'_>, trade: usize) -> Shape {
+/// The icon of the item that a business gives away.
+fn thing(stage: &DrawContext<'_>, trade: usize) -> Shape {
     match trade {
         0 => coin(at(0.0, 0.0, 0.8)),
         1 => apple(at(0.0, 0.0, 1.2)),
@@ -112,7 +112,7 @@ fn thing(stage: &Stage<'_>, trade: usize) -> Shape {
     }
 }
 
-fn goods(stage: &Stage<'_>, trade: usize, is_twice: bool) -> Vec<Shape> {
+fn goods(stage: &DrawContext<'_>, trade: usize, is_twice: bool) -> Vec<Shape> {
     let person = |index: u16, x, y, size, mood| figure(stage, ClientId(index), at(x, y, size), mood, false);
     match (trade, is_twice) {
         (0, false) => vec![safe(at(-14.0, 20.0, 1.5), true)],
@@ -139,7 +139,7 @@ fn goods(stage: &Stage<'_>, trade: usize, is_twice: bool) -> Vec<Shape> {
 }
 
 /// Closed: people who come have to wait, and nothing is given away.
-fn shutter(stage: &Stage<'_>) -> Vec<Shape> {
+fn shutter(stage: &DrawContext<'_>) -> Vec<Shape> {
     let (width, top) = (SHOP.0 - 22.0, -126.0);
     let slats: String =
         (1..12).map(|slat| format!("M{} {}h{width}", -width / 2.0, top + 17.0 * f64::from(slat))).collect();

@@ -1,12 +1,12 @@
-//! Machines with their seats, Ada, who wants one of them, and Bo, who counts them all, alone or with others. What finds no room lies on
-//! the floor.
+//! Draws capacity: machines with their seats, Ada, who wants one seat, and Bo, who counts all of them, alone or with
+//! helpers. Seats that don't fit lie on the floor.
 
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{counted, seat};
 use crate::drawings::props::{bystander, clock};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Recording, Reply, Shop};
 use crate::theatre::shape::{At, Shape, at, circle, grid, group, path, rect, text};
 
@@ -19,19 +19,20 @@ const STEP: (f64, f64) = (24.0, 22.0);
 const BUBBLE: &str =
     "M-34 -20H34Q42 -20 42 -12V10Q42 18 34 18H8L-4 30L-6 18H-34Q-42 18 -42 10V-12Q-42 -20 -34 -20Z";
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
-    let wide = stage.places.wide;
-    // What was seen last stays until there is something else.
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
+    let wide = stage.layout.wide;
+    // The last result stays visible until there is a new one.
     let last = stage.player.attempts().last().filter(|_| !stage.player.is_trying() && !stage.scene.is_play);
-    let (film, seconds) = last.map_or((stage.film, stage.seconds), |way| (&*way.film, f64::INFINITY));
-    let (shot, now) = (film.snapshot(seconds), film.time_ns(seconds));
-    let answered = film.calls.iter().filter(|call| call.answered.is_some_and(|at| at.0 as f64 <= now));
-    let mut is_counted = vec![false; shot.shops[0].seats.len()];
+    let (recording, seconds) =
+        last.map_or((stage.recording, stage.seconds), |way| (&*way.recording, f64::INFINITY));
+    let (snapshot, now) = (recording.snapshot(seconds), recording.time_ns(seconds));
+    let answered = recording.calls.iter().filter(|call| call.answered.is_some_and(|at| at.0 as f64 <= now));
+    let mut is_counted = vec![false; snapshot.shops[0].seats.len()];
     answered.for_each(|call| is_counted[call.seat as usize] = true);
 
     let (inside, outside): (Vec<_>, Vec<_>) =
-        shot.shops.iter().map(|shop| kept(shop, &stage.scene.free)).unzip();
+        snapshot.shops.iter().map(|shop| stored_seats(shop, &stage.scene.free)).unzip();
     let outside: usize = outside.into_iter().sum();
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
@@ -53,15 +54,18 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     };
     let mut hers = None;
     // Those who help Bo to count each stand at a machine of their own.
-    let helpers =
-        if film.calls.iter().any(|call| call.asked.0 as f64 <= now) { counters(film) - 1 } else { 0 };
-    let (aside, below) = match (shot.shops.len(), wide) {
+    let helpers = if recording.calls.iter().any(|call| call.asked.0 as f64 <= now) {
+        counters(recording) - 1
+    } else {
+        0
+    };
+    let (aside, below) = match (snapshot.shops.len(), wide) {
         (1, _) => (0.0, 0.0),
         (_, true) => (0.0, 30.0),
         (_, false) => (26.0, 0.0),
     };
-    let places = grid(shot.shops.len(), (size.0 + 12.0 + aside, size.1 + 12.0 + below), room);
-    for (number, ((place, shop), seats)) in places.into_iter().zip(&shot.shops).zip(&inside).enumerate() {
+    let places = grid(snapshot.shops.len(), (size.0 + 12.0 + aside, size.1 + 12.0 + below), room);
+    for (number, ((place, shop), seats)) in places.into_iter().zip(&snapshot.shops).zip(&inside).enumerate() {
         let (x, y) = place.point(aside / 2.0, -below / 2.0);
         let place = At { x, y, ..place };
         let mut shown = vec![
@@ -94,9 +98,10 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         shapes.push(group("unit", place, shown));
     }
 
-    let started = film.snapshots[0].at.0 as f64;
-    let ada = shot.people[ADA.index()];
-    if film.snapshots.last().is_some_and(|shot| shot.people[ADA.index()].told != Reply::Nothing) {
+    let started = recording.snapshots[0].at.0 as f64;
+    let ada = snapshot.people[ADA.index()];
+    if recording.snapshots.last().is_some_and(|snapshot| snapshot.people[ADA.index()].told != Reply::Nothing)
+    {
         let (place, watch) = if wide {
             (at(right - 80.0, top + 164.0, 1.4), at(right - 80.0, top + 330.0, 1.35))
         } else {
@@ -130,7 +135,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
             at(left + 112.0, top + 84.0, 0.62),
         )
     };
-    let first = film.calls.iter().map(|call| call.asked.0 as f64).fold(f64::INFINITY, f64::min);
+    let first = recording.calls.iter().map(|call| call.asked.0 as f64).fold(f64::INFINITY, f64::min);
     let took = (now - first).max(0.0) / 1e6 / HOUR_MS;
     shapes.push(figure(stage, BO, place, if took < 0.5 { Mood::Glad } else { Mood::Sad }, wide));
     if first <= now {
@@ -145,8 +150,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// The seats that are in a machine, and how many it should have but has no room for. Then what nobody has bought has no room either.
-fn kept(shop: &Shop, free: &[u32]) -> (Vec<usize>, usize) {
+/// The seats that a machine stores, and how many it had to drop for lack of room. On overflow, unsold seats count as
+/// dropped too.
+fn stored_seats(shop: &Shop, free: &[u32]) -> (Vec<usize>, usize) {
     let all: Vec<usize> = (0..shop.seats.len()).filter(|seat| shop.keeps[*seat]).collect();
     let is_lost = |seat: &usize| shop.seats[*seat].is_none() && !free.contains(&(*seat as u32));
     if !all.iter().any(is_lost) {
@@ -158,7 +164,12 @@ fn kept(shop: &Shop, free: &[u32]) -> (Vec<usize>, usize) {
 }
 
 /// Seats on the floor, and how high they lie.
-fn heap(stage: &Stage<'_>, count: usize, [left, right, floor]: [f64; 3], size: f64) -> (Vec<Shape>, f64) {
+fn heap(
+    stage: &DrawContext<'_>,
+    count: usize,
+    [left, right, floor]: [f64; 3],
+    size: f64,
+) -> (Vec<Shape>, f64) {
     let across = ((right - left) / (25.0 * size)) as usize;
     let lies = |number: usize| {
         let (row, column) = (number / across, number % across);
@@ -175,9 +186,12 @@ fn heap(stage: &Stage<'_>, count: usize, [left, right, floor]: [f64; 3], size: f
 }
 
 /// How many count at once: as many as are at work on average.
-fn counters(film: &Recording) -> usize {
-    let ends = film.calls.iter().filter_map(|call| call.answered).max();
-    let (Some(first), Some(last)) = (film.calls.iter().map(|call| call.asked).min(), ends) else { return 1 };
-    let [before, after] = [0, film.snapshots.len() - 1].map(|shot| film.snapshots[shot].crowd.busy_ms);
+fn counters(recording: &Recording) -> usize {
+    let ends = recording.calls.iter().filter_map(|call| call.answered).max();
+    let (Some(first), Some(last)) = (recording.calls.iter().map(|call| call.asked).min(), ends) else {
+        return 1;
+    };
+    let [before, after] =
+        [0, recording.snapshots.len() - 1].map(|snapshot| recording.snapshots[snapshot].crowd.busy_ms);
     (libm::round((after - before) / last.since(first).as_ms()) as usize).max(1)
 }

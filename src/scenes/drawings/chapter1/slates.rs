@@ -1,6 +1,6 @@
-//! What each shop has counted, in chalk on a slate, and its guests below. A slate that is written anew says when, because the later one
-//! wins and the other is wiped. Once the cable is whole and both say the same, there is a chair for each mark, and who finds none has to
-//! stand.
+//! Draws a replicated counter as chalk marks on each shop's slate, with the guests below. A slate that is overwritten
+//! shows the time, because the later write wins. Once the link is healed and the slates agree, there is a chair for each
+//! mark, and the remaining guests have to stand.
 
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::time::Time;
@@ -9,7 +9,7 @@ use crate::dialogue::Press;
 use crate::drawings::props::person::Mood;
 use crate::drawings::props::{bystander, cable, ground, seat};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recorder::DOORS_OPEN;
 use crate::theatre::recording::Shop;
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
@@ -18,26 +18,26 @@ use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 const FIRST_MS: f64 = 100.0;
 const MINUTE_MS: f64 = 20.0;
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let shot = stage.shot;
-    let is_cut = shot.cut.contains(&true);
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let snapshot = stage.snapshot;
+    let is_cut = snapshot.cut.contains(&true);
     let marks = |shop: &Shop, who: ClientId| shop.slate.iter().filter(|counted| **counted == who).count();
     let has_all =
-        |who: &ClientId| shot.shops.windows(2).all(|two| marks(&two[0], *who) == marks(&two[1], *who));
-    let agree = shot.guests.iter().all(has_all);
+        |who: &ClientId| snapshot.shops.windows(2).all(|two| marks(&two[0], *who) == marks(&two[1], *who));
+    let agree = snapshot.guests.iter().all(has_all);
     let mut shapes = ground::draw(stage);
     shapes.extend(cable::draw(stage));
-    for (number, shop) in shot.shops.iter().enumerate() {
+    for (number, shop) in snapshot.shops.iter().enumerate() {
         let id = NodeId(number as u16);
         let side = number as f64;
         // The slate, and the room for guests: its first place, their distance, and how many stand beside each other.
-        let (board, first, (right, down), across) = if stage.places.wide {
+        let (board, first, (right, down), across) = if stage.layout.wide {
             (at(332.0 + 616.0 * side, 122.0, 1.66), at(102.0 + 616.0 * side, 306.0, 1.0), (115.0, 118.0), 5)
         } else {
             (at(100.0, 104.0 + 252.0 * side, 0.7), at(216.0, 58.0 + 236.0 * side, 0.5), (46.0, 62.0), 4)
         };
-        let name = stage.title(&stage.scene.names.nodes[number]);
-        let guests = shot.guests.iter().filter(|who| shot.people[who.index()].at == id);
+        let name = stage.display_name(&stage.scene.names.nodes[number]);
+        let guests = snapshot.guests.iter().filter(|who| snapshot.people[who.index()].at == id);
         let is_wiped = !shop.slate.is_empty() && guests.clone().all(|who| marks(shop, *who) == 0);
         shapes.push(slate(stage, stage.moved(board, id), name, shop, is_wiped));
         for (place, who) in guests.enumerate() {
@@ -62,9 +62,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
             });
         }
     }
-    // A hand can do what the button does: put the ends of the cable together.
+    // Touching the cable joins its ends, as the button does.
     if is_cut && stage.player.is_waiting() && !stage.player.can_bet() {
-        let [left, top, right, bottom] = stage.places.ground;
+        let [left, top, right, bottom] = stage.layout.ground;
         let hit =
             rect("hit", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 0.0);
         let touch = Some(Touch { press: Press::Go, name: None });
@@ -80,7 +80,7 @@ fn minutes(at: Time) -> String {
 }
 
 /// Marks in fives, each in the colour of who counted that guest.
-fn slate(stage: &Stage<'_>, place: At, name: String, shop: &Shop, is_wiped: bool) -> Shape {
+fn slate(stage: &DrawContext<'_>, place: At, name: String, shop: &Shop, is_wiped: bool) -> Shape {
     let marks = &shop.slate;
     let mut shapes = vec![
         rect("wood", (0.0, 0.0), (250.0, 124.0), 8.0),

@@ -1,4 +1,4 @@
-//! A shop with its machines. From the inside all is well; step back, and there is the street that nobody can cross.
+//! Draws a shop whose machines are all healthy, and then zooms out to the street that no customer can cross.
 
 use netsplit_sim::ids::ClientId;
 
@@ -8,21 +8,21 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
 use crate::drawings::props::{bystander, machine};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
 
 /// How long stepping back takes, in seconds.
 const STEP_S: f64 = 0.8;
 
 /// The shop, and the street if somebody looks; after an evening, how it went for the machines and for the people.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return strips::draw(stage);
     }
-    let [left, top, right, bottom] = stage.places.ground;
+    let [left, top, right, bottom] = stage.layout.ground;
     let is_near = stage.player.is_foggy() || stage.player.is_waiting();
     let back = if is_near { 0.0 } else { ease(stage.seconds / STEP_S) };
-    let wide = stage.places.wide;
+    let wide = stage.layout.wide;
     let (width, height) = (right - left, bottom - top);
     let mut shapes =
         vec![rect("ground east", ((left + right) / 2.0, (top + bottom) / 2.0), (width, height), 8.0)];
@@ -37,7 +37,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     if back <= 0.0 {
         return shapes;
     }
-    let is_torn = stage.shot.cut.iter().any(|cut| *cut);
+    let is_torn = stage.snapshot.cut.iter().any(|cut| *cut);
     let mut street = Vec::new();
     let (edge, people) = if wide {
         (left + width * 0.55 * back, at(left + 60.0, top + height * 0.52, 1.05))
@@ -80,15 +80,15 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// What there is to see from the inside: a counter, lit machines, and a sign.
-fn inside(stage: &Stage<'_>) -> Vec<Shape> {
+/// The inside of the shop: a counter, lit machines, and a sign.
+fn inside(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut shapes = vec![
         rect("box", (0.0, 0.0), (250.0, 190.0), 8.0),
         rect("board", (0.0, -82.0), (250.0, 30.0), 6.0),
         text("house-name", (0.0, -76.0), texts::LONDON),
     ];
-    for number in 0..stage.shot.shops.len() {
-        let machine = machine::draw(stage.shot, number, at(-56.0, -34.0 + 44.0 * number as f64, 1.0));
+    for number in 0..stage.snapshot.shops.len() {
+        let machine = machine::draw(stage.snapshot, number, at(-56.0, -34.0 + 44.0 * number as f64, 1.0));
         let touch = stage.player.can_bet().then_some(Touch { press: Press::Answer(number), name: None });
         shapes.push(Shape::Group { class: "".into(), at: At::default(), shapes: vec![machine], touch });
     }

@@ -1,4 +1,5 @@
-//! When each machine ran, and below, for each rule that was tried, when the shop was open. Ada stands beside it.
+//! Draws a timeline of each machine's uptime, and below it, for each rule that was tried, a timeline of when the shop was
+//! open.
 
 use netsplit_sim::ids::ClientId;
 
@@ -7,23 +8,23 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::{front, plate};
 use crate::drawings::texts;
 use crate::scene::Drawing;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Recording, Snapshot, gaps, share};
 use crate::theatre::shape::{Shape, at, circle, rect, text};
 
 /// How many rules fit.
 const ROWS: usize = 3;
 
-pub(crate) fn is_open(shot: &Snapshot) -> bool {
-    shot.people.first().is_some_and(|person| person.served != Some(false))
+pub(crate) fn is_open(snapshot: &Snapshot) -> bool {
+    snapshot.people.first().is_some_and(|person| person.served != Some(false))
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let machines = stage.shot.shops.len();
-    let wide = stage.places.wide;
+    let machines = stage.snapshot.shops.len();
+    let wide = stage.layout.wide;
     // Ada has the right side of a wide stage and the foot of a tall one.
     let (name, side, foot) = if wide { (200.0, 216.0, 0.0) } else { (118.0, 52.0, 96.0) };
     let height = (bottom - top - 60.0 - foot) / (machines + ROWS) as f64;
@@ -31,17 +32,20 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let y = top + 20.0 + below + height * row as f64;
         [left + name, y + height * 0.14, right - side, y + height * 0.86]
     };
-    let mut row = |place: [f64; 4], class, film: &Recording, seconds, is_so: &dyn Fn(&Snapshot) -> bool| {
-        shapes.extend(strip(class, place, film, seconds, is_so));
-        let shown = shown_ns(film, seconds);
-        if shown > 0.0 {
-            let share = share(&film.snapshots, shown, is_so);
-            let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
-            shapes.push(text("ms", middle, format!("{:.0} %", share * 100.0)));
-        }
-    };
+    let mut row =
+        |place: [f64; 4], class, recording: &Recording, seconds, is_so: &dyn Fn(&Snapshot) -> bool| {
+            shapes.extend(strip(class, place, recording, seconds, is_so));
+            let shown = shown_ns(recording, seconds);
+            if shown > 0.0 {
+                let share = share(&recording.snapshots, shown, is_so);
+                let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
+                shapes.push(text("ms", middle, format!("{:.0} %", share * 100.0)));
+            }
+        };
     for machine in 0..machines {
-        row(area(machine, 0.0), "machine", stage.film, stage.seconds, &|shot| machine::runs(shot, machine));
+        row(area(machine, 0.0), "machine", stage.recording, stage.seconds, &|snapshot| {
+            machine::runs(snapshot, machine)
+        });
     }
     let rule = |set: &[usize]| -> Vec<&str> {
         if stage.scene.knobs.is_empty() {
@@ -51,24 +55,24 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     };
     // Finished tries stay, and the present one is below them.
     let mut tried: Vec<(Vec<&str>, &Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (rule(&way.set), &*way.film, f64::INFINITY)).collect();
+        stage.player.attempts().iter().map(|way| (rule(&way.set), &*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() || tried.is_empty() {
         let name = if stage.player.is_trying() { rule(&stage.player.set) } else { vec![texts::THE_SHOP] };
-        tried.push((name, stage.film, stage.seconds));
+        tried.push((name, stage.recording, stage.seconds));
     }
     let tried = &tried[tried.len().saturating_sub(ROWS)..];
-    for (number, (_, film, seconds)) in tried.iter().enumerate() {
-        row(area(machines + number, 20.0), "served", film, *seconds, &is_open);
+    for (number, (_, recording, seconds)) in tried.iter().enumerate() {
+        row(area(machines + number, 20.0), "served", recording, *seconds, &is_open);
     }
     let middle = |[from, above, _, under]: [f64; 4]| ((left + from) / 2.0, (above + under) / 2.0);
     for number in 0..machines {
         let (x, y) = middle(area(number, 0.0));
-        shapes.push(machine::draw(stage.shot, number, at(x, y, if wide { 1.3 } else { 0.95 })));
+        shapes.push(machine::draw(stage.snapshot, number, at(x, y, if wide { 1.3 } else { 0.95 })));
     }
-    for (number, (words, film, _)) in tried.iter().enumerate() {
+    for (number, (words, recording, _)) in tried.iter().enumerate() {
         let (x, y) = middle(area(machines + number, 20.0));
         // Under the shop's awning, a lamp for each machine that it needs. On a phone the words take all the room.
-        let needed = needed(film).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
+        let needed = needed(recording).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
         let x = if let Some(needed) = needed {
             shapes.push(front(stage, at(x + 60.0, y, 0.56), "", &[]));
             let lamp = |lamp| circle("lamp", (x + 42.0 + 18.0 * lamp as f64, y + 10.0), 7.0);
@@ -86,7 +90,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     } else {
         (at(left + 118.0, bottom - 58.0, 0.8), at(left + 236.0, bottom - 50.0, 1.0))
     };
-    let is_open = is_open(stage.shot);
+    let is_open = is_open(stage.snapshot);
     let mood = if is_open { Mood::Glad } else { Mood::Sad };
     shapes.push(figure(stage, ClientId(0), ada, mood, true));
     // A shop that nobody can reach is open all the same.
@@ -97,36 +101,38 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// The fewest running machines with which the shop was mostly open.
-fn needed(film: &Recording) -> Option<usize> {
-    let (machines, whole) = (film.snapshots[0].shops.len(), shown_ns(film, f64::INFINITY));
-    let running = |shot: &Snapshot| (0..machines).filter(|number| machine::runs(shot, *number)).count();
-    let time =
-        |count, open| share(&film.snapshots, whole, |shot| running(shot) == count && is_open(shot) == open);
+fn needed(recording: &Recording) -> Option<usize> {
+    let (machines, whole) = (recording.snapshots[0].shops.len(), shown_ns(recording, f64::INFINITY));
+    let running =
+        |snapshot: &Snapshot| (0..machines).filter(|number| machine::runs(snapshot, *number)).count();
+    let time = |count, open| {
+        share(&recording.snapshots, whole, |snapshot| running(snapshot) == count && is_open(snapshot) == open)
+    };
     (1..=machines).find(|count| whole > 0.0 && time(*count, true) > time(*count, false))
 }
 
 /// How much of the run has been shown.
-pub(crate) fn shown_ns(film: &Recording, seconds: f64) -> f64 {
-    film.time_ns(seconds) - film.snapshots[0].at.0 as f64
+pub(crate) fn shown_ns(recording: &Recording, seconds: f64) -> f64 {
+    recording.time_ns(seconds) - recording.snapshots[0].at.0 as f64
 }
 
 /// Pale while something was true, dark while it was not, as far as it has been shown.
 pub(crate) fn strip(
     class: &'static str,
     [left, top, right, bottom]: [f64; 4],
-    film: &Recording,
+    recording: &Recording,
     seconds: f64,
     is_so: impl Fn(&Snapshot) -> bool,
 ) -> Vec<Shape> {
     let (middle, height) = ((top + bottom) / 2.0, bottom - top);
     let mut shapes = vec![rect("track", ((left + right) / 2.0, middle), (right - left, height), 3.0)];
-    let (whole, now) = (shown_ns(film, f64::INFINITY), shown_ns(film, seconds));
+    let (whole, now) = (shown_ns(recording, f64::INFINITY), shown_ns(recording, seconds));
     if now <= 0.0 {
         return shapes;
     }
     let scale = (right - left) / whole;
     shapes.push(rect(class, (left + now * scale / 2.0, middle), (now * scale, height), 3.0));
-    for (from, to) in gaps(&film.snapshots, now, is_so) {
+    for (from, to) in gaps(&recording.snapshots, now, is_so) {
         let width = (to - from) * scale;
         shapes.push(rect("dark", (left + (from + to) / 2.0 * scale, middle), (width, height), 0.0));
     }

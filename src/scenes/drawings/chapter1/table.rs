@@ -1,8 +1,9 @@
-//! Helpers round a table, with a thread between each two who talk to each other, and below it the presents that they have wrapped.
+//! Draws coordination overhead as helpers around a table, with a thread between each pair that talks, and the presents
+//! that they have wrapped.
 
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
@@ -11,32 +12,32 @@ const SIZE: (f64, f64) = (300.0, 480.0);
 const ACROSS: usize = 18;
 
 /// Each number of helpers that was tried, side by side.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
-    let ways = stage.player.attempts().iter().map(|way| (&way.film.snapshots[0], way.end()));
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
+    let ways = stage.player.attempts().iter().map(|way| (&way.recording.snapshots[0], way.end()));
     let mut shown: Vec<(&Snapshot, &Snapshot)> = ways.collect();
     if stage.player.is_trying() || shown.is_empty() {
-        shown.push((&stage.film.snapshots[0], stage.shot));
+        shown.push((&stage.recording.snapshots[0], stage.snapshot));
     }
-    let across = if stage.places.wide { shown.len() } else { shown.len().min(2) };
+    let across = if stage.layout.wide { shown.len() } else { shown.len().min(2) };
     let down = shown.len().div_ceil(across);
     let (width, height) = ((right - left) / across as f64, (bottom - top) / down as f64);
     let size = (width / SIZE.0).min(height / SIZE.1);
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    for (number, (before, shot)) in shown.into_iter().enumerate() {
+    for (number, (before, snapshot)) in shown.into_iter().enumerate() {
         let x = left + width * ((number % across) as f64 + 0.5);
         let y = top + height * ((number / across) as f64 + 0.5);
-        shapes.push(group("party", at(x, y, size), party(before, shot)));
+        shapes.push(group("party", at(x, y, size), party(before, snapshot)));
     }
     shapes
 }
 
-fn party(before: &Snapshot, shot: &Snapshot) -> Vec<Shape> {
+fn party(before: &Snapshot, snapshot: &Snapshot) -> Vec<Shape> {
     // Those whose cable to the next one is cut sit at another table.
     let mut tables = vec![vec![0]];
-    for helper in 1..shot.shops.len() {
-        if shot.cut.get(helper - 1) == Some(&true) {
+    for helper in 1..snapshot.shops.len() {
+        if snapshot.cut.get(helper - 1) == Some(&true) {
             tables.push(Vec::new());
         }
         tables.last_mut().expect("the first").push(helper);
@@ -49,7 +50,7 @@ fn party(before: &Snapshot, shot: &Snapshot) -> Vec<Shape> {
         let y = -92.0 + room * ((number / across) as f64 - (across as f64 - 1.0) / 2.0);
         shapes.push(group("", at(x, y, room / 290.0), table(helpers)));
     }
-    let presents = (shot.crowd.served - before.crowd.served) as usize;
+    let presents = (snapshot.crowd.served - before.crowd.served) as usize;
     for number in 0..presents {
         let x = 15.4 * ((number % ACROSS) as f64 - (ACROSS as f64 - 1.0) / 2.0);
         shapes.push(present(at(x, 226.0 - 15.4 * (number / ACROSS) as f64, 1.0)));

@@ -1,10 +1,11 @@
-//! A till for each load that was tried, and before it as many people as stood there on average; while it is tried, as many as do now.
+//! Draws queueing as a till for each load that was tried. Its queue has the average length, or the current length while
+//! that load is being tried.
 
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::{bystander, clock};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::facts;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
@@ -15,18 +16,18 @@ const ROWS: usize = 4;
 const MOST: usize = 60;
 
 /// All tills.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
     let mut rows: Vec<(&Recording, &Snapshot, bool)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, way.end(), true)).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, way.end(), true)).collect();
     if stage.player.is_trying() || rows.is_empty() {
-        rows.push((stage.film, stage.shot, false));
+        rows.push((stage.recording, stage.snapshot, false));
     }
     let rows = &rows[rows.len().saturating_sub(ROWS)..];
     let height = (bottom - top - 12.0) / rows.len() as f64;
-    let most = if !stage.places.wide {
+    let most = if !stage.layout.wide {
         // A line needs room, a single customer doesn't.
         if rows.len() == 1 && !stage.scene.is_play { 1.05 } else { 0.78 }
     } else if rows.len() == 1 {
@@ -34,13 +35,13 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     } else {
         1.5
     };
-    for (number, (film, shot, is_over)) in rows.iter().enumerate() {
+    for (number, (recording, snapshot, is_over)) in rows.iter().enumerate() {
         let middle = top + 6.0 + height * (number as f64 + 0.5);
         let row = at(left, middle, (height / 122.0).min(most));
         shapes.push(group(
             "till",
             At::default(),
-            till(stage, row, right, &film.snapshots[0], shot, *is_over),
+            till(stage, row, right, &recording.snapshots[0], snapshot, *is_over),
         ));
     }
     shapes
@@ -48,17 +49,17 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 
 /// One till, from its left edge on.
 fn till(
-    stage: &Stage<'_>,
+    stage: &DrawContext<'_>,
     row: At,
     right: f64,
     before: &Snapshot,
-    shot: &Snapshot,
+    snapshot: &Snapshot,
     is_over: bool,
 ) -> Vec<Shape> {
     let size = row.scale;
-    let of = |word| facts::crowd(word, before, shot).unwrap_or_default();
-    let here = if is_over { libm::round(of("line")) as usize } else { shot.crowd.waiting as usize };
-    let tills: usize = shot.shops.iter().map(|shop| usize::from(shop.workers)).sum();
+    let of = |word| facts::crowd(word, before, snapshot).unwrap_or_default();
+    let here = if is_over { libm::round(of("line")) as usize } else { snapshot.crowd.waiting as usize };
+    let tills: usize = snapshot.shops.iter().map(|shop| usize::from(shop.workers)).sum();
     let mood = match here {
         0..=2 => Mood::Glad,
         3..=7 => Mood::Calm,

@@ -1,12 +1,12 @@
-//! Machines as libraries, and data as their books. Ada works in the first one and needs ten books: some stand under her own roof, and for
-//! each of the others she has to go out. Below stand those that she has, in the colour of the roof that they come from. The last two towns
-//! stay, to be compared.
+//! Draws data locality, with machines as libraries and data as books. Ada works in the first library and needs ten books;
+//! for each one that isn't there, she has to go out. The books that she has collected are shown below, in the colour of
+//! their library. The last two towns stay visible for comparison.
 
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Call, Recording, Shop};
 use crate::theatre::shape::{At, Shape, at, grid, group, path, rect};
 
@@ -18,29 +18,34 @@ const STEP: (f64, f64) = (15.0, 38.0);
 const ROOF: f64 = 18.0;
 const STREET: f64 = 16.0;
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() || films.is_empty() {
-        films.push((stage.film, stage.seconds));
+        films.push((stage.recording, stage.seconds));
     }
     let most = if stage.scene.is_play { 1 } else { 2 };
     let films = &films[films.len().saturating_sub(most)..];
     let mut shapes = Vec::new();
-    for ((film, seconds), [x, y, width, height]) in films.iter().zip(stage.places.split(films.len())) {
+    for ((recording, seconds), [x, y, width, height]) in films.iter().zip(stage.layout.split(films.len())) {
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        shapes.push(group("town", at(x, y, 1.0), town(stage, film, *seconds, (width, height))));
+        shapes.push(group("town", at(x, y, 1.0), town(stage, recording, *seconds, (width, height))));
     }
     shapes
 }
 
-fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64, f64)) -> Vec<Shape> {
-    let (shot, now) = (film.snapshot(seconds), film.time_ns(seconds));
-    let size = if stage.places.wide { 1.0 } else { 0.56 };
+fn town(
+    stage: &DrawContext<'_>,
+    recording: &Recording,
+    seconds: f64,
+    (width, height): (f64, f64),
+) -> Vec<Shape> {
+    let (snapshot, now) = (recording.snapshot(seconds), recording.time_ns(seconds));
+    let size = if stage.layout.wide { 1.0 } else { 0.56 };
     // Ada has a lane on the left, and what she has and how long it took lie below.
     let (lane, floor) = (84.0 * size, height - 106.0 * size);
     let keeps = |shop: &Shop| shop.keeps.iter().filter(|kept| **kept).count();
-    let most = shot.shops.iter().map(keeps).max().unwrap_or(1);
+    let most = snapshot.shops.iter().map(keeps).max().unwrap_or(1);
     let across = [2, 4, 8].into_iter().find(|across| most <= across * across / 2).unwrap_or(8);
     let house = (STEP.0 * across as f64 + 12.0, STEP.1 * most.div_ceil(across) as f64 + ROOF + 4.0);
     // The foot of a book.
@@ -48,18 +53,18 @@ fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64
         let x = STEP.0 * ((number % across) as f64 - (across as f64 - 1.0) / 2.0);
         (x, ROOF - house.1 / 2.0 + STEP.1 * ((number / across) as f64 + 1.0))
     };
-    let home = shot.people[ADA.index()].at.index();
+    let home = snapshot.people[ADA.index()].at.index();
     let room = [lane, 6.0, width - 6.0, floor];
-    let places = grid(shot.shops.len(), (house.0 + STREET, house.1 + STREET), room);
+    let places = grid(snapshot.shops.len(), (house.0 + STREET, house.1 + STREET), room);
     let mut shapes = Vec::new();
     // Beside her own house.
     let stands = (places[home].point(-house.0 / 2.0, 0.0).0 - lane * 0.56, places[home].y);
     let mut ada = stands;
     let is_over = |call: &Call| call.answered.is_some_and(|answered| answered.0 as f64 <= now);
-    let is_here = |call: &Call| shot.shops[home].keeps[call.seat as usize];
+    let is_here = |call: &Call| snapshot.shops[home].keeps[call.seat as usize];
     let mut trails = String::new();
-    for call in film.calls.iter().filter(|call| call.asked.0 as f64 <= now && !is_here(call)) {
-        let there = shot.shops.iter().position(|shop| shop.keeps[call.seat as usize]).unwrap_or(home);
+    for call in recording.calls.iter().filter(|call| call.asked.0 as f64 <= now && !is_here(call)) {
+        let there = snapshot.shops.iter().position(|shop| shop.keeps[call.seat as usize]).unwrap_or(home);
         // Down her lane, and along the street.
         let door = places[there].point(0.0, (house.1 + STREET) / 2.0 - 2.0);
         trails += &format!("M{:.1} {:.1}V{:.1}H{:.1}", stands.0, stands.1, door.1, door.0);
@@ -72,7 +77,7 @@ fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64
         }
     }
     shapes.push(path("trail ada", trails));
-    for (number, (place, shop)) in places.iter().zip(&shot.shops).enumerate() {
+    for (number, (place, shop)) in places.iter().zip(&snapshot.shops).enumerate() {
         let [side, high] = [house.0 / 2.0, house.1 / 2.0];
         let (eaves, top) = (side + 4.0, side - 8.0);
         let gable = format!("M-{eaves} {:.0}L-{top} -{high}H{top}L{eaves} {:.0}Z", ROOF - high, ROOF - high);
@@ -82,7 +87,7 @@ fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64
         let (mut others, mut hers) = (String::new(), Vec::new());
         for (place, (key, _)) in kept.enumerate() {
             let (x, y) = foot(place);
-            match film.calls.iter().find(|call| call.seat as usize == key) {
+            match recording.calls.iter().find(|call| call.seat as usize == key) {
                 Some(call) => hers.push(book(key, at(x, y, 1.0), number == home, is_over(call))),
                 None => others += &spine(key, (x, y)),
             }
@@ -92,19 +97,19 @@ fn town(stage: &Stage<'_>, film: &Recording, seconds: f64, (width, height): (f64
         shapes.push(group(if number == home { "home" } else { "" }, *place, shown));
     }
 
-    let first = film.calls.iter().map(|call| call.asked.0 as f64).fold(f64::INFINITY, f64::min);
+    let first = recording.calls.iter().map(|call| call.asked.0 as f64).fold(f64::INFINITY, f64::min);
     let took = (now - first).max(0.0) / 1e6 / HOUR_MS;
     let mood = if took < 0.5 { Mood::Glad } else { Mood::Sad };
     let place = at(ada.0, ada.1, if ada == stands { 1.05 } else { 0.8 } * size);
     shapes.push(figure(stage, ADA, place, mood, false));
     // Those from her own shelves first.
-    let mut has: Vec<&Call> = film.calls.iter().filter(|call| is_over(call)).collect();
+    let mut has: Vec<&Call> = recording.calls.iter().filter(|call| is_over(call)).collect();
     has.sort_by_key(|call| !is_here(call));
     let shelf = at(24.0 * size, height - 22.0 * size, size * 1.9);
     shapes.push(group(
         "",
         shelf,
-        vec![path("string", format!("M-8 1H{}", STEP.0 * film.calls.len() as f64 - 7.0))],
+        vec![path("string", format!("M-8 1H{}", STEP.0 * recording.calls.len() as f64 - 7.0))],
     ));
     shapes.extend(has.iter().enumerate().map(|(number, call)| {
         let (x, y) = shelf.point(STEP.0 * number as f64, 0.0);

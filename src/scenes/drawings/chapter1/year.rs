@@ -1,5 +1,5 @@
-//! A year as a calendar: a day is dark as far as the shop was closed. Above it each machine's own strip, and beside
-//! it Ada and the days that may still be lost.
+//! Draws a year of availability as a calendar, in which each day is dark for the time that the shop was closed. Above it
+//! is each machine's timeline, and next to it are Ada and the remaining error budget.
 
 use netsplit_sim::ids::ClientId;
 
@@ -8,7 +8,7 @@ use super::strips::{is_open, strip};
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::gaps;
 use crate::theatre::shape::{Shape, at, rect, text};
 
@@ -29,24 +29,24 @@ const MONTHS: [(&str, u32); 12] = [
 /// How many days may be lost: about a hundredth of a year.
 const BUDGET: u32 = 4;
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, top, right, bottom] = stage.places.ground;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let wide = stage.places.wide;
+    let wide = stage.layout.wide;
     let (from, to) = if wide { (left + 230.0, right - 270.0) } else { (left + 14.0, right - 14.0) };
     let row = if wide { 22.0 } else { 12.0 };
-    for number in 0..stage.shot.shops.len() {
+    for number in 0..stage.snapshot.shops.len() {
         let y = top + 14.0 + (row + 5.0) * number as f64;
-        let runs = |shot: &_| machine::runs(shot, number);
-        shapes.extend(strip("machine", [from, y, to, y + row], stage.film, stage.seconds, runs));
+        let runs = |snapshot: &_| machine::runs(snapshot, number);
+        shapes.extend(strip("machine", [from, y, to, y + row], stage.recording, stage.seconds, runs));
         if wide {
-            shapes.push(machine::draw(stage.shot, number, at(from - 78.0, y + row / 2.0, 0.75)));
+            shapes.push(machine::draw(stage.snapshot, number, at(from - 78.0, y + row / 2.0, 0.75)));
         }
     }
-    let now = strips::shown_ns(stage.film, stage.seconds);
-    let day = strips::shown_ns(stage.film, f64::INFINITY) / 365.0;
-    let closed = gaps(&stage.film.snapshots, now, is_open);
+    let now = strips::shown_ns(stage.recording, stage.seconds);
+    let day = strips::shown_ns(stage.recording, f64::INFINITY) / 365.0;
+    let closed = gaps(&stage.recording.snapshots, now, is_open);
     let (above, cell) = (top + if wide { 104.0 } else { 72.0 }, (to - from) / 31.0);
     let height = if wide { 31.0 } else { 24.0 };
     let mut number = 0;

@@ -1,9 +1,9 @@
-//! What one answer's time was spent on: a bar for each part, one behind the other. A coin on a bar halves it.
+//! Draws the parts of one request's latency as consecutive bars. A coin on a bar halves it.
 
 use crate::dialogue::Press;
 use crate::drawings::props::clock;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::LatencyParts;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
 
@@ -20,14 +20,14 @@ const SIGNS: [&str; 4] = [
 /// An answer that is shorter than this looks short.
 const SHORT_MS: f64 = 150.0;
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let Some(parts) = stage.shot.parts else { return Vec::new() };
-    let [left, top, right, bottom] = stage.places.below;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let Some(parts) = stage.snapshot.parts else { return Vec::new() };
+    let [left, top, right, bottom] = stage.layout.below;
     let row = (bottom - top) / 4.0;
     let (from, to) =
-        if stage.places.wide { (left + 190.0, right - 170.0) } else { (left + 118.0, right - 84.0) };
+        if stage.layout.wide { (left + 190.0, right - 170.0) } else { (left + 118.0, right - 84.0) };
     let scale = (to - from) / stage.player.longest.max(SHORT_MS);
-    let sign = if stage.places.wide { 1.5 } else { 0.85 };
+    let sign = if stage.layout.wide { 1.5 } else { 0.85 };
     let (mut begins, mut sum) = (0.0, 0.0);
     let mut shapes = Vec::new();
     for (index, ms) in LatencyParts::all(parts).into_iter().enumerate() {
@@ -40,7 +40,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
             rect("bar", (start + width / 2.0, middle), (width, row * 0.66), 4.0),
             text(
                 "ms",
-                (start + width + if stage.places.wide { 40.0 } else { 22.0 }, middle + 6.0),
+                (start + width + if stage.layout.wide { 40.0 } else { 22.0 }, middle + 6.0),
                 format!("{:.0}", ms.round()),
             ),
         ];
@@ -71,8 +71,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         sum += ms.round();
     }
     let middle =
-        if stage.places.wide { (640.0, top - 14.0) } else { ((left + right) / 2.0 + 30.0, top - 8.0) };
-    let beside = at(middle.0 + if stage.places.wide { -130.0 } else { 100.0 }, middle.1 - 8.0, 0.6 * sign);
+        if stage.layout.wide { (640.0, top - 14.0) } else { ((left + right) / 2.0 + 30.0, top - 8.0) };
+    let beside = at(middle.0 + if stage.layout.wide { -130.0 } else { 100.0 }, middle.1 - 8.0, 0.6 * sign);
     shapes.push(clock::draw("ada", beside, 0.9 * sum * scale / (to - from)));
     shapes.push(text("sum", middle, texts::in_milliseconds(format_args!("{sum:.0}"))));
     shapes

@@ -1,5 +1,5 @@
-//! One bad night for a theatre, with each plan that was tried: who sits, of those who came while the line between the cities was cut, and
-//! whether a ticket survived the fire after it.
+//! Draws one bad night for each plan that was tried: who got a seat during the partition between the cities, and whether
+//! a ticket survived the fire that followed.
 
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::ClientId;
@@ -10,7 +10,7 @@ use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop::{front, plate};
 use crate::drawings::props::ticket::pass;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::{Purchase, Recording, Reply, Snapshot, purchases};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
@@ -22,7 +22,7 @@ const TEAR: &str = "M193 0l-6 22l11 20l-14 26l12 24l-9 26l13 22l-14 28l10 24l-8 
 const FLAMES: [(f64, f64, f64); 5] =
     [(32.0, 102.0, 0.55), (76.0, 100.0, 0.75), (120.0, 102.0, 0.5), (28.0, 216.0, 0.8), (124.0, 218.0, 0.9)];
 
-/// What came of one plan so far.
+/// The outcome of one plan so far.
 struct Night {
     is_cut: bool,
     /// Those who came while the line was cut, once all of them have an answer.
@@ -34,17 +34,17 @@ struct Night {
     windows: Vec<Option<ClientId>>,
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() {
-        films.push((stage.film, stage.seconds));
+        films.push((stage.recording, stage.seconds));
     }
     let mut shapes = Vec::new();
-    for (number, [x, y, width, height]) in stage.places.split(PLANS).into_iter().enumerate() {
+    for (number, [x, y, width, height]) in stage.layout.split(PLANS).into_iter().enumerate() {
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        let Some((film, seconds)) = films.get(number) else { continue };
-        let night = night(film, *seconds);
+        let Some((recording, seconds)) = films.get(number) else { continue };
+        let night = night(recording, *seconds);
         // Below each other, or beside each other if there is more room.
         let (across, down) = if width > height { (2.0, 1.0) } else { (1.0, 2.0) };
         let size = (width / across / SIZE.0).min(height / down / SIZE.1);
@@ -59,47 +59,48 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     shapes
 }
 
-fn night(film: &Recording, seconds: f64) -> Night {
-    let now = film.time_ns(seconds);
-    let count = film.snapshots.iter().take_while(|shot| shot.at.0 as f64 <= now).count().max(1);
-    let shots = &film.snapshots[..count];
-    let shot = &shots[count - 1];
-    let people = (0..shot.people.len()).map(|index| ClientId(index as u16));
+fn night(recording: &Recording, seconds: f64) -> Night {
+    let now = recording.time_ns(seconds);
+    let count = recording.snapshots.iter().take_while(|snapshot| snapshot.at.0 as f64 <= now).count().max(1);
+    let snapshots = &recording.snapshots[..count];
+    let snapshot = &snapshots[count - 1];
+    let people = (0..snapshot.people.len()).map(|index| ClientId(index as u16));
     let all: Vec<(ClientId, Purchase)> = people
-        .flat_map(|who| purchases(shots, who).into_iter().map(move |purchase| (who, purchase)))
+        .flat_map(|who| purchases(snapshots, who).into_iter().map(move |purchase| (who, purchase)))
         .collect();
     let was_cut = |purchase: &Purchase| {
-        let at = shots.iter().rev().find(|shot| shot.at <= purchase.asked);
-        at.is_some_and(|shot| shot.cut.contains(&true))
+        let at = snapshots.iter().rev().find(|snapshot| snapshot.at <= purchase.asked);
+        at.is_some_and(|snapshot| snapshot.cut.contains(&true))
     };
     let cut = all.iter().filter(|(_, purchase)| was_cut(purchase));
     let cut: Vec<(ClientId, Reply)> = cut.map(|(who, purchase)| (*who, purchase.told)).collect();
-    let is_told = cut.len() == shot.people.len() && cut.iter().all(|(_, told)| *told != Reply::Waits);
+    let is_told = cut.len() == snapshot.people.len() && cut.iter().all(|(_, told)| *told != Reply::Waits);
     let sold = all.iter().filter_map(|(who, purchase)| match purchase.told {
-        Reply::Yours(seat) => Some((*who, seat, knows(shot, *who, seat))),
+        Reply::Yours(seat) => Some((*who, seat, knows(snapshot, *who, seat))),
         _ => None,
     });
     let sold = sold.min_by_key(|(.., is_known)| *is_known);
     let window = |shop: usize| {
-        let stood = shots.iter().rfind(|shot| shot.shops[shop].status == Status::Up)?;
+        let stood = snapshots.iter().rfind(|snapshot| snapshot.shops[shop].status == Status::Up)?;
         stood.shops[shop].seats[sold?.1 as usize]
     };
     Night {
-        is_cut: shot.cut.contains(&true),
+        is_cut: snapshot.cut.contains(&true),
         cut: if is_told { cut } else { Vec::new() },
-        has_burnt: shot.shops.iter().any(|shop| shop.status == Status::Down),
+        has_burnt: snapshot.shops.iter().any(|shop| shop.status == Status::Down),
         ticket: sold.map(|(who, _, is_known)| (who, is_known)),
-        windows: (0..shot.shops.len()).map(window).collect(),
+        windows: (0..snapshot.shops.len()).map(window).collect(),
     }
 }
 
 /// Whether some shop that still stands has the seat under this name.
-fn knows(shot: &Snapshot, who: ClientId, seat: u32) -> bool {
-    shot.shops.iter().any(|shop| shop.status == Status::Up && shop.seats[seat as usize] == Some(who))
+fn knows(snapshot: &Snapshot, who: ClientId, seat: u32) -> bool {
+    snapshot.shops.iter().any(|shop| shop.status == Status::Up && shop.seats[seat as usize] == Some(who))
 }
 
-/// Two cities, and between them the torn ground. Who was sent away stands before a sign, and who got a seat sits on it.
-fn cut(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
+/// Two cities with the torn ground between them. People who were refused stand before a sign, and the others sit on their
+/// seats.
+fn cut(stage: &DrawContext<'_>, night: &Night) -> Vec<Shape> {
     let (width, height) = SIZE;
     let half = |class, x| rect(class, (x, height / 2.0), (width / 2.0, height), 6.0);
     let mut shapes = vec![half("ground west", width * 0.25), half("ground east", width * 0.75)];
@@ -117,7 +118,7 @@ fn cut(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
         shapes.extend(sitting(stage, at(width / 2.0, 154.0, 9.0), &[*one, *other]));
         return shapes;
     }
-    for index in 0..stage.shot.people.len() {
+    for index in 0..stage.snapshot.people.len() {
         let who = ClientId(index as u16);
         match night.cut.iter().find(|(other, _)| *other == who) {
             Some((_, Reply::Yours(_))) => shapes.extend(sitting(stage, at(x(who), 158.0, 7.4), &[who])),
@@ -132,7 +133,7 @@ fn cut(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
 }
 
 /// The shop that burns, the shop that is left, and between them somebody with a ticket: does the other shop have her seat too?
-fn fire(stage: &Stage<'_>, night: &Night) -> Vec<Shape> {
+fn fire(stage: &DrawContext<'_>, night: &Night) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for ((name, holder), x) in stage.scene.names.nodes.iter().zip(&night.windows).zip([76.0, 324.0]) {
         let class = if night.has_burnt && shapes.is_empty() { "house burnt" } else { "" };

@@ -1,5 +1,5 @@
-//! How long answers took: a letter for each, on a ruler of seconds. A flag marks when people give up; letters behind it
-//! were given up too early.
+//! Draws each response as a letter on a ruler of seconds. A flag marks the timeout, and the letters after it arrived too
+//! late.
 
 use netsplit_sim::ids::ClientId;
 use netsplit_sim::time::Span;
@@ -7,7 +7,7 @@ use netsplit_sim::time::Span;
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{Shape, at, group, path, rect, text};
 
 /// The length of the ruler.
@@ -16,8 +16,8 @@ const COLUMNS: f64 = 30.0;
 const LETTER: &str = "M-14 -9H14V9H-14ZM-14 -9L0 2L14 -9";
 
 /// Empty until somebody was answered.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let [left, _, right, bottom] = stage.places.below;
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, _, right, bottom] = stage.layout.below;
     let y = bottom - 34.0;
     let place = |seconds: f64| left + (right - left) * (seconds / WHOLE_S).min(1.0);
     let marks: String =
@@ -27,15 +27,15 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         let word = if second == 1 { texts::ONE_SECOND.to_owned() } else { second.to_string() };
         shapes.push(text("unit", (place(f64::from(second)), y + 28.0), word));
     }
-    let size = if stage.places.wide { 1.0 } else { 0.5 };
-    for half in (0..WHOLE_S as u32).map(|second| f64::from(second) + 0.5).filter(|_| stage.places.wide) {
+    let size = if stage.layout.wide { 1.0 } else { 0.5 };
+    for half in (0..WHOLE_S as u32).map(|second| f64::from(second) + 0.5).filter(|_| stage.layout.wide) {
         shapes.push(clock::draw("ada", at(place(half), y + 21.0, 0.48), half / WHOLE_S));
     }
-    let patience = stage.patience();
+    let patience = stage.client_timeout();
     if let Some(x) = patience.map(|patience| place(patience.as_ms() / 1000.0)) {
         shapes.push(rect("served", ((left + x) / 2.0, y - 56.0), (x - left, 112.0), 0.0));
     }
-    let now = stage.film.time_ns(stage.seconds);
+    let now = stage.recording.time_ns(stage.seconds);
     let mut heaps = [0_u32; COLUMNS as usize + 1];
     let mut letters = Vec::new();
     for call in &stage.player.calls {
@@ -56,7 +56,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     }
     // Letters overlap until the highest heap fits.
     let highest = heaps.into_iter().fold(1.0, |highest, heap| f64::from(heap).max(highest));
-    let step = ((y - stage.places.ground[1] - 12.0) / highest).min(20.0 * size);
+    let step = ((y - stage.layout.ground[1] - 12.0) / highest).min(20.0 * size);
     let letter =
         |(class, x, heap)| group("", at(x, y - 4.0 - step * (heap + 0.5), size), vec![path(class, LETTER)]);
     shapes.extend(letters.into_iter().map(letter));

@@ -1,4 +1,4 @@
-//! How each setting of the knobs went, side by side: who got a seat, who was sent away, which seats stayed empty.
+//! Draws a card for each setting of the knobs: who got a seat, who was refused, and which seats stayed empty.
 
 use netsplit_sim::ids::ClientId;
 
@@ -6,7 +6,7 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{promised_twice, seat};
 use crate::drawings::props::shop::plate;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::player::Attempt;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, rect, text};
@@ -15,7 +15,7 @@ use crate::theatre::shape::{At, Shape, at, group, rect, text};
 const CARD: (f64, f64) = (220.0, 188.0);
 
 /// A card for each setting that was tried, and a pale one for each that is left.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let settings = stage.player.all_settings().enumerate();
     let cards = settings.filter_map(|(number, set)| {
         let way = stage.player.attempts().iter().find(|way| way.set == set);
@@ -25,10 +25,10 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// Four fit beside each other, or two rows of two.
-fn place(stage: &Stage<'_>, number: usize) -> At {
-    let [left, top, right, _] = stage.places.below;
+fn place(stage: &DrawContext<'_>, number: usize) -> At {
+    let [left, top, right, _] = stage.layout.below;
     let middle = (left + right) / 2.0;
-    if stage.places.wide {
+    if stage.layout.wide {
         let step = CARD.0 + 22.0;
         at(middle + (number as f64 - 2.0) * step + 11.0, top, 1.0)
     } else {
@@ -37,21 +37,21 @@ fn place(stage: &Stage<'_>, number: usize) -> At {
     }
 }
 
-fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Attempt>) -> Shape {
+fn card(stage: &DrawContext<'_>, place: At, set: &[usize], way: Option<&Attempt>) -> Shape {
     let (width, height) = CARD;
     let half = |class, x| rect(class, (x, height / 2.0), (width / 2.0 - 4.0, height), 7.0);
     let mut shapes = vec![half("ground west", width / 4.0 - 2.0), half("ground east", width * 0.75 + 2.0)];
     let sides = [52.0, 168.0];
     for (knob, set) in stage.scene.knobs.iter().zip(set) {
         let Some(shop) = knob.at else { continue };
-        let place = at(sides[shop % 2], 24.0, if stage.places.wide { 0.74 } else { 1.05 });
+        let place = at(sides[shop % 2], 24.0, if stage.layout.wide { 0.74 } else { 1.05 });
         shapes.push(plate(place, &knob.options[*set].say, *set == 0));
     }
     let Some(way) = way else {
-        // What no sign on the card can say.
+        // The settings that have no icon on the card.
         let others = stage.scene.knobs.iter().zip(set).filter(|(knob, _)| knob.at.is_none());
         let words: Vec<&str> = others.map(|(knob, set)| &*knob.options[*set].say).collect();
-        if stage.places.wide && !words.is_empty() {
+        if stage.layout.wide && !words.is_empty() {
             shapes.push(text("caption", (110.0, 209.0), words.join(", ")));
         }
         return group("way untried", place, shapes);
@@ -86,7 +86,7 @@ fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Attempt>) -> S
             people => seat(stage, place, people.first().copied()),
         });
     }
-    if stage.places.wide {
+    if stage.layout.wide {
         shapes.push(text(
             "caption",
             (110.0, 209.0),
@@ -96,12 +96,12 @@ fn card(stage: &Stage<'_>, place: At, set: &[usize], way: Option<&Attempt>) -> S
     group("way", place, vec![group("comes", At::default(), shapes)])
 }
 
-/// What came of it.
-fn caption(stage: &Stage<'_>, way: &Attempt) -> String {
+/// The outcome of an attempt, in words.
+fn caption(stage: &DrawContext<'_>, way: &Attempt) -> String {
     let people = way.end().people.iter().enumerate();
     let away: Vec<String> = people
         .filter(|(_, person)| !matches!(person.told, Reply::Yours(_)))
-        .map(|(index, _)| stage.title(&stage.scene.people[index].name))
+        .map(|(index, _)| stage.display_name(&stage.scene.people[index].name))
         .collect();
     match away.as_slice() {
         [] => texts::BOTH_SIT.to_owned(),

@@ -1,10 +1,10 @@
-//! The flags of a bet, planted beside the people it was on. They stay until the scene is over.
+//! Draws the flags of a bet, next to the people that it was on. They stay until the scene is over.
 
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{Shape, at, group, path, text};
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     // It blows away from the shop, so that it hides nothing.
     let (class, words) = match stage.player.bet_won() {
         None => ("flag", texts::YOUR_BET),
@@ -20,11 +20,11 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     people
         .map(|person| {
             let place =
-                stage.moved(stage.places.people[person.index()], stage.shot.people[person.index()].at);
+                stage.moved(stage.layout.people[person.index()], stage.snapshot.people[person.index()].at);
             let side =
-                if stage.places.wide && place.x < stage.places.tear && place.x > 200.0 { -1.0 } else { 1.0 };
+                if stage.layout.wide && place.x < stage.layout.tear && place.x > 200.0 { -1.0 } else { 1.0 };
             let (x, y) = place.point(31.0 * side, -16.0);
-            flag(at(x, y, if stage.places.wide { 1.0 } else { 0.82 }), side)
+            flag(at(x, y, if stage.layout.wide { 1.0 } else { 0.82 }), side)
         })
         .collect()
 }

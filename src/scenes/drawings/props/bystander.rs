@@ -1,4 +1,4 @@
-//! People without a name: grey, so that the cast keeps its colours.
+//! Draws anonymous people. They are grey, so that the named characters stand out.
 
 use super::person::Mood;
 use crate::theatre::shape::{At, Shape, at, circle, group, path};

@@ -1,13 +1,13 @@
-//! The cables between shops: whole, or with their ends hanging. One that can be cut has scissors on it.
+//! Draws the cables between shops, whole or cut. A cable that can be cut has scissors on it.
 
 use netsplit_sim::ids::Endpoint;
 
 use crate::dialogue::Press;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Curve, Shape, Touch, at, circle, group, path};
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for &(a, b) in &stage.scene.cables {
         let curve = course(stage, a, b);
@@ -23,9 +23,9 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
 }
 
 /// The course of a whole cable.
-pub(crate) fn course(stage: &Stage<'_>, a: Endpoint, b: Endpoint) -> Curve {
+pub(crate) fn course(stage: &DrawContext<'_>, a: Endpoint, b: Endpoint) -> Curve {
     let (one, other) = (stage.endpoint(a), stage.endpoint(b));
-    let (across, sag) = (stage.places.beside, stage.places.sag);
+    let (across, sag) = (stage.layout.beside, stage.layout.sag);
     let is_beside = stage.scene.is_far() || (one.x - other.x).abs() > 120.0;
     let port = |endpoint: Endpoint, place: At, towards: At| match endpoint.client() {
         Some(_) => place.point((towards.x - place.x).signum() * 40.0, -6.0),
@@ -43,15 +43,15 @@ pub(crate) fn course(stage: &Stage<'_>, a: Endpoint, b: Endpoint) -> Curve {
 }
 
 /// The two ends of a cut cable, each hanging into the gap from its half of the ground.
-pub(crate) fn ends(stage: &Stage<'_>, a: Endpoint, b: Endpoint) -> [Curve; 2] {
+pub(crate) fn ends(stage: &DrawContext<'_>, a: Endpoint, b: Endpoint) -> [Curve; 2] {
     let whole = course(stage, a, b);
-    let across = stage.places.beside;
+    let across = stage.layout.beside;
     let along = |(x, y): (f64, f64)| if across { x } else { y };
     [whole, whole.back()].map(|cable| {
         let (from, to) = (along(cable.from), along(cable.to));
-        let edge = stage.places.tear - (to - from).signum() * stage.gap * 0.4;
+        let edge = stage.layout.tear - (to - from).signum() * stage.gap * 0.4;
         let mut end = cable.until(((edge - from) / (to - from)).clamp(0.0, 1.0));
-        let fallen = stage.gap / stage.places.gap;
+        let fallen = stage.gap / stage.layout.gap;
         if across {
             end.pull.0 += (end.to.0 - end.pull.0) * fallen;
             end.to.1 += stage.gap;
@@ -82,14 +82,14 @@ fn blades() -> [Shape; 2] {
 }
 
 /// A cable that can be cut, with scissors on it.
-fn handle(stage: &Stage<'_>, curve: &Curve) -> Shape {
+fn handle(stage: &DrawContext<'_>, curve: &Curve) -> Shape {
     let (x, y) = curve.at(0.5);
-    let turn = if stage.places.beside { 0.0 } else { -90.0 };
+    let turn = if stage.layout.beside { 0.0 } else { -90.0 };
     let shapes = vec![
         path("cable", curve.d()),
         scissors(At { turn, ..at(x, y, 1.0) }),
         path("hit", curve.d()),
-        circle("hit", if stage.places.beside { (x, y + 50.0) } else { (x + 50.0, y) }, 40.0),
+        circle("hit", if stage.layout.beside { (x, y + 50.0) } else { (x + 50.0, y) }, 40.0),
     ];
     let touch = Some(Touch { press: Press::Go, name: Some(texts::CUT_THE_CABLE.to_owned()) });
     Shape::Group { class: "handle".into(), at: At::default(), shapes, touch }

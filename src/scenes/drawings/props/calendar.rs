@@ -1,6 +1,6 @@
-//! What went well and what didn't, night by night or evening by evening: a row for each time that it was tried.
+//! Draws a calendar of good and bad nights or evenings, with a row for each attempt.
 
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
@@ -16,21 +16,21 @@ pub(crate) struct Row {
     pub(crate) count: Option<usize>,
 }
 
-/// `tell` gets what has been shown of a film: all of it, or the first seconds.
-pub(crate) fn draw(stage: &Stage<'_>, tell: impl Fn(&Recording, f64) -> Row) -> Vec<Shape> {
-    let [left, top, right, _] = stage.places.ground;
-    let wide = stage.places.wide;
+/// `tell` makes a row from a recording and the number of its seconds that have been shown.
+pub(crate) fn draw(stage: &DrawContext<'_>, tell: impl Fn(&Recording, f64) -> Row) -> Vec<Shape> {
+    let [left, top, right, _] = stage.layout.ground;
+    let wide = stage.layout.wide;
     let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.film, f64::INFINITY)).collect();
+        stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() || films.is_empty() {
-        films.push((stage.film, stage.seconds));
+        films.push((stage.recording, stage.seconds));
     }
     let (first, height) = if wide { (top + 284.0, 66.0) } else { (top + 190.0, 92.0) };
     let films = films[films.len().saturating_sub(ROWS)..].iter().enumerate();
     films
-        .map(|(number, (film, seconds))| {
+        .map(|(number, (recording, seconds))| {
             let y = first + height * number as f64;
-            group("", At::default(), row(&tell(film, *seconds), [left, y, right, y + height], wide))
+            group("", At::default(), row(&tell(recording, *seconds), [left, y, right, y + height], wide))
         })
         .collect()
 }

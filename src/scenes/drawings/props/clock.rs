@@ -1,4 +1,4 @@
-//! A clock that shows which share of an hour something took.
+//! Draws a clock that shows a fraction of an hour.
 
 use crate::theatre::shape::{At, Class, Shape, circle, group, path};
 

@@ -1,7 +1,7 @@
-//! Fog over everything that somebody far away can't see.
+//! Draws fog over everything that a remote client can't see.
 
 use crate::scene::Drawing;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Shape, group, path, text};
 
 /// Waves of its edge, and banks behind each other.
@@ -9,12 +9,12 @@ const WAVES: u32 = 7;
 const BANKS: u32 = 3;
 
 /// The fog lifts slowly.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if !stage.scene.beats.iter().any(|beat| beat.fog) {
         return Vec::new();
     }
-    let [_, top, right, bottom] = stage.places.ground;
-    let (left, deep) = (stage.places.fog, if stage.places.wide { 30.0 } else { 9.0 });
+    let [_, top, right, bottom] = stage.layout.ground;
+    let (left, deep) = (stage.layout.fog, if stage.layout.wide { 30.0 } else { 9.0 });
     let wave = (bottom - top) / f64::from(WAVES);
     let waves: String =
         (0..WAVES).map(|_| format!("a{wave:.0} {:.0} 0 0 0 0 {:.1}", wave * 0.55, -wave)).collect();
@@ -27,7 +27,7 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     };
     let mut shapes: Vec<Shape> = (0..BANKS).map(bank).collect();
     // Below what the fog hides, so that no word lies on another.
-    let high = match (stage.places.wide, stage.scene.below) {
+    let high = match (stage.layout.wide, stage.scene.below) {
         (true, _) => 210.0,
         (_, Drawing::Nothing) => 360.0,
         _ => 150.0,

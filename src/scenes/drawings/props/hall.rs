@@ -1,18 +1,18 @@
-//! The hall: everybody who was promised a seat comes to sit on it.
+//! Draws the hall, where everyone who was sold a seat comes to sit on it.
 
 use netsplit_sim::ids::ClientId;
 
 use super::seat;
 use crate::scene::Place;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{Shape, group};
 
 /// The seat between them, once they are there.
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let (_, to, share) = stage.player.places();
     let holder = |seat: u32| {
-        let people = stage.shot.people.iter().enumerate();
+        let people = stage.snapshot.people.iter().enumerate();
         people
             .filter(move |(_, person)| person.told == Reply::Yours(seat))
             .map(|(index, _)| ClientId(index as u16))
@@ -23,6 +23,6 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
     vec![group(
         "comes",
         crate::theatre::shape::At::default(),
-        vec![seat::promised_twice(stage, stage.places.seat, people)],
+        vec![seat::promised_twice(stage, stage.layout.seat, people)],
     )]
 }

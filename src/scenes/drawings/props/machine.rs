@@ -1,4 +1,4 @@
-//! A machine: a box with a lamp, running or broken.
+//! Draws a machine as a box with a lamp that shows whether it runs.
 
 use netsplit_sim::frame::Status;
 
@@ -6,13 +6,13 @@ use crate::drawings::texts;
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, circle, group, path, rect, text};
 
-pub(crate) fn runs(shot: &Snapshot, machine: usize) -> bool {
-    shot.shops.get(machine).is_some_and(|shop| shop.status == Status::Up)
+pub(crate) fn runs(snapshot: &Snapshot, machine: usize) -> bool {
+    snapshot.shops.get(machine).is_some_and(|shop| shop.status == Status::Up)
 }
 
-/// A box, 112 wide and 34 high. A small one is wider, because letters on the wall don't shrink with it.
-pub(crate) fn draw(shot: &Snapshot, machine: usize, place: At) -> Shape {
-    let class = if runs(shot, machine) { "unit" } else { "unit broken" };
+/// A box, 112 wide and 34 high. A small one is wider, because its letters don't shrink with it on a projector.
+pub(crate) fn draw(snapshot: &Snapshot, machine: usize, place: At) -> Shape {
+    let class = if runs(snapshot, machine) { "unit" } else { "unit broken" };
     let width = if place.scale < 0.9 { 140.0 } else { 112.0 };
     let shapes = vec![
         rect("box", (0.0, 0.0), (width, 34.0), 5.0),

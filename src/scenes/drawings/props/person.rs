@@ -1,9 +1,9 @@
-//! A buyer: head and shoulders, and a face that says how it went.
+//! Draws a buyer: head and shoulders, and a face that shows the outcome.
 
 use netsplit_sim::ids::ClientId;
 
 use crate::scene::Place;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, Touch, circle, group, path, text};
 
@@ -26,9 +26,9 @@ impl Mood {
     }
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    let place = |index: usize| stage.moved(stage.places.people[index], stage.shot.people[index].at);
-    (0..stage.shot.people.len())
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let place = |index: usize| stage.moved(stage.layout.people[index], stage.snapshot.people[index].at);
+    (0..stage.snapshot.people.len())
         .map(|index| {
             let id = ClientId(index as u16);
             let figure = figure(stage, id, place(index), mood(stage, id), true);
@@ -38,8 +38,8 @@ pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
         .collect()
 }
 
-fn mood(stage: &Stage<'_>, id: ClientId) -> Mood {
-    match stage.told(id) {
+fn mood(stage: &DrawContext<'_>, id: ClientId) -> Mood {
+    match stage.reply(id) {
         Reply::Yours(_) if stage.player.places().1 == Place::Hall => Mood::Startled,
         Reply::Yours(seat) if stage.is_overwritten(id, seat) => Mood::Sad,
         Reply::Yours(_) | Reply::Open => Mood::Glad,
@@ -50,7 +50,7 @@ fn mood(stage: &Stage<'_>, id: ClientId) -> Mood {
 }
 
 /// One of the cast.
-pub(crate) fn figure(stage: &Stage<'_>, id: ClientId, place: At, mood: Mood, has_name: bool) -> Shape {
+pub(crate) fn figure(stage: &DrawContext<'_>, id: ClientId, place: At, mood: Mood, has_name: bool) -> Shape {
     let who = stage.cast(id);
     let mut shapes = match who {
         0 => vec![circle("hair", (0.0, -45.0), 8.5)],
@@ -75,7 +75,7 @@ pub(crate) fn figure(stage: &Stage<'_>, id: ClientId, place: At, mood: Mood, has
         text("chest", (0.0, 29.0), stage.initial(id).unwrap_or_default()),
     ]);
     if has_name {
-        shapes.push(text("who", (0.0, 62.0), stage.title(&stage.scene.people[id.index()].name)));
+        shapes.push(text("who", (0.0, 62.0), stage.display_name(&stage.scene.people[id.index()].name)));
     }
     group(format!("person {}", stage.colour(id)), place, shapes)
 }

@@ -1,10 +1,11 @@
-//! A seat: free, sold before, or in the buyer's colour; promised twice, it has both names and both colours.
+//! Draws a seat: free, sold earlier, or in its buyer's colour. A seat that was sold twice has both names and both
+//! colours.
 
 use netsplit_sim::ids::ClientId;
 
 use super::person::{Mood, figure};
 use crate::scene::Goods;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Shape, at, group, path, text};
 
 pub(crate) const CHAIR: &str = "M-7.5 2V-5Q-7.5 -9 -3.5 -9H3.5Q7.5 -9 7.5 -5V2M-10 0Q-10 -2 -8 -2T-6 0V2H6V0Q6 -2 8 -2T10 0V5Q10 8 7 8H-7Q-10 8 -10 5Z";
@@ -13,7 +14,7 @@ const RIGHT: &str = "M0 8V-9H3.5Q7.5 -9 7.5 -5V-2Q10 -2 10 0V5Q10 8 7 8Z";
 
 const SHOE: &str = "M-9.5 -9H-1Q0.5 -9 1 -7.5Q2.5 -3 6 -2Q10.5 -1 10.5 3V8H-10.5V-8Q-10.5 -9 -9.5 -9Z";
 
-pub(crate) fn seat(stage: &Stage<'_>, place: At, holder: Option<ClientId>) -> Shape {
+pub(crate) fn seat(stage: &DrawContext<'_>, place: At, holder: Option<ClientId>) -> Shape {
     let what = match stage.scene.sells {
         Goods::Seats => CHAIR,
         Goods::Shoes => SHOE,
@@ -49,7 +50,7 @@ pub(crate) fn armchair(place: At, people: impl IntoIterator<Item = Shape>) -> Ve
 }
 
 /// One person or two in it.
-pub(crate) fn sitting(stage: &Stage<'_>, place: At, people: &[ClientId]) -> Vec<Shape> {
+pub(crate) fn sitting(stage: &DrawContext<'_>, place: At, people: &[ClientId]) -> Vec<Shape> {
     let At { x, y, scale: size, .. } = place;
     let who = people.iter().enumerate().map(|(number, person)| {
         if people.len() > 1 {
@@ -63,7 +64,7 @@ pub(crate) fn sitting(stage: &Stage<'_>, place: At, people: &[ClientId]) -> Vec<
 }
 
 /// One seat that was promised to two people.
-pub(crate) fn promised_twice(stage: &Stage<'_>, place: At, [one, other]: [ClientId; 2]) -> Shape {
+pub(crate) fn promised_twice(stage: &DrawContext<'_>, place: At, [one, other]: [ClientId; 2]) -> Shape {
     let half =
         |person, d| group(format!("seat {}", stage.colour(person)), at(0.0, 0.0, 1.0), vec![path("", d)]);
     group("twice", place, vec![half(one, LEFT), half(other, RIGHT)])

@@ -1,4 +1,5 @@
-//! A shop: a node, with its own copy of the hall's plan in the window, so that people see when two shops differ.
+//! Draws a node as a shop. Its window shows its own replica of the seating plan, so that differences between replicas are
+//! visible.
 
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -6,7 +7,7 @@ use netsplit_sim::ids::{ClientId, NodeId};
 use super::seat::seat;
 use crate::dialogue::Press;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
 
 const BOARD: &str = "M-56 -27V-42Q-56 -48 -50 -48H50Q56 -48 56 -42V-27Z";
@@ -22,8 +23,10 @@ pub(crate) fn place_of(seat: u32) -> At {
     at(-36.0 + f64::from(seat % ROW) * 24.0, -3.0 + f64::from(seat / ROW) * 20.5, 0.98)
 }
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    (0..stage.shot.shops.len()).map(|index| shop(stage, index, stage.shop(NodeId(index as u16)))).collect()
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    (0..stage.snapshot.shops.len())
+        .map(|index| shop(stage, index, stage.shop(NodeId(index as u16))))
+        .collect()
 }
 
 /// An awning, 112 wide.
@@ -32,13 +35,13 @@ pub(crate) fn roof(place: At) -> Vec<Shape> {
 }
 
 /// A shop without its window.
-fn house(stage: &Stage<'_>, name: &str) -> Vec<Shape> {
+fn house(stage: &DrawContext<'_>, name: &str) -> Vec<Shape> {
     vec![
         rect("box", (0.0, 1.5), (112.0, 99.0), 6.0),
         path("awning", AWNING),
         path("awning stripes", STRIPES),
         path("board", BOARD),
-        text("board-name", (0.0, -33.0), stage.title(name)),
+        text("board-name", (0.0, -33.0), stage.display_name(name)),
     ]
 }
 
@@ -52,15 +55,15 @@ pub(crate) fn place_among(seat: u32, count: usize) -> At {
 }
 
 /// A shop with these seats in its window, anywhere on the stage.
-pub(crate) fn front(stage: &Stage<'_>, place: At, name: &str, seats: &[Option<ClientId>]) -> Shape {
+pub(crate) fn front(stage: &DrawContext<'_>, place: At, name: &str, seats: &[Option<ClientId>]) -> Shape {
     let mut shapes = house(stage, name);
     let holders = (0..).zip(seats);
     shapes.extend(holders.map(|(number, holder)| seat(stage, place_among(number, seats.len()), *holder)));
     group("shop", place, shapes)
 }
 
-pub(crate) fn shop(stage: &Stage<'_>, index: usize, place: At) -> Shape {
-    let (id, shop) = (NodeId(index as u16), &stage.shot.shops[index]);
+pub(crate) fn shop(stage: &DrawContext<'_>, index: usize, place: At) -> Shape {
+    let (id, shop) = (NodeId(index as u16), &stage.snapshot.shops[index]);
     let mut shapes = house(stage, &stage.scene.names.nodes[id.index()]);
     for (number, holder) in (0..).zip(&shop.seats) {
         // A seat that only another shop has, or may sell, is not in the window.
@@ -77,14 +80,14 @@ pub(crate) fn shop(stage: &Stage<'_>, index: usize, place: At) -> Shape {
         Status::Down => "shop down",
         Status::Paused => "shop paused",
     };
-    let people = stage.shot.people.iter().zip(0..).filter(|(person, _)| person.at == id);
+    let people = stage.snapshot.people.iter().zip(0..).filter(|(person, _)| person.at == id);
     let answer = people.filter_map(|(_, index)| stage.player.answer_on(ClientId(index))).next();
     let touch = answer.map(|press| Touch { press, name: None });
     Shape::Group { class: class.into(), at: place, shapes, touch }
 }
 
 /// The signs at the shops, while they matter.
-pub(crate) fn signs(stage: &Stage<'_>) -> Vec<Shape> {
+pub(crate) fn signs(stage: &DrawContext<'_>) -> Vec<Shape> {
     if !stage.player.has_knobs() {
         return Vec::new();
     }
@@ -92,16 +95,17 @@ pub(crate) fn signs(stage: &Stage<'_>) -> Vec<Shape> {
     let signs = knobs.filter_map(|(index, (knob, set))| {
         let at_shop = knob.at?;
         let (shop, options) = (stage.shop(NodeId(at_shop as u16)), &knob.options);
-        let place = if stage.places.wide {
+        let place = if stage.layout.wide {
             at(shop.x, shop.y + 116.0, 1.0)
         } else {
             at(shop.x + 106.0, shop.y - 2.0, 0.86)
         };
-        let strings = stage.places.wide.then_some("M-30 -18L-12 -48M30 -18L12 -48");
+        let strings = stage.layout.wide.then_some("M-30 -18L-12 -48M30 -18L12 -48");
         let mut shapes: Vec<Shape> = strings.map(|strings| path("string", strings)).into_iter().collect();
         shapes.push(plate(at(0.0, 0.0, 1.16), &options[*set].say, *set == 0));
         shapes.push(rect("hit", (0.0, 0.0), (120.0, 60.0), 0.0));
-        let name = format!("{}: {}", stage.title(&stage.scene.names.nodes[at_shop]), options[*set].say);
+        let name =
+            format!("{}: {}", stage.display_name(&stage.scene.names.nodes[at_shop]), options[*set].say);
         let can_turn = stage.player.can_turn() && options.len() > 1;
         let touch = can_turn.then_some(Touch { press: Press::Knob(index), name: Some(name) });
         let class = if touch.is_some() && stage.player.waits_for_knob() { "sign rocks" } else { "sign" };

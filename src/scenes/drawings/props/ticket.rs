@@ -1,27 +1,27 @@
-//! What people were told, as the ticket in their hand. It is torn if their shop now has the seat under another name.
+//! Draws a client's response as a ticket in their hand. It is torn if their shop now has the seat under another name.
 
 use netsplit_sim::ids::ClientId;
 
 use super::seat::CHAIR;
 use crate::drawings::texts;
-use crate::theatre::context::Stage;
+use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, text};
 
 pub(crate) const TICKET: &str =
     "M-50 -17q0 -5 5 -5H45q5 0 5 5V-6a6 6 0 0 0 0 12V17q0 5 -5 5H-45q-5 0 -5 -5V6a6 6 0 0 0 0 -12Z";
 
-pub(crate) fn draw(stage: &Stage<'_>) -> Vec<Shape> {
-    (0..stage.shot.people.len())
+pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+    (0..stage.snapshot.people.len())
         .map(|index| {
-            let place = stage.moved(stage.places.tickets[index], stage.shot.people[index].at);
+            let place = stage.moved(stage.layout.tickets[index], stage.snapshot.people[index].at);
             ticket(stage, ClientId(index as u16), place)
         })
         .collect()
 }
 
-pub(crate) fn ticket(stage: &Stage<'_>, id: ClientId, place: At) -> Shape {
-    let (word, class) = match stage.told(id) {
+pub(crate) fn ticket(stage: &DrawContext<'_>, id: ClientId, place: At) -> Shape {
+    let (word, class) = match stage.reply(id) {
         Reply::Nothing | Reply::Waits => ("", "ticket"),
         Reply::Yours(seat) if stage.is_overwritten(id, seat) => (texts::YOURS, "ticket there void"),
         Reply::Yours(_) => (texts::YOURS, "ticket there"),
@@ -53,11 +53,11 @@ pub(crate) fn pass(colour: &'static str, place: At) -> Shape {
 }
 
 /// If a seat was promised twice: whose ticket was first, and whose second.
-fn turn(stage: &Stage<'_>, id: ClientId) -> Option<usize> {
-    let person = stage.shot.people[id.index()];
+fn turn(stage: &DrawContext<'_>, id: ClientId) -> Option<usize> {
+    let person = stage.snapshot.people[id.index()];
     let mates = || {
         stage
-            .shot
+            .snapshot
             .people
             .iter()
             .filter(|other| matches!(other.told, Reply::Yours(_)) && other.told == person.told)

@@ -1,4 +1,4 @@
-//! The front of a shop's window, as wide as it has to be: a board with its name, and an awning.
+//! Draws the front of a shop at any width: a board with its name, and an awning.
 
 use crate::theatre::shape::{Shape, at, group, path, rect, text};
 

@@ -1,4 +1,4 @@
-//! What there is to read and to press, below the stage.
+//! The player's sentence and buttons, which the page shows below the picture.
 
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::template::Value;
@@ -11,7 +11,7 @@ use crate::theatre::facts;
 use crate::theatre::recording::{Call, Snapshot};
 
 impl Player {
-    pub(crate) fn talk(&self) -> Dialogue<'_> {
+    pub(crate) fn dialogue(&self) -> Dialogue<'_> {
         Dialogue {
             scene: &self.scene,
             beat: self.beat,
@@ -41,31 +41,31 @@ impl Player {
                     count => texts::times(count),
                 })
             }
-            name => Value::Number(facts::number(name, &self.scene.names, self.shots_of(&measure.beat)?)?),
+            name => Value::Number(facts::number(name, &self.scene.names, self.snapshots_of(&measure.beat)?)?),
         })
     }
 
-    /// What was seen in a beat of this name, if that stays; without a name, in the one that plays.
-    fn shots_of(&self, beat: &str) -> Option<&[Snapshot]> {
+    /// The snapshots of the beat with this name, if they were kept, or of the current beat if the name is empty.
+    fn snapshots_of(&self, beat: &str) -> Option<&[Snapshot]> {
         if beat.is_empty() {
-            return Some(&self.film.snapshots);
+            return Some(&self.recording.snapshots);
         }
         let place = self.scene.beats.iter().position(|other| other.name == beat)?;
-        self.ways.iter().find(|way| way.set == [place]).map(|way| &*way.film.snapshots)
+        self.ways.iter().find(|way| way.set == [place]).map(|way| &*way.recording.snapshots)
     }
 
-    /// `None` until that is told.
+    /// `None` until the result is revealed.
     pub fn bet_won(&self) -> Option<bool> {
-        self.talk().bet_won()
+        self.dialogue().bet_won()
     }
 
     /// Whether the game's goal is reached.
     pub fn has_won(&self) -> bool {
-        self.talk().has_won()
+        self.dialogue().has_won()
     }
 
     pub(super) fn answer(&self) -> Option<&Answer> {
-        self.talk().answer()
+        self.dialogue().answer()
     }
 
     pub fn sentence(&self) -> String {
@@ -74,15 +74,15 @@ impl Player {
         }
         let bounced = self.bounced.filter(|_| self.waits).and_then(|knob| self.scene.knobs.get(knob));
         match bounced {
-            Some(knob) => self.talk().render(&knob.options[0].say),
-            None => self.talk().sentence(),
+            Some(knob) => self.dialogue().render(&knob.options[0].say),
+            None => self.dialogue().sentence(),
         }
     }
 
     pub fn buttons(&self) -> Vec<Button> {
         let Cue::Turn(say) = &self.beat().cue else {
             let knobs = if self.waits && !self.beat().plain { self.knobs() } else { Vec::new() };
-            return self.talk().buttons(knobs);
+            return self.dialogue().buttons(knobs);
         };
         let mut own = self.knobs();
         if self.has_ended() {
@@ -94,16 +94,16 @@ impl Player {
                 own.push(Button::new(texts::ANOTHER_WAY, Press::Other, self.ways.len() < 2));
             }
         }
-        self.talk().buttons(own)
+        self.dialogue().buttons(own)
     }
 
-    /// What a clicker presses.
+    /// The press for a presenter's clicker.
     pub fn next_press(&self) -> Option<Press> {
-        self.talk().next_press(&self.buttons())
+        self.dialogue().next_press(&self.buttons())
     }
 
     pub fn is_finished(&self) -> bool {
-        self.talk().is_finished(&self.buttons())
+        self.dialogue().is_finished(&self.buttons())
     }
 
     /// A button for each knob that has no place on the stage.

@@ -1,4 +1,4 @@
-//! Plays a scene, beat by beat: what there is to read, what can be pressed, and what is shown.
+//! Plays a drawn scene beat by beat. It handles presses, starts and records the runs, and tracks the time on screen.
 
 mod controls;
 mod view;
@@ -20,7 +20,7 @@ use crate::theatre::recording::{Call, Recording, Reply, Snapshot};
 
 /// Seconds to read a word.
 const WORD_S: f64 = 0.32;
-/// Seconds to look up, besides.
+/// Extra seconds for looking at the picture.
 const LOOK_S: f64 = 0.9;
 /// Seconds until the background starts over.
 const IDLE_S: f64 = 2.2;
@@ -29,13 +29,13 @@ const WALK_S: f64 = 0.8;
 
 pub struct Player {
     scene: Rc<Scene>,
-    pub(crate) repertoire: &'static Bundle,
-    take: Recorder,
+    pub(crate) bundle: &'static Bundle,
+    recorder: Recorder,
     beat: usize,
     /// Whether that beat still waits for its cue.
     waits: bool,
-    film: Recording,
-    /// In seconds, for the film.
+    recording: Recording,
+    /// The position in the recording, in seconds.
     seconds: f64,
     /// While it waits: the run in the background, and how many of its acts are done.
     idle: Option<(Recorder, usize)>,
@@ -43,7 +43,7 @@ pub struct Player {
     /// By knob.
     pub(crate) set: Vec<usize>,
     ways: Vec<Attempt>,
-    /// How many are left.
+    /// How many coins are left.
     coins: u32,
     /// How many coins were refused, and the knob that has just refused one.
     pub(crate) bounces: u32,
@@ -58,31 +58,31 @@ pub struct Player {
     problem: Option<Problem>,
 }
 
-/// How one setting of the knobs went.
+/// The result of one setting of the knobs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempt {
     /// By knob.
     pub set: Vec<usize>,
-    pub film: Rc<Recording>,
+    pub recording: Rc<Recording>,
 }
 
 impl Attempt {
     pub fn end(&self) -> &Snapshot {
-        &self.film.snapshots[self.film.snapshots.len() - 1]
+        &self.recording.snapshots[self.recording.snapshots.len() - 1]
     }
 }
 
 impl Player {
     /// Panics if the scene's run can't begin; packing has checked that.
-    pub fn new(scene: Rc<Scene>, repertoire: &'static Bundle) -> Self {
-        let take = Recorder::new(&scene, repertoire.protocols, [], [])
-            .unwrap_or_else(|problems| panic!("{problems:?}"));
+    pub fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        let recorder =
+            Recorder::new(&scene, bundle.protocols, [], []).unwrap_or_else(|problems| panic!("{problems:?}"));
         let set = vec![0; scene.knobs.len()];
         let mut player = Self {
-            take,
+            recorder,
             beat: 0,
             waits: true,
-            film: Recording::default(),
+            recording: Recording::default(),
             seconds: 0.0,
             idle: None,
             bet: None,
@@ -96,7 +96,7 @@ impl Player {
             still: false,
             problem: None,
             scene,
-            repertoire,
+            bundle,
         };
         player.prepare(0);
         player
@@ -107,10 +107,10 @@ impl Player {
     }
 
     pub fn recording(&self) -> &Recording {
-        &self.film
+        &self.recording
     }
 
-    /// How long the film has been shown.
+    /// How long the recording has been playing.
     pub fn seconds(&self) -> f64 {
         self.seconds
     }
@@ -129,13 +129,13 @@ impl Player {
 
     /// The payload that opens the shown run in the lab.
     pub fn link(&self) -> Option<String> {
-        let told = self.film.snapshots.last().map_or(&[][..], |shot| &shot.people);
+        let told = self.recording.snapshots.last().map_or(&[][..], |snapshot| &snapshot.people);
         let seats = || {
             told.iter()
                 .filter_map(|person| if let Reply::Yours(seat) = person.told { Some(seat) } else { None })
         };
         let is_twice = seats().any(|seat| seats().filter(|other| *other == seat).count() > 1);
-        self.take.link(&format!("{}{}", texts::IN_THE_LAB, if is_twice { texts::SOLD_TWICE } else { "" }))
+        self.recorder.link(&format!("{}{}", texts::IN_THE_LAB, if is_twice { texts::SOLD_TWICE } else { "" }))
     }
 
     pub(crate) fn beat(&self) -> &Beat {
@@ -144,7 +144,7 @@ impl Player {
 
     /// Whether all of this beat has been shown.
     pub(crate) fn has_ended(&self) -> bool {
-        !self.waits && self.seconds >= self.film.ends
+        !self.waits && self.seconds >= self.recording.ends
     }
 
     /// A press that isn't possible now does nothing.
@@ -209,8 +209,8 @@ impl Player {
     /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
     pub fn tick(&mut self, seconds: f64) -> Option<f64> {
         self.seconds += seconds;
-        let next = self.goes_on_at();
-        // A timer's last bit must not keep anybody waiting.
+        let next = self.continues_at();
+        // Allows for rounding, so that a tiny remainder doesn't need another timer.
         if next.is_some_and(|at| self.seconds >= at - 1e-6) {
             if self.idle.is_some() {
                 self.idle_on();
@@ -219,18 +219,18 @@ impl Player {
             }
             return Some(0.0);
         }
-        let moves = self.seconds < self.film.ends.max(WALK_S)
+        let moves = self.seconds < self.recording.ends.max(WALK_S)
             && !(self.waits && self.idle.is_none() && self.seconds >= WALK_S);
         if moves { Some(0.0) } else { next.map(|at| at - self.seconds) }
     }
 
     /// When the next beat begins by itself, or the background goes on.
-    fn goes_on_at(&self) -> Option<f64> {
+    fn continues_at(&self) -> Option<f64> {
         if let Some((_, acts)) = &self.idle {
             let last = *acts == self.beat().meanwhile.len();
-            return Some(self.film.ends + if last { IDLE_S } else { 0.0 });
+            return Some(self.recording.ends + if last { IDLE_S } else { 0.0 });
         }
-        // How a bet went is left standing until somebody goes on.
+        // The result of a bet stays until the user continues.
         let next =
             self.scene.beats.get(self.beat + 1).filter(|_| !self.waits && !self.beat().reveals_bet())?;
         (next.cue == Cue::Last || !next.ask.is_empty()).then(|| self.read_by())
@@ -241,10 +241,10 @@ impl Player {
         let words = self.sentence().split_whitespace().count() as f64;
         let reading = LOOK_S + words * WORD_S;
         match self.beat().say.as_slice() {
-            [] => self.film.ends,
+            [] => self.recording.ends,
             // It has been there since the beat began.
-            [only] if !only.is_result() => reading.max(self.film.ends + LOOK_S),
-            _ => self.film.ends + reading,
+            [only] if !only.is_result() => reading.max(self.recording.ends + LOOK_S),
+            _ => self.recording.ends + reading,
         }
     }
 
@@ -269,7 +269,7 @@ impl Player {
     /// Shows the end at once, for people who prefer no motion.
     pub fn skip(&mut self) {
         self.still = true;
-        self.seconds = self.seconds.max(self.film.ends);
+        self.seconds = self.seconds.max(self.recording.ends);
     }
 
     /// Goes on to a beat; without a cue it begins at once.
@@ -287,19 +287,19 @@ impl Player {
             self.spent();
             return;
         }
-        if beat.cue == Cue::Try && self.film.snapshots.len() > 2 {
+        if beat.cue == Cue::Try && self.recording.snapshots.len() > 2 {
             // The last result stays until something else is tried.
-            self.seconds = self.film.ends;
+            self.seconds = self.recording.ends;
             return;
         }
         // Old calls belong to other settings.
         self.calls.clear();
         // First as it was, then as it is, so that the change can be seen.
-        let before = self.film.snapshots.last().cloned();
+        let before = self.recording.snapshots.last().cloned();
         self.show(&Act::default());
         if let Some(before) = before {
-            self.film.snapshots.insert(0, before);
-            self.film.starts.insert(0, 0.0);
+            self.recording.snapshots.insert(0, before);
+            self.recording.starts.insert(0, 0.0);
         }
         if beat.cue == Cue::Last {
             self.play();
@@ -310,7 +310,7 @@ impl Player {
 
     fn begin(&mut self, beat: &Beat) {
         match self.run(beat, None) {
-            Ok(take) => self.take = take,
+            Ok(recorder) => self.recorder = recorder,
             Err(problems) => self.problem = problems.into_iter().next(),
         }
     }
@@ -323,7 +323,7 @@ impl Player {
         let wear = settings().find_map(|setting| setting.wear);
         let mut scene = Scene { wear: wear.or(self.scene.wear), ..(*self.scene).clone() };
         scene.run.remove_endpoints(&beat.without.iter().map(String::as_str).collect::<Vec<_>>());
-        Recorder::new(&scene, self.repertoire.protocols, changes.chain(&beat.change).chain(last), given)
+        Recorder::new(&scene, self.bundle.protocols, changes.chain(&beat.change).chain(last), given)
     }
 
     fn settings_now(&self) -> impl Iterator<Item = &Setting> {
@@ -336,7 +336,7 @@ impl Player {
         let beat = &scene.beats[self.beat];
         self.begin(beat);
         self.show(&beat.act);
-        self.seconds = self.film.ends;
+        self.seconds = self.recording.ends;
         self.waits = self.coins > 0;
     }
 
@@ -346,7 +346,7 @@ impl Player {
         let beat = &scene.beats[self.beat];
         if self.idle.take().is_some() {
             // The background was another run.
-            self.film = Recording::default();
+            self.recording = Recording::default();
         }
         self.waits = false;
         let mut act = beat.act.clone();
@@ -362,26 +362,26 @@ impl Player {
         act.later = self.settings_now().map(|setting| setting.later).fold(act.later, Span::max);
         if scene.below == Drawing::Waits {
             let waits = self
-                .run(beat, Some(&endless_patience(&scene)))
-                .and_then(|mut take| take.record(&act).map_err(|problem| vec![problem]));
-            self.calls = waits.map_or_else(|_| Vec::new(), |film| film.calls);
+                .run(beat, Some(&no_timeout(&scene)))
+                .and_then(|mut recorder| recorder.record(&act).map_err(|problem| vec![problem]));
+            self.calls = waits.map_or_else(|_| Vec::new(), |recording| recording.calls);
         }
         self.show(&act);
         if self.is_kept() {
-            // Where no knob is turned, each beat has a way of its own.
+            // Without knobs, each beat counts as its own attempt.
             let is_beat = scene.below.compares_beats() && !beat.cue.compares_attempts();
             let set = if is_beat { vec![self.beat] } else { self.set.clone() };
             self.ways.retain(|way| way.set != set);
-            self.ways.push(Attempt { set, film: Rc::new(self.film.clone()) });
+            self.ways.push(Attempt { set, recording: Rc::new(self.recording.clone()) });
         }
     }
 
     fn show(&mut self, act: &Act) {
-        match self.take.record(act) {
-            Ok(film) => {
-                let parts = film.snapshots.iter().rev().find_map(|shot| shot.parts);
+        match self.recorder.record(act) {
+            Ok(recording) => {
+                let parts = recording.snapshots.iter().rev().find_map(|snapshot| snapshot.parts);
                 self.longest = self.longest.max(parts.map_or(0.0, |parts| parts.all().iter().sum()));
-                self.film = film;
+                self.recording = recording;
             }
             Err(problem) => self.problem = Some(problem),
         }
@@ -394,19 +394,19 @@ impl Player {
         let beat = &scene.beats[self.beat];
         let running = self.idle.take().filter(|(_, done)| *done < beat.meanwhile.len());
         let running = running.or_else(|| {
-            Some((Recorder::new(&scene, self.repertoire.protocols, &beat.change, &beat.given).ok()?, 0))
+            Some((Recorder::new(&scene, self.bundle.protocols, &beat.change, &beat.given).ok()?, 0))
         });
-        let Some((mut take, done)) = running else { return };
-        if let Ok(film) = take.record(&beat.meanwhile[done]) {
-            self.film = film;
+        let Some((mut recorder, done)) = running else { return };
+        if let Ok(recording) = recorder.record(&beat.meanwhile[done]) {
+            self.recording = recording;
             self.seconds = 0.0;
         }
-        self.idle = Some((take, done + 1));
+        self.idle = Some((recorder, done + 1));
     }
 }
 
 /// A change that makes the first person wait for every answer.
-fn endless_patience(scene: &Scene) -> Tree {
+fn no_timeout(scene: &Scene) -> Tree {
     let name = ("name".to_owned(), Value::Text(scene.people[0].name.clone()).into());
     let timeout = ("timeout_ms".to_owned(), Value::Integer(60_000).into());
     let client = Value::Table(vec![name, timeout]).into();

@@ -1,4 +1,4 @@
-//! What drawings need besides the film: the knobs, what was tried, where people stand.
+//! The player's state that drawings need besides the recording: the knobs, the attempts, and the people's positions.
 
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Span;
@@ -16,7 +16,7 @@ impl Player {
 
     /// How long the first person waits for an answer.
     pub fn client_timeout(&self) -> Span {
-        self.take.client_timeout()
+        self.recorder.client_timeout()
     }
 
     pub fn is_trying(&self) -> bool {
@@ -43,7 +43,7 @@ impl Player {
         }
     }
 
-    /// The beat that plays, from 0.
+    /// The index of the current beat.
     pub fn beat_index(&self) -> usize {
         self.beat
     }
@@ -93,12 +93,12 @@ impl Player {
 
     /// The people whose answer was bet on.
     pub fn bet_on(&self) -> &[ClientId] {
-        self.answer().filter(|_| !self.was_told()).map_or(&[], |answer| &answer.on)
+        self.answer().filter(|_| !self.was_bet_revealed()).map_or(&[], |answer| &answer.on)
     }
 
-    /// Whether an earlier beat told how the bet went.
-    pub(crate) fn was_told(&self) -> bool {
-        self.scene.has_told_bet(self.beat)
+    /// Whether an earlier beat revealed the result of the bet.
+    pub(crate) fn was_bet_revealed(&self) -> bool {
+        self.scene.has_revealed_bet(self.beat)
     }
 
     /// Where people stood, where they go, and how far they are, 0 to 1.

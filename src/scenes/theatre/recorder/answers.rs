@@ -1,4 +1,4 @@
-//! What people who ask by themselves are told about seats.
+//! Collects the responses about seats to clients that send requests by themselves.
 
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::trace::EventKind;
@@ -7,8 +7,8 @@ use super::Recorder;
 use crate::theatre::recording::Answer;
 
 impl Recorder {
-    /// What people have been told since the last look.
-    pub(super) fn told(&self) -> Vec<Answer> {
+    /// The responses since the last snapshot.
+    pub(super) fn new_answers(&self) -> Vec<Answer> {
         if !self.tells {
             return Vec::new();
         }

@@ -1,4 +1,4 @@
-//! Counts the people who ask by themselves, as the run's record grows.
+//! Counts the requests and waiting times of anonymous clients, as the trace grows.
 
 use netsplit_scenario::model::Node;
 use netsplit_sim::activity::What;
@@ -11,7 +11,7 @@ use netsplit_sim::trace::EventKind;
 
 use crate::theatre::recording::Crowd;
 
-/// Who waits this many times as long as the one who was served quickest is late.
+/// A client is late if it waits this many times as long as the fastest one.
 const LATE: f64 = 5.0;
 
 /// The crowd so far.
@@ -20,19 +20,19 @@ pub(super) struct Counter {
     crowd: Crowd,
     /// The shortest that anybody has waited.
     shortest_ms: f64,
-    /// How much of the record it knows, and until when.
+    /// How many events of the trace have been processed, and up to which time.
     events: usize,
     until: Time,
     /// Everybody who asked before this one was answered.
     first: usize,
-    /// How much of the machines' work it knows.
+    /// How many steps of the nodes' work have been processed.
     steps: usize,
     machines: Vec<Machine>,
 }
 
 struct Machine {
     workers: u16,
-    /// When it took up what it works on.
+    /// The start time of each message in service.
     began: Vec<Time>,
 }
 
@@ -47,8 +47,8 @@ impl Counter {
         }
     }
 
-    /// Takes in what is new in the record.
-    pub(super) fn follow(&mut self, cluster: &Cluster, is_one: impl Fn(&Operation) -> bool) -> Crowd {
+    /// Processes the new events.
+    pub(super) fn update(&mut self, cluster: &Cluster, is_one: impl Fn(&Operation) -> bool) -> Crowd {
         let (trace, history, now) = (cluster.trace(), &cluster.history().operations, cluster.now());
         for event in trace.since(self.events) {
             match event.kind {

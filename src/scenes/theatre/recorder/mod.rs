@@ -1,5 +1,5 @@
-//! One run of a scene, on the kernel: what a gesture does goes into the scenario's script, and the run goes on until something
-//! has happened. So it has a link like any other run.
+//! Runs a drawn scene in the simulator, and records it one act at a time. Every action goes into the scenario's script,
+//! so the run has a link like any other.
 
 mod answers;
 mod crowd;
@@ -23,7 +23,7 @@ use crate::scene::{self, Act, Drawing, Pace, Scene};
 use crate::theatre::facts;
 use crate::theatre::recording::{Call, LatencyParts, Recording, Reply, Snapshot};
 
-/// When people come: by then every plan shows the seats that were sold before.
+/// The time at which people arrive. By then every replica has the seats that were sold in advance.
 pub(crate) const DOORS_OPEN: Span = Span::from_s(2);
 /// The longest duration of an act whose scene gives none.
 const LONGEST: Span = Span::from_s(60);
@@ -34,7 +34,7 @@ const COUNTER: i32 = 20;
 
 pub struct Recorder {
     play: Runner,
-    /// As of the last look.
+    /// The frame of the last snapshot.
     frame: Frame,
     /// How many events of the trace were looked at.
     seen: usize,
@@ -47,9 +47,9 @@ pub struct Recorder {
     free: Vec<u32>,
     /// The last question seen on its way, and when it arrives.
     arrived: Option<(OpId, Time)>,
-    /// What the last answer's time was spent on.
+    /// The parts of the last response's latency.
     parts: Option<LatencyParts>,
-    /// Whether machines break down by themselves.
+    /// Whether nodes fail at random.
     wears: bool,
     /// Whether a call of the first person would be answered now.
     serves: Option<bool>,
@@ -60,9 +60,9 @@ pub struct Recorder {
     wants: Vec<Option<u32>>,
     /// Whether guests are counted.
     counts: bool,
-    /// Where a crowd is what is drawn: how it fares.
+    /// The crowd's counts, if the scene draws a crowd.
     crowd: Option<crowd::Counter>,
-    /// Whether answers are what is drawn.
+    /// Whether the scene draws responses.
     tells: bool,
     /// The first window as it was when people came.
     photo: Vec<Option<ClientId>>,
@@ -70,7 +70,7 @@ pub struct Recorder {
     wanted: Option<u32>,
 }
 
-/// What somebody wants to buy, and what they were told.
+/// A person's current purchase, and the last response to it.
 #[derive(Clone, Copy, Default)]
 struct Purchase {
     /// The seat, and the last operation for it.
@@ -123,7 +123,7 @@ fn buys(seat: u32) -> history::Call {
 }
 
 impl Recorder {
-    /// A run at the moment when people come, with `given` done before.
+    /// Starts a run, plays it until people arrive, and applies `given`.
     pub fn new<'a>(
         scene: &Scene,
         protocols: &'static [Entry],
@@ -133,7 +133,7 @@ impl Recorder {
         let mut play = Runner::new(scenario(scene, changes.into_iter())?, protocols)?;
         play.run(Time::ZERO + DOORS_OPEN, u64::MAX);
         let keys = play.scenario().keys;
-        let mut take = Self {
+        let mut recorder = Self {
             play,
             frame: Frame::default(),
             seen: 0,
@@ -155,16 +155,16 @@ impl Recorder {
             wanted: None,
         };
         if scene.below.is_crowd() {
-            let Scenario { clients, nodes, .. } = take.play.scenario();
+            let Scenario { clients, nodes, .. } = recorder.play.scenario();
             let together = clients.iter().map(|client| client.batch).max().unwrap_or(1);
-            take.crowd = Some(crowd::Counter::new(together.into(), nodes));
+            recorder.crowd = Some(crowd::Counter::new(together.into(), nodes));
         }
-        take.go_to_their_seats().map_err(|problem| vec![problem])?;
+        recorder.go_to_their_seats().map_err(|problem| vec![problem])?;
         for action in given {
-            take.play.act(action.clone()).map_err(|problem| vec![problem])?;
+            recorder.play.act(action.clone()).map_err(|problem| vec![problem])?;
         }
-        take.seen = take.play.cluster().trace().len();
-        Ok(take)
+        recorder.seen = recorder.play.cluster().trace().len();
+        Ok(recorder)
     }
 
     /// The payload of a link to this run, with a note. Shops and people keep the names that they have on the stage.
@@ -193,21 +193,21 @@ impl Recorder {
         self.play.scenario().clients[0].timeout
     }
 
-    /// Does what an act says, and lets the run go on until it is over.
+    /// Performs an act, and records the run until the act is over.
     pub fn record(&mut self, act: &Act) -> Result<Recording, Problem> {
         self.own.clone_from(&act.own);
         self.wanted = act.seat;
         let began = self.play.cluster().now();
-        let mut shots = vec![self.shot(0)];
+        let mut snapshots = vec![self.snapshot(0)];
         if self.photo.is_empty() {
-            self.photo.clone_from(&shots[0].shops[0].seats);
+            self.photo.clone_from(&snapshots[0].shops[0].seats);
         }
         for action in &act.actions {
             self.play.act(action.clone())?;
         }
         let comes = |(place, person): (usize, &ClientId)| (began + act.later * place as u64, *person);
         self.coming = act.buy.iter().enumerate().map(comes).rev().collect();
-        self.let_in()?;
+        self.admit_buyers()?;
         for person in &act.order {
             let seat = self.free.first().copied().unwrap_or_default();
             self.ask(*person, seat, self.sale(seat))?;
@@ -219,20 +219,21 @@ impl Recorder {
         }
         let lasts = if act.lasts == Span::ZERO { LONGEST } else { act.lasts };
         let names = self.play.built().names.clone();
-        let is_over =
-            |shots: &[Snapshot]| act.until.as_ref().is_some_and(|until| facts::holds(until, &names, shots));
+        let is_over = |snapshots: &[Snapshot]| {
+            act.until.as_ref().is_some_and(|until| facts::holds(until, &names, snapshots))
+        };
         loop {
-            self.let_in()?;
-            self.follow_purchases()?;
-            let lost = shots.last().map_or(0, |shot| shot.lost_so_far);
-            if matches!(act.pace, Pace::Flight(_)) || self.something_stays() {
-                let shot = self.shot(lost);
-                if !shots.last().is_some_and(|last| last.looks_like(&shot)) {
-                    shots.push(shot);
+            self.admit_buyers()?;
+            self.advance_purchases()?;
+            let lost = snapshots.last().map_or(0, |snapshot| snapshot.lost_so_far);
+            if matches!(act.pace, Pace::Flight(_)) || self.has_lasting_change() {
+                let snapshot = self.snapshot(lost);
+                if !snapshots.last().is_some_and(|last| last.looks_like(&snapshot)) {
+                    snapshots.push(snapshot);
                 }
             }
             let nothing_to_wait_for = act.until.is_none() && act.lasts == Span::ZERO;
-            if is_over(&shots) || nothing_to_wait_for {
+            if is_over(&snapshots) || nothing_to_wait_for {
                 break;
             }
             match self.next_at() {
@@ -241,12 +242,13 @@ impl Recorder {
                 }
                 _ => {
                     self.play.run(began + lasts, u64::MAX);
-                    shots.push(self.shot(shots.last().map_or(0, |shot| shot.lost_so_far)));
+                    snapshots
+                        .push(self.snapshot(snapshots.last().map_or(0, |snapshot| snapshot.lost_so_far)));
                     break;
                 }
             }
         }
-        let complete = act.until.is_none() || is_over(&shots);
+        let complete = act.until.is_none() || is_over(&snapshots);
         let history = &self.play.cluster().history().operations;
         let calls = history.iter().filter(|op| op.invoked >= began && self.calls(op.client));
         let calls = calls.map(|op| Call {
@@ -258,8 +260,8 @@ impl Recorder {
             Some(ParameterValue::Count(needed)) => *needed,
             _ => 1,
         };
-        let film = Recording::new(shots, calls.collect(), complete, act.pace);
-        Ok(Recording { needed, photo: self.photo.clone(), ..film })
+        let recording = Recording::new(snapshots, calls.collect(), complete, act.pace);
+        Ok(Recording { needed, photo: self.photo.clone(), ..recording })
     }
 
     /// Whether they ask all the time, by themselves.
@@ -267,7 +269,7 @@ impl Recorder {
         self.play.scenario().clients[person.index()].pace != setup::Pace::Silent
     }
 
-    /// Whether a call made now would be answered. The run goes back as if it had not been made.
+    /// Whether a call made now would be answered. The run is restored afterwards.
     fn would_serve(&mut self, person: ClientId) -> bool {
         self.play.dry_run(|cluster| {
             cluster.act(&Action::Operate(person, history::Call::Read { key: Key(0) }));
@@ -282,7 +284,7 @@ impl Recorder {
     }
 
     /// Whether something has happened that stays visible when nothing is on its way any more.
-    fn something_stays(&self) -> bool {
+    fn has_lasting_change(&self) -> bool {
         let stays = |event: &Event| match event.kind {
             EventKind::Returned { .. } | EventKind::Acted { .. } => true,
             // Somebody joins the crowd.
@@ -301,14 +303,14 @@ impl Recorder {
     }
 
     /// Buyers who have come by now look at the seats.
-    fn let_in(&mut self) -> Result<(), Problem> {
+    fn admit_buyers(&mut self) -> Result<(), Problem> {
         while let Some((_, person)) = self.coming.pop_if(|(at, _)| *at <= self.play.cluster().now()) {
             self.look(person)?;
         }
         Ok(())
     }
 
-    /// Where the data is split, people who want a certain seat stand at a shop that has it.
+    /// With sharding, moves people who want a certain seat to a shop that has it.
     fn go_to_their_seats(&mut self) -> Result<(), Problem> {
         if self.play.built().layout.is_none() {
             return Ok(());
@@ -317,8 +319,9 @@ impl Recorder {
         self.play.cluster().frame(&mut frame);
         let (keys, map) = (self.play.scenario().keys, snapshot::newest_map(&frame));
         for (client, seat) in frame.clients.iter().zip(self.wants.clone()) {
-            let has =
-                |seat: u32| frame.nodes.iter().find(|node| snapshot::kept(map, node.id, keys)[seat as usize]);
+            let has = |seat: u32| {
+                frame.nodes.iter().find(|node| snapshot::stored_seats(map, node.id, keys)[seat as usize])
+            };
             let Some(shop) = seat.and_then(has).filter(|shop| shop.id != client.home) else { continue };
             let counter = Position { y_km: shop.position.y_km + COUNTER, ..shop.position };
             self.play.act(StepAction::Do(Action::Move(client.id.into(), counter)))?;
@@ -342,7 +345,7 @@ impl Recorder {
         seat.map_or(Ok(()), |seat| self.ask(person, seat, history::Call::Read { key: Key(seat) }))
     }
 
-    /// A store that can look before it writes sells a seat only if it is free.
+    /// Sells with compare-and-set if the protocol supports it, so that only a free seat is sold.
     fn sale(&self, seat: u32) -> history::Call {
         let built = self.play.built();
         if (built.entry.calls)(&built.parameters).contains(&CallKind::Cas) {
@@ -361,7 +364,7 @@ impl Recorder {
     }
 
     /// People who saw a free seat buy it; the others keep what they were told.
-    fn follow_purchases(&mut self) -> Result<(), Problem> {
+    fn advance_purchases(&mut self) -> Result<(), Problem> {
         for index in 0..self.purchases.len() {
             let Some((seat, op)) = self.purchases[index].asked else { continue };
             let told = match self.play.cluster().history().operations[op.index()].outcome {

@@ -1,4 +1,4 @@
-//! What can be seen of a run at one moment, made of what the kernel tells.
+//! Builds a [`Snapshot`] from the simulator's frame and trace.
 
 use netsplit_sim::frame::{FlightFrame, Frame, KeyView, NodeFrame};
 use netsplit_sim::history::{Call, Operation};
@@ -13,15 +13,15 @@ use crate::theatre::recording::{Flight, FlightKind, LatencyParts, Person, Shop, 
 const KM_PER_MS: f64 = 200.0;
 
 impl Recorder {
-    /// What can be seen now, and what was lost since the last look.
-    pub(super) fn shot(&mut self, lost_before: usize) -> Snapshot {
+    /// The current snapshot, including the messages lost since the last one.
+    pub(super) fn snapshot(&mut self, lost_before: usize) -> Snapshot {
         let acted = |event: &Event| matches!(event.kind, EventKind::Acted { .. });
         let is_new = self.serves.is_none() || self.play.cluster().trace().since(self.seen).iter().any(acted);
         if is_new && self.wears {
             self.serves = Some(self.would_serve(ClientId(0)));
         }
-        let answers = self.told();
-        // Of the machines, only those are looked at that have done something since the last time.
+        let answers = self.new_answers();
+        // Only the nodes that have changed since the last snapshot are refreshed.
         let mut frame = std::mem::take(&mut self.frame);
         self.play.cluster().frame(&mut frame);
         self.measure(&frame);
@@ -31,7 +31,7 @@ impl Recorder {
         let mut counter = self.crowd.take();
         let crowd = counter.as_mut().map(|counter| {
             let is_one = |op: &Operation| op.client.index() < self.purchases.len() && self.calls(op.client);
-            counter.follow(self.play.cluster(), is_one)
+            counter.update(self.play.cluster(), is_one)
         });
         self.crowd = counter;
         let lost: Vec<Flight> =
@@ -43,14 +43,14 @@ impl Recorder {
             }
             seats
         };
-        let shot = Snapshot {
+        let snapshot = Snapshot {
             at: frame.now,
             shops: (frame.nodes.iter())
                 .map(|node| Shop {
                     status: node.status,
                     km: node.position.distance_km(frame.nodes[0].position),
                     seats: seats(&node.replica.keys),
-                    keeps: kept(map, node.id, self.play.scenario().keys),
+                    keeps: stored_seats(map, node.id, self.play.scenario().keys),
                     slate: if self.counts { slate(node, history) } else { Vec::new() },
                     slate_at: written(node, history).filter(|_| self.counts).map(|op| op.invoked),
                     price: self.play.scenario().nodes[node.id.index()].price,
@@ -80,10 +80,10 @@ impl Recorder {
         };
         self.seen = trace.len();
         self.frame = frame;
-        shot
+        snapshot
     }
 
-    /// Takes apart the time of an answer that has just come.
+    /// Splits the latency of a response that has just arrived into its parts.
     fn measure(&mut self, frame: &Frame) {
         let trace = self.play.cluster().trace();
         let returned = trace.since(self.seen).iter().rev().find_map(|event| match event.kind {
@@ -177,21 +177,22 @@ impl Recorder {
     }
 }
 
-/// Who counted each guest that these operations let in: one each, by adding one or by writing the next total.
+/// For each guest that these operations admitted, the client that counted the guest, by adding one or by writing the next
+/// total.
 fn counted(history: &[Operation], is_one: impl Fn(&Operation) -> bool) -> impl Iterator<Item = ClientId> {
     let counts = |op: &&Operation| matches!(op.call, Call::Add { .. } | Call::Write { .. });
     let ops = history.iter().filter(counts).filter(|op| op.outcome.is_success());
     ops.filter(move |op| is_one(op)).map(|op| op.client)
 }
 
-/// What wrote a shop's whole slate anew.
+/// The write that last replaced a shop's whole slate.
 fn written<'a>(node: &NodeFrame, history: &'a [Operation]) -> Option<&'a Operation> {
     let last = &history[node.replica.keys.first()?.op.index()];
     matches!(last.call, Call::Write { .. }).then_some(last)
 }
 
-/// Who counted each guest on a shop's slate. What was written replaces the whole slate by that of the one who wrote it; of what was
-/// added, the shop's own guests come first.
+/// For each guest on a shop's slate, the client that counted the guest. A write replaces the whole slate with the
+/// writer's. With additions, the shop's own guests come first.
 fn slate(node: &NodeFrame, history: &[Operation]) -> Vec<ClientId> {
     let Some(held) = node.replica.keys.first() else { return Vec::new() };
     if let Some(last) = written(node, history) {
@@ -202,14 +203,14 @@ fn slate(node: &NodeFrame, history: &[Operation]) -> Vec<ClientId> {
     counted(history, here).chain(counted(history, elsewhere)).take(held.value.0 as usize).collect()
 }
 
-/// The newest map of how the data is split, if it is.
+/// The newest shard map, if the data is sharded.
 pub(super) fn newest_map(frame: &Frame) -> Option<&ShardMap> {
     let maps = frame.nodes.iter().filter_map(|node| Some(&*node.replica.sharding.as_ref()?.map));
     maps.max_by_key(|map| map.version)
 }
 
 /// By seat, whether a shop has it. Without a map, each shop has all.
-pub(super) fn kept(map: Option<&ShardMap>, shop: NodeId, seats: u32) -> Vec<bool> {
+pub(super) fn stored_seats(map: Option<&ShardMap>, shop: NodeId, seats: u32) -> Vec<bool> {
     let has =
         |seat| map.is_none_or(|map| map.owner(Key(seat)).is_some_and(|part| part.members.contains(&shop)));
     (0..seats).map(has).collect()

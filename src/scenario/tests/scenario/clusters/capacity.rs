@@ -1,4 +1,4 @@
-//! What nodes can hold, under every protocol.
+//! Tests the storage capacity of nodes, under every protocol.
 
 use netsplit_scenario::model::{Block, Client, Node, ParameterValue, Partitioning, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};

@@ -1,4 +1,4 @@
-//! Clusters as large as a scenario may have.
+//! Tests clusters of the largest size that a scenario allows.
 
 use netsplit_protocols::{ALL, partitioning};
 use netsplit_scenario::format::text;

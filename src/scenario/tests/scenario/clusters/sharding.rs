@@ -1,4 +1,4 @@
-//! Scenarios with sharded data: their text, what is refused, and how they are played.
+//! Tests sharded scenarios: their files, their validation and their runs.
 
 use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::sharding::Sharding;

@@ -1,4 +1,4 @@
-//! Sites: who is where, how far apart they are, and what happens to them as a whole.
+//! Tests sites: membership, distances, and faults of a whole site.
 
 use netsplit_scenario::edit::templates::with_sites;
 use netsplit_scenario::format::text;

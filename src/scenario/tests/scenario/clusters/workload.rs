@@ -1,4 +1,4 @@
-//! What clients ask for: keys by pattern, pairs, jobs, batches, caches; and nodes that stumble.
+//! Tests client workloads (key patterns, pairs, jobs, batches and caches) and node hiccups.
 
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Client, Node, Partitioning, Step, StepAction};

@@ -1,4 +1,4 @@
-//! Links: what is written reads back, nothing that is pasted panics, and a damaged link says so.
+//! Tests that links round-trip, that no input panics, and that a damaged link is reported.
 
 use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Scenario, Session};

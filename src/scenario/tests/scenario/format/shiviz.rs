@@ -1,4 +1,4 @@
-//! The log for ShiViz: its clocks tell exactly what can have known of what.
+//! Tests that the vector clocks in the ShiViz log match the run's causality.
 
 use std::collections::BTreeMap;
 

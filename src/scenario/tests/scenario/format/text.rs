@@ -1,4 +1,4 @@
-//! Texts: what is written reads back, and what is wrong is said in sentences.
+//! Tests that scenario files round-trip, and that mistakes get clear messages.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::claims::condition::Expression;

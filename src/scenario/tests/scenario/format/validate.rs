@@ -1,4 +1,4 @@
-//! What the one door refuses.
+//! Tests that `build` rejects invalid scenarios.
 
 use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Client, Node, Step, StepAction};

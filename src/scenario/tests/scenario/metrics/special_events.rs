@@ -1,5 +1,5 @@
-//! The transcript and the measures of what no register answers: notes, held messages, several values. Seen
-//! through a tiny store of sets, in which a node tells the others everything at once.
+//! Tests the transcript and the metrics for notes, held messages and reads of several values. It uses a tiny set store
+//! whose nodes broadcast every change.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Which code ran: of every protocol, every event that a node handled has its handler, with lines of the file as it is.
+//! Tests that every handled event, under every protocol, has a code trace whose lines match the source file.
 
 use netsplit_protocols::{ALL, SOURCES};
 use netsplit_scenario::session::code_trace::{handled_event, handler, source};

@@ -1,4 +1,4 @@
-//! What a session tells about its protocol and about the inside of its nodes.
+//! Tests a session's description of its protocol and of its nodes' state.
 
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;

@@ -1,4 +1,4 @@
-//! A step that is written into a run as it plays: only that step is checked, and the result is what a complete build gives.
+//! Tests that adding a step to a running scenario gives the same result as building the changed scenario.
 
 use netsplit_scenario::model::{ParameterValue, Parameters, Step, StepAction};
 use netsplit_scenario::{Runner, Scenario, build};

@@ -1,4 +1,4 @@
-//! Sessions: whatever a person does, the run is the one that its scenario says.
+//! Tests that after any sequence of user actions, a session's run equals a fresh replay of its scenario.
 
 use netsplit_scenario::model::{Node, StepAction};
 use netsplit_scenario::session::Stride;

@@ -1,4 +1,4 @@
-//! What a step of the script did, and whether there was anything to do.
+//! Tests which script steps count as having no effect, and their descriptions.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::{self, Names};

@@ -1,4 +1,4 @@
-//! Moving through a run: seeking is replaying, a step back is the step forward undone, and bookmarks are no part of it.
+//! Tests that seeking equals replaying, that a step back undoes a step forward, and that bookmarks don't affect the run.
 
 use netsplit_scenario::format::text;
 use netsplit_scenario::session::{Session, Stride};

@@ -1,4 +1,4 @@
-//! A session as a text for a page that is loaded anew: its undo comes back, and nothing that is read panics.
+//! Tests that a stored session keeps its undo history, and that no stored text causes a panic.
 
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenario::{Scenario, Session};

@@ -1,4 +1,4 @@
-//! A run that goes on beyond a full record says what it would say if nothing had been thinned.
+//! Tests that a run with a thinned trace reports the same results as one with a complete trace.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;

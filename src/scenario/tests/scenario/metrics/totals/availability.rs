@@ -1,4 +1,4 @@
-//! Availability: outages as clients feel them, whatever they ask for and however often.
+//! Tests that availability reflects the clients' outages, whatever their workload.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};

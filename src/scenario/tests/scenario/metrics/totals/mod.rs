@@ -1,4 +1,4 @@
-//! Measures: a tiny run that can be worked out by hand, and laws over larger ones.
+//! Tests the metrics against a tiny run that can be computed by hand, and checks invariants of larger runs.
 
 use netsplit_scenario::metrics::PointOutcome;
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};

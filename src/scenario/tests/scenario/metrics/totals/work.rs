@@ -1,4 +1,4 @@
-//! Work, waiting and gathering; distributions and tables.
+//! Tests the metrics of queueing and batching, the distributions and the CSV export.
 
 use netsplit_scenario::metrics::{Quantity, Series};
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};
