@@ -46,8 +46,10 @@ pub(crate) fn messages(nodes: u16, as_json: bool) -> Result<Reply, String> {
 }
 
 fn rows(nodes: u16) -> Result<Vec<Row>, Problem> {
+    let mut entries: Vec<_> = netsplit_protocols::ALL.iter().collect();
+    entries.sort_by_key(|entry| entry.profile().cost_rank);
     let mut rows = Vec::new();
-    for entry in netsplit_protocols::ALL {
+    for entry in entries {
         let (protocol, published) = ((entry.about)().id, entry.profile().write_costs);
         for setting in published {
             rows.push(Row {
@@ -60,8 +62,6 @@ fn rows(nodes: u16) -> Result<Vec<Row>, Problem> {
             rows.push(Row { protocol, setting: None, cost: measure(entry, nodes, &[])? });
         }
     }
-    // Rows without a published cost come last.
-    rows.sort_by_key(|row| row.setting.is_none());
     Ok(rows)
 }
 
@@ -121,4 +121,16 @@ impl Row {
 
 fn number(number: f64) -> String {
     if number.fract() == 0.0 { format!("{number:.0}") } else { format!("{number:.2}") }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn protocols_are_listed_by_their_rank() {
+        let mut protocols: Vec<&str> =
+            super::rows(3).expect("valid").iter().map(|row| row.protocol).collect();
+        protocols.dedup();
+        let ranked = ["single", "primary-backup", "quorum", "abd", "raft", "gossip", "two-phase-commit"];
+        assert!(protocols.starts_with(&ranked), "{protocols:?}");
+    }
 }

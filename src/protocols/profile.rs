@@ -18,6 +18,8 @@ pub struct Profile {
     pub glossary: &'static [(&'static str, &'static str)],
     /// The published message counts that `netsplit messages` compares with its measurements.
     pub write_costs: &'static [WriteCost],
+    /// Protocols with a lower rank come first in the table of `netsplit messages`.
+    pub cost_rank: u8,
     /// Time parameters that must grow with distance, each as a multiple of the longest one-way delay between two sites.
     pub scaled_timeouts: &'static [(&'static str, u64)],
     /// Choices, as parameter id and choice id, that suit a cluster with several sites better than the defaults.
@@ -41,6 +43,7 @@ impl Profile {
         reset_by_presets: &[],
         glossary: &[],
         write_costs: &[],
+        cost_rank: u8::MAX,
         scaled_timeouts: &[],
         wide_area_choices: &[],
         coordinator: Coordinator::AnyReplica,

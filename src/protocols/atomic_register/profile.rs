@@ -12,6 +12,7 @@ pub(crate) static PROFILE: Profile = Profile {
         min_replicas: 3,
         ..Preset::DEFAULT
     }],
+    cost_rank: 40,
     write_costs: &[WriteCost {
         title: "several writers",
         parameters: &[],

@@ -11,6 +11,7 @@ pub(crate) static PROFILE: Profile = Profile {
         system: "Akka Distributed Data",
         ..Preset::DEFAULT
     }],
+    cost_rank: 60,
     write_costs: &[WriteCost {
         title: "anti-entropy",
         parameters: &[],

@@ -82,6 +82,7 @@ pub(crate) static PROFILE: Profile = Profile {
             "Goes up with each new primary. A node that hears of a higher epoch stops following the old primary.",
         ),
     ],
+    cost_rank: 20,
     write_costs: &[
         WriteCost {
             title: "asynchronous",

@@ -53,6 +53,7 @@ pub(crate) static PROFILE: Profile = Profile {
         ("[sibling]", "One of several values whose writers did not know of each other. All are kept."),
         ("[hint](hinted-handoff)", "A write kept for a node that does not answer, and handed over later."),
     ],
+    cost_rank: 30,
     write_costs: &[
         WriteCost {
             title: "all replicas asked",

@@ -24,6 +24,7 @@ pub(crate) static PROFILE: Profile = Profile {
         ),
         ("applied", "The node has carried out the write, so reads see it."),
     ],
+    cost_rank: 50,
     write_costs: &[WriteCost {
         title: "steady leader",
         parameters: &[],

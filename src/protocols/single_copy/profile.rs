@@ -12,6 +12,7 @@ pub(crate) static PROFILE: Profile = Profile {
         min_replicas: 1,
         ..Preset::DEFAULT
     }],
+    cost_rank: 10,
     write_costs: &[WriteCost {
         title: "one copy",
         parameters: &[],

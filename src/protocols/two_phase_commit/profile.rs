@@ -11,6 +11,7 @@ pub(crate) static PROFILE: Profile = Profile {
         offered: Offered::Never,
         ..Preset::DEFAULT
     }],
+    cost_rank: 70,
     write_costs: &[WriteCost {
         title: "over two nodes",
         parameters: &[],
