@@ -35,4 +35,5 @@ pub use netsplit_scenes::markup;
 
 pub use page::effect::{Effect, Theme};
 pub use page::route::Route;
-pub use shell::{Lab, Preferences};
+pub use run::side::Side;
+pub use shell::{Lab, Preferences, To};

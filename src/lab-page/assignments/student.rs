@@ -7,20 +7,20 @@ use crate::widgets::fields::{link, press, words_field};
 use crate::widgets::prelude::*;
 
 pub(crate) fn card(lab: &Lab, live: &Live) -> Html {
-    let Some(task) = lab.task().filter(|_| !lab.present().on && lab.shown().panel != Panel::TASK) else {
+    let Some(task) = lab.assignment().filter(|_| !lab.present.on && lab.page().panel != Panel::TASK) else {
         return Html::default();
     };
-    let live = &live.to(To::Page);
+    let live = &live.to(To::A);
     let free: Vec<&str> = task.terms.free.iter().map(|part| part.words()).collect();
     html! {
         <section class="task" aria-label={texts::YOUR_TASK}>
             <p>{ task.terms.words.clone() }</p>
             { goals(lab) }
-            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, live.press(Lab::set_task)) }</p>
+            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, live.press(|lab, _| lab.edit_assignment())) }</p>
             <details data-control="hand-in">
                 <summary>{ texts::HAND_IN }</summary>
-                { words_field(live, ("student", texts::NAME_OR_NUMBER.to_owned(), &lab.work().homework.student), Lab::name_student) }
-                if let Some(token) = lab.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, live) } }
+                { words_field(live, ("student", texts::NAME_OR_NUMBER.to_owned(), &lab.assignments.student), |lab, _, name| lab.assignments.name_student(name)) }
+                if let Some(token) = lab.assignments.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, live) } }
             </details>
         </section>
     }
@@ -30,15 +30,15 @@ pub(crate) fn to_copy(name: &'static str, label: &'static str, text: String, liv
     html! {
         <p class="row">
             <label>{ label }<input type="text" readonly=true data-control={name} value={text.clone()} /></label>
-            { press(format!("copy-{name}"), texts::COPY, live.press(move |lab| lab.ask(Effect::Copy(text.clone())))) }
+            { press(format!("copy-{name}"), texts::COPY, live.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))) }
         </p>
     }
 }
 
 /// How the run on the stage does.
 pub(crate) fn goals(lab: &Lab) -> Html {
-    let own = lab.work().homework.pile(Pile::Own).marks.first();
-    let goals = lab.task().into_iter().flat_map(|task| &task.terms.goals).enumerate().map(|(place, goal)| {
+    let own = lab.assignments.pile(Pile::Own).marks.first();
+    let goals = lab.assignment().into_iter().flat_map(|task| &task.terms.goals).enumerate().map(|(place, goal)| {
         let reached = own.and_then(|own| own.judged.as_ref().ok()?.get(place));
         let sign = reached.map_or("…", |reached| if reached.holds { "✓" } else { "✗" });
         html! {

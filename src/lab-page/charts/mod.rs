@@ -238,6 +238,6 @@ pub(crate) fn choice<T: Copy + PartialEq + 'static>(
 
 pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, live: &Live) -> Html {
     let of = SPREADS.map(|(id, words)| (id, id, words));
-    let choose = live.to(To::Page).on(Lab::choose_spread);
+    let choose = live.to(To::A).on(|lab, _, quantity| lab.percentiles.choose(quantity));
     choice(control, texts::WHAT_TO_SHOW, &of, chosen, choose)
 }

@@ -2,21 +2,24 @@
 
 mod table;
 
-use netsplit_lab::compare::{Side, Sides};
+use netsplit_lab::compare;
+use netsplit_lab::workspace::runs::Sides;
 
 use crate::widgets::fields::toggle;
 use crate::widgets::prelude::*;
 
 pub(crate) use table::{ComparePanel, gist};
 
-pub(crate) const PANEL: Tab =
-    Tab { is_there: Lab::is_comparing, ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB) };
+pub(crate) const PANEL: Tab = Tab {
+    is_there: |lab| lab.is_comparing(),
+    ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB)
+};
 
 pub(crate) fn compare_button(live: &Live) -> Html {
     let is_on = live.read().is_comparing();
-    let press = live
-        .to(To::Page)
-        .press(move |lab| if is_on { lab.end_comparison(Side::A) } else { lab.begin_comparison() });
+    let press = live.to(To::A).press(move |lab, _| {
+        if is_on { lab.workspace.end_comparison(Side::A) } else { compare::start(&mut lab.workspace) }
+    });
     html! {
         <button type="button" class="compare-begin" data-control="compare" onclick={press} aria-pressed={is_on.to_string()}
             title={if is_on { texts::BACK_TO_ONE_RUN } else { texts::ADD_A_RUN }}>{ texts::COMPARE }</button>
@@ -29,13 +32,14 @@ pub(crate) fn CompareBar(LiveProps { live }: &LiveProps) -> Html {
     if !lab.is_comparing() {
         return html! {};
     }
-    let live = live.to(To::Page);
-    let (chosen, same, calm) = (lab.compare().sides, lab.is_same_run(), lab.is_calm());
+    let live = live.to(To::A);
+    let (chosen, same, calm) =
+        (lab.workspace.runs.chosen(), compare::is_same_run(&lab.workspace.runs), lab.page().is_simple());
     let side = |(sides, name, title): (Sides, &str, &'static str)| {
-        let choose = live.press(move |lab| lab.choose_sides(sides));
+        let choose = live.press(move |lab, _| lab.choose_sides(sides));
         toggle(format!("side-{name}"), title, chosen == sides, choose)
     };
-    let keep = |side: Side| live.press(move |lab| lab.end_comparison(side));
+    let keep = |_: Side| live.press(move |lab, side| lab.workspace.end_comparison(side));
     html! {
         <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
             if !calm {

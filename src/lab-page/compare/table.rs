@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::compare::{CompareTable, Difference, FigureRow, Preset, Sides, VerdictRow};
+use netsplit_lab::compare::{self, CompareTable, Difference, FigureRow, Preset, VerdictRow};
 use netsplit_lab::results::checks::Trend;
+use netsplit_lab::workspace::runs::Sides;
 
 use crate::charts::{Chart, spread_choice};
 use crate::widgets::fields::{head, link};
@@ -12,33 +13,33 @@ use crate::widgets::prelude::*;
 
 #[component]
 pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
-    let mut lab = live.write();
-    if !lab.is_comparing() {
+    let lab = &mut *live.write();
+    let Some(titles) = lab.side_titles() else {
         return html! { <p class="nothing">{ texts::PRESS_COMPARE }</p> };
-    }
-    let table = lab.compare_table();
-    let titles = lab.side_titles();
+    };
+    let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
+
     let [latency, spread] = &table.charts;
     // Two protocols differ in every setting.
     let is_long = table.differs.len() > 3;
     let changes = Sides::ALL
         .into_iter()
-        .find(|(sides, ..)| *sides == lab.compare().sides)
+        .find(|(sides, ..)| *sides == lab.workspace.runs.chosen())
         .map_or("", |(.., words)| words);
     html! {
         <div class="compare-panel">
             <p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>
             { gist(&table, &titles) }
-            if lab.is_calm() { { crate::setup::revision::offer(&lab, live) } }
+            if lab.page().is_simple() { { crate::setup::revision::offer(&lab, live) } }
             { offered(&table.presets, table.differs.is_empty(), changes, live) }
             if !is_long { { differs(&table.differs) } }
-            <details data-control="compare-all" open={!lab.is_calm()}>
+            <details data-control="compare-all" open={!lab.page().is_simple()}>
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
                 if is_long { { differs(&table.differs) } }
                 { verdicts(&table.verdicts) }
                 { figures(&table) }
                 <Chart figure={Rc::new(latency.clone())} />
-                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.shown().spread, live) }</label>
+                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), live) }</label>
                 <Chart figure={Rc::new(spread.clone())} />
             </details>
         </div>
@@ -68,7 +69,7 @@ fn offered(presets: &[Preset], open: bool, changes: &str, live: &Live) -> Html {
             <summary>{ texts::CHANGE_ONE_THING }</summary>
             <div class="compare-presets">
                 { for presets.iter().enumerate().map(|(number, preset)| {
-                    let make = live.to(To::Page).press(move |lab| lab.make_preset(number));
+                    let make = live.to(To::A).press(move |lab, _| compare::apply_preset(&mut lab.workspace, number));
                     html! {
                         <button type="button" data-control={format!("compare-with-{number}")} onclick={make}>
                             { preset.text.clone() }<span>{ preset.hint.clone() }</span>
@@ -77,7 +78,7 @@ fn offered(presets: &[Preset], open: bool, changes: &str, live: &Live) -> Html {
                 }) }
             </div>
             <p class="small">{ texts::ONE_DIFFERENCE }
-                { link("compare-set-up", texts::CHANGE_SET_UP_LINK, live.press(|lab| lab.open_panel(Panel::SETUP))) }
+                { link("compare-set-up", texts::CHANGE_SET_UP_LINK, live.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out))) }
                 { texts::set_up_changes(changes) }</p>
         </details>
     }

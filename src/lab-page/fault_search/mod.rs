@@ -10,28 +10,29 @@ pub(crate) const PANEL: Tab = Tab::new::<BreakIt>(Panel::HUNT, texts::HUNT_TAB);
 
 #[component]
 fn BreakIt(LiveProps { live }: &LiveProps) -> Html {
-    let own_try = live.write().own_try();
+    let own_try = live.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
     let lab = live.read();
-    let hunting = &lab.work().hunting;
+    let hunting = &lab.fault_search;
     let is_running = hunting.chase.as_ref().is_some_and(|chase| chase.answer().is_none());
-    let promises = LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.is_split());
+    let promises =
+        LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.shown_run().shows_shards());
     let means =
         LIVE.iter().find(|checker| checker.name == hunting.promise).map(|checker| checker.explanation);
     html! {
         <section class="hunt" data-running={is_running.to_string()}>
             <label>{ texts::THE_PROMISE }
-                <select data-control="hunt-promise" onchange={live.enter(Lab::choose_promise)}>
+                <select data-control="hunt-promise" onchange={live.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
                     { options(promises.map(|checker| (checker.name, checker.title)), &hunting.promise) }
                 </select></label>
             <p class="small">{ means }</p>
-            if !lab.shows_the_catch() { <p data-control="hunt-own">{ own_try }</p> }
+            if !lab.fault_search.shows_failure(lab.shown_run()) { <p data-control="hunt-own">{ own_try }</p> }
             <label>{ texts::THE_HUNT_MAY_USE }
-                <select data-control="hunt-means" onchange={live.enter(Lab::choose_means)}>{ options(MEANS, &hunting.means) }</select></label>
+                <select data-control="hunt-means" onchange={live.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(MEANS, &hunting.means) }</select></label>
             <p class="buttons">
                 if is_running {
-                    { press("hunt-stop", texts::STOP, live.press(Lab::stop_hunt)) }
+                    { press("hunt-stop", texts::STOP, live.press(|lab, _| lab.fault_search.stop(&mut lab.workspace.out))) }
                 } else {
-                    <button type="button" class="primary" data-control="hunt-run" onclick={live.press(Lab::begin_hunt)}>{ texts::BREAK_IT_FOR_ME }</button>
+                    <button type="button" class="primary" data-control="hunt-run" onclick={live.press(|lab, side| lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()))}>{ texts::BREAK_IT_FOR_ME }</button>
                 }
             </p>
             if !hunting.problem.is_empty() { <p class="problem" role="alert">{ hunting.problem.clone() }</p> }
@@ -57,8 +58,8 @@ fn chase(chase: &Chase, live: &Live) -> Html {
             <p><b>{ answer.says.clone() }</b>{ for chase.score().map(|score| format!(" {score}")) }</p>
             if answer.found.is_some() {
                 <p class="buttons">
-                    { press("hunt-open", texts::SHOW_ME, live.to(To::Page).press(Lab::open_catch)) }
-                    { link("hunt-link", texts::COPY_ITS_LINK, live.press(Lab::copy_catch)) }
+                    { press("hunt-open", texts::SHOW_ME, live.to(To::A).press(|lab, _| lab.fault_search.open_failure(&mut lab.workspace))) }
+                    { link("hunt-link", texts::COPY_ITS_LINK, live.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
                 </p>
             }
             { for answer.details.iter().map(|detail| html! { <p class="small">{ detail }</p> }) }

@@ -1,5 +1,6 @@
 //! Below the stage of a guided run: one sentence, and what can be pressed.
 
+use netsplit_lab::guided::player::open_in_lab;
 use netsplit_scenes::Press;
 use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
@@ -12,7 +13,7 @@ use crate::widgets::prelude::*;
 pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
     let explains = use_state_eq(|| false);
     let lab = &*live.read();
-    let Some((scene, guide)) = lab.chapter().open() else {
+    let Some((scene, guide)) = lab.guided.current(&lab.workspace) else {
         return html! {
             <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
         };
@@ -25,7 +26,7 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
     let (step, state) = step(&talk);
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
-            if let Some(plot) = lab.chapter().plot() { <Chart figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
+            if let Some(plot) = lab.guided.plot(&lab.workspace) { <Chart figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
             <div class="talk" data-step={step} data-state={state} data-id={talk.current_beat().name.clone()}>
                 if talk.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
                 <p class="say">{ told(&talk, talk.text()) }</p>
@@ -36,7 +37,7 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
                     { for talk.buttons(Vec::new()).into_iter().map(|one| button(one, live)) }
                     if talk.is_over() {
                         <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
-                        <button type="button" data-control="open-in-lab" onclick={live.press(Lab::open_in_lab)}>{ texts::PLAY_WITH_THIS }</button>
+                        <button type="button" data-control="open-in-lab" onclick={live.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::PLAY_WITH_THIS }</button>
                         <a class="button primary" href="theatre.html#/chapter/1">{ texts::WHAT_NEXT }</a>
                     }
                 </p>
@@ -76,7 +77,7 @@ fn button(Button { label: say, press, is_primary: main, .. }: Button, live: &Liv
     };
     html! {
         <button type="button" key={say.clone()} class={classes!(main.then_some("primary"))} data-control={control} data-predict={answer}
-            onclick={live.press(move |lab| lab.go_on(press))}>{ say }</button>
+            onclick={live.press(move |lab, _| lab.press_scene_button(press))}>{ say }</button>
     }
 }
 

@@ -3,7 +3,7 @@
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};
 use netsplit_experiments::work::Judgement;
-use netsplit_lab::history::{FILE_BYTES, Histories};
+use netsplit_lab::history::{FILE_BYTES, History};
 use netsplit_sim::sorting::InOrder;
 use web_sys::{DragEvent, File};
 
@@ -20,7 +20,7 @@ const SCALE: Scale = Scale { names: 48.0, begin: 44.0, lane: 34.0, column: 50.0,
 pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
     let over = use_state_eq(|| false);
     let lab = live.read();
-    let histories = &lab.work().histories;
+    let histories = &lab.history;
     let set_over = over.setter();
     let dropped = live.hear(move |live, event: DragEvent| {
         event.prevent_default();
@@ -38,7 +38,7 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
         })
     };
     let chosen = live.hear(|live, file| read_file(live, &file));
-    let begins = live.enter(Lab::start_registers_with);
+    let begins = live.enter(|lab, _, value| lab.history.set_initial_value(value));
     html! {
         <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
             ondragover={dragged(true)} ondragleave={dragged(false)}>
@@ -47,7 +47,7 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
             <p class="buttons">
                 { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
                 <span>{ texts::OR_DROP_ONE }</span>
-                { link("history-example", texts::SHOW_AN_EXAMPLE, live.press(Lab::show_example)) }
+                { link("history-example", texts::SHOW_AN_EXAMPLE, live.press(|lab, _| lab.history.show_example(&mut lab.workspace.out))) }
             </p>
             <details class="small" data-control="history-forms">
                 <summary>{ texts::WHICH_FILES }</summary>
@@ -64,15 +64,17 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn read_file(live: &Live, file: &File) {
-    if live.look(|lab| lab.takes_history(&file.name(), file.size())) {
-        read(live, file, FILE_BYTES, Lab::take_history);
+    if live.look(|lab, _| lab.history.accepts_file(&file.name(), file.size())) {
+        read(live, file, FILE_BYTES, |lab, _, name, text| {
+            lab.history.open_file(&mut lab.workspace.out, name, text)
+        });
     }
 }
 
 /// Asks what the columns of a table mean. What is known is chosen already.
 fn columns(unclear: &Unclear, live: &Live) -> Html {
     let field = |(at, sought): (usize, &Sought)| {
-        let choose = live.enter(move |lab, place| lab.choose_column(at, place.parse().ok()));
+        let choose = live.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
         let nothing = if sought.is_needed { texts::CHOOSE_A_COLUMN } else { texts::NO_COLUMN };
         let names = unclear.offered.iter().enumerate().map(|(place, name)| (place.to_string(), name.clone()));
         let chosen = sought.place.map(|place| place.to_string()).unwrap_or_default();
@@ -86,13 +88,13 @@ fn columns(unclear: &Unclear, live: &Live) -> Html {
         <section data-control="history-columns">
             <h3>{ texts::which_columns(&unclear.name) }</h3>
             { for unclear.sought.iter().enumerate().map(field) }
-            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={live.press(Lab::judge_table)}>{ texts::JUDGE_IT }</button></p>
+            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={live.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::JUDGE_IT }</button></p>
         </section>
     }
 }
 
-fn history(opened: &Opened, histories: &Histories, live: &Live) -> Html {
-    let choose = live.enter(Lab::choose_history_key);
+fn history(opened: &Opened, histories: &History, live: &Live) -> Html {
+    let choose = live.enter(|lab, _, key| lab.history.choose_key(key));
     let mut keys: Vec<&String> = opened.drawn.iter().map(|drawn| &drawn.key).collect();
     keys.put_in_order();
     keys.dedup();
@@ -124,7 +126,7 @@ fn history(opened: &Opened, histories: &Histories, live: &Live) -> Html {
 fn lamps(
     heading: &'static str,
     opened: &Opened,
-    histories: &Histories,
+    histories: &History,
     live: &Live,
     shown: fn(&str) -> bool,
 ) -> Html {
@@ -140,11 +142,11 @@ fn lamps(
     }
 }
 
-fn verdict(verdict: &Judgement, histories: &Histories, live: &Live) -> Html {
+fn verdict(verdict: &Judgement, histories: &History, live: &Live) -> Html {
     let (name, state) = (verdict.name.clone(), verdict.state.clone());
     let chosen = name == histories.model;
-    let toggle = live.press(move |lab| {
-        lab.choose_history_model(if chosen { String::new() } else { name.clone() });
+    let toggle = live.press(move |lab, _| {
+        lab.history.choose_model(if chosen { String::new() } else { name.clone() });
     });
     html! {
         <li class={classes!("lamp", state.clone())} data-verdict={verdict.name.clone()} data-state={state.clone()}>
@@ -158,7 +160,7 @@ fn verdict(verdict: &Judgement, histories: &Histories, live: &Live) -> Html {
 }
 
 /// Of a long history, those around the witness.
-fn operations_of(opened: &Opened, histories: &Histories) -> Html {
+fn operations_of(opened: &Opened, histories: &History) -> Html {
     let verdict = opened.verdicts.iter().find(|verdict| verdict.name == histories.model);
     let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);
     let is_shown = |drawn: &Drawn| histories.key.is_empty() || drawn.key == histories.key;

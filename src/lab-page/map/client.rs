@@ -36,7 +36,8 @@ pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, live: Opti
     let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
     let label = match (mark.trouble, live) {
         (Some(trouble), Some(live)) => {
-            let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_why(trouble.subject()));
+            let (onclick, onkeydown) = live
+                .press_or_push(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
             // It reaches below the label, so that a finger can hit it.
             let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
             html! {

@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use gloo::events::EventListener;
-use netsplit_lab::compare::Side;
 use netsplit_lab::map::flights::Flight;
 use netsplit_lab::map::picture::Stage;
-use netsplit_lab::share::hex;
+use netsplit_lab::workspace::links::hex;
 use web_sys::{Element, HtmlCanvasElement};
 
 use crate::browser::diagram_input::{Watch, watch};
@@ -37,7 +36,7 @@ pub(crate) struct StageHost {
 
 impl StageHost {
     pub(crate) fn of_a(live: &Live) -> Self {
-        Self::new(live.to(To::Page), "")
+        Self::new(live.to(To::A), "")
     }
 
     pub(crate) fn of_b(live: &Live) -> Self {
@@ -61,7 +60,7 @@ impl StageHost {
         if !self.prefix.is_empty() && !self.live.read().is_comparing() {
             return self.stage.take().is_some();
         }
-        let stage = self.live.look(|lab| lab.stage());
+        let stage = self.live.look(|lab, side| lab.picture(side));
         let is_new = self.stage.as_deref() != Some(&stage);
         if is_new {
             self.stage = Some(stage.into());
@@ -72,13 +71,13 @@ impl StageHost {
     /// The title is for comparisons.
     pub(crate) fn view(&self, live: &Live, title: Option<&String>) -> Html {
         let Some(stage) = &self.stage else { return html! {} };
-        let live = live.to(self.live.acts_on());
-        let side = if self.prefix.is_empty() { Side::A } else { Side::B };
+        let live = live.to(self.live.target());
+
         html! {
             <StageView stage={stage.clone()} live={live.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()}>
                 { crate::results::status::why_badges(&live) }
-                <MenuView {live} {side} />
+                <MenuView {live} />
             </StageView>
         }
     }
@@ -116,9 +115,9 @@ impl StageHost {
     pub(crate) fn paint(&mut self) {
         let (Some(stage), Some(attached)) = (&self.stage, &mut self.attached) else { return };
         let flights = &mut self.flights;
-        let (now, hash, over) = self.live.look(|lab| {
-            lab.flights(flights);
-            (lab.run().session.now(), lab.run().session.hash(), lab.run().ground.attention.hovered.is_some())
+        let (now, hash, over) = self.live.look(|lab, side| {
+            lab.map(side).flights(flights);
+            (lab.run(side).session.now(), lab.run(side).session.hash(), lab.maps[side].hovered().is_some())
         });
         attached.brush.messages(stage.size, flights);
         let Some(element) = self.element.cast::<Element>() else { return };
@@ -140,5 +139,5 @@ impl StageHost {
 
 fn measure(live: &Live, element: &Element) {
     let size = platform::stage_size(element);
-    live.act(move |lab| lab.resize(size));
+    live.act(move |lab, side| lab.maps[side].resize(&lab.workspace, size));
 }

@@ -64,7 +64,9 @@ pub(super) fn labels(mark: &LinkMark, live: Option<&Live>) -> Option<Html> {
     );
     let target = Target::Link(mark.a, mark.b);
     let opener = |opens: bool, inner: Html| {
-        let onclick = live.filter(|_| opens).map(|live| live.press(move |lab| lab.open_menu(target)));
+        let onclick = live
+            .filter(|_| opens)
+            .map(|live| live.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target)));
         html! { <g data-menu={onclick.is_some().then(|| mark.id.clone())} {onclick}>{ inner }</g> }
     };
     Some(html! {

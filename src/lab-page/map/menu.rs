@@ -1,8 +1,8 @@
 //! The menu of a node, a client or a link, beside it on the stage.
 
-use netsplit_lab::compare::Side;
 use netsplit_lab::geometry::{Point, Size};
-use netsplit_lab::map::menu::{Does, Item, Menu};
+use netsplit_lab::map::menu::model::{Does, Item, Menu};
+use netsplit_lab::setup::topology;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Endpoint;
@@ -17,17 +17,11 @@ use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct MenuProps {
-    pub(crate) live: Live,
-    pub(crate) side: Side,
-}
-
 /// Takes the focus when it opens. Escape closes it.
 #[component]
-pub(crate) fn MenuView(MenuProps { live, side }: &MenuProps) -> Html {
+pub(crate) fn MenuView(LiveProps { live }: &LiveProps) -> Html {
     let card = use_node_ref();
-    let drawn = live.write().on_side(*side, |lab| menu(lab, &card, live));
+    let drawn = live.look(|lab, side| menu(lab, side, &card, live));
     let (shown, html) = drawn.unzip();
     let (target, place) = shown.unzip();
     use_drawn(&card, target, |card: &HtmlElement, _| {
@@ -59,39 +53,41 @@ fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
     set_lengths(card, &[("--left", left), ("--top", top)]);
 }
 
-fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html)> {
-    let target = lab.run().ground.menu?;
-    let mut menu = lab.menu_of(target)?;
-    let middle = |endpoint| lab.run().point_of(endpoint);
+fn menu(lab: &Lab, side: Side, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html)> {
+    let target = lab.maps[side].menu()?;
+    let mut menu = lab.map(side).menu_of(target)?;
+    let middle = |endpoint| lab.map(side).point_of(endpoint);
     let (at, reach) = match target {
-        Target::Endpoint(endpoint) => (middle(endpoint), lab.run().footprint(endpoint).half_width),
-        Target::Site(site) => lab.run().plate(site).map(|plate| (plate.centre, plate.half_width))?,
+        Target::Endpoint(endpoint) => (middle(endpoint), lab.map(side).footprint(endpoint).half_width),
+        Target::Site(site) => lab.map(side).plate(site).map(|plate| (plate.centre, plate.half_width))?,
         Target::Link(a, b) => (middle(a).towards(middle(b), 0.5), 6.0),
-        Target::Message(message) => (lab.place_of_message(message)?, 10.0),
+        Target::Message(message) => (lab.map(side).place_of_message(message)?, 10.0),
     };
     let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
     let leading: Vec<_> = menu.facts.drain(..menu.leading_facts).collect();
-    let places = lab.places_for(target);
-    let escape = live.keys(|sign, _| if sign == "Escape" { act(Lab::close_menu) } else { None });
+    let places = lab.map(side).places_for(target);
+    let escape = live.keys(|sign, _| {
+        if sign == "Escape" { act(|lab, side| lab.maps[side].close_menu(&mut lab.workspace)) } else { None }
+    });
     let html = html! {
         <div class="menu" ref={card.clone()} data-menu-of={element_id(target)} role="dialog" aria-label={menu.title.clone()} onkeydown={escape}>
             <header>
-                if let Some(name) = lab.name_of(target) {
-                    { name_field("name", texts::RENAME, name, live.to(To::Each).enter(move |lab, name| lab.rename(target, &name))) }
+                if let Some(name) = lab.map(side).name_of(target) {
+                    { name_field("name", texts::RENAME, name, live.to(To::Each).enter(move |lab, side, name| topology::rename(&mut lab.workspace, side, target, &name))) }
                 } else { <h2>{ menu.title }</h2> }
-                { closer(None, live.press(Lab::close_menu)) }
+                { closer(None, live.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
             <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, live)) }</div>
             if !places.is_empty() {
-                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, place| lab.put(target, &place))}>
+                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
                 </select>
-                <div class="items">{ item(lab, lab.cable_lengths(), live) }</div>
+                <div class="items">{ item(lab, lab.map(side).cable_lengths(), live) }</div>
             }
             { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
             { facts(menu.facts) }
-            if let (Target::Endpoint(endpoint), false) = (target, lab.is_locked(Lock::Move) || lab.run().has_sites() || lab.is_calm() && lab.run().is_theatre()) {
+            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || lab.page().is_simple() && lab.run(side).is_theatre()) {
                 <div class="place">
                     { coordinate(lab, endpoint, false, live) }
                     { coordinate(lab, endpoint, true, live) }
@@ -99,7 +95,7 @@ fn menu(lab: &Lab, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html
             }
         </div>
     };
-    Some(((target, (at, reach, lab.run().ground.size, lines)), html))
+    Some(((target, (at, reach, lab.maps[side].size(), lines)), html))
 }
 
 pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
@@ -107,9 +103,10 @@ pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
 }
 
 pub(crate) fn item(lab: &Lab, item: Item, live: &Live) -> Html {
+    let side = live.side(lab);
     let Item { name, text, hint, does } = item;
-    let locked = does.lock().is_some_and(|lock| lab.is_locked(lock));
-    let press = |does: Does| live.press(move |lab| lab.carry_out(&does));
+    let locked = does.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
+    let press = |does: Does| live.press(move |lab, side| lab.run_command(side, &does));
     match does {
         Does::OneOf(of) if !locked => {
             choices(name, text, hint, of.into_iter().map(|(words, action)| (words, press(Does::One(action)))))
@@ -142,8 +139,9 @@ pub(crate) fn choices(
 
 /// Folded, because it is rarely needed.
 pub(crate) fn group(lab: &Lab, group: Menu, of: Target, live: &Live) -> Html {
+    let side = live.side(lab);
     let Menu { name, title, now, items, fields, .. } = group;
-    let locked = !fields.is_empty() && lab.is_locked(Lock::Protocol);
+    let locked = !fields.is_empty() && lab.run(side).is_locked(Lock::Protocol);
     let now = if locked { REASON.to_owned() } else { now };
     html! {
         <details class="own" key={name} data-group={name}>
@@ -157,12 +155,13 @@ pub(crate) fn group(lab: &Lab, group: Menu, of: Target, live: &Live) -> Html {
 }
 
 fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, live: &Live) -> Html {
-    let Position { x_km, y_km } = lab.run().place_of(endpoint);
-    let set = live.enter(move |lab, km| {
+    let side = live.side(lab);
+    let Position { x_km, y_km } = lab.run(side).place_of(endpoint);
+    let set = live.enter(move |lab, side, km| {
         let km = km.parse().map_or(0, |km: f64| km.clamp(-20_000.0, 20_000.0) as i32);
-        let place = lab.run().place_of(endpoint);
+        let place = lab.run(side).place_of(endpoint);
         let place = if south { Position { y_km: km, ..place } } else { Position { x_km: km, ..place } };
-        lab.act(Action::Move(endpoint, place));
+        lab.workspace.act(side, Action::Move(endpoint, place));
     });
     let (label, name, km) = if south { (texts::SOUTH, "y", y_km) } else { (texts::EAST, "x", x_km) };
     html! {

@@ -45,12 +45,12 @@ pub(crate) struct StageProps {
 pub(crate) fn StageView(props: &StageProps) -> Html {
     let (size, live) = (props.stage.size, &props.live);
     // Newcomers zoom with two fingers or the wheel. The button to undo that appears when it is needed.
-    let (calm, fitted) = live.look(|lab| (lab.is_calm(), lab.run().ground.fitted));
+    let (calm, fitted) = live.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
     let view_box = format!("0 0 {:.0} {:.0}", size.width, size.height);
-    let fit = live.press(Lab::fit);
+    let fit = live.press(|lab, side| lab.maps[side].fit(&lab.workspace));
     let middle = Point::new(size.width / 2.0, size.height / 2.0);
-    let closer = live.press(move |lab| lab.zoom(middle, ZOOM));
-    let further = live.press(move |lab| lab.zoom(middle, 1.0 / ZOOM));
+    let closer = live.press(move |lab, side| lab.maps[side].zoom(middle, ZOOM));
+    let further = live.press(move |lab, side| lab.maps[side].zoom(middle, 1.0 / ZOOM));
     let prefix = props.prefix;
     html! {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
@@ -70,7 +70,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                     { endpoints(&props.stage, prefix, Some(live)) }
                 </svg>
                 if let Some(site) = &props.stage.inside {
-                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, live.press(|lab| lab.go_inside(None))) }{ texts::inside(site) }</p>
+                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, live.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
                 }
                 if !props.stage.leaderless.is_empty() { <p class="leaderless">{ props.stage.leaderless.clone() }</p> }
                 if !calm {
@@ -140,7 +140,8 @@ fn moving(mark: &MoveMark) -> Html {
 }
 
 fn menu_button(target: Target, name: &str, at: Point, live: &Live) -> Html {
-    let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_menu(target));
+    let (onclick, onkeydown) =
+        live.press_or_push(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target));
     html! {
         <g class="menu-button" role="button" tabindex="0" data-menu={name.to_owned()}
             aria-label={texts::menu_of(name)} aria-haspopup="dialog" {onclick} {onkeydown}
@@ -167,9 +168,10 @@ fn scale(stage: &Stage) -> Html {
 /// Chooses the key that a client's menu reads and writes.
 #[component]
 fn WatchedKey(LiveProps { live }: &LiveProps) -> Html {
-    let (keys, watched) = live.look(|lab| (lab.run().session.scenario().keys, lab.shown().watched.0));
+    let (keys, watched) =
+        live.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
     // Both stages of a comparison use the same key.
-    let choose = live.to(To::Page).enter(|lab, key| lab.watch(Key(key.parse().unwrap_or(0))));
+    let choose = live.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
     html! {
         if keys > 1 {
             <label class="watched">

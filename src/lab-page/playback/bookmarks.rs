@@ -1,5 +1,6 @@
 //! Bookmarks with captions, and the tree of branches.
 
+use netsplit_lab::playback::{self, bookmarks, branches};
 use netsplit_lab::workspace::branches::Branch;
 use netsplit_scenario::model::Bookmark;
 use web_sys::{HtmlFormElement, HtmlInputElement};
@@ -14,28 +15,30 @@ pub(crate) const PANEL: Tab = Tab::new::<Story>(Panel::STORY, texts::STORY_TAB);
 fn Story(LiveProps { live }: &LiveProps) -> Html {
     let field = use_node_ref();
     // In a comparison they belong to run A.
-    let live = &live.to(To::Page);
+    let live = &live.to(To::A);
     let lab = &*live.read();
-    let now = lab.run().session.seek_target();
-    let bookmarks = &lab.run().session.scenario().bookmarks;
-    let branches = lab.branches().tree();
+    let now = lab.shown_run().session.seek_target();
+    let bookmarks = &lab.shown_run().session.scenario().bookmarks;
+    let branches = lab.workspace.branches().tree();
     let keep = {
         let field = field.clone();
-        live.on(move |lab, text: String| lab.caption_moment(now, &text)).reform(move |event: SubmitEvent| {
-            event.prevent_default();
-            let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            if let Some(form) = event.target_dyn_into::<HtmlFormElement>() {
-                form.reset();
-            }
-            text
-        })
+        live.on(move |lab, _, text: String| bookmarks::set_caption(&mut lab.workspace, now, &text)).reform(
+            move |event: SubmitEvent| {
+                event.prevent_default();
+                let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+                if let Some(form) = event.target_dyn_into::<HtmlFormElement>() {
+                    form.reset();
+                }
+                text
+            },
+        )
     };
     html! {
         <div class="story">
             <section aria-label={texts::BOOKMARKS}>
                 <h2>{ texts::BOOKMARKS }</h2>
                 <p class="small">{ texts::BOOKMARKS_SAY }</p>
-                if lab.bookmark_here().is_none() {
+                if lab.shown_run().bookmark_here().is_none() {
                     <form class="story-new" onsubmit={keep}>
                         <label for="bookmark-caption">{ texts::at_moment(units::playhead(now)) }</label>
                         <input id="bookmark-caption" ref={field} type="text" maxlength="280" data-control="caption"
@@ -48,8 +51,8 @@ fn Story(LiveProps { live }: &LiveProps) -> Html {
                 } else {
                     <ol class="story-bookmarks">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, live)) }</ol>
                     <p class="story-leap">
-                        { press("bookmark-before", texts::PREVIOUS_BOOKMARK, live.press(|lab| lab.leap(false))) }
-                        { press("bookmark-next", texts::NEXT_BOOKMARK, live.press(|lab| lab.leap(true))) }
+                        { press("bookmark-before", texts::PREVIOUS_BOOKMARK, live.press(|lab, _| bookmarks::jump(&mut lab.workspace, false))) }
+                        { press("bookmark-next", texts::NEXT_BOOKMARK, live.press(|lab, _| bookmarks::jump(&mut lab.workspace, true))) }
                     </p>
                 }
             </section>
@@ -71,22 +74,22 @@ fn bookmark(Bookmark { at, caption: text }: &Bookmark, here: bool, live: &Live) 
     html! {
         <li key={at.0} class={here.then_some("here")} aria-current={here.then_some("true")} data-bookmark={at.0.to_string()}>
             <button type="button" class="text" data-control="go-bookmark"
-                onclick={live.press(move |lab| lab.scrub_anywhere(at))}>{ when.clone() }</button>
+                onclick={live.press(move |lab, side| playback::scrub_anywhere(&mut lab.workspace, side, at))}>{ when.clone() }</button>
             { typed(html! {
                 <input type="text" maxlength="280" aria-label={texts::caption_at(when)} value={text.clone()}
-                    onchange={live.enter(move |lab, text| lab.caption_moment(at, &text))} />
+                    onchange={live.enter(move |lab, _, text| bookmarks::set_caption(&mut lab.workspace, at, &text))} />
             }) }
-            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, live.press(move |lab| lab.caption_moment(at, ""))) }
+            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, live.press(move |lab, _| bookmarks::set_caption(&mut lab.workspace, at, ""))) }
         </li>
     }
 }
 
 fn branch(lab: &Lab, branch: &Branch, depth: usize, live: &Live) -> Html {
-    let (number, session) = (branch.number, &lab.run().session);
-    let is_here = |branch: &Branch| branch.number == lab.branches().current;
+    let (number, session) = (branch.number, &lab.shown_run().session);
+    let is_here = |branch: &Branch| branch.number == lab.workspace.branches().current;
     let end =
         |branch: &Branch| if is_here(branch) { session.horizon() } else { branch.kept.horizon() }.0 as f64;
-    let longest = lab.branches().tree().iter().map(|(branch, _)| end(branch)).fold(1.0, f64::max);
+    let longest = lab.workspace.branches().tree().iter().map(|(branch, _)| end(branch)).fold(1.0, f64::max);
     let here = is_here(branch);
     let script = &if here { session.scenario() } else { branch.kept.scenario() }.script;
     let changes = units::count(script.len() as u64, "change");
@@ -96,15 +99,15 @@ fn branch(lab: &Lab, branch: &Branch, depth: usize, live: &Live) -> Html {
     };
     let from = began / longest * 100.0;
     let to = (end(branch) / longest * 100.0).max(from + 1.0);
-    let drop = live.press(move |lab| lab.drop_branch(number));
+    let drop = live.press(move |lab, _| branches::remove(&mut lab.workspace, number));
     html! {
         <li key={number} class={classes!("story-branch", format!("depth-{}", depth.min(5)), here.then_some("here"))}
             aria-current={here.then_some("true")} data-branch={number.to_string()}>
             <button type="button" data-control={format!("branch-{number}")} disabled={here}
-                onclick={live.press(move |lab| lab.switch_branch(number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
+                onclick={live.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
             { typed(html! {
                 <input type="text" maxlength="40" aria-label={texts::BRANCH_NAME} value={branch.name.clone()}
-                    onchange={live.enter(move |lab, name| lab.rename_branch(number, &name))} />
+                    onchange={live.enter(move |lab, _, name| branches::rename(&mut lab.workspace, number, &name))} />
             }) }
             <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
                 <path d={format!("M{from:.1} 0V6H{to:.1}")} vector-effect="non-scaling-stroke" />

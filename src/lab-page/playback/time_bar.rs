@@ -1,5 +1,6 @@
 //! The time bar: play, step, speed, scrub, undo.
 
+use netsplit_lab::playback;
 use netsplit_lab::units::{self, SPEEDS};
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
@@ -26,7 +27,7 @@ pub(crate) struct Moving {
 
 impl Moving {
     pub(crate) fn show(&self, lab: &Lab) {
-        let session = &lab.run().session;
+        let session = &lab.shown_run().session;
         // During a replay, the thumb is already where the replay will end.
         let shown = if lab.clock().rebuilding { session.seek_target() } else { session.now() };
         let end = session.horizon().max(shown).max(Time(1_000_000));
@@ -65,31 +66,35 @@ fn ms(at: Time) -> String {
 pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let lab = &*props.live.read();
     let (playing, speed, stride) = (lab.clock().playing, lab.clock().speed, lab.clock().stride);
-    let locked = lab.is_locked(Lock::Time);
+    let locked = lab.shown_run().is_locked(Lock::Time);
     let reason = locked.then_some(REASON);
     // Both runs of a comparison share their time.
-    let live = props.live.to(To::Page);
+    let live = props.live.to(To::A);
     let value =
         |event: &InputEvent| event.target_unchecked_into::<HtmlInputElement>().value_as_number().max(0.0);
-    let scrubbed = live.on(Lab::scrub).reform(move |event| Time((value(&event) * 1e6) as u64));
-    let chose = live.on(Lab::choose_speed).reform(move |event| value(&event) as usize);
-    let chose_stride = live.enter(|lab, name| {
+    let scrubbed = live
+        .on(|lab, side, to| playback::scrub(&mut lab.workspace, side, to))
+        .reform(move |event| Time((value(&event) * 1e6) as u64));
+    let chose = live
+        .on(|lab, _, speed| lab.workspace.clock.choose_speed(speed))
+        .reform(move |event| value(&event) as usize);
+    let chose_stride = live.enter(|lab, _, name| {
         let stride = Stride::ALL.into_iter().find(|one| stride_name(*one) == name);
-        lab.choose_stride(stride.unwrap_or_default());
+        lab.workspace.clock.stride = stride.unwrap_or_default();
     });
-    let marks = lab.run().marks();
+    let marks = lab.shown_run().marks();
     let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
     let words = units::speed(SPEEDS[speed]);
     // A newcomer needs only play and the slider.
-    let few =
-        lab.is_calm() && !lab.shown().steps || lab.present().on && !lab.present().showing.stops.is_empty();
+    let few = lab.page().is_simple() && !lab.page().steps
+        || lab.present.on && !lab.present.showing.stops.is_empty();
     html! {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">
                 <svg class="track" ref={props.moving.track.clone()} preserveAspectRatio="none" aria-hidden="true">
-                    { for lab.run().bands().iter().map(band) }
-                    { for lab.run().noted().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
-                    { for lab.run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
+                    { for lab.shown_run().bands().iter().map(band) }
+                    { for lab.shown_run().noted().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
+                    { for lab.shown_run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
                     { for marks.iter().map(|mark| stroke(mark_class, mark.at, "0", None)) }
                 </svg>
                 <input type="range" data-control="time" ref={props.moving.scrub.clone()} min="0" step="any" disabled={locked} title={reason}
@@ -97,17 +102,17 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
             </div>
             <div class="transport">
                 if !few {
-                    { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, live.press(|lab| lab.scrub(Time::ZERO))) }
-                    { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, live.press(Lab::step_back)) }
+                    { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, live.press(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO))) }
+                    { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, live.press(|lab, side| playback::step_back(&mut lab.workspace, side))) }
                 }
                 <button type="button" class="play" data-control="play"
                     aria-label={if playing { texts::PAUSE } else { texts::PLAY }}
                     title={if playing { texts::PAUSE_WITH_KEY } else { texts::PLAY_WITH_KEY }}
-                    onclick={live.press(Lab::toggle_play)}>
+                    onclick={live.press(|lab, _| lab.workspace.clock.toggle_play())}>
                     { icon(if playing { Icon::PAUSE } else { Icon::PLAY }) }
                 </button>
                 if !few {
-                    { button(Icon::STEP, texts::STEP_ON, "step", false, live.press(Lab::step)) }
+                    { button(Icon::STEP, texts::STEP_ON, "step", false, live.press(|lab, _| playback::step(&mut lab.workspace))) }
                     <select class="stride" data-control="stride" aria-label={texts::STEP_SIZE} onchange={chose_stride}>
                         { options(Stride::ALL.map(|one| (stride_name(one), stride_name(one))), stride_name(stride)) }
                     </select>
@@ -122,12 +127,12 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     </div>
                     <button type="button" class="quiet" data-control="ease" aria-pressed={lab.clock().easing.on.to_string()}
                         title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}
-                        onclick={live.press(Lab::toggle_easing)}>{ icon(Icon::EASE) }</button>
+                        onclick={live.press(|lab, _| lab.workspace.clock.easing.toggle())}>{ icon(Icon::EASE) }</button>
                 }
-                if !few || lab.can_undo() || lab.can_redo() {
+                if !few || lab.workspace.runs.can_undo() || lab.workspace.runs.can_redo() {
                     <div class="history">
-                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.can_undo(), live.press(Lab::undo)) }
-                        { button(Icon::REDO, texts::REDO, "redo", !lab.can_redo(), live.press(Lab::redo)) }
+                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.workspace.runs.can_undo(), live.press(|lab, _| lab.workspace.undo())) }
+                        { button(Icon::REDO, texts::REDO, "redo", !lab.workspace.runs.can_redo(), live.press(|lab, _| lab.workspace.redo())) }
                     </div>
                 }
             </div>

@@ -36,9 +36,12 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
             let address = field.value().trim().to_owned();
             field.set_value("");
             match offered.iter().find(|offer| address.ends_with(&offer.address)).and_then(Offer::slide) {
-                Some(slide) => live.act(move |lab| lab.list_slide(Ok(slide.clone()))),
+                Some(slide) => {
+                    live.act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())))
+                }
                 None if address.is_empty() => {}
-                None => live.act(move |lab| lab.list_run(Ok(address.clone()))),
+                None => live
+                    .act(move |lab, _| lab.present.add_address(&mut lab.workspace.out, Ok(address.clone()))),
             }
         })
     };
@@ -47,10 +50,10 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
         let all = options(on_it.map(|offer| (offer.address.clone(), offer.title.clone())), "");
         html! { <optgroup label={texts::SHELVES[shelf as usize]}>{ all }</optgroup> }
     };
-    let is_full = live.read().present().list.len() >= RUNS;
+    let is_full = live.read().present.list.len() >= RUNS;
     html! {
         <>
-            <p class="exports"><button type="button" data-control="present-add" disabled={is_full} onclick={live.press(Lab::list_this_run)}>{ texts::ADD_THIS_RUN }</button></p>
+            <p class="exports"><button type="button" data-control="present-add" disabled={is_full} onclick={live.press(|lab, _| lab.present.add_open_run(&mut lab.workspace, &lab.guided))}>{ texts::ADD_THIS_RUN }</button></p>
             <form class="row" onsubmit={add(&chosen)}>
                 <select ref={chosen.clone()} data-control="present-offers" aria-label={texts::FROM_THE_SHELVES}>
                     { options([("", texts::FROM_THE_SHELVES)], "") }

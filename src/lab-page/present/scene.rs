@@ -10,10 +10,10 @@ use web_sys::{Element, MessageEvent, Window};
 use crate::widgets::prelude::*;
 
 pub(super) fn frame(lab: &Lab, live: &Live) -> Html {
-    match lab.present().kind() {
+    match lab.present.kind() {
         // A frame that changed its address would add a step to the browser's history.
         Kind::Scene(_) => {
-            html! { <div class="wall-scene"><Frame key={lab.present().shown} live={live.clone()} /></div> }
+            html! { <div class="wall-scene"><Frame key={lab.present.shown} live={live.clone()} /></div> }
         }
         _ => Html::default(),
     }
@@ -38,7 +38,7 @@ fn Frame(LiveProps { live }: &LiveProps) -> Html {
         }
     });
     let lab = live.read();
-    use_effect_with(lab.present().showing.scene_keys.clone(), {
+    use_effect_with(lab.present.showing.scene_keys.clone(), {
         let frame = frame.clone();
         move |keys| {
             let Some(theatre) = theatre(&frame) else { return };
@@ -48,7 +48,7 @@ fn Frame(LiveProps { live }: &LiveProps) -> Html {
             }
         }
     });
-    let Some(slide) = lab.present().entry() else { return Html::default() };
+    let Some(slide) = lab.present.entry() else { return Html::default() };
     html! { <iframe ref={frame} name="netsplit-wall" title={slide.title.clone()} src={list::address(slide)} /> }
 }
 
@@ -57,15 +57,15 @@ fn theatre(frame: &NodeRef) -> Option<Window> {
     (!window.is_null()).then(|| window.unchecked_into())
 }
 
-fn meant(word: &str) -> Option<fn(&mut Lab)> {
+fn meant(word: &str) -> Option<fn(&mut Lab, Side)> {
     Some(match word {
-        "through" => |lab| lab.hear_scene(true),
-        "playing" => |lab| lab.hear_scene(false),
-        "PageDown" => Lab::tell_on,
-        "PageUp" => Lab::tell_back,
-        "F5" => Lab::ask_again,
-        "Escape" => Lab::leave_wall,
-        "b" | "B" | "." => Lab::toggle_black,
+        "through" => |lab, _| lab.present.set_scene_finished(true),
+        "playing" => |lab, _| lab.present.set_scene_finished(false),
+        "PageDown" => |lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided),
+        "PageUp" => |lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided),
+        "F5" => |lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided),
+        "Escape" => |lab, _| lab.present.stop_presenting(&mut lab.workspace),
+        "b" | "B" | "." => |lab, _| lab.present.toggle_black(&mut lab.workspace),
         _ => return None,
     })
 }

@@ -1,7 +1,8 @@
 //! The verdicts: what the run kept so far, what it broke, and the evidence.
 
+use netsplit_lab::playback;
 use netsplit_lab::results::checks::Lamp;
-use netsplit_lab::results::why::Subject;
+use netsplit_lab::run::causes::Subject;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::lost_writes::LossGroup;
 
@@ -24,19 +25,21 @@ pub(crate) struct LampsProps {
 #[component]
 pub(crate) fn Lamps(LampsProps { live, brief }: &LampsProps) -> Html {
     let lab = &mut *live.write();
-    let (lamps, gone) = (lab.lamps(), lab.gone());
-    let session = &lab.run().session;
+    let side = lab.shown_side();
+    let (lamps, gone) =
+        (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
+    let session = &lab.shown_run().session;
     let shown = |lamp: &&Lamp| !brief || lamp.name == FIRST_LAMP || lamp.state == "broken";
     let others = lamps.iter().filter(|lamp| !shown(lamp) && lamp.state == "holds").count();
     html! {
         <>
             <ul class="lamps" aria-label={texts::VERDICTS}>{ for lamps.iter().filter(shown).map(|lamp| {
                 let gone = (lamp.name == FIRST_LAMP).then_some(()).and_then(|()| self::gone(&gone, lamp.open, session, live));
-                self::lamp(lamp, gone, lab.tells_aftermath(), live)
+                self::lamp(lamp, gone, lab.workspace.shows_results(side), live)
             }) }</ul>
             if *brief {
                 <p class="small">{ texts::others_hold(others) }
-                    <button type="button" class="text" onclick={live.press(|lab| lab.show_panel(Panel::CLIENTS))}>{ texts::SEE_ALL }</button></p>
+                    <button type="button" class="text" onclick={live.press(|lab, _| lab.workspace.page.panel = Panel::CLIENTS)}>{ texts::SEE_ALL }</button></p>
             }
         </>
     }
@@ -56,11 +59,11 @@ fn gone(
         let at = together.at;
         html! {
             <li>
-                <button type="button" class="text" onclick={live.press(move |lab| lab.scrub(at))}>{ units::playhead(at) }</button>
+                <button type="button" class="text" onclick={live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>{ units::playhead(at) }</button>
                 // A single reason is in the sentence above already.
                 { if thrown_away.as_slice() != std::slice::from_ref(together) { format!(" {}: ", together.explanation) } else { ": ".to_owned() } }
                 { for together.writes.iter().map(|&op| {
-                    let select = live.press(move |lab| lab.select(Some(Selected::Operation(op))));
+                    let select = live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))));
                     let call = session.cluster().history().operations[op.index()].call;
                     let name = call.writes().map_or_else(|| describe::call_kind(call.kind()).to_owned(), describe::value);
                     html! { <><button type="button" class="text" data-gone={op.0.to_string()} onclick={select}>{ name }</button>{ " " }</> }
@@ -82,9 +85,9 @@ fn gone(
 fn lamp(lamp: &Lamp, gone: Option<Html>, offers_why: bool, live: &Live) -> Html {
     let (look, state) = lamp.look();
     let name = lamp.name;
-    let toggle = live.press(move |lab| lab.unfold_verdict(name));
+    let toggle = live.press(move |lab, _| lab.checks.toggle(name));
     let id = format!("witness-{name}");
-    let go = lamp.at.map(|at| live.press(move |lab| lab.scrub(at)));
+    let go = lamp.at.map(|at| live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at)));
     html! {
         <li class={classes!("lamp", look)} data-verdict={name} data-state={lamp.state}>
             <button type="button" onclick={toggle} aria-expanded={lamp.open.to_string()} aria-controls={id.clone()}>
@@ -103,7 +106,7 @@ fn lamp(lamp: &Lamp, gone: Option<Html>, offers_why: bool, live: &Live) -> Html 
                             { " " }<button type="button" class="text" onclick={go}>{ texts::GO_TO_THAT_MOMENT }</button>
                         }
                     </p>
-                    if offers_why && lamp.state == "broken" { { why_button(live.press(move |lab| lab.open_why(Subject::Violation(name)))) } }
+                    if offers_why && lamp.state == "broken" { { why_button(live.press(move |lab, side| lab.why.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
                 </div>
             }
         </li>

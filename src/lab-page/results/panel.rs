@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use netsplit_lab::charts::latency::latency;
 use netsplit_lab::charts::visibility::strips;
-use netsplit_lab::results::checks::{Figure, changed};
+use netsplit_lab::results::checks::{Figure, changed, highlighted_operations};
+use netsplit_lab::share::files;
 use netsplit_scenario::metrics::Series;
 
 use crate::charts::Chart;
@@ -16,19 +17,23 @@ pub(crate) const PANEL: Tab = Tab::new::<Clients>(Panel::CLIENTS, texts::CLIENTS
 
 #[component]
 fn Clients(LiveProps { live }: &LiveProps) -> Html {
-    let lit = live.write().lit_operations();
+    let lit = live.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
     let lab = &*live.read();
-    let figures = changed(lab.run());
-    let has_charts_below = lab.is_below(Panel::CHARTS);
-    let select = live.on(|lab, op| lab.select(Some(Selected::Operation(op))));
-    let save = |name: &'static str, data: Series| live.press(move |lab| lab.save_csv(name, data));
+    let figures = changed(lab.shown_run());
+    let has_charts_below = lab.page().is_docked(Panel::CHARTS);
+    let select = live.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
+    let save = |name: &'static str, data: Series| {
+        live.press(move |lab, side| {
+            files::save_csv(&mut lab.workspace.runs[side], name, data, &mut lab.workspace.out)
+        })
+    };
     html! {
         <>
             <Lamps live={live.clone()} />
             if !has_charts_below {
-                <Chart figure={Rc::new(latency(lab.run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
-                <Chart figure={Rc::new(strips(lab.run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
-                <p>{ link("more-charts", texts::MORE_CHARTS, live.press(|lab| lab.toggle_view(Panel::CHARTS))) }</p>
+                <Chart figure={Rc::new(latency(lab.shown_run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
+                <Chart figure={Rc::new(strips(lab.shown_run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
+                <p>{ link("more-charts", texts::MORE_CHARTS, live.press(|lab, _| lab.workspace.page.toggle_view(Panel::CHARTS))) }</p>
             }
             { self::figures(&figures) }
         </>

@@ -1,6 +1,6 @@
 //! The sentence that describes the cluster. Each underlined phrase opens a menu that floats over the map.
 
-use netsplit_lab::setup::headline::{Choice, FOCUSED_CHOICE, Part, Word};
+use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Word};
 
 use crate::widgets::prelude::*;
 
@@ -10,16 +10,16 @@ const LONG: usize = 75;
 #[component]
 pub(crate) fn Headline(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
-    let (parts, open) = (lab.headline(), lab.shown().word);
+    let (parts, open) = (headline::parts(lab.shown_run(), lab.page()), lab.headline.open_menu());
     let length: usize = parts.iter().map(|part| part.text.chars().count() + part.end.len() + 1).sum();
     html! {
         <div class={classes!("headline", (length > LONG).then_some("long"), open.map(|_| "open"))}>
             <h1>{ for parts.into_iter().map(|part| phrase(part, open, live)) }</h1>
             if let Some(word) = open {
                 // It takes the click that closes the menu, which would otherwise cut a link below.
-                <div class="backdrop" onclick={live.press(Lab::close_word)}></div>
+                <div class="backdrop" onclick={live.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
                 <ul data-word={word.name()} aria-labelledby={word.name()}>
-                    { for lab.choices(word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, live)) }
+                    { for headline::choices(lab.shown_run(), word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, live)) }
                 </ul>
             }
             { crate::setup::revision::offer(lab, live) }
@@ -31,7 +31,7 @@ fn phrase(Part { text, word, end }: Part, open: Option<Word>, live: &Live) -> Ht
     let text = match word {
         None => html! { { text } },
         Some(word) => {
-            let (onclick, onkeydown) = live.press_or_push(move |lab| lab.open_word(word));
+            let (onclick, onkeydown) = live.press_or_push(move |lab, _| lab.toggle_phrase(word));
             html! {
                 <span class="choose" role="button" tabindex="0" id={word.name()} aria-expanded={(open == Some(word)).to_string()}
                     {onclick} {onkeydown}>{ text }</span>
@@ -45,7 +45,7 @@ fn entry(word: Word, number: usize, choice: Choice, live: &Live) -> Html {
     html! {
         <li>
             <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
-                aria-pressed={choice.is_chosen.to_string()} onclick={live.press(move |lab| lab.choose_word(word, number))}>
+                aria-pressed={choice.is_chosen.to_string()} onclick={live.press(move |lab, _| lab.choose_phrase(word, number))}>
                 <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
             </button>
         </li>

@@ -8,7 +8,7 @@ use crate::widgets::fields::word;
 use crate::widgets::prelude::*;
 
 pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
-    let (chosen, choosing) = (lab.run().session.about(), lab.shown().choosing);
+    let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());
     html! {
         <div class="gallery" id="protocol" tabindex="-1" role="group" aria-label={texts::PROTOCOL}>
             <header>
@@ -16,14 +16,14 @@ pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
                     <p class="kicker">{ texts::PROTOCOL }</p>
                     <h2 data-protocol-chosen={chosen.id}>{ word(chosen.id, chosen.title) }</h2>
                 </div>
-                <button type="button" data-control="protocol" onclick={live.press(|lab| lab.show_protocols(!lab.shown().choosing))}
+                <button type="button" data-control="protocol" onclick={live.press(|lab, _| lab.setup.list_protocols(!lab.setup.lists_protocols()))}
                     aria-expanded={choosing.to_string()} aria-controls="protocols">
                     { if choosing { texts::KEEP_PROTOCOL } else { texts::CHOOSE_PROTOCOL } }
                 </button>
             </header>
             if choosing {
                 <p class="small">{ texts::SAME_CLUSTER }</p>
-                <ul id="protocols">{ for lab.run().protocols().map(|entry| card(entry, lab, live)) }</ul>
+                <ul id="protocols">{ for lab.shown_run().protocols().map(|entry| card(entry, lab, live)) }</ul>
             } else {
                 <p class="summary">{ chosen.summary }</p>
                 <p class="small paper">{ texts::BASED_ON }{ chosen.paper }</p>
@@ -34,11 +34,11 @@ pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
 
 /// The chosen protocol has its settings, the others their defaults.
 fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
-    let (about, nodes) = ((entry.about)(), lab.run().session.scenario().group_size());
+    let (about, nodes) = ((entry.about)(), lab.shown_run().session.scenario().group_size());
     let id = about.id;
-    let is_chosen = id == lab.run().session.about().id;
+    let is_chosen = id == lab.shown_run().session.about().id;
     let contract = if is_chosen {
-        lab.run().session.contract()
+        lab.shown_run().session.contract()
     } else {
         let usual = about.parameters.iter().map(|parameter| parameter.range.default_value(nodes));
         (entry.contract)(&usual.collect::<Vec<u64>>(), nodes)
@@ -46,7 +46,7 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
     html! {
         <li key={id}>
             <button type="button" class="pick" data-protocol={id}
-                onclick={live.to(To::Chosen).press(move |lab| lab.choose_protocol(id))}
+                onclick={live.to(To::Chosen).press(move |lab, side| lab.choose_protocol(side, id))}
                 aria-pressed={is_chosen.to_string()}>
                 <span class="head"><b>{ about.title }</b><i>{ consistency(&contract) }</i></span>
                 <span>{ about.summary }</span>
@@ -57,7 +57,8 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
 }
 
 pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
-    let (contract, nodes) = (lab.run().session.contract(), lab.run().session.scenario().group_size());
+    let (contract, nodes) =
+        (lab.shown_run().session.contract(), lab.shown_run().session.scenario().group_size());
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>
             <h3>{ texts::WHAT_IT_PROMISES }</h3>

@@ -1,14 +1,16 @@
 //! The offer to rerun an old link with the bug fixes made since.
 
+use netsplit_lab::setup::revision::{offers_fixes, rerun_with_fixes};
+
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;
 
 pub(crate) fn offer(lab: &Lab, live: &Live) -> Html {
     html! {
-        if lab.offers_fixes() {
+        if offers_fixes(&lab.workspace) {
             <p class="small old-revision">
                 { texts::OLD_REVISION }{ " " }
-                { press("rerun-with-fixes", texts::RERUN_WITH_FIXES, live.to(To::Each).press(Lab::rerun_with_fixes)) }
+                { press("rerun-with-fixes", texts::RERUN_WITH_FIXES, live.to(To::Each).press(|lab, side| rerun_with_fixes(&mut lab.workspace, side))) }
             </p>
         }
     }

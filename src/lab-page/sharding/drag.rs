@@ -76,17 +76,17 @@ pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) {
     let at = place_of(event);
     if let Thing::Split(from) = thing {
         hold(live, from, at.x);
-        return live.act(Lab::drop_split);
+        return live.act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side));
     }
     let copies = event.shift_key() || event.alt_key();
     if let Some((_, place)) = under(at) {
-        live.act(move |lab| lab.put_down(thing, place, copies));
+        live.act(move |lab, side| lab.sharding.drop_on(&mut lab.workspace, side, thing, place, copies));
     }
 }
 
 pub(super) fn cancel(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) {
     if let Some(Drag { thing: Thing::Split(_), .. }) = let_go(held, event) {
-        live.act(Lab::release_split);
+        live.act(|lab, side| lab.sharding.cancel_drag(side));
     }
 }
 
@@ -94,13 +94,13 @@ pub(super) fn cut(live: &Live, event: MouseEvent) {
     if touched(&event, ".space[data-splits]").is_some()
         && let Some(key) = border_under(live, event.client_x().into())
     {
-        live.act(move |lab| lab.reshape(Reshape::Split(key)));
+        live.act(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Split(key)));
     }
 }
 
 fn hold(live: &Live, from: Key, x: f64) {
     if let Some(to) = border_under(live, x) {
-        live.act(move |lab| lab.hold_split(from, to, false));
+        live.act(move |lab, side| lab.sharding.drag_split_point(&mut lab.workspace, side, from, to, false));
     }
 }
 
@@ -122,7 +122,7 @@ fn touched(event: &MouseEvent, which: &str) -> Option<Element> {
 
 fn border_under(live: &Live, x: f64) -> Option<Key> {
     let bar = document().query_selector("[data-bar]").ok()??.get_bounding_client_rect();
-    let keys = live.read().run().session.scenario().keys;
+    let keys = live.read().shown_run().session.scenario().keys;
     (bar.width() > 0.0).then(|| border_at((x - bar.left()) / bar.width(), keys))
 }
 

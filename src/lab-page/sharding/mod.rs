@@ -5,8 +5,10 @@ mod drag;
 
 use netsplit_lab::queries;
 use netsplit_lab::results::checks;
+use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::{Piece, Shape, Space, Tick, points};
 use netsplit_lab::sharding::{Labelled, Load, ShardCopy, Split};
+use netsplit_lab::workspace::editing::Reach;
 use netsplit_sim::action::Reshape;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Query;
@@ -21,8 +23,10 @@ use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab =
-    Tab { is_there: Lab::is_split, ..Tab::new::<SplitPanel>(Panel::SPLIT, texts::SPLIT_TAB) };
+pub(crate) const PANEL: Tab = Tab {
+    is_there: |lab| lab.shown_run().shows_shards(),
+    ..Tab::new::<SplitPanel>(Panel::SPLIT, texts::SPLIT_TAB)
+};
 
 /// In pixels: the ring's square and its circles, the bar and its tallest tick, the narrowest panel, and about one letter.
 const RING: f64 = 212.0;
@@ -52,8 +56,10 @@ fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
         live.hear(move |live, event| does(&mut held.borrow_mut(), &event, live))
     };
     let lab = &*live.read();
-    let (Some(split), Some(about)) = (lab.split(), lab.run().scheme()) else { return html! {} };
-    let load = Load::of(lab.run().session.cluster().history(), split.map, lab.run().frame.now);
+    let (Some(split), Some(about)) = (Split::shown(lab.shown_run()), lab.shown_run().scheme()) else {
+        return html! {};
+    };
+    let load = Load::of(lab.shown_run().session.cluster().history(), split.map, lab.shown_run().frame.now);
     let space = Space::of(split.map, about.ordered, &load);
     let shown = SplitView { live, lab, split, load, space };
     let (shape, caption) = match shown.space.shape {
@@ -71,7 +77,7 @@ fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
             <p class="small">{ caption }</p>
             { heat(shown.load.most) }
             <Lamps live={live.clone()} brief=true />
-            if let Some(why) = lab.refusal() { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
+            if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
             { for shown.split.shards.iter().filter(|shard| shown.split.is_chosen(shard)).map(|shard| shown.card(shard)) }
             { shown.nodes() }
             { shown.moves() }
@@ -83,7 +89,7 @@ fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn point<E: Clone + 'static>(live: &Live, key: Option<Key>) -> Callback<E> {
-    live.on(move |lab, _| lab.point_at_shard(key))
+    live.on(move |lab, side, _| lab.run_mut(side).pointed.shard = key)
 }
 
 fn at(share: f64) -> String {
@@ -123,7 +129,7 @@ fn heat(most: f64) -> Html {
 
 impl SplitView<'_> {
     fn names(&self, nodes: &[NodeId]) -> String {
-        let names: Vec<&str> = nodes.iter().map(|node| self.lab.run().names.node(*node)).collect();
+        let names: Vec<&str> = nodes.iter().map(|node| self.lab.shown_run().names.node(*node)).collect();
         names.join(", ")
     }
 
@@ -152,7 +158,8 @@ impl SplitView<'_> {
             chosen.then_some("chosen"),
             (up == 0).then_some("unreadable"),
         );
-        let (onclick, onkeydown) = live.press_or_push(move |lab| lab.choose_shard(key));
+        let (onclick, onkeydown) =
+            live.press_or_push(move |lab, side| toggle_shard_card(lab.run_mut(side), key));
         html! {
             <g key={shard.shard.id.0} {class} role="button" tabindex="0" aria-label={spoken}
                 aria-pressed={chosen.to_string()} data-shard={shard.label.clone()}
@@ -168,7 +175,7 @@ impl SplitView<'_> {
     fn running(&self, shard: &Labelled<'_>) -> usize {
         let serves = |node: &&NodeId| {
             let copy = self.split.view(**node, shard.shard.id);
-            self.lab.run().frame.nodes[node.index()].status == Status::Up
+            self.lab.shown_run().frame.nodes[node.index()].status == Status::Up
                 && copy.is_some_and(|copy| copy.state == ShardState::Serving)
         };
         shard.shard.members.iter().filter(serves).count()
@@ -219,7 +226,7 @@ impl SplitView<'_> {
     fn split_point(&self, shard: &Labelled<'_>) -> Html {
         let Self { live, lab, split, .. } = self;
         let key = shard.first;
-        let held = lab.run().split.shift.filter(|shift| shift.from == key);
+        let held = lab.sharding.drag(lab.shown_side()).filter(|shift| shift.from == key);
         let now = held.map_or(key, |shift| shift.to);
         let (least, most) = split.room(key);
         let before = split.holder(Key(key.0 - 1)).map_or("", |before| &before.label);
@@ -228,11 +235,17 @@ impl SplitView<'_> {
         let onkeydown = live.keys(move |sign, shift| {
             let far = if shift { 10 } else { 1 };
             match sign {
-                "ArrowLeft" | "ArrowDown" => act(move |lab| lab.nudge_split(key, -far)),
-                "ArrowRight" | "ArrowUp" => act(move |lab| lab.nudge_split(key, far)),
-                "Enter" => act(Lab::drop_split),
-                "Escape" => act(Lab::release_split),
-                "Delete" | "Backspace" => act(move |lab| lab.reshape(Reshape::Merge(key))),
+                "ArrowLeft" | "ArrowDown" => {
+                    act(move |lab, side| lab.sharding.nudge_split_point(&mut lab.workspace, side, key, -far))
+                }
+                "ArrowRight" | "ArrowUp" => {
+                    act(move |lab, side| lab.sharding.nudge_split_point(&mut lab.workspace, side, key, far))
+                }
+                "Enter" => act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side)),
+                "Escape" => act(|lab, side| lab.sharding.cancel_drag(side)),
+                "Delete" | "Backspace" => {
+                    act(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Merge(key)))
+                }
                 _ => None,
             }
         });
@@ -242,7 +255,7 @@ impl SplitView<'_> {
                 aria-valuemin={(least.0 + 1).to_string()} aria-valuemax={(most.0 + 1).to_string()}
                 aria-valuetext={texts::begins_at(describe::key(now))}
                 data-split={(key.0 + 1).to_string()} data-drag={format!("split:{}", key.0)} {onkeydown}
-                onblur={live.on(|lab, _: FocusEvent| lab.drop_split())}>
+                onblur={live.on(|lab, side, _: FocusEvent| lab.sharding.drop_split_point(&mut lab.workspace, side))}>
                 <line class="reach" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
                 <line class="cut-line" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
                 if held.is_some() { <text class="held-at" x={x} y={px(BAR + TALL + 6.0)}>{ describe::key(now) }</text> }
@@ -273,7 +286,7 @@ impl SplitView<'_> {
             };
             some.map(tick).collect()
         };
-        let nodes = self.lab.run().frame.nodes.iter().map(|node| node.id);
+        let nodes = self.lab.shown_run().frame.nodes.iter().map(|node| node.id);
         let lit: Vec<NodeId> = nodes.filter(|node| split.is_node_lit(*node)).collect();
         let point = |&(share, node, named): &(f64, NodeId, bool)| {
             let ((x1, y1), (x2, y2)) = (on_ring(share, OUTER), on_ring(share, OUTER + 6.0));
@@ -305,7 +318,13 @@ impl SplitView<'_> {
             split.map.nodes.iter().copied().filter(|node| !members.contains(node)).collect();
         let ordered = space.shape == Shape::Ranges;
         let change = |name, text: &str, hint, change: Reshape| {
-            single(name, text.to_owned(), hint, false, live.press(move |lab| lab.reshape(change.clone())))
+            single(
+                name,
+                text.to_owned(),
+                hint,
+                false,
+                live.press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, change.clone())),
+            )
         };
         let mut told = vec![
             (texts::KEYS_OF_SHARD.to_owned(), format!("{} ({})", in_words(&keys), keys.len())),
@@ -317,21 +336,21 @@ impl SplitView<'_> {
         }
         let move_from = |from: NodeId| {
             let text = texts::move_from(self.names(&[from]));
-            self.choices("move-shard", text, &others, move |lab, to| {
-                lab.put_shard(key, Some(from), to, false);
+            self.choices("move-shard", text, &others, move |lab, side, to| {
+                lab.sharding.assign_shard(&mut lab.workspace, side, key, Some(from), to, false);
             })
         };
         let middle = keys.get(keys.len() / 2).copied().filter(|_| ordered && keys.len() > 1);
         html! {
             <section class="chosen-shard" aria-label={texts::shard(&shard.label)} data-chosen={shard.label.clone()}>
                 <header><h3>{ texts::shard(&shard.label) }</h3>
-                    { closer(None, live.press(move |lab| lab.choose_shard(key))) }</header>
+                    { closer(None, live.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))) }</header>
                 { facts(told) }
                 <div class="items">
                     { for members.iter().copied().map(move_from) }
-                    { self.choices("copy-shard", texts::ADD_REPLICA.to_owned(), &others, move |lab, to| lab.put_shard(key, None, to, true)) }
+                    { self.choices("copy-shard", texts::ADD_REPLICA.to_owned(), &others, move |lab, side, to| lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true)) }
                     if members.len() > 1 {
-                        { self.choices("remove-copy", texts::REMOVE_REPLICA.to_owned(), members, move |lab, gone| lab.drop_copy(key, gone)) }
+                        { self.choices("remove-copy", texts::REMOVE_REPLICA.to_owned(), members, move |lab, side, gone| lab.sharding.remove_replica(&mut lab.workspace, side, key, gone)) }
                     }
                     if let Some(middle) = middle {
                         { change("split-shard", texts::SPLIT_IN_MIDDLE, texts::new_range(describe::key(middle)), Reshape::Split(middle)) }
@@ -347,9 +366,10 @@ impl SplitView<'_> {
         name: &'static str,
         text: String,
         nodes: &[NodeId],
-        does: impl Fn(&mut Lab, NodeId) + Copy + 'static,
+        does: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
     ) -> Html {
-        let choice = |&node: &NodeId| (self.names(&[node]), self.live.press(move |lab| does(lab, node)));
+        let choice =
+            |&node: &NodeId| (self.names(&[node]), self.live.press(move |lab, side| does(lab, side, node)));
         if nodes.is_empty() {
             html! {}
         } else {
@@ -362,9 +382,9 @@ impl SplitView<'_> {
         let large = split.shards.len() <= BLOCKS && space.shape == Shape::Ranges;
         let is_inside = |node: &NodeFrame| split.map.nodes.contains(&node.id);
         let zone = |inside: bool| {
-            let frame = &lab.run().frame;
+            let frame = &lab.shown_run().frame;
             let nodes = frame.nodes.iter().filter(|node| is_inside(node) == inside);
-            let (listed, more) = lab.run().listed(nodes.map(|node| node.id));
+            let (listed, more) = lab.shown_run().listed(nodes.map(|node| node.id));
             let cards = listed.iter().map(|node| self.node(&frame.nodes[node.index()], inside, large));
             html! { <>{ for cards }{ for more.map(|more| html! { <p class="small">{ more }</p> }) }</> }
         };
@@ -372,16 +392,16 @@ impl SplitView<'_> {
             <>
                 <div class="zone-head">
                     <h3>{ texts::IN_THE_CLUSTER }</h3>
-                    <button type="button" class="text" data-control="copying" aria-pressed={lab.shown().copying.to_string()}
-                        onclick={live.press(|lab| lab.choose_copying(!lab.shown().copying))}>
-                        { if lab.shown().copying { texts::DRAGGING_COPIES } else { texts::DRAGGING_MOVES } }</button>
+                    <button type="button" class="text" data-control="copying" aria-pressed={lab.sharding.is_copying().to_string()}
+                        onclick={live.press(|lab, _| lab.sharding.set_copying(!lab.sharding.is_copying()))}>
+                        { if lab.sharding.is_copying() { texts::DRAGGING_COPIES } else { texts::DRAGGING_MOVES } }</button>
                 </div>
                 <div class={if large { "zone blocks" } else { "zone" }} data-inside="true" data-drop="inside"
                     data-view={if large { "blocks" } else { "many" }}>{ zone(true) }</div>
                 <h3>{ texts::STANDING_BY_HEADING }</h3>
                 <div class="zone" data-inside="false" data-drop="outside">
                     { zone(false) }
-                    if lab.run().frame.nodes.iter().all(is_inside) { <p class="nothing">{ texts::NOBODY_STANDS_BY }</p> }
+                    if lab.shown_run().frame.nodes.iter().all(is_inside) { <p class="nothing">{ texts::NOBODY_STANDS_BY }</p> }
                 </div>
             </>
         }
@@ -389,7 +409,7 @@ impl SplitView<'_> {
 
     fn node(&self, frame: &NodeFrame, inside: bool, large: bool) -> Html {
         let Self { live, lab, split, .. } = self;
-        let (node, name) = (frame.id, lab.run().names.node(frame.id).to_owned());
+        let (node, name) = (frame.id, lab.shown_run().names.node(frame.id).to_owned());
         let view = frame.replica.sharding.as_ref();
         let keeps_map = view.is_some_and(|view| view.keeps_map);
         let behind = view.map(|view| view.map.version).filter(|version| *version < split.map.version);
@@ -413,7 +433,7 @@ impl SplitView<'_> {
             split.is_node_lit(node).then_some("lit"),
             (frame.status != Status::Up).then_some("down")
         );
-        let point = |node| live.on(move |lab, _: PointerEvent| lab.point_at_node(node));
+        let point = |node| live.on(move |lab, side, _: PointerEvent| lab.run_mut(side).pointed.node = node);
         html! {
             <div key={node.0} {class} data-drop={format!("node:{}", node.0)} data-card={name.clone()}
                 onpointerenter={point(Some(node))} onpointerleave={point(None)}>
@@ -422,7 +442,7 @@ impl SplitView<'_> {
                         if !state.is_empty() { <span class="unit">{ " " }{ state }</span> }</span>
                     if !keeps_map {
                         <button type="button" data-reshape={reshape} data-of={name.clone()} aria-label={format!("{verb}: {name}")}
-                            onclick={live.press(move |lab| lab.put_node(node, !inside))}>{ verb }</button>
+                            onclick={live.press(move |lab, side| lab.sharding.set_membership(&mut lab.workspace, side, Reach::BothRuns, node, !inside))}>{ verb }</button>
                     }
                 </div>
                 <div class="copies">
@@ -463,7 +483,9 @@ impl SplitView<'_> {
         // A replica that is still arriving can't be moved on.
         let can_move = copy.place.is_some_and(|place| split.map.shards[place].members.contains(&node));
         let drop = move |sign: &str, _| match sign {
-            "Delete" | "Backspace" => act(move |lab| lab.drop_copy(key, node)),
+            "Delete" | "Backspace" => {
+                act(move |lab, side| lab.sharding.remove_replica(&mut lab.workspace, side, key, node))
+            }
             _ => None,
         };
         html! {
@@ -471,7 +493,7 @@ impl SplitView<'_> {
                 data-drag={can_move.then(|| format!("shard:{}:{}", key.0, node.0))}
                 aria-label={texts::spoken_on(&spoken, &owner)} title={spoken}
                 onpointerenter={point(live, Some(key))} onpointerleave={point(live, None)} onfocus={point(live, Some(key))} onblur={point(live, None)}
-                onclick={live.press(move |lab| lab.choose_shard(key))}
+                onclick={live.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))}
                 onkeydown={live.keys(drop)}>
                 { copy.label.clone() }
                 if let Some(share) = share {
@@ -547,7 +569,7 @@ fn in_words(keys: &[Key]) -> String {
 }
 
 fn figures(lab: &Lab) -> Html {
-    let Some(measured) = lab.run().session.sharding_in(&lab.run().frame) else { return html! {} };
+    let Some(measured) = lab.shown_run().session.sharding_in(&lab.shown_run().frame) else { return html! {} };
     let (balance, moved) = (measured.balance, measured.moved);
     // Without any load there is nothing to balance.
     let loaded = |value: f64| (balance.max_over_mean > 0.0).then_some(value);
@@ -571,13 +593,15 @@ fn figures(lab: &Lab) -> Html {
 }
 
 fn asks(lab: &Lab, live: &Live) -> Html {
-    let history = lab.run().session.cluster().history();
-    let (latest, about) = (queries::latest(history), lab.run().session.about());
+    let side = lab.shown_side();
+    let client = lab.setup.client(side).unwrap_or(ClientId(0));
+    let history = lab.shown_run().session.cluster().history();
+    let (latest, about) = (queries::latest(history), lab.shown_run().session.about());
     let row = |query: &&Query| {
         html! {
             <li key={query.id.0} data-query={query.id.0.to_string()} data-kind={query.many.name()} data-state={queries::state(query)}
                 data-shards={query.shards.to_string()} data-done={query.done.to_string()} data-parts={query.parts.to_string()}>
-                <span>{ format!("{}: {}", lab.run().names.client(query.client), queries::request(query.many)) }</span>
+                <span>{ format!("{}: {}", lab.shown_run().names.client(query.client), queries::request(query.many)) }</span>
                 <i>{ queries::outcome(query, history, about) }</i>
             </li>
         }
@@ -585,7 +609,7 @@ fn asks(lab: &Lab, live: &Live) -> Html {
     html! {
         <div class="asks">
             <h3>{ texts::QUERY_KEYS }</h3>
-            <div class="items">{ for lab.asks(None).into_iter().map(|one| item(lab, one, live)) }</div>
+            <div class="items">{ for lab.map(side).queries(client).into_iter().map(|one| item(lab, one, live)) }</div>
             if latest.is_empty() { <p class="nothing">{ texts::NO_QUERIES }</p> }
             <ol>{ for latest.iter().map(row) }</ol>
         </div>

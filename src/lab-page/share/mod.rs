@@ -8,14 +8,13 @@ mod tests;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use netsplit_experiments::files;
-use netsplit_lab::share::embed::Host;
+use netsplit_lab::share::embed::{Host, whole_page};
 use netsplit_lab::share::qr_code::Code;
-use netsplit_lab::share::{Card, only_here};
+use netsplit_lab::share::{self, Card, only_here, pictures};
 use netsplit_lab::workspace::locks::title;
 use netsplit_lab::{Effect, Route};
 use netsplit_scenario::metrics::Series;
-use netsplit_scenario::model::limits;
-use netsplit_scenario::model::{Lock, Locks};
+use netsplit_scenario::model::{Lock, Locks, limits};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 
@@ -33,14 +32,18 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
         field.select();
     });
     let lab = live.read();
-    let Some(card) = lab.share() else { return html! {} };
-    let stage = |form: &'static str| live.press(move |lab| lab.save_stage(form, picture::svg));
-    let diagram = |form: &'static str| live.press(move |lab| lab.save_diagram(form));
+    let Some(card) = lab.share.card() else { return html! {} };
+    let stage = |form: &'static str| live.press(move |lab, side| lab.save_map(side, form, picture::svg));
+    let diagram = |form: &'static str| {
+        live.press(move |lab, side| {
+            pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form)
+        })
+    };
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
                 <h2>{ texts::SHARE_THIS_RUN }</h2>
-                { closer(Some("share-close"), live.press(Lab::close_share)) }
+                { closer(Some("share-close"), live.press(|lab, _| lab.share.close())) }
             </div>
             <section class="share-part" aria-label={texts::LINK}>
                 <p role="status">{ card.said }</p>
@@ -60,14 +63,14 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                             { squares(code) }
                             <div>
                                 <p class="small">{ code.words.clone() }</p>
-                                { press("show-code", texts::SHOW_FULL_SCREEN, live.press(|lab| lab.show_code(true))) }
+                                { press("show-code", texts::SHOW_FULL_SCREEN, live.press(|lab, _| lab.share.show_code(true))) }
                             </div>
                         </div>
                     },
                     Err(why) => html! { <p data-refused="true">{ why.clone() }</p> },
                 } }
             </details>
-            if let Some(snippet) = lab.snippet() { { embed(&lab, card, &snippet, live) } }
+            if let Some(snippet) = lab.snippet(lab.shown_side()) { { embed(&lab, card, &snippet, live) } }
             if card.run.is_some() {
                 <details class="share-part" name="share">
                     <summary data-control="share-locks">{ texts::LOCKS }</summary>
@@ -75,7 +78,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                     { for Lock::ALL.into_iter().map(|lock| html! {
                         <label class="check" key={lock.id()}>
                             <input type="checkbox" data-control={format!("lock-{}", lock.id())} checked={card.locks.contains(&lock)}
-                                onchange={live.on(move |lab, _| lab.toggle_lock(lock))} />
+                                onchange={live.on(move |lab, side, _| lab.share.toggle_lock(&lab.workspace.runs[side], &lab.workspace.page, lock))} />
                             <span>{ texts::lock(title(lock)) }</span>
                         </label>
                     }) }
@@ -95,7 +98,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                     { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
                 </p>
             </details>
-            <p class="share-part">{ press("handout", texts::HANDOUT, live.press(|lab| lab.save_handout(picture::svg, texts::MARKS))) }</p>
+            <p class="share-part">{ press("handout", texts::HANDOUT, live.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }</p>
             if card.showing { <FullScreenCode live={live.clone()} /> }
         </section>
     }
@@ -103,14 +106,14 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
 
 fn copy(live: &Live, text: &str) -> Callback<MouseEvent> {
     let text = text.to_owned();
-    live.press(move |lab| lab.ask(Effect::Copy(text.clone())))
+    live.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))
 }
 
 fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
     let host = card.embed.host;
-    let choose = live.on(|lab, name: String| {
+    let choose = live.on(|lab, _, name: String| {
         let host = Host::ALL.into_iter().find(|host| host.name() == name);
-        lab.choose_embed(|embed| embed.host = host.unwrap_or_default());
+        lab.share.choose_embed(|embed| embed.host = host.unwrap_or_default());
     });
     let field = |control: &'static str, label: &'static str, text: String| {
         html! {
@@ -127,7 +130,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
             if !lab.page().route.is_chapter() {
                 <label class="check">
                     <input type="checkbox" data-control="embed-clients" checked={card.embed.shows_clients}
-                        onchange={live.on(|lab, _| lab.choose_embed(|embed| embed.shows_clients ^= true))} />
+                        onchange={live.on(|lab, _, _| lab.share.choose_embed(|embed| embed.shows_clients ^= true))} />
                     <span>{ texts::EMBED_CLIENTS }</span>
                 </label>
             }
@@ -151,19 +154,25 @@ pub(crate) fn squares(code: &Code) -> Html {
 }
 
 fn saves(live: &Live) -> Html {
-    let chosen = live.hear(|live, file| read(live, &file, limits::TEXT_BYTES, Lab::open_file));
-    let export = |form: &'static str| live.press(move |lab| lab.export(form));
+    let chosen = live.hear(|live, file| {
+        read(live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+    });
+    let export = |form: &'static str| {
+        live.press(move |lab, side| {
+            share::files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out)
+        })
+    };
     html! {
         <>
             <p class="small">{ texts::SCENARIO_SAYS }</p>
             <p class="exports">
-                { press("save-scenario", texts::SAVE_SCENARIO, live.press(Lab::save_scenario)) }
+                { press("save-scenario", texts::SAVE_SCENARIO, live.press(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
                 { file("scenario-file", Some(".toml,.txt,text/plain"), texts::OPEN_SCENARIO, chosen) }
             </p>
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
-                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab| lab.save_csv("figures", Series::Metrics))) }
+                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">
@@ -181,8 +190,8 @@ fn FullScreenCode(LiveProps { live }: &LiveProps) -> Html {
         let _ = dialog.show_modal();
     });
     let lab = live.read();
-    let Some(Card { code: Ok(code), address, .. }) = lab.share() else { return html! {} };
-    let hide = live.on(|lab, ()| lab.show_code(false));
+    let Some(Card { code: Ok(code), address, .. }) = lab.share.card() else { return html! {} };
+    let hide = live.on(|lab, _, ()| lab.share.show_code(false));
     let closed = hide.reform(|event: Event| event.stop_propagation());
     html! {
         <dialog class="share-wall" ref={dialog} aria-label={texts::QR_CODE_OF_LINK} onclose={closed}>
@@ -197,13 +206,13 @@ fn FullScreenCode(LiveProps { live }: &LiveProps) -> Html {
 #[component]
 pub(crate) fn LockedLine(LiveProps { live }: &LiveProps) -> Html {
     let lab = live.read();
-    let words: Vec<&str> = lab.locks().iter().map(|lock| title(*lock)).collect();
+    let words: Vec<&str> = lab.shown_run().locks().iter().map(|lock| title(*lock)).collect();
     let what = match words.as_slice() {
         [] => return html! {},
         [one] => (*one).to_owned(),
         [most @ .., last] => texts::list_and(most.join("; "), last),
     };
-    let unlocked = lab.run().session.link_with(Locks::new()).map(|code| Route::Run(code).print());
+    let unlocked = lab.shown_run().session.link_with(Locks::new()).map(|code| Route::Run(code).print());
     html! {
         <p class="share-locked" data-locked="true">
             { texts::locked(what) }
@@ -214,7 +223,7 @@ pub(crate) fn LockedLine(LiveProps { live }: &LiveProps) -> Html {
 
 /// What an embed has besides its stage; `None` if the page is no embed.
 pub(crate) fn embed_foot(lab: &Lab) -> Option<Html> {
-    let address = lab.whole_page()?;
+    let address = whole_page(lab.page())?;
     Some(html! {
         <p class="embed-foot"><a href={address} target="_blank" rel="noopener" data-control="open-whole">{ texts::OPEN_IN_NETSPLIT }</a></p>
     })
@@ -244,9 +253,9 @@ pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
             event.prevent_default();
             let Some(files) = files.and_then(|data| data.files()).filter(|_| name == "drop") else { return };
             // Only one scenario can be open, but submissions may come as one file per student.
-            let count = if live.read().task().is_some() { files.length() } else { 1 };
+            let count = if live.read().assignment().is_some() { files.length() } else { 1 };
             for file in (0..count).filter_map(|place| files.get(place)) {
-                read(&live, &file, limits::TEXT_BYTES, Lab::open_file);
+                read(&live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
             }
         })
     })

@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Interval;
 use netsplit_lab::page::announcer::Telling;
-use netsplit_lab::shell::{Notice, Tone};
+use netsplit_lab::page::outbox::{Notice, Tone};
 use web_sys::{Element, HtmlDialogElement};
 
 use crate::widgets::fields::{options, press, use_drawn};
@@ -14,7 +14,7 @@ use crate::widgets::prelude::*;
 pub(crate) fn Notices(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <section class="notices" aria-label={texts::NOTICES}>
-            { for live.read().page().notices.iter().map(|notice| html! { <OneNotice key={notice.number} notice={notice.clone()} live={live.clone()} /> }) }
+            { for live.read().workspace.out.notices().iter().map(|notice| html! { <OneNotice key={notice.number} notice={notice.clone()} live={live.clone()} /> }) }
         </section>
     }
 }
@@ -34,12 +34,12 @@ const LOOK_MS: u32 = 4_000;
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let (place, notice, live) = (use_node_ref(), &props.notice, &props.live);
     let number = notice.number;
-    let away = live.on(move |lab, ()| lab.dismiss(number));
+    let away = live.on(move |lab, _, ()| lab.dismiss_notice(number));
     {
         let (place, away) = (place.clone(), away.clone());
         let words = notice.text.split_whitespace().count() as u32;
         // What can be tried again stays.
-        let stays = notice.tone == Tone::Undone;
+        let stays = notice.tone == Tone::Retry;
         use_effect_with(number, move |_| {
             let timer = Interval::new(LOOK_MS + words * WORD_MS, move || {
                 let place = place.cast::<Element>();
@@ -55,12 +55,12 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     let tone = match notice.tone {
         Tone::Good => "good",
         Tone::Plain => "plain",
-        Tone::Bad | Tone::Undone => "bad",
+        Tone::Bad | Tone::Retry => "bad",
     };
     html! {
         <div ref={place} class={classes!("notice", tone)} data-notice={tone} role={if tone == "bad" { "alert" } else { "note" }}>
             <p>{ notice.text.clone() }</p>
-            if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Undone) { { press("try-again", texts::TRY_AGAIN, live.press(tools.try_again)) } }
+            if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Retry) { { press("try-again", texts::TRY_AGAIN, live.press(tools.try_again)) } }
             <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
         </div>
     }
@@ -78,9 +78,9 @@ pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
         }
     });
     // Escape closes the dialog without asking the lab.
-    let close = live.on(|lab, ()| lab.show_help(false));
-    let choose_telling = live.enter(Lab::choose_telling);
-    let chosen = Telling::ALL.into_iter().find(|(level, ..)| *level == lab.page().announcer.level);
+    let close = live.on(|lab, _, ()| lab.workspace.page.help = false);
+    let choose_telling = live.enter(|lab, _, name| lab.announcer.choose_level(name, &mut lab.workspace.out));
+    let chosen = Telling::ALL.into_iter().find(|(level, ..)| *level == lab.announcer.level());
     html! {
         <dialog class="help-dialog" ref={dialog} aria-labelledby="help-title" onclose={close.reform(|_: Event| ())}>
             <header>
@@ -95,7 +95,7 @@ pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
                 }) }</tbody>
             </table>
             <label class="check"><input type="checkbox" data-control="shortcuts" checked={lab.page().shortcuts}
-                onchange={live.on(|lab, _| lab.toggle_shortcuts())} />{ texts::SHORTCUTS }</label>
+                onchange={live.on(|lab, _, _| lab.workspace.page.toggle_shortcuts(&mut lab.workspace.out))} />{ texts::SHORTCUTS }</label>
             <label class="check telling">{ texts::SCREEN_READER }
                 <select data-control="telling" onchange={choose_telling}>
                     { options(Telling::ALL.map(|(_, name, title)| (name, title)), chosen.map_or("", |(_, name, _)| name)) }

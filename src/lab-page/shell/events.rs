@@ -8,14 +8,14 @@ use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use netsplit_lab::geometry::Point;
 use netsplit_lab::page::keystroke::StageKey;
+use netsplit_lab::playback::{self, bookmarks, branches};
 use netsplit_lab::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlInputElement, WheelEvent};
 
 use crate::browser::diagram_input::{self, keystroke, listen};
 use crate::browser::pinch::{Moved, Pinch, ZOOM};
-use crate::browser::platform;
-use crate::browser::touch;
+use crate::browser::{platform, touch};
 use crate::widgets::handle::Command;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
@@ -29,9 +29,9 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
     let key = keystroke(event);
     let command = key.find_command(|sign| match sign {
-        "z" if key.shift => does(Lab::redo),
-        "z" => does(Lab::undo),
-        "y" => does(Lab::redo),
+        "z" if key.shift => does(|lab, _| lab.workspace.redo()),
+        "z" => does(|lab, _| lab.workspace.undo()),
+        "y" => does(|lab, _| lab.workspace.redo()),
         _ => None,
     });
     let is_field = tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox"));
@@ -52,15 +52,19 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
         && let Some(pushed) = key.find(|sign| stage_key(sign, key.shift))
     {
         let fine = key.shift;
-        return Some(Command::new(if of_b { To::B } else { To::Page }, move |lab| {
-            lab.push(on, pushed, fine);
+        return Some(Command::new(if of_b { To::B } else { To::A }, move |lab, side| {
+            lab.maps[side].press_key(&mut lab.workspace, on, pushed, fine);
         }));
     }
     let closed = key.find(|sign| match sign {
-        "Escape" if lab.run().ground.menu.is_some() => does(Lab::close_menu),
-        "Escape" if lab.shown().word.is_some() => does(Lab::close_word),
-        "Escape" if lab.share().is_some() => does(Lab::close_share),
-        "Escape" if lab.shown().why.is_some() => does(Lab::close_why),
+        "Escape" if lab.maps[Side::A].menu().is_some() => {
+            does(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))
+        }
+        "Escape" if lab.headline.open_menu().is_some() => {
+            does(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))
+        }
+        "Escape" if lab.share.card().is_some() => does(|lab, _| lab.share.close()),
+        "Escape" if lab.why.subject().is_some() => does(|lab, side| lab.why.close(&mut lab.workspace, side)),
         _ => None,
     });
     if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {
@@ -72,33 +76,33 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
     key.find(|sign| match sign {
         // A mouse leaves the focus on what it pressed, and Space still plays. If the keyboard brought the focus there, Space
         // presses it.
-        " " if !presses && !slides => does(Lab::toggle_play),
-        " " if presses && !focus_is_visible(on.as_ref()) => does(Lab::toggle_play),
-        "." => does(Lab::step),
-        "," => does(Lab::step_back),
-        "f" => Some(Command::new(To::Each, Lab::fork)),
-        "b" => does(Lab::begin_bookmark),
-        "n" => does(|lab| lab.leap(true)),
-        "p" => does(|lab| lab.leap(false)),
-        "i" => does(|lab| lab.show_panel(Panel::INSIDE)),
-        "c" => does(|lab| lab.show_panel(Panel::CLIENTS)),
-        "s" => does(Lab::make_share),
-        "+" | "=" => does(|lab| lab.zoom(lab.stage_middle(), ZOOM)),
-        "-" => does(|lab| lab.zoom(lab.stage_middle(), 1.0 / ZOOM)),
-        "0" => does(Lab::fit),
-        "Home" if !slides => does(|lab| lab.scrub(Time::ZERO)),
-        "End" if !slides => does(|lab| lab.scrub(lab.run().session.horizon())),
-        "[" => does(|lab| lab.change_speed(-1)),
-        "]" => does(|lab| lab.change_speed(1)),
-        "?" => does(|lab| lab.show_help(!lab.page().help)),
-        "ArrowLeft" if !slides => does(move |lab| lab.nudge(-times)),
-        "ArrowRight" if !slides => does(move |lab| lab.nudge(times)),
-        digit => view_of(digit).and_then(|view| does(move |lab| lab.toggle_view(view))),
+        " " if !presses && !slides => does(|lab, _| lab.workspace.clock.toggle_play()),
+        " " if presses && !focus_is_visible(on.as_ref()) => does(|lab, _| lab.workspace.clock.toggle_play()),
+        "." => does(|lab, _| playback::step(&mut lab.workspace)),
+        "," => does(|lab, side| playback::step_back(&mut lab.workspace, side)),
+        "f" => Some(Command::new(To::Each, |lab, side| branches::fork(&mut lab.workspace, side))),
+        "b" => does(|lab, _| bookmarks::begin(&mut lab.workspace)),
+        "n" => does(|lab, _| bookmarks::jump(&mut lab.workspace, true)),
+        "p" => does(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
+        "i" => does(|lab, _| lab.workspace.page.panel = Panel::INSIDE),
+        "c" => does(|lab, _| lab.workspace.page.panel = Panel::CLIENTS),
+        "s" => does(|lab, _| lab.share.open(&mut lab.workspace)),
+        "+" | "=" => does(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
+        "-" => does(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
+        "0" => does(|lab, side| lab.maps[side].fit(&lab.workspace)),
+        "Home" if !slides => does(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO)),
+        "End" if !slides => does(|lab, side| playback::scrub(&mut lab.workspace, side, Time::MAX)),
+        "[" => does(|lab, _| playback::change_speed(&mut lab.workspace, -1)),
+        "]" => does(|lab, _| playback::change_speed(&mut lab.workspace, 1)),
+        "?" => does(|lab, _| lab.workspace.page.help = !lab.page().help),
+        "ArrowLeft" if !slides => does(move |lab, side| playback::nudge(&mut lab.workspace, side, -times)),
+        "ArrowRight" if !slides => does(move |lab, side| playback::nudge(&mut lab.workspace, side, times)),
+        digit => view_of(digit).and_then(|view| does(move |lab, _| lab.workspace.page.toggle_view(view))),
     })
 }
 
-fn does(what: impl Fn(&mut Lab) + 'static) -> Option<Command> {
-    Some(Command::new(To::Page, what))
+fn does(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Command> {
+    Some(Command::new(To::A, what))
 }
 
 /// In the order of the tabs.
@@ -162,14 +166,14 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<Event
     let to_page = live.clone();
     let navigated = EventListener::new(&window(), "hashchange", move |_| {
         let (hash, number) = (platform::hash(), platform::run_number());
-        to_page.act(move |lab| {
-            lab.come_back(&hash, number);
+        to_page.act(move |lab, _| {
+            lab.open_address(&hash, number);
             platform::arrived(&hash);
         });
     });
     let to_store = live.clone();
     let store = move || {
-        let runs = to_store.try_write().and_then(|mut lab| lab.runs_to_store());
+        let runs = to_store.try_write().and_then(|mut lab| lab.workspace.runs_to_store());
         if let Some(runs) = runs {
             platform::store(saved_runs::STORED, &runs);
         }
@@ -215,10 +219,10 @@ impl Stage {
         Point::new(at.x / scale, at.y / scale)
     }
 
-    fn left(&self, event: &PointerEvent, left: fn(&mut Lab, Point)) {
+    fn left(&self, event: &PointerEvent, left: fn(&mut Lab, Side, Point)) {
         if self.pinch.borrow_mut().up(event.pointer_id()) {
             let at = self.place(event);
-            self.live.act(move |lab| left(lab, at));
+            self.live.act(move |lab, side| left(lab, side, at));
         }
     }
 }
@@ -230,17 +234,21 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
         listen(element, "pointermove", &stage, |stage, event: &PointerEvent| {
             let at = stage.place(event);
             match stage.pinch.borrow_mut().moved(event.pointer_id(), at) {
-                Some(Moved::Pointer(at)) => stage.live.follow(move |lab| lab.moved(at)),
-                Some(Moved::Fingers { push, around, closer }) => stage.live.act(move |lab| {
-                    lab.pan(push);
-                    lab.zoom(around, closer);
+                Some(Moved::Pointer(at)) => {
+                    stage.live.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at))
+                }
+                Some(Moved::Fingers { push, around, closer }) => stage.live.act(move |lab, side| {
+                    lab.maps[side].pan(push);
+                    lab.maps[side].zoom(around, closer);
                 }),
                 None => {}
             }
         }),
-        listen(element, "pointerup", &stage, |stage, event| stage.left(event, Lab::release)),
+        listen(element, "pointerup", &stage, |stage, event| {
+            stage.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at))
+        }),
         listen(element, "pointercancel", &stage, |stage, event| {
-            stage.left(event, |lab, _| lab.cancel());
+            stage.left(event, |lab, side, _| lab.maps[side].cancel(&mut lab.workspace));
         }),
         listen(element, "contextmenu", &stage, |stage, event: &MouseEvent| {
             // The menu keeps the browser's own, for copying numbers.
@@ -248,12 +256,12 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
             if let Some(touched) = touched.filter(|on| matches!(on.closest(".menu"), Ok(None))) {
                 event.prevent_default();
                 let (on, at) = (target_under(&touched), stage.place(event));
-                stage.live.act(move |lab| lab.open_menu_at(on, at));
+                stage.live.act(move |lab, side| lab.maps[side].open_menu_at(&mut lab.workspace, on, at));
             }
         }),
         listen(element, "focusin", &stage, |stage, event: &FocusEvent| {
             if let Some(target) = event.target_dyn_into().as_ref().and_then(target_under) {
-                stage.live.act(move |lab| lab.focus(target));
+                stage.live.act(move |lab, side| lab.maps[side].focus(&mut lab.workspace, target));
             }
         }),
         // A trackpad reports two fingers as a wheel with Ctrl.
@@ -264,7 +272,7 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
                 let notches = (-diagram_input::scrolled(event).y / 100.0).clamp(-3.0, 3.0);
                 let closer = 1.0 + notches.abs() * (ZOOM - 1.0);
                 let (at, closer) = (stage.place(event), if notches >= 0.0 { closer } else { 1.0 / closer });
-                stage.live.act(move |lab| lab.zoom(at, closer));
+                stage.live.act(move |lab, side| lab.maps[side].zoom(at, closer));
             }
         }),
         // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
@@ -299,12 +307,12 @@ fn down(stage: &Stage, event: &PointerEvent) {
     let at = stage.place(event);
     let is_finger = event.pointer_type() == "touch";
     if is_finger && stage.pinch.borrow_mut().down(event.pointer_id(), at) > 1 {
-        return stage.live.act(Lab::cancel);
+        return stage.live.act(|lab, side| lab.maps[side].cancel(&mut lab.workspace));
     }
     // Refused if the pointer is gone already.
     let _ = stage.element.set_pointer_capture(event.pointer_id());
     let (on, touch) = (target_under(&touched), event.pointer_type() != "mouse");
-    stage.live.act(move |lab| lab.press(on, at, touch));
+    stage.live.act(move |lab, side| lab.press_map(side, on, at, touch));
 }
 
 fn presses_itself(element: &Element) -> bool {

@@ -1,5 +1,9 @@
 //! What is around the stage: the top line, the caption, the panels beside it and the views below.
 
+use netsplit_lab::compare;
+use netsplit_lab::playback::{bookmarks, branches};
+use netsplit_lab::setup::topology;
+
 use crate::compare::compare_button;
 use crate::shell::overview::Overview;
 use crate::shell::panels;
@@ -15,8 +19,8 @@ pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
     let current = |here: bool| here.then_some("page");
     let (route, theme) = (&lab.page().route, lab.page().theme.next());
     let theme_words = texts::colours(lab.page().theme.name(), theme.name());
-    let presents = lab.present().on || lab.present().preparing;
-    let calm = lab.is_calm() || route.is_chapter();
+    let presents = lab.present.on || lab.present.preparing;
+    let calm = lab.page().is_simple() || route.is_chapter();
     let places = html! {
         <nav aria-label={texts::PAGES}>
             <a href="theatre.html#/chapter/1" aria-current={current(route.is_chapter())}>{ texts::CHAPTER_1 }</a>
@@ -27,29 +31,29 @@ pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
         </nav>
     };
     let share = html! {
-        <button type="button" class="share-button" data-control="share" aria-label={texts::SHARE} onclick={live.press(Lab::make_share)}>
+        <button type="button" class="share-button" data-control="share" aria-label={texts::SHARE} onclick={live.press(|lab, _| lab.share.open(&mut lab.workspace))}>
             { icon(Icon::SHARE) }<span>{ texts::SHARE }</span>
         </button>
     };
     let tools = html! {
         <>
             <button type="button" class="share-button" data-control="present" aria-label={texts::PRESENT} popovertarget="more" popovertargetaction="hide"
-                aria-expanded={if presents { "true" } else { "false" }} onclick={live.press(Lab::toggle_preparing)}>
+                aria-expanded={if presents { "true" } else { "false" }} onclick={live.press(|lab, _| lab.present.toggle_preparing())}>
                 { icon(Icon::PRESENT) }<span>{ texts::PRESENT }</span>
             </button>
             if route.is_lab() && !calm {
-                { button(Icon::FIT, texts::HIDE_TOOLS, "tools", false, live.press(Lab::toggle_tools)) }
+                { button(Icon::FIT, texts::HIDE_TOOLS, "tools", false, live.press(|lab, _| lab.workspace.page.toggle_tools(&mut lab.workspace.out))) }
             }
-            { button(Icon::THEME, theme_words, "theme", false, live.press(move |lab| lab.choose_theme(theme))) }
+            { button(Icon::THEME, theme_words, "theme", false, live.press(move |lab, _| lab.workspace.page.choose_theme(theme, &mut lab.workspace.out))) }
             <button type="button" class="quiet question" data-control="help" title={texts::HELP_WITH_KEY} aria-label={texts::HELP}
-                onclick={live.press(|lab| lab.show_help(!lab.page().help))}>{ "?" }</button>
+                onclick={live.press(|lab, _| lab.workspace.page.help = !lab.page().help)}>{ "?" }</button>
         </>
     };
     html! {
         <header class="top">
             <h1><a href="./">{ texts::NETSPLIT }</a></h1>
-            if lab.is_calm() {
-                { name_field("title", texts::NAME_THIS_RUN, &lab.run().session.scenario().title, live.to(To::Each).enter(|lab, title| lab.retitle(&title))) }
+            if lab.page().is_simple() {
+                { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, live.to(To::Each).enter(|lab, side, title| topology::retitle(&mut lab.workspace, side, &title))) }
             }
             if calm {
                 <div class="tools">
@@ -70,11 +74,11 @@ pub(crate) fn Top(LiveProps { live }: &LiveProps) -> Html {
 #[component]
 pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
-    let show = live.press(|lab| lab.show_panel(Panel::INSIDE));
+    let show = live.press(|lab, _| lab.workspace.page.panel = Panel::INSIDE);
     html! {
         <>
-            if lab.has_caption() { <p class="caption" aria-hidden="true">{ lab.caption() }</p> }
-            if let Some(words) = lab.selected_words().filter(|_| !(lab.is_calm() && (lab.run().has_sites() || lab.run().is_theatre()) && lab.shown().dock.is_none())) {
+            if lab.has_caption(lab.shown_side()) { <p class="caption" aria-hidden="true">{ lab.caption(lab.shown_side()) }</p> }
+            if let Some(words) = lab.map(lab.shown_side()).selected_words().filter(|_| !(lab.page().is_simple() && (lab.shown_run().has_sites() || lab.shown_run().is_theatre()) && lab.page().dock.is_none())) {
                 <button type="button" class="selected-chip" data-control="inspect" onclick={show} title={words.clone()}>
                     <span class="unseen">{ texts::SELECTED_BEFORE }</span><b>{ words }</b><span>{ texts::INSPECT }</span></button>
             }
@@ -87,17 +91,18 @@ pub(crate) fn Caption(LiveProps { live }: &LiveProps) -> Html {
 pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
     let is_there = |tab: &&Tab| (tab.is_there)(lab);
-    let is_first_screen = lab.is_calm() && lab.shown().panel == Panel::OVERVIEW && lab.task().is_none();
+    let is_first_screen =
+        lab.page().is_simple() && lab.page().panel == Panel::OVERVIEW && lab.assignment().is_none();
     let tools = if is_first_screen { None } else { lazy::wanted() };
     if tools.is_none() && !is_first_screen {
         return html! { <aside class="panels" id="inside" tabindex="-1" aria-label={texts::THIS_RUN}>{ lazy::stand_in() }</aside> };
     }
     let beside = tools.map_or(&[][..], |tools| tools.beside);
-    let shown = panels::find(beside, lab.shown().panel).filter(is_there);
+    let shown = panels::find(beside, lab.page().panel).filter(is_there);
     let task = tools.map(|tools| (tools.task)(live)).unwrap_or_default();
-    if lab.is_calm() {
-        let back = live.to(To::Page).press(Lab::leave_panel);
-        let opened = if lab.shown().panel == Panel::SETUP {
+    if lab.page().is_simple() {
+        let back = live.to(To::A).press(|lab, _| compare::close_panel(&mut lab.workspace));
+        let opened = if lab.page().panel == Panel::SETUP {
             Some((texts::SET_UP, lazy::show(|tools| tools.controls, live)))
         } else {
             shown.map(|tab| (tab.shows, (tab.view)(live)))
@@ -113,12 +118,17 @@ pub(crate) fn Beside(LiveProps { live }: &LiveProps) -> Html {
         };
     }
     let shown = shown.unwrap_or(&beside[0]);
-    let present = lab.present();
+    let present = &lab.present;
     let has_only_meters =
-        present.on && !lab.page().tools && matches!(lab.shown().panel, Panel::OVERVIEW | Panel::COMPARE);
+        present.on && !lab.page().tools && matches!(lab.page().panel, Panel::OVERVIEW | Panel::COMPARE);
     let choice = |tab: &Tab| {
         let (panel, is_on) = (tab.panel, shown.panel == tab.panel);
-        toggle(format!("panel-{}", panel.0), tab.title, is_on, live.press(move |lab| lab.show_panel(panel)))
+        toggle(
+            format!("panel-{}", panel.0),
+            tab.title,
+            is_on,
+            live.press(move |lab, _| lab.workspace.page.panel = panel),
+        )
     };
     html! {
         <aside class={classes!("panels", (has_only_meters && !present.talks()).then_some("empty"))} id="inside" tabindex="-1" aria-label={shown.shows}>
@@ -138,17 +148,17 @@ pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
     let tab = |tab: &Tab| {
         let panel = tab.panel;
         html! {
-            <button type="button" data-control={format!("dock-{}", panel.0)} onclick={live.press(move |lab| lab.toggle_view(panel))}
-                aria-expanded={if lab.shown().dock == Some(panel) { "true" } else { "false" }}>{ tab.title }</button>
+            <button type="button" data-control={format!("dock-{}", panel.0)} onclick={live.press(move |lab, _| lab.workspace.page.toggle_view(panel))}
+                aria-expanded={if lab.page().dock == Some(panel) { "true" } else { "false" }}>{ tab.title }</button>
         }
     };
-    let calm = lab.is_calm();
-    if calm && lab.shown().dock.is_none() {
+    let calm = lab.page().is_simple();
+    if calm && lab.page().dock.is_none() {
         return Html::default();
     }
     let Some(tools) = lazy::wanted() else { return Html::default() };
-    let open = lab.shown().dock.and_then(|panel| panels::find(tools.below, panel));
-    let close = live.press(|lab| lab.show_view(None));
+    let open = lab.page().dock.and_then(|panel| panels::find(tools.below, panel));
+    let close = live.press(|lab, _| lab.workspace.page.show_view(None, &mut lab.workspace.out));
     html! {
         <section id="dock" tabindex="-1" class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
             <div class="dock-row">
@@ -159,8 +169,8 @@ pub(crate) fn Below(LiveProps { live }: &LiveProps) -> Html {
                 }
                 <div class="dock-tools">
                     if lab.page().route.is_lab() { { compare_button(live) } }
-                    { button(Icon::FORK, texts::FORK, "fork", false, live.to(To::Each).press(Lab::fork)) }
-                    { button(Icon::FLAG, texts::BOOKMARK_NOW, "bookmark", false, live.to(To::Page).press(Lab::begin_bookmark)) }
+                    { button(Icon::FORK, texts::FORK, "fork", false, live.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }
+                    { button(Icon::FLAG, texts::BOOKMARK_NOW, "bookmark", false, live.to(To::A).press(|lab, _| bookmarks::begin(&mut lab.workspace))) }
                     if calm { { button(Icon::CLOSE, texts::CLOSE_VIEW, "dock-close", false, close) } }
                 </div>
             </div>

@@ -16,10 +16,10 @@ pub(crate) mod tools;
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
-use netsplit_lab::Route;
 use netsplit_lab::page::effect::Effect;
+use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::present::ON_THE_WALL;
-use netsplit_lab::shell::Tone;
+use netsplit_lab::{Route, setup};
 use netsplit_scenario::Session;
 use web_sys::Element;
 
@@ -80,17 +80,17 @@ impl Component for Shell {
         let preferences = platform::preferences();
         let mut lab = Lab::new(&platform::base(), &platform::hash(), &preferences);
         if preferences.left.number.is_none() {
-            lab.welcome(&platform::hash());
+            setup::examples::welcome(&mut lab.workspace, &platform::hash());
         }
-        let effects = lab.does(To::Page, &|lab| {
-            lab.take_stored(platform::stored);
+        let effects = lab.dispatch(To::A, &|lab, _| {
+            lab.load_storage(platform::stored);
             if let Some(stored) = platform::stored(ON_THE_WALL).filter(|_| preferences.left.number.is_some())
             {
-                lab.return_to_wall(&stored);
+                lab.present.resume_after_reload(&mut lab.workspace, &mut lab.guided, &stored);
             }
         });
         let live = Live::new(lab, ctx.link().callback(Msg::Do));
-        let page = live.to(To::Page);
+        let page = live.to(To::A);
         let mut shell = Self {
             backstage: lazy::here().map(|tools| (tools.backstage)(&page)),
             waiting: Vec::new(),
@@ -118,33 +118,29 @@ impl Component for Shell {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        self.live.write().look_at_a();
-        let draws = self.take(ctx, msg);
-        // The panels read the run that they show.
-        self.live.write().look_at_shown();
-        draws
+        self.take(ctx, msg)
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let live = &self.live;
-        let page = live.to(To::Page);
-        let titles = live.look(|lab| lab.is_comparing().then(|| lab.side_titles()));
+        let page = live.to(To::A);
+        let titles = live.look(|lab, _| lab.side_titles());
         let lab = live.read();
-        let calm = lab.is_calm();
-        let (route, shares) = (lab.page().route.clone(), lab.share().is_some());
+        let calm = lab.page().is_simple();
+        let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
         let embedded = embed_foot(&lab);
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
-            lab.chapter().is_crowded().then_some("crowd"),
+            lab.guided.is_crowded(&lab.workspace).then_some("crowd"),
             route.is_embed().then_some("in-embed"),
             matches!(route, Route::Embed(_, true)).then_some("with-strips"),
             titles.is_some().then_some("comparing"),
-            lab.present().has_other_view().then_some("other-view"),
-            lab.present().hides_run().then_some("hides-run"),
-            lab.present().hides().then_some("hides"),
+            lab.present.has_other_view().then_some("other-view"),
+            lab.present.hides_run().then_some("hides-run"),
+            lab.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
-            lab.shown().why.map(|_| "why-open"),
+            lab.why.subject().map(|_| "why-open"),
             calm.then_some("calm")
         );
         let time_bar = || html! { <TimeBar live={live.clone()} moving={self.moving.clone()} /> };
@@ -152,7 +148,7 @@ impl Component for Shell {
         html! {
             <>
                 if embedded.is_none() { <Top live={page.clone()} /> }
-                if lab.present().on || lab.present().preparing { { lazy::show(|tools| tools.present, &page) } }
+                if lab.present.on || lab.present.preparing { { lazy::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }
                 if route.is_evidence() { { lazy::show(|tools| tools.evidence, live) } }
@@ -167,8 +163,8 @@ impl Component for Shell {
                                 stage.view(live, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
-                        if lab.present().on { { lazy::show(|tools| tools.wall, &page) } }
-                        <div class="caption-row" hidden={route.is_chapter() && lab.page().notices.is_empty()}>
+                        if lab.present.on { { lazy::show(|tools| tools.wall, &page) } }
+                        <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine live={page.clone()} />
                             <Caption live={live.clone()} />
                             // At the foot of the stage, where it covers nothing.
@@ -201,7 +197,7 @@ impl Component for Shell {
         }
         self.pace.drawn(platform::clock_ms());
         self.stages.iter_mut().for_each(StageHost::rendered);
-        let crowd = self.live.read().chapter().is_crowded();
+        let crowd = self.live.look(|lab, _| lab.guided.is_crowded(&lab.workspace));
         if std::mem::replace(&mut self.crowd, crowd) != crowd {
             ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
         }
@@ -223,7 +219,7 @@ impl Shell {
             Msg::Browser(BrowserEvent::Key(event)) => {
                 let presents = lazy::here()
                     .and_then(|tools| (tools.present_key)(&self.live.read(), &keystroke(&event), &event));
-                let command = presents.map(|what| Command::new(To::Page, what));
+                let command = presents.map(|what| Command::new(To::A, what));
                 if let Some(command) = command.or_else(|| events::key(&self.live.read(), &event)) {
                     event.prevent_default();
                     self.does(ctx, &command);
@@ -231,7 +227,7 @@ impl Shell {
             }
             Msg::Browser(BrowserEvent::Pressed) => Self::fetch_tools(ctx, true),
             Msg::Browser(BrowserEvent::Fetched) => {
-                self.backstage = lazy::here().map(|tools| (tools.backstage)(&self.live.to(To::Page)));
+                self.backstage = lazy::here().map(|tools| (tools.backstage)(&self.live.to(To::A)));
                 let waiting = std::mem::take(&mut self.waiting);
                 self.perform(ctx, waiting);
                 self.pace.dirty = true;
@@ -239,7 +235,7 @@ impl Shell {
             }
             Msg::Browser(BrowserEvent::Measured) => self.stages.iter().for_each(StageHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
-                self.live.to(To::Page).act(|lab| lab.take_stored(platform::stored));
+                self.live.to(To::A).act(|lab, _| lab.load_storage(platform::stored));
             }
             Msg::Browser(BrowserEvent::Restyled) => {
                 self.read_colours();
@@ -253,17 +249,17 @@ impl Shell {
     }
 
     fn does(&mut self, ctx: &Context<Self>, command: &Command) {
-        let pointed = self.live.read().pointed_message();
-        let before = self.live.read().run().session.seek_target();
-        let effects = self.live.write().does(command.to, &*command.what);
+        let pointed = self.live.read().maps[Side::A].pointed_message();
+        let before = self.live.read().run(Side::A).session.seek_target();
+        let effects = self.live.write().dispatch(command.to, &*command.what);
         self.perform(ctx, effects);
         let went_back =
             |session: &Session| session.thinned_until().is_some() && session.seek_target() < before;
-        if went_back(&self.live.read().run().session) {
+        if went_back(&self.live.read().run(Side::A).session) {
             self.pace.hold(platform::clock_ms());
         }
         // The caption names the message under the pointer.
-        self.pace.dirty |= !command.follows || pointed != self.live.read().pointed_message();
+        self.pace.dirty |= !command.follows || pointed != self.live.read().maps[Side::A].pointed_message();
         self.wake(ctx);
     }
 
@@ -272,12 +268,12 @@ impl Shell {
             match effect {
                 Effect::Copy(text) => {
                     let copied = text.clone();
-                    let done = move |lab: &mut Lab, taken| lab.copied(&copied, taken);
-                    platform::copy(&text, self.live.to(To::Page).on(done));
+                    let done = move |lab: &mut Lab, _, taken| lab.report_copy(&copied, taken);
+                    platform::copy(&text, self.live.to(To::A).on(done));
                 }
                 Effect::Announce(text) => self.voice.unsaid = Some(text),
-                Effect::Focus(target) => self.focus = Some(platform::element_id(target)),
-                Effect::FocusB(target) => {
+                Effect::Focus(Side::A, target) => self.focus = Some(platform::element_id(target)),
+                Effect::Focus(Side::B, target) => {
                     self.focus = Some(format!("{}{}", platform::OF_B, platform::element_id(target)));
                 }
                 Effect::Show(id) => self.show = Some(id),
@@ -296,7 +292,8 @@ impl Shell {
                 },
                 Effect::Save { name, text } => platform::save(&name, &text),
                 Effect::SavePixels { name, svg, width, height } => {
-                    let refused = self.live.on(|lab, why: String| lab.notice(Tone::Bad, why));
+                    let refused =
+                        self.live.on(|lab, _, why: String| lab.workspace.out.notify(Tone::Bad, why));
                     platform::save_pixels(name, &svg, (width, height), refused);
                 }
                 Effect::Address(hash) => platform::push_address(&hash),
@@ -344,9 +341,7 @@ impl Shell {
         for stage in &mut self.stages {
             changed |= stage.renew();
         }
-        let moves = self.live.write().is_playing()
-            || self.live.write().is_rebuilding()
-            || self.live.write().is_searching();
+        let moves = self.live.read().is_animating();
         // The latency meter follows a drag even while the run is paused.
         let is_holding = self.live.read().is_holding();
         if self.pace.beats(moves || is_holding, at_ms, platform::clock_ms()) {
@@ -377,7 +372,7 @@ impl Shell {
 
     /// The run's address: for print, for the card that a panic shows, and for people who come back.
     fn remember(&mut self) {
-        let address = self.live.write().address();
+        let address = self.live.read().workspace.address();
         if let Some(link) = self.address.cast::<Element>() {
             link.set_text_content(address.as_deref());
             // Fails only for a bad name.

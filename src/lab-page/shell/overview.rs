@@ -1,5 +1,7 @@
 //! The row under the map: the examples, and the way to every other tool.
 
+use netsplit_lab::compare;
+
 use crate::widgets::fields::{example_menu, link};
 use crate::widgets::lazy::{self, Tools};
 use crate::widgets::prelude::*;
@@ -7,8 +9,8 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
-    let compare = live.to(To::Page).press(Lab::begin_comparison);
-    let set_up = live.press(|lab| lab.open_panel(Panel::SETUP));
+    let compare = live.to(To::A).press(|lab, _| compare::start(&mut lab.workspace));
+    let set_up = live.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out));
     let onkeydown = |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close_menu();
@@ -16,14 +18,14 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
     };
     html! {
         <section class="overview" aria-label={texts::THIS_RUN}>
-            if lab.task().is_none() { <label for="example">{ texts::EXAMPLES }</label>{ example_menu(lab, live) } }
+            if lab.assignment().is_none() { <label for="example">{ texts::EXAMPLES }</label>{ example_menu(lab, live) } }
             <button type="button" class="way" data-control="open-compare" title={texts::COMPARE_SAYS} onclick={compare}>{ texts::COMPARE }</button>
             <details class="closer-look" id="closer" data-control="look-closer" {onkeydown}>
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
                 <div onclick={|_| close_menu()}>
                     <button type="button" class="way" data-control="panel-setup" onclick={set_up}>{ texts::CHANGE_SET_UP }</button>
                     if let Some(all) = lazy::here() { <ul>{ for tools(all, lab, live) }</ul> } else { { lazy::stand_in() } }
-                    { link("tools", texts::SHOW_TOOLS, live.press(Lab::toggle_tools)) }
+                    { link("tools", texts::SHOW_TOOLS, live.press(|lab, _| lab.workspace.page.toggle_tools(&mut lab.workspace.out))) }
                 </div>
             </details>
         </section>
@@ -44,12 +46,17 @@ fn tools(all: &Tools, lab: &Lab, live: &Live) -> Vec<Html> {
             <li><button type="button" data-control={format!("open-{name}")} {onclick}><b>{ title }</b><span>{ says }</span></button></li>
         }
     };
-    let of_tab = |tab: &Tab, open: fn(&mut Lab, Panel)| {
+    let of_tab = |tab: &Tab, open: fn(&mut Lab, Side, Panel)| {
         let panel = tab.panel;
-        tool(panel.0, tab.shows, tab.says, live.press(move |lab| open(lab, panel)))
+        tool(panel.0, tab.shows, tab.says, live.press(move |lab, side| open(lab, side, panel)))
     };
-    let steps = live.press(|lab| lab.show_steps(true));
-    let beside = all.beside.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| of_tab(tab, Lab::open_panel));
-    let below = all.below.iter().map(|tab| of_tab(tab, |lab, panel| lab.show_view(Some(panel))));
+    let steps = live.press(|lab, _| lab.workspace.page.steps = true);
+    let beside =
+        all.beside.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| {
+            of_tab(tab, |lab, _, panel| lab.workspace.page.open_panel(panel, &mut lab.workspace.out))
+        });
+    let below = all.below.iter().map(|tab| {
+        of_tab(tab, |lab, _, panel| lab.workspace.page.show_view(Some(panel), &mut lab.workspace.out))
+    });
     beside.chain([tool("steps", texts::STEP_BY_STEP, texts::STEP_BY_STEP_SAYS, steps)]).chain(below).collect()
 }

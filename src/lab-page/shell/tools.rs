@@ -37,7 +37,7 @@ pub(crate) static TOOLS: Tools = Tools {
     why: view::<crate::results::why::WhyContent>,
     why_badges: view::<crate::results::why::WhyBadges>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
-    try_again: Lab::try_again,
+    try_again: |lab, side| lab.retry_jobs(side),
     backstage: |live| {
         Box::new(Behind {
             workers: Workers::new(live.clone()),
@@ -89,7 +89,9 @@ impl Backstage for Behind {
             Effect::Fetch(path) => {
                 platform::fetch(
                     &path,
-                    self.live.on(|lab, text: Option<String>| lab.take_scenes(text.as_deref())),
+                    self.live.on(|lab, _, text: Option<String>| {
+                        lab.guided.receive_scenes(&mut lab.workspace, text.as_deref())
+                    }),
                 );
             }
             _ => {}

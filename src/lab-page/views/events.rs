@@ -3,6 +3,7 @@
 
 use std::ops::Range;
 
+use netsplit_lab::playback;
 use netsplit_lab::views::events::{Filter, KINDS, endpoints, kind};
 use web_sys::HtmlElement;
 
@@ -60,7 +61,7 @@ fn reveal(list: &HtmlElement, row: usize) {
 }
 
 fn selected(lab: &Lab) -> Option<EventId> {
-    match lab.run().selected {
+    match lab.shown_run().selected {
         Some(Selected::Event(id)) => Some(id),
         _ => None,
     }
@@ -84,7 +85,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
     let viewport = use_state_eq(|| Viewport { top: None, room: 8 });
     let shown = use_mut_ref(|| (None, Filter::default()));
     let lab = &*live.read();
-    let happened = &lab.run().views.happened;
+    let happened = &lab.shown_views().events;
     let listed = happened.listed();
     let rows = viewport.rows(listed.len());
     let selected = selected(lab);
@@ -121,10 +122,12 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
     });
     let room = viewport.room;
     let onkeydown = live.keys(move |key, _| match (key, selected) {
-        ("Enter", Some(id)) => act(move |lab| lab.go_to(id)),
-        _ => steps(key, room).and_then(|by| act(move |lab| lab.walk_events(by))),
+        ("Enter", Some(id)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, id)),
+        _ => steps(key, room).and_then(|by| {
+            act(move |lab, side| lab.views[side].events.move_selection(&mut lab.workspace.runs[side], by))
+        }),
     });
-    let of = lab.run().session.cluster().trace().len();
+    let of = lab.shown_run().session.cluster().trace().len();
     let active = place.filter(|row| rows.contains(row)).and(selected);
     html! {
         <div class="happened">
@@ -133,7 +136,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
                 <p class="happened-count">
                     <span data-metric="events" data-value={happened.matches.len().to_string()} data-of={of.to_string()}>{ happened.count(of) }</span>
                     if happened.filter != (Filter { eyes: happened.filter.eyes, ..Filter::default() }) {
-                        { link("events-clear", texts::SHOW_ALL, live.press(Lab::list_all_events)) }
+                        { link("events-clear", texts::SHOW_ALL, live.press(|lab, side| lab.views[side].events.clear_filter())) }
                     }
                     if viewport.top.is_some() {
                         { link("events-follow", texts::TO_NEWEST, { let look = look.clone(); Callback::from(move |_| look(true)) }) }
@@ -154,23 +157,24 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
                     texts::NO_EVENT_MATCHES
                 } }</p>
             } else {
-                <p class="happened-hint small">{ lab.run().cleared(Time::ZERO).unwrap_or_else(|| texts::EVENTS_HINT.to_owned()) }</p>
+                <p class="happened-hint small">{ lab.shown_run().cleared(Time::ZERO).unwrap_or_else(|| texts::EVENTS_HINT.to_owned()) }</p>
             }
         </div>
     }
 }
 
 fn filters(lab: &Lab, live: &Live) -> Html {
-    let (filter, names) = (&lab.run().views.happened.filter, &lab.run().names);
-    let search = live.enter(Lab::search_events);
-    let choose = live.enter(|lab, name| lab.list_events_of(&name));
+    let (filter, names) = (&lab.shown_views().events.filter, &lab.shown_run().names);
+    let search = live.enter(|lab, side, text| lab.views[side].events.search(text));
+    let choose = live
+        .enter(|lab, side, name| lab.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name));
     let chosen = filter.endpoint.map_or(texts::ALL_ENDPOINTS, |endpoint| names.endpoint(endpoint));
     let endpoints = [texts::ALL_ENDPOINTS]
         .into_iter()
         .chain(names.nodes.iter().chain(&names.clients).map(String::as_str));
     let kind = |(name, title): &(&'static str, &'static str)| {
         let name = *name;
-        let hide = live.press(move |lab| lab.toggle_events(name));
+        let hide = live.press(move |lab, side| lab.views[side].events.toggle_kind(name));
         toggle(format!("events-{name}"), *title, !filter.hidden.contains(name), hide)
     };
     html! {
@@ -188,9 +192,9 @@ fn filters(lab: &Lab, live: &Live) -> Html {
 
 /// `None` if the record was cut since the list was made.
 fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
-    let listed = lab.run().views.happened.listed();
+    let listed = lab.shown_views().events.listed();
     let id = EventId(*listed.get(place)?);
-    let machine = lab.run().session.cluster();
+    let machine = lab.shown_run().session.cluster();
     let event = machine.trace().get(id.index())?;
     let [endpoint, _] = endpoints(event.kind, machine.history());
     let is_selected = selected(lab) == Some(id);
@@ -199,10 +203,10 @@ fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
             aria-selected={is_selected.to_string()} aria-current={is_selected.then_some("true")}
             aria-posinset={(place + 1).to_string()} aria-setsize={listed.len().to_string()}
             data-event={id.0.to_string()} data-kind={kind(event.kind)}
-            onclick={live.press(move |lab| lab.select(Some(Selected::Event(id))))} ondblclick={live.press(move |lab| lab.go_to(id))}>
+            onclick={live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))))} ondblclick={live.press(move |lab, side| playback::go_to(&mut lab.workspace, side, id))}>
             <span class="happened-at">{ units::playhead(event.at) }</span>
-            <span class="happened-site">{ endpoint.map(|endpoint| lab.run().names.endpoint(endpoint).to_owned()) }</span>
-            <span class="happened-words">{ lab.run().event_words(id) }</span>
+            <span class="happened-site">{ endpoint.map(|endpoint| lab.shown_run().names.endpoint(endpoint).to_owned()) }</span>
+            <span class="happened-words">{ lab.shown_run().event_words(id) }</span>
         </div>
     })
 }

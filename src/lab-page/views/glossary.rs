@@ -7,7 +7,7 @@ pub(crate) const PANEL: Tab = Tab::new::<Words>(Panel("words"), texts::WORDS_TAB
 
 #[component]
 fn Words(LiveProps { live }: &LiveProps) -> Html {
-    let of_protocol = live.look(|lab| lab.run().session.profile().glossary);
+    let of_protocol = live.look(|lab, side| lab.run(side).session.profile().glossary);
     let known = texts::WORDS.iter().chain(of_protocol);
     html! {
         <div class="contract">

@@ -1,7 +1,7 @@
 //! Whatever is selected, in full. Nodes, clients, links and messages show the content of their menus; operations and events say
 //! what caused them and what they caused.
 
-use netsplit_lab::map::menu::{Does, Menu};
+use netsplit_lab::map::menu::model::{Does, Menu};
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -19,16 +19,16 @@ pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
     let Some(mut shown) = inspected(lab) else {
         return html! { <p class="nothing inspector-empty">{ texts::SELECT_SOMETHING }</p> };
     };
-    let target = match lab.run().selected {
+    let target = match lab.shown_run().selected {
         Some(Selected::Target(target)) => Some(target),
         Some(Selected::Message(message)) => Some(Target::Message(message)),
         _ => None,
     };
     // An open menu offers all this already.
-    if target.is_some() && lab.run().ground.menu == target {
+    if target.is_some() && lab.maps[lab.shown_side()].menu() == target {
         (shown.items, shown.groups) = Default::default();
     }
-    let away = live.press(|lab| lab.select(None));
+    let away = live.press(|lab, side| lab.run_mut(side).select(None));
     html! {
         <section class="inspector menu-like" aria-label={texts::SELECTED} data-inspector="true">
             <header>
@@ -43,11 +43,11 @@ pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn inspected(lab: &Lab) -> Option<Menu> {
-    match lab.run().selected? {
+    match lab.shown_run().selected? {
         Selected::Target(Target::Message(id)) | Selected::Message(id) => {
-            lab.menu_of(Target::Message(id)).or_else(|| message(lab, id))
+            lab.map(lab.shown_side()).menu_of(Target::Message(id)).or_else(|| message(lab, id))
         }
-        Selected::Target(target) => lab.menu_of(target),
+        Selected::Target(target) => lab.map(lab.shown_side()).menu_of(target),
         Selected::Operation(op) => operation(lab, op),
         Selected::Event(_) => event(lab),
     }
@@ -63,14 +63,14 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
         | EventKind::Released { message: of } => of == message,
         _ => false,
     };
-    let trace = lab.run().session.cluster().trace().numbered(0);
+    let trace = lab.shown_run().session.cluster().trace().numbered(0);
     let mut menu = Menu::new(texts::A_MESSAGE);
     for (id, event) in trace.filter(|(_, event)| is_of(event)).take(STAGES) {
         let at = units::playhead(event.at);
         let what = match event.kind {
             EventKind::Sent { from, to, label, .. } => {
-                let kind = describe::message_kind(label, lab.run().session.about());
-                let names = &lab.run().names;
+                let kind = describe::message_kind(label, lab.shown_run().session.about());
+                let names = &lab.shown_run().names;
                 menu.title = texts::message_from_to(kind, names.endpoint(from), names.endpoint(to));
                 texts::GO_TO_SENDING
             }
@@ -78,14 +78,14 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
             EventKind::Dropped { .. } => texts::GO_TO_LOSS,
             _ => texts::GO_THERE,
         };
-        menu.fact(&at, lab.run().event_words(id));
+        menu.fact(&at, lab.shown_run().event_words(id));
         menu.item("go", what, at, Does::GoTo(id));
     }
     Some(menu).filter(|menu| !menu.facts.is_empty())
 }
 
 fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
-    let (history, names) = (lab.run().session.cluster().history(), &lab.run().names);
+    let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().names);
     let operation = history.operations.get(op.index())?;
     let call = describe::call(operation.call);
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
@@ -107,21 +107,22 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
 }
 
 fn event(lab: &Lab) -> Option<Menu> {
-    let (id, event) = lab.selected_event().filter(|(_, event)| lab.run().is_in_sight(event))?;
-    let trace = lab.run().session.cluster().trace();
-    let mut menu = Menu::new(lab.run().event_words(id));
+    let (id, event) =
+        lab.shown_run().selected_event().filter(|(_, event)| lab.shown_run().is_in_sight(event))?;
+    let trace = lab.shown_run().session.cluster().trace();
+    let mut menu = Menu::new(lab.shown_run().event_words(id));
     menu.fact(texts::WHEN, units::playhead(event.at));
     menu.fact(texts::NUMBER, (id.0 + 1).to_string());
     menu.item("go", texts::GO_THERE, texts::RIGHT_AFTER, Does::GoTo(id));
-    if let Some(cause) = trace.get(event.cause.index()).filter(|cause| lab.run().is_in_sight(cause)) {
-        menu.fact(texts::CAUSE, lab.run().event_words(event.cause));
+    if let Some(cause) = trace.get(event.cause.index()).filter(|cause| lab.shown_run().is_in_sight(cause)) {
+        menu.fact(texts::CAUSE, lab.shown_run().event_words(event.cause));
         let there = Does::GoTo(event.cause);
         menu.item("go-cause", texts::GO_TO_CAUSE, units::playhead(cause.at), there);
     }
     let later = trace.numbered(id.index() + 1).take(LOOK_AHEAD);
-    let led_to = later.filter(|(_, other)| other.cause == id && lab.run().is_in_sight(other));
+    let led_to = later.filter(|(_, other)| other.cause == id && lab.shown_run().is_in_sight(other));
     for (effect, other) in led_to.take(EFFECTS) {
-        menu.fact(texts::EFFECT, lab.run().event_words(effect));
+        menu.fact(texts::EFFECT, lab.shown_run().event_words(effect));
         menu.item("go-effect", texts::GO_TO_EFFECT, units::playhead(other.at), Does::GoTo(effect));
     }
     Some(menu)

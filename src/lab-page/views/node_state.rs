@@ -3,6 +3,7 @@
 
 use netsplit_lab::map::messages::LISTED;
 use netsplit_lab::page::announcer::state_words;
+use netsplit_lab::views::selected_write;
 use netsplit_sim::frame::{EntryView, FlightFrame, KeyView, LogView, NodeFrame, Status, TableView};
 use netsplit_sim::trace::EventKind;
 
@@ -22,22 +23,22 @@ const HAPPENED: usize = 16;
 #[component]
 fn Inside(LiveProps { live }: &LiveProps) -> Html {
     let lab = &*live.read();
-    let frame = &lab.run().frame;
+    let frame = &lab.shown_run().frame;
     // Through the eyes of one node, the others and the messages are out of sight.
-    let eyes = lab.run().ground.attention.eyes;
-    let node = eyes.or(lab.run().inspected).and_then(|node| frame.nodes.get(node.index()));
+    let eyes = lab.shown_run().viewpoint;
+    let node = eyes.or(lab.shown_run().inspected).and_then(|node| frame.nodes.get(node.index()));
     let chosen = node.map(|node| node.id);
-    let (listed, more) = lab.run().listed(frame.nodes.iter().map(|node| node.id));
-    let choose = live.enter(|lab, node| lab.look_into(node.parse().ok().map(NodeId)));
+    let (listed, more) = lab.shown_run().listed(frame.nodes.iter().map(|node| node.id));
+    let choose = live.enter(|lab, side, node| lab.inspect_node(side, node.parse().ok().map(NodeId)));
     html! {
         <>
         <Inspector live={live.clone()} />
         <div class="inside">
-            { all_or_one(["inside-of", "inside-of", texts::SHOW, texts::WHOLE_CLUSTER], &lab.run().names.nodes, chosen.map(|node| node.0), choose) }
+            { all_or_one(["inside-of", "inside-of", texts::SHOW, texts::WHOLE_CLUSTER], &lab.shown_run().names.nodes, chosen.map(|node| node.0), choose) }
             if let Some(node) = node { { replica(lab, node, live) } } else {
                 <ul class="roles">{ for listed.iter().map(|node| role(lab, &frame.nodes[node.index()], live)) }</ul>
                 { for more.map(|more| html! { <p class="small">{ more }</p> }) }
-                if let Some(why) = frame.leaderless { <p class="small">{ describe::leaderless(why, &lab.run().names) }</p> }
+                if let Some(why) = frame.leaderless { <p class="small">{ describe::leaderless(why, &lab.shown_run().names) }</p> }
             }
             { messages(lab, chosen, live) }
             { happened(lab, chosen, live) }
@@ -49,9 +50,9 @@ fn Inside(LiveProps { live }: &LiveProps) -> Html {
 fn role(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
     let id = node.id;
     html! {
-        <li><button type="button" class="text" onclick={live.press(move |lab| lab.look_into(Some(id)))}>
-            <b>{ lab.run().names.node(id).to_owned() }</b>{ " " }{ crown(node) }{ state_words(node) }
-            if let Some(term) = node.replica.term { <span class="unit">{ format!(" · {}", lab.run().term_words(term)) }</span> }
+        <li><button type="button" class="text" onclick={live.press(move |lab, side| lab.inspect_node(side, Some(id)))}>
+            <b>{ lab.shown_run().names.node(id).to_owned() }</b>{ " " }{ crown(node) }{ state_words(node) }
+            if let Some(term) = node.replica.term { <span class="unit">{ format!(" · {}", lab.shown_run().term_words(term)) }</span> }
         </button></li>
     }
 }
@@ -62,7 +63,7 @@ fn crown(node: &NodeFrame) -> Html {
 }
 
 fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
-    let inspection = lab.run().session.inspect(node.id);
+    let inspection = lab.shown_run().session.inspect(node.id);
     let state = state_words(node);
     // The term is shown already.
     let badge = |name: &str, value: &str| {
@@ -75,14 +76,14 @@ fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
     html! {
         <>
             <p class="who" data-role={state.clone()}>
-                { crown(node) }<b>{ lab.run().names.node(node.id).to_owned() }</b>{ texts::IS }{ state }
-                if let Some(term) = node.replica.term { <span class="term">{ lab.run().term_words(term) }</span> }
+                { crown(node) }<b>{ lab.shown_run().names.node(node.id).to_owned() }</b>{ texts::IS }{ state }
+                if let Some(term) = node.replica.term { <span class="term">{ lab.shown_run().term_words(term) }</span> }
             </p>
             if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
             <dl class="fields">
                 { for fields.chain(clock).map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }
             </dl>
-            if lab.is_below(Panel::DATA) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
+            if lab.page().is_docked(Panel::DATA) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
                 { keys(lab, node, live) }
                 { for inspection.log.iter().map(|view| log(lab, view, live)) }
             }
@@ -94,8 +95,8 @@ fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
 fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
     let held = &node.replica.keys;
     let keys: Vec<&[KeyView]> = held.chunk_by(|one, next| one.key == next.key).collect();
-    let points_here = held.iter().any(|held| lab.run().pointed_write == Some(held.op));
-    let told = if points_here { lab.told_of_write() } else { Vec::new() };
+    let points_here = held.iter().any(|held| lab.shown_run().pointed_write == Some(held.op));
+    let told = if points_here { selected_write::explain(lab.shown_run(), lab.page()) } else { Vec::new() };
     html! {
         <>
             <h3>{ texts::ITS_DATA }</h3>
@@ -110,11 +111,11 @@ fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
 fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
     let name = describe::key(values[0].key);
     let chip = |held: &KeyView| {
-        let value = describe::stored_value(lab.run().session.cluster().history(), held.key, held.value);
+        let value = describe::stored_value(lab.shown_run().session.cluster().history(), held.key, held.value);
         let op = held.op;
-        let chosen = lab.run().pointed_write == Some(op);
+        let chosen = lab.shown_run().pointed_write == Some(op);
         html! {
-            <button type="button" class={format!("chip version-{}", lab.run().versions.hue(op))} data-value={value.clone()}
+            <button type="button" class={format!("chip version-{}", lab.shown_run().versions.hue(op))} data-value={value.clone()}
                 aria-pressed={chosen.to_string()} title={texts::SHOW_WRITE} onclick={point(op, live)}>{ value }</button>
         }
     };
@@ -130,11 +131,13 @@ fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
 }
 
 fn point(op: OpId, live: &Live) -> Callback<MouseEvent> {
-    live.press(move |lab| lab.point_at_write(op))
+    live.press(move |lab, side| {
+        selected_write::toggle(&mut lab.workspace.runs[side], op, &mut lab.workspace.out)
+    })
 }
 
 fn log(lab: &Lab, view: &LogView, live: &Live) -> Html {
-    let lit = lab.pointed_writes();
+    let lit = selected_write::highlighted(lab.shown_run(), lab.page());
     let entries = &view.entries[view.entries.len().saturating_sub(ENTRIES)..];
     let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, live)).collect();
     // The place after the last entry, if something points there.
@@ -169,7 +172,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live)
     let (committed, applied) = (entry.index <= view.committed, entry.index <= view.applied);
     let class = classes!(
         "cell",
-        entry.op.map(|op| format!("version-{}", lab.run().versions.hue(op))),
+        entry.op.map(|op| format!("version-{}", lab.shown_run().versions.hue(op))),
         committed.then_some("committed"),
         entry.op.is_some_and(|op| lit.contains(&op)).then_some("lit"),
         entry.text.is_empty().then_some("free"),
@@ -182,7 +185,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live)
     let words = html! {
         <>
             <span class="index">{ entry.index.to_string() }if applied { { " ✓" } }
-                if let Some(term) = entry.term { <i>{ lab.run().term_words(term) }</i> }</span>
+                if let Some(term) = entry.term { <i>{ lab.shown_run().term_words(term) }</i> }</span>
             <span class="says">{ entry.text.clone() }</span>
             <span class="unseen">{ state }</span>
         </>
@@ -223,16 +226,16 @@ fn table(table: &TableView) -> Html {
 }
 
 fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
-    let flights = lab.messages_of(of);
+    let flights = lab.shown_run().messages_of(of);
     let message = |flight: &&FlightFrame| {
         let target = Target::Message(flight.message);
-        let (carried, arrival) = (lab.carried(flight), lab.arrival(flight));
+        let (carried, arrival) = (lab.shown_run().carried(flight), lab.shown_run().arrival(flight));
         html! {
             <li key={flight.message.0}>
                 <button type="button" id={element_id(target)} data-message={flight.message.0.to_string()}
                     data-held={flight.held.is_some().to_string()} aria-haspopup="dialog"
-                    onclick={live.press(move |lab| lab.open_menu(target))}>
-                    <span><b>{ lab.message_words(flight) }</b><i>{
+                    onclick={live.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
+                    <span><b>{ lab.shown_run().message_words(flight) }</b><i>{
                         if carried.is_empty() { arrival } else { format!("{carried} · {arrival}") }
                     }</i></span>
                 </button>
@@ -250,21 +253,23 @@ fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
 }
 
 fn happened(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
-    let machine = lab.run().session.cluster();
+    let machine = lab.shown_run().session.cluster();
     let mine = |kind: EventKind| match (kind, of) {
         (EventKind::Noted { node, .. }, Some(of)) => node == of,
         _ => true,
     };
-    let latest = lab.run().moments.latest(machine.trace());
-    let latest: Vec<_> =
-        latest.filter(|(_, event)| mine(event.kind) && lab.run().is_in_sight(event)).take(HAPPENED).collect();
+    let latest = lab.shown_run().moments.latest(machine.trace());
+    let latest: Vec<_> = latest
+        .filter(|(_, event)| mine(event.kind) && lab.shown_run().is_in_sight(event))
+        .take(HAPPENED)
+        .collect();
     html! {
         <>
             <h3>{ texts::WHAT_HAPPENED }</h3>
             if latest.is_empty() { <p class="nothing">{ texts::NOTHING_HAPPENED }</p> }
             <ol class="happened" data-happened={latest.len().to_string()}>
                 { for latest.iter().map(|(id, event)| {
-                    let words = describe::event(*id, machine, lab.run().session.about(), &lab.run().names);
+                    let words = describe::event(*id, machine, lab.shown_run().session.about(), &lab.shown_run().names);
                     html! { <li>{ moment(event.at, words, live) }</li> }
                 }) }
             </ol>

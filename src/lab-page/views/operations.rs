@@ -2,10 +2,11 @@
 //! waiting; a dashed one has an unknown outcome. While the history is linearizable, each tick is a moment at which its operation
 //! may have taken effect. Otherwise the operations of the witness are marked.
 
-use netsplit_lab::queries;
+use netsplit_lab::views::operations;
 use netsplit_lab::views::operations::bars::{Bar, Bars, ROW, bars};
 use netsplit_lab::views::operations::card::explained;
 use netsplit_lab::views::spacetime::MARGIN;
+use netsplit_lab::{playback, queries};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
@@ -27,7 +28,8 @@ const TOLD: usize = 60;
 fn Operations(LiveProps { live }: &LiveProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
     let width = use_state_eq(|| 600.0);
-    let look = live.on(Lab::change_window);
+    let look = live
+        .on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent));
     let (moved, sized) = (look.clone(), width.setter());
     let gesture = move |gesture| match gesture {
         Gesture::Window(intent) => moved.emit(intent),
@@ -36,13 +38,18 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
         _ => {}
     };
     use_gestures(&frame, &ground, gesture.into());
-    live.write().lay_out_operations(*width);
+    live.look(|lab, side| lab.views[side].lay_out_operations(&mut lab.workspace.runs[side], *width));
     let lab = &*live.read();
-    let window = &lab.run().views.spacetime.window;
-    let history = lab.run().session.cluster().history();
-    let selected = lab.selected_operation();
-    let drawn = match lab.run().ground.attention.eyes {
-        None => bars(lab.run(), selected.map(|operation| operation.id)),
+    let window = &lab.shown_views().spacetime.window;
+    let history = lab.shown_run().session.cluster().history();
+    let selected = lab.shown_run().selected_operation();
+    let drawn = match lab.shown_run().viewpoint {
+        None => bars(
+            lab.shown_run(),
+            &lab.shown_views().operations,
+            window,
+            selected.map(|operation| operation.id),
+        ),
         Some(_) => Bars::default(),
     };
     let goes_to = selected.map(|operation| match operation.returned {
@@ -90,27 +97,57 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
 /// `goes_to`: the event that the selected operation ends with.
 fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
     if let Some(intent) = window_key(sign, shift) {
-        return act(move |lab| lab.change_window(intent));
+        return act(move |lab, side| {
+            lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent)
+        });
     }
     match (sign, goes_to) {
-        ("ArrowLeft", _) => act(|lab| lab.walk_operations(-1, 0)),
-        ("ArrowRight", _) => act(|lab| lab.walk_operations(1, 0)),
-        ("ArrowUp", _) => act(|lab| lab.walk_operations(0, -1)),
-        ("ArrowDown", _) => act(|lab| lab.walk_operations(0, 1)),
-        ("Escape", Some(_)) => act(|lab| lab.select(None)),
-        ("Enter", Some(event)) => act(move |lab| lab.go_to(event)),
+        ("ArrowLeft", _) => act(|lab, side| {
+            lab.views[side].operations.move_selection(
+                &mut lab.workspace.runs[side],
+                -1,
+                0,
+                &mut lab.workspace.out,
+            )
+        }),
+        ("ArrowRight", _) => act(|lab, side| {
+            lab.views[side].operations.move_selection(
+                &mut lab.workspace.runs[side],
+                1,
+                0,
+                &mut lab.workspace.out,
+            )
+        }),
+        ("ArrowUp", _) => act(|lab, side| {
+            lab.views[side].operations.move_selection(
+                &mut lab.workspace.runs[side],
+                0,
+                -1,
+                &mut lab.workspace.out,
+            )
+        }),
+        ("ArrowDown", _) => act(|lab, side| {
+            lab.views[side].operations.move_selection(
+                &mut lab.workspace.runs[side],
+                0,
+                1,
+                &mut lab.workspace.out,
+            )
+        }),
+        ("Escape", Some(_)) => act(|lab, side| lab.run_mut(side).select(None)),
+        ("Enter", Some(event)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, event)),
         _ => None,
     }
 }
 
 /// What the ticks mean, and how much is left out; or why nothing is shown.
 fn notes(lab: &Lab, left_out: usize) -> String {
-    let (verdict, note) = if let Some(eyes) = lab.run().ground.attention.eyes {
-        ("", texts::sees_no_operations(lab.run().names.node(eyes)))
-    } else if lab.run().session.cluster().history().operations.is_empty() {
+    let (verdict, note) = if let Some(eyes) = lab.shown_run().viewpoint {
+        ("", texts::sees_no_operations(lab.shown_run().names.node(eyes)))
+    } else if lab.shown_run().session.cluster().history().operations.is_empty() {
         ("", texts::NO_REQUESTS.to_owned())
     } else {
-        let operations = &lab.run().views.operations;
+        let operations = &lab.shown_views().operations;
         let verdict = match operations.linearizable {
             Some(true) if operations.points.is_empty() => texts::TOO_LONG_FOR_TICKS,
             Some(true) => texts::LINEARIZABLE_TICKS,
@@ -125,13 +162,13 @@ fn notes(lab: &Lab, left_out: usize) -> String {
 }
 
 fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
-    let (window, now) = (&lab.run().views.spacetime.window, lab.run().session.now());
+    let (window, now) = (&lab.shown_views().spacetime.window, lab.shown_run().session.now());
     let (left, right, axis) = (window.left, window.right(), drawn.axis);
     let (width, height) = (right + MARGIN, axis + AXIS);
     let in_view = |band: &FaultSpan| band.from <= now && band.to >= window.from() && band.from <= window.to();
     html! {
         <svg class="op-plot" width={px(width)} height={px(height)} viewBox={format!("0 0 {width:.1} {height:.1}")} aria-hidden="true">
-            { for lab.run().bands().iter().filter(|band| in_view(band)).map(|band| {
+            { for lab.shown_run().bands().iter().filter(|band| in_view(band)).map(|band| {
                 let (from, to) = (window.x_inside(band.from), window.x_inside(band.to.min(now)));
                 let class = format!("op-band {}", band.category.class_and_label().0);
                 html! {
@@ -145,7 +182,7 @@ fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
                 </>
             }) }
             if !drawn.lanes.is_empty() { <text class="op-unit" x="2" y={px(axis + 16.0)}>{ "ms" }</text> }
-            { for drawn.lanes.iter().zip(&lab.run().names.clients).map(|((top, bottom), name)| html! {
+            { for drawn.lanes.iter().zip(&lab.shown_run().names.clients).map(|((top, bottom), name)| html! {
                 <>
                     <text class="op-client" x="2" y={px(f64::midpoint(*top, *bottom) + 4.0)}>{ name.clone() }</text>
                     <path class="op-lane" d={format!("M{left:.1} {:.1}H{right:.1}", bottom + 4.0)} />
@@ -158,7 +195,7 @@ fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
 }
 
 fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
-    let (op, history) = (bar.op, lab.run().session.cluster().history());
+    let (op, history) = (bar.op, lab.shown_run().session.cluster().history());
     let operation = &history.operations[op.index()];
     let state = match operation.outcome {
         Outcome::Pending => "pending",
@@ -166,13 +203,13 @@ fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
         Outcome::Refused(_) => "refused",
         _ => "done",
     };
-    let is_witness = lab.run().views.operations.is_witness(op);
+    let is_witness = lab.shown_views().operations.is_witness(op);
     let class = classes!(
         "op-one",
         state,
         if operation.call.kind() == CallKind::Read { "read" } else { "write" },
         is_witness.then_some("witness"),
-        (lab.run().selected == Some(Selected::Operation(op))).then_some("selected")
+        (lab.shown_run().selected == Some(Selected::Operation(op))).then_some("selected")
     );
     let (y, height, width) = (bar.y + 1.0, ROW - 3.0, bar.to - bar.from);
     let label = short(operation, history);
@@ -180,7 +217,7 @@ fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
     html! {
         <g key={op.0} {class} data-op={op.0.to_string()} data-state={state} data-witness={is_witness.to_string()}
             data-from={format!("{:.1}", bar.from)} data-to={format!("{:.1}", bar.to)}
-            onclick={live.press(move |lab| lab.choose_operation(op))}>
+            onclick={live.press(move |lab, side| operations::select(&mut lab.workspace.runs[side], op, &mut lab.workspace.out))}>
             <title>{ sentence(lab, operation) }</title>
             <rect x={px(bar.from)} y={px(y)} width={px(width)} height={px(height)} rx="2" />
             if state == "pending" {
@@ -194,8 +231,8 @@ fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
 
 /// For a query, its first operation speaks for all.
 fn sentence(lab: &Lab, operation: &Operation) -> String {
-    let (history, names) = (lab.run().session.cluster().history(), &lab.run().names);
-    let about = lab.run().session.about();
+    let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().names);
+    let about = lab.shown_run().session.about();
     let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
     let words = match query {
         Some(query) if query.returned.is_some() => queries::outcome_event(query, history, about, names),
@@ -229,15 +266,15 @@ fn short(operation: &Operation, history: &History) -> String {
 }
 
 fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
-    let (lines, source) = explained(lab.run(), operation);
-    let broken = &lab.run().views.operations.broken;
+    let (lines, source) = explained(lab.shown_run(), operation);
+    let broken = &lab.shown_views().operations.broken;
     let broken = broken.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));
-    let go = |event: EventId| live.press(move |lab| lab.go_to(event));
+    let go = |event: EventId| live.press(move |lab, side| playback::go_to(&mut lab.workspace, side, event));
     html! {
         <section class="op-card" aria-label={texts::SELECTED_OPERATION} tabindex="0" data-op={operation.id.0.to_string()}>
             <header>
-                <p class="op-title">{ format!("{}: {}", lab.run().names.client(operation.client), describe::call(operation.call)) }</p>
-                { closer(Some("operation-close"), live.press(|lab| lab.select(None))) }
+                <p class="op-title">{ format!("{}: {}", lab.shown_run().names.client(operation.client), describe::call(operation.call)) }</p>
+                { closer(Some("operation-close"), live.press(|lab, side| lab.run_mut(side).select(None))) }
             </header>
             { for broken.map(|(title, witness)| html! {
                 <p class="op-broken"><b>{ texts::promise_broken(title) }</b>{ witness.sentence.clone() }</p>
@@ -248,7 +285,7 @@ fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_ANSWER, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {
                     { link("operation-source", texts::show_that_write(describe::call(call)),
-                        live.press(move |lab| lab.select(Some(Selected::Operation(id))))) }
+                        live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(id))))) }
                 }
             </p>
         </section>

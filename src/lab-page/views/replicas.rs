@@ -26,28 +26,29 @@ type Part = [Html; 3];
 fn Data(LiveProps { live }: &LiveProps) -> Html {
     let scroll = use_node_ref();
     let lab = &*live.read();
-    let (session, eyes) = (&lab.run().session, lab.run().ground.attention.eyes);
-    let nodes = lab.run().frame.nodes.iter().map(|node| node.id);
-    let (nodes, more) = lab.run().listed(nodes.filter(|node| eyes.is_none_or(|eyes| eyes == *node)));
-    let nodes: Vec<&NodeFrame> = nodes.iter().map(|node| &lab.run().frame.nodes[node.index()]).collect();
-    let logs = Logs::of(lab.run(), &nodes);
-    let has_logs_open = !logs.is_empty() && lab.run().views.data.logs;
-    let page = logs.page(lab.run().views.data.log_from);
+    let (session, eyes) = (&lab.shown_run().session, lab.shown_run().viewpoint);
+    let nodes = lab.shown_run().frame.nodes.iter().map(|node| node.id);
+    let (nodes, more) = lab.shown_run().listed(nodes.filter(|node| eyes.is_none_or(|eyes| eyes == *node)));
+    let nodes: Vec<&NodeFrame> =
+        nodes.iter().map(|node| &lab.shown_run().frame.nodes[node.index()]).collect();
+    let logs = Logs::of(lab.shown_run(), &nodes);
+    let has_logs_open = !logs.is_empty() && lab.shown_views().replicas.logs;
+    let page = logs.page(lab.shown_views().replicas.log_from);
     // Follows the newest entry, unless another page was chosen.
     let top = (page.from, has_logs_open && page.follows, page.follows.then_some(page.listed));
     use_drawn(&scroll, top, |scroll: &Element, (_, follows, _)| {
         scroll.set_scroll_top(if *follows { scroll.scroll_height() } else { 0 });
     });
     let part = |logs: bool, name: &'static str, words: &'static str| {
-        let show = live.press(move |lab| lab.show_logs(logs));
-        toggle(name, words, lab.run().views.data.logs == logs, show)
+        let show = live.press(move |lab, side| lab.views[side].replicas.show_logs(logs));
+        toggle(name, words, lab.shown_views().replicas.logs == logs, show)
     };
     let (name, label, [controls, table, below]) = if has_logs_open {
         ("logs", texts::LOGS_OF_NODES, log_part(lab, &nodes, &logs, page, live))
     } else {
         ("keys", texts::KEYS_OF_NODES, key_part(lab, &nodes, &logs, live))
     };
-    let whose = eyes.map(|eyes| texts::through_eyes(lab.run().names.node(eyes)));
+    let whose = eyes.map(|eyes| texts::through_eyes(lab.shown_run().names.node(eyes)));
     html! {
         <div class="data" data-part={name}>
             <div class="data-controls">
@@ -68,7 +69,7 @@ fn Data(LiveProps { live }: &LiveProps) -> Html {
 
 fn head(lab: &Lab, nodes: &[&NodeFrame], corner: &'static str, below: &[String]) -> Html {
     let column = |(place, node): (usize, &&NodeFrame)| {
-        let name = lab.run().names.node(node.id).to_owned();
+        let name = lab.shown_run().names.node(node.id).to_owned();
         html! {
             <th scope="col" data-column={name.clone()}>
                 <b>{ name }</b>{ " " }<span class="small">{ state_words(node) }</span>
@@ -85,15 +86,15 @@ fn written(lab: &Lab, op: OpId, class: String, words: Html, live: &Live) -> Html
     let is_selected = selected(lab) == Some(op);
     html! {
         <button type="button" class={classes!(class, is_selected.then_some("selected"))} aria-current={is_selected.then_some("true")}
-            data-operation={op.0.to_string()} onclick={live.press(move |lab| lab.select(Some(Selected::Operation(op))))}>{ words }</button>
+            data-operation={op.0.to_string()} onclick={live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))))}>{ words }</button>
     }
 }
 
 fn selected(lab: &Lab) -> Option<OpId> {
-    if let Some(Selected::Operation(op)) = lab.run().selected {
+    if let Some(Selected::Operation(op)) = lab.shown_run().selected {
         return Some(op);
     }
-    match lab.selected_event()?.1.kind {
+    match lab.shown_run().selected_event()?.1.kind {
         EventKind::Invoked { op }
         | EventKind::Returned { op }
         | EventKind::Retried { op, .. }
@@ -103,8 +104,8 @@ fn selected(lab: &Lab) -> Option<OpId> {
 }
 
 fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
-    let (run, only_differing) = (lab.run(), lab.run().views.data.differing && nodes.len() > 1);
-    let keys = keys(nodes, logs, &run.views.data);
+    let (run, only_differing) = (lab.shown_run(), lab.shown_views().replicas.differing && nodes.len() > 1);
+    let keys = keys(nodes, logs, &lab.shown_views().replicas);
     let trace = run.session.cluster().trace().kept();
     let (since, moment) = if lab.clock().playing {
         let moment = Span((units::SPEEDS[lab.clock().speed].0 as f64 * MOMENT) as u64);
@@ -115,11 +116,11 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     };
     let mut fresh = changed(trace, since);
     fresh.retain(|(node, _)| nodes.iter().any(|shown| shown.id == *node));
-    let only = live.press(Lab::toggle_differing);
+    let only = live.press(|lab, side| lab.views[side].replicas.toggle_differing());
     let controls = html! {
         <>
             if nodes.len() > 1 { { toggle("data-differing", texts::ONLY_DIFFERING, only_differing, only) } }
-            { pages(keys.from, keys.listed, Lab::show_keys_from, live) }
+            { pages(keys.from, keys.listed, |lab, side, from| lab.views[side].replicas.show_keys_from(from), live) }
         </>
     };
     let all = if only_differing { texts::KEYS_THAT_DIFFER } else { texts::KEYS_OF_SHARD };
@@ -165,16 +166,16 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     [controls, table, below]
 }
 
-fn pages(from: usize, listed: usize, go_to: fn(&mut Lab, usize), live: &Live) -> Html {
+fn pages(from: usize, listed: usize, go_to: fn(&mut Lab, Side, usize), live: &Live) -> Html {
     if listed <= PAGE {
         return Html::default();
     }
     let last = (listed - 1) / PAGE * PAGE;
     let turn = |to: usize, name, words, shown: &str, off| {
-        sign(shown.into(), words, name, off, live.press(move |lab| go_to(lab, to)))
+        sign(shown.into(), words, name, off, live.press(move |lab, side| go_to(lab, side, to)))
     };
-    let go = live.enter(move |lab, from| {
-        go_to(lab, from.parse().map_or(0, |from: f64| from as usize).saturating_sub(1));
+    let go = live.enter(move |lab, side, from| {
+        go_to(lab, side, from.parse().map_or(0, |from: f64| from as usize).saturating_sub(1));
     });
     html! {
         <span class="data-pages" role="group" aria-label={texts::PAGES}>
@@ -193,14 +194,15 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, li
     let is_here = state != State::NotHere;
     let (held, is_fresh) = (if is_here { held } else { &[] }, is_fresh && is_here);
     let (name, sign) = state.words();
-    let sign = sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.run().doom() } else { says }));
+    let sign =
+        sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.shown_run().doom() } else { says }));
     let chip = |view: &KeyView| {
-        let class = format!("chip version-{}", lab.run().versions.hue(view.op));
-        let value = describe::stored_value(lab.run().session.cluster().history(), view.key, view.value);
+        let class = format!("chip version-{}", lab.shown_run().versions.hue(view.op));
+        let value = describe::stored_value(lab.shown_run().session.cluster().history(), view.key, view.value);
         written(lab, view.op, class, value.into(), live)
     };
     html! {
-        <td class={classes!("data-cell", name, is_fresh.then_some("fresh"))} data-node={lab.run().names.node(node).to_owned()}
+        <td class={classes!("data-cell", name, is_fresh.then_some("fresh"))} data-node={lab.shown_run().names.node(node).to_owned()}
             data-state={name} data-fresh={is_fresh.to_string()}>
             { for held.iter().take(VALUES).map(chip) }
             if held.len() > VALUES { <span class="small">{ texts::and_more(held.len() - VALUES) }</span> }
@@ -217,21 +219,21 @@ fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, live: &Liv
     let says = match (logs.part(), doomed) {
         (None, _) => texts::NO_CONFLICTS.to_owned(),
         (Some(index), 0) => texts::logs_part(index, entries(conflicts)),
-        (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.run().doom()),
+        (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.shown_run().doom()),
     };
     let controls = html! {
         <>
-            { pages(page.from, page.listed, |lab, from| lab.show_logs_from(Some(from)), live) }
+            { pages(page.from, page.listed, |lab, side, from| lab.views[side].replicas.show_logs_from(Some(from)), live) }
             <span class="small" data-conflicts={(conflicts + doomed).to_string()}>{ says }</span>
-            if lab.run().views.data.log_from.is_some() {
-                { link("data-follow", texts::FOLLOW_THE_RUN, live.press(|lab| lab.show_logs_from(None))) }
+            if lab.shown_views().replicas.log_from.is_some() {
+                { link("data-follow", texts::FOLLOW_THE_RUN, live.press(|lab, side| lab.views[side].replicas.show_logs_from(None))) }
             }
         </>
     };
     let states = logs.each().map(|log| texts::log_state(log.committed, log.applied));
     let row = |(index, cells): (u64, Vec<log::Cell<'_>>)| {
         let cells = cells.into_iter().zip(logs.each()).zip(nodes).map(|((cell, log), node)| {
-            let node = lab.run().names.node(node.id).to_owned();
+            let node = lab.shown_run().names.node(node.id).to_owned();
             match cell {
                 Some((entry, state)) => log_cell(lab, node, log, entry, state, live),
                 None if index <= log.compacted => {
@@ -263,11 +265,11 @@ fn log_cell(
     let sign = match against {
         log::State::Agrees => None,
         log::State::Conflicts => Some((" ≠ ", texts::CONFLICTS)),
-        log::State::Doomed => Some((" ✕ ", lab.run().doom())),
+        log::State::Doomed => Some((" ✕ ", lab.shown_run().doom())),
     };
     let class = classes!(
         "data-entry",
-        entry.op.map(|op| format!("version-{}", lab.run().versions.hue(op))),
+        entry.op.map(|op| format!("version-{}", lab.shown_run().versions.hue(op))),
         committed.then_some("committed"),
     );
     let state = match (against, applied, committed) {
@@ -279,7 +281,7 @@ fn log_cell(
     };
     let words = html! {
         <>
-            if let Some(term) = entry.term { <i>{ format!("{:.1}{term} ", lab.run().term_word()) }</i> }
+            if let Some(term) = entry.term { <i>{ format!("{:.1}{term} ", lab.shown_run().term_word()) }</i> }
             { entry.text.clone() }
         </>
     };

@@ -1,6 +1,7 @@
 //! What many components share: text fields, lists, buttons, tables, and acting on an element once it is drawn.
 
 use gloo::events::EventListener;
+use netsplit_lab::{playback, setup};
 use netsplit_scenes::catalogue::slide::WORDS;
 use netsplit_scenes::terms;
 use wasm_bindgen::JsValue;
@@ -101,7 +102,7 @@ pub(crate) fn typed(field: Html) -> Html {
 pub(crate) fn words_field(
     live: &Live,
     (name, label, value): (&'static str, String, &str),
-    write: impl Fn(&mut Lab, String) + 'static,
+    write: impl Fn(&mut Lab, Side, String) + 'static,
 ) -> Html {
     // After Enter, the clicker's keys must not be typed into it.
     let onkeydown = |event: KeyboardEvent| {
@@ -157,15 +158,15 @@ pub(crate) fn read(
     live: &Live,
     file: &File,
     most_bytes: usize,
-    take: fn(&mut Lab, &str, Result<String, String>),
+    take: fn(&mut Lab, Side, &str, Result<String, String>),
 ) {
     let name = file.name();
     if file.size() > most_bytes as f64 {
         let why = texts::too_large(&name, most_bytes >> 20);
-        return live.act(move |lab| take(lab, &name, Err(why.clone())));
+        return live.act(move |lab, side| take(lab, side, &name, Err(why.clone())));
     }
-    let done = live.on(move |lab, text: Option<String>| {
-        take(lab, &name, text.ok_or_else(|| texts::unreadable(&name)));
+    let done = live.on(move |lab, side, text: Option<String>| {
+        take(lab, side, &name, text.ok_or_else(|| texts::unreadable(&name)));
     });
     tell_text(file.text(), done);
 }
@@ -192,7 +193,7 @@ pub(crate) fn toggle(
 /// An instant of the run with what happened then. A press takes the playhead there.
 pub(crate) fn moment(at: Time, words: String, live: &Live) -> Html {
     html! {
-        <button type="button" class="text" onclick={live.press(move |lab| lab.scrub(at))}>
+        <button type="button" class="text" onclick={live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>
             <span class="mono">{ units::playhead(at) }</span>{ " " }{ words }</button>
     }
 }
@@ -213,10 +214,13 @@ pub(crate) fn use_drawn<E: AsRef<Node> + From<JsValue> + 'static, T: PartialEq +
 }
 
 pub(crate) fn example_menu(lab: &Lab, live: &Live) -> Html {
-    let scenario = lab.run().session.scenario();
+    let scenario = lab.shown_run().session.scenario();
     let title = if scenario.title.is_empty() { texts::CUSTOM_RUN } else { &scenario.title };
-    let choose = live.to(To::Page).enter(|lab, number| lab.choose_example(number.parse().unwrap_or(0)));
-    let (chosen, own) = (lab.example().map(|number| number.to_string()), [(String::new(), title.to_owned())]);
+    let choose = live
+        .to(To::A)
+        .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
+    let (chosen, own) =
+        (lab.workspace.example().map(|number| number.to_string()), [(String::new(), title.to_owned())]);
     let all = netsplit_lab::examples::ALL
         .iter()
         .enumerate()

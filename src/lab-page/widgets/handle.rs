@@ -4,29 +4,30 @@ use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
 use netsplit_lab::Lab;
-use netsplit_lab::compare::{Side, To};
+use netsplit_lab::run::side::Side;
+use netsplit_lab::shell::To;
 use yew::{Callback, Event, KeyboardEvent, Properties};
 
 use crate::browser::diagram_input::keystroke;
 use crate::browser::platform::value;
 
-pub(crate) type Act = Box<dyn Fn(&mut Lab)>;
-type Handler<E> = Rc<dyn Fn(&mut Lab, E)>;
+pub(crate) type Act = Box<dyn Fn(&mut Lab, Side)>;
+type Handler<E> = Rc<dyn Fn(&mut Lab, Side, E)>;
 
-pub(crate) fn act(what: impl Fn(&mut Lab) + 'static) -> Option<Act> {
+pub(crate) fn act(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
     Some(Box::new(what))
 }
 
 #[derive(Clone)]
 pub(crate) struct Command {
     pub(crate) to: To,
-    pub(crate) what: Rc<dyn Fn(&mut Lab)>,
+    pub(crate) what: Rc<dyn Fn(&mut Lab, Side)>,
     /// It only follows the pointer, so the panels need not be drawn again.
     pub(crate) follows: bool,
 }
 
 impl Command {
-    pub(crate) fn new(to: To, what: impl Fn(&mut Lab) + 'static) -> Self {
+    pub(crate) fn new(to: To, what: impl Fn(&mut Lab, Side) + 'static) -> Self {
         Self { to, what: Rc::new(what), follows: false }
     }
 }
@@ -80,17 +81,18 @@ impl Live {
         self.lab.try_borrow_mut().ok()
     }
 
-    /// Looks at the run that this handle acts on; panels may show another one.
-    pub(crate) fn look<T>(&self, look: impl FnOnce(&mut Lab) -> T) -> T {
+    /// Reads the lab, with the side that this handle is for.
+    pub(crate) fn look<T>(&self, look: impl FnOnce(&mut Lab, Side) -> T) -> T {
         let mut lab = self.write();
-        match self.to {
-            To::Page => lab.on_side(Side::A, look),
-            To::B => lab.on_side(Side::B, look),
-            To::Shown | To::Chosen | To::Each => look(&mut lab),
-        }
+        let side = self.side(&lab);
+        look(&mut lab, side)
     }
 
-    pub(crate) fn acts_on(&self) -> To {
+    pub(crate) fn side(&self, lab: &Lab) -> Side {
+        self.to.side(lab)
+    }
+
+    pub(crate) fn target(&self) -> To {
         self.to
     }
 
@@ -98,16 +100,16 @@ impl Live {
         Self { to, ..self.clone() }
     }
 
-    pub(crate) fn act(&self, what: impl Fn(&mut Lab) + 'static) {
+    pub(crate) fn act(&self, what: impl Fn(&mut Lab, Side) + 'static) {
         self.does.emit(Command::new(self.to, what));
     }
 
-    pub(crate) fn follow(&self, what: impl Fn(&mut Lab) + 'static) {
+    pub(crate) fn follow(&self, what: impl Fn(&mut Lab, Side) + 'static) {
         self.does.emit(Command { follows: true, ..Command::new(self.to, what) });
     }
 
     /// Use `live.on(…).reform(…)` to read what only the event knows.
-    pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, E) + 'static) -> Callback<E> {
+    pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, Side, E) + 'static) -> Callback<E> {
         self.on_any(Rc::new(what))
     }
 
@@ -116,7 +118,7 @@ impl Live {
         let live = self.clone();
         Callback::from(move |told: E| {
             let what = Rc::clone(&what);
-            live.act(move |lab| what(lab, told.clone()));
+            live.act(move |lab, side| what(lab, side, told.clone()));
         })
     }
 
@@ -126,11 +128,11 @@ impl Live {
         Callback::from(move |told| act(&live, told))
     }
 
-    pub(crate) fn press(&self, what: impl Fn(&mut Lab) + 'static) -> Callback<yew::MouseEvent> {
+    pub(crate) fn press(&self, what: impl Fn(&mut Lab, Side) + 'static) -> Callback<yew::MouseEvent> {
         self.press_any(Rc::new(what))
     }
 
-    fn press_any(&self, what: Rc<dyn Fn(&mut Lab)>) -> Callback<yew::MouseEvent> {
+    fn press_any(&self, what: Rc<dyn Fn(&mut Lab, Side)>) -> Callback<yew::MouseEvent> {
         let command = Command { to: self.to, what, follows: false };
         self.does.reform(move |_| command.clone())
     }
@@ -138,7 +140,7 @@ impl Live {
     /// For SVG elements that act as buttons: Enter and Space have to press them too.
     pub(crate) fn press_or_push(
         &self,
-        what: impl Fn(&mut Lab) + Clone + 'static,
+        what: impl Fn(&mut Lab, Side) + Clone + 'static,
     ) -> (Callback<yew::MouseEvent>, Callback<KeyboardEvent>) {
         let pushed = what.clone();
         let pushed = move |sign: &str, _| match sign {
@@ -150,7 +152,7 @@ impl Live {
 
     pub(crate) fn enter<E: AsRef<Event> + 'static>(
         &self,
-        what: impl Fn(&mut Lab, String) + 'static,
+        what: impl Fn(&mut Lab, Side, String) + 'static,
     ) -> Callback<E> {
         self.on(what).reform(|event: E| value(event.as_ref()))
     }

@@ -26,7 +26,7 @@ pub(crate) struct Tools {
     pub(crate) why: View,
     pub(crate) why_badges: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
-    pub(crate) try_again: fn(&mut Lab),
+    pub(crate) try_again: fn(&mut Lab, Side),
     pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
 }
 

@@ -1,10 +1,9 @@
 //! What nearly every component needs.
 
-pub(crate) use netsplit_lab::compare::To;
-pub(crate) use netsplit_lab::map::picture::Target;
 pub(crate) use netsplit_lab::page::panels::Panel;
 pub(crate) use netsplit_lab::run::selection::Selected;
-pub(crate) use netsplit_lab::{Lab, describe, units};
+pub(crate) use netsplit_lab::run::selection::Target;
+pub(crate) use netsplit_lab::{Lab, Side, To, describe, units};
 pub(crate) use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId};
 pub(crate) use netsplit_sim::time::Time;
 pub(crate) use yew::prelude::*;

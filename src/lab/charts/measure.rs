@@ -14,15 +14,6 @@ use super::choice::{Chart, Kinds};
 
 const DOTS: usize = 24;
 
-#[derive(Clone, Debug, Default)]
-pub struct Charts {
-    pub chart: Chart,
-    pub kinds: Kinds,
-    /// How much of the run is shown, up to now; `None`: all of it.
-    pub reach: Option<Span>,
-    pub(crate) windows: Windows,
-}
-
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Measured {
     /// By column; `None` where nothing was measured.

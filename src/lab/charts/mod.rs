@@ -14,6 +14,7 @@ mod theory;
 pub mod visibility;
 
 use netsplit_scenario::metrics::availability::Outages;
+use netsplit_scenario::metrics::csv;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
@@ -22,12 +23,14 @@ use crate::charts::chart::{Band, Cell, Figure, Form, Place, Plot, Row, Series, T
 use crate::charts::latency::{dots, past, places};
 use crate::charts::percentiles::{availability, spread};
 use crate::geometry::nice_at_least;
+use crate::page::effect::Effect;
+use crate::page::outbox::Outbox;
 use crate::run::Run;
 use crate::run::selection::Selected;
 use crate::texts::charts as texts;
 use crate::units;
 use choice::{Chart, Kinds};
-use measure::{Ask, Measured};
+use measure::{Ask, Measured, Windows};
 use theory::formulas;
 
 /// The most windows in view; there are at least half as many.
@@ -41,151 +44,185 @@ struct Column {
     drawn: Option<(usize, &'static str)>,
 }
 
-/// The chart to show. Through the eyes of a node, only what it knows of itself.
-pub fn shown(run: &Run) -> (Chart, Kinds) {
-    let hidden = run.ground.attention.eyes.is_some() && !run.views.charts.chart.is_own();
-    let chart = if hidden { Chart::Queue } else { run.views.charts.chart };
-    (chart, if chart.takes_kinds() { run.views.charts.kinds } else { Kinds::All })
+/// The chart panel of one run.
+#[derive(Clone, Debug, Default)]
+pub struct Charts {
+    pub chart: Chart,
+    pub kinds: Kinds,
+    /// How much of the run is shown, up to now; `None`: all of it.
+    pub reach: Option<Span>,
+    windows: Windows,
 }
 
-/// The time in view. The whole run goes to the end of the time bar, so that the chart stays put when somebody goes
-/// back.
-pub fn view(run: &Run) -> (Time, Time) {
-    let now = run.session.now();
-    match run.views.charts.reach {
-        None => (Time::ZERO, now.max(run.session.horizon()).max(Time(1_000_000))),
-        Some(length) => (now - length, (now - length) + length),
+impl Charts {
+    pub fn choose_chart(&mut self, chart: Chart) {
+        self.chart = chart;
     }
-}
 
-/// The chosen chart. `of` is the quantity that the distribution shows.
-pub fn figure(run: &mut Run, of: &'static str) -> Figure {
-    run.session.metrics();
-    let ((chart, kinds), (from, to), now) = (shown(run), view(run), run.session.now());
-    let name = format!("chart-{}", chart.name());
-    let scenario = run.session.scenario();
-    let mut formulas = formulas(scenario, chart, kinds);
-    if chart == Chart::Distribution {
-        let measured = run.session.cached_metrics().distribution(
-            choice::quantity(of),
-            from,
-            Time(now.0.saturating_add(1)),
-        );
-        formulas.retain(|_| matches!(of, "read" | "write" | "all"));
-        let mut figure = spread(&[("", measured)], of);
-        for formula in formulas {
-            let plot = &mut figure.plots[0];
-            plot.up = Axis::from_zero(plot.up.to.max(formula.value));
-            plot.series.push(Series::level(formula.name, "", "formula", &plot.across, formula.value));
-            figure.notes.push(formula.text);
+    pub fn choose_kinds(&mut self, kinds: Kinds) {
+        self.kinds = kinds;
+    }
+
+    pub fn choose_reach(&mut self, reach: Option<Span>) {
+        self.reach = reach;
+    }
+
+    /// Saves every operation that ended in the time in view. A single node doesn't know those.
+    pub fn save_operations(&self, run: &mut Run, out: &mut Outbox) {
+        if run.viewpoint.is_none() {
+            let (from, to) = self.view(run);
+            let text = run.session.metrics().csv(csv::Series::Operations, from, Time(to.0.saturating_add(1)));
+            out.push(Effect::Save { name: "netsplit-operations.csv".to_owned(), text });
         }
-        return Figure { name, ..figure };
-    }
-    let nodes: Vec<NodeId> = (0..run.names.nodes.len()).map(|node| NodeId(node as u16)).collect();
-    let (nodes, more) = run
-        .listed(nodes.into_iter().filter(|node| run.ground.attention.eyes.is_none_or(|eyes| eyes == *node)));
-    let more = more.filter(|_| chart.is_own());
-    let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
-    let is_split = run.session.is_sharded();
-    let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
-    let (title, titles, counts, columns) = plan(chart, &names, is_split);
-    let metrics = run.session.cached_metrics();
-    let felt = match chart {
-        Chart::Availability => metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind)),
-        _ => Outages::default(),
-    };
-    let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
-    let windows =
-        run.views.charts.windows.between(&ask, from.0.div_ceil(step.0), now.0.min(to.0) / step.0 + 1);
-
-    let operations: Vec<_> = windows.iter().flat_map(|(_, measured)| measured.dots.iter().copied()).collect();
-    let lit = match run.selected {
-        Some(Selected::Operation(op)) => vec![op],
-        _ => Vec::new(),
-    };
-    let axes = past(run, from, to);
-    let middle = |number: u64| Time(number * step.0 + step.0 / 2).as_ms();
-    // The title says everything about a single line.
-    let has_keys = columns.iter().filter(|column| column.drawn.is_some()).count() > titles.len();
-    let line = |(place, column): (usize, &Column)| {
-        let (plot, ink) = column.drawn?;
-        let point = |(number, measured): &(u64, Measured)| (middle(*number), measured.values[place]);
-        let key = if has_keys { column.key } else { "" };
-        Some((plot, Series::new(key, Form::Line, ink, windows.iter().map(point).collect())))
-    };
-    let lines: Vec<(usize, Series)> = columns.iter().enumerate().filter_map(line).collect();
-    let mut plots: Vec<Plot> = Vec::new();
-    for (place, title) in titles.iter().enumerate() {
-        let is_first = place == 0;
-        let mut series = if is_first { dots(&operations, &lit) } else { Vec::new() };
-        let formulas = formulas.iter().filter(|_| is_first);
-        // Nodes are compared, so they share an axis.
-        let alike =
-            lines.iter().filter(|(plot, _)| *plot == place || chart.is_own()).map(|(_, series)| series);
-        let values = alike.chain(&series).flat_map(Series::values);
-        let values: Vec<f64> = values.chain(formulas.clone().map(|formula| formula.value)).collect();
-        let values = values.into_iter();
-        let up = match chart {
-            Chart::Latency => Axis::log(values),
-            Chart::Availability | Chart::Utilisation => Axis::from_zero(100.0),
-            _ => Axis::from_zero(values.fold(0.0, f64::max)),
-        };
-        series.extend(lines.iter().filter(|(plot, _)| *plot == place).map(|(_, series)| series.clone()));
-        let level = |formula: &theory::Formula| {
-            Series::level(formula.name, "", "formula", &axes.across, formula.value)
-        };
-        series.extend(formulas.map(level));
-        plots.push(Plot { title: (*title).to_owned(), up, series, ..axes.clone() });
     }
 
-    let nines = (chart == Chart::Availability).then(|| availability(run));
-    let cleared =
-        run.cleared(from).filter(|_| matches!(chart, Chart::Queue | Chart::Utilisation | Chart::Traffic));
-    let mut says = texts::each_point(units::tick(step.as_ms()));
-    let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();
-    if chart == Chart::Latency && (operations.len() as u64) < counted {
-        let (dots, all) = (units::grouped(operations.len() as f64), units::grouped(counted as f64));
-        says.push_str(&texts::some_dots(&all, &dots));
+    /// The chart to show. Through the eyes of a node, only what it knows of itself.
+    pub fn shown(&self, run: &Run) -> (Chart, Kinds) {
+        let hidden = run.viewpoint.is_some() && !self.chart.is_own();
+        let chart = if hidden { Chart::Queue } else { self.chart };
+        (chart, if chart.takes_kinds() { self.kinds } else { Kinds::All })
     }
-    let row = |(number, measured): &(u64, Measured)| {
-        let (from, to) = (Time(number * step.0).as_ms(), Time((number + 1) * step.0).as_ms());
-        // Bands end at the playhead, and so may the last window.
-        let lasts = |band: &&Band| band.to > from || band.to >= now.as_ms();
-        let broken = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
-        let mut trouble: Vec<&str> = broken.map(|band| band.text.as_str()).collect();
-        trouble.dedup();
-        let count = (!counts.is_empty()).then_some((!measured.is_cleared).then_some(measured.count as f64));
-        let values = [Some(to)].into_iter().chain(count).chain(measured.values.iter().copied());
-        let mut row = Row::new(Cell::Number(Some(from)), values);
-        row.cells.push(Cell::Text(trouble.join(", ")));
-        row
-    };
-    let rows = windows.iter().map(row).collect();
-    let mut table = Table::new(says.clone(), &[(texts::FROM, "ms"), (texts::TO, "ms")], rows);
-    table.columns.extend((!counts.is_empty()).then(|| (counts.to_owned(), "")));
-    table.columns.extend(columns.iter().map(|column| (column.title.clone(), column.unit)));
-    table.columns.push((texts::MEANWHILE.to_owned(), ""));
-    let place = |(row, (number, measured)): (usize, &(u64, Measured))| Place {
-        op: measured.slowest,
-        ..Place::column(*number, middle(*number), table.words(row))
-    };
-    Figure {
-        name,
-        title: title.to_owned(),
-        spoken: texts::spoken(title, &says),
-        empty: if chart.is_own() { texts::NEEDS_WORK } else { texts::NOTHING_MEASURED },
-        plots,
-        height: 138.0,
-        places: windows.iter().enumerate().map(place).chain(places(&operations, &run.names)).collect(),
-        notes: formulas
-            .into_iter()
-            .map(|formula| formula.text)
-            .chain(nines)
-            .chain(more)
-            .chain(cleared)
-            .collect(),
-        table,
-        about: says,
+
+    /// The time in view. The whole run goes to the end of the time bar, so that the chart stays put when somebody goes
+    /// back.
+    pub fn view(&self, run: &Run) -> (Time, Time) {
+        let now = run.session.now();
+        match self.reach {
+            None => (Time::ZERO, now.max(run.session.horizon()).max(Time(1_000_000))),
+            Some(length) => (now - length, (now - length) + length),
+        }
+    }
+
+    /// The chosen chart. `of` is the quantity that the distribution shows.
+    pub fn figure(&mut self, run: &mut Run, of: &'static str) -> Figure {
+        run.session.metrics();
+        let ((chart, kinds), (from, to), now) = (self.shown(run), self.view(run), run.session.now());
+        let name = format!("chart-{}", chart.name());
+        let scenario = run.session.scenario();
+        let mut formulas = formulas(scenario, chart, kinds);
+        if chart == Chart::Distribution {
+            let measured = run.session.cached_metrics().distribution(
+                choice::quantity(of),
+                from,
+                Time(now.0.saturating_add(1)),
+            );
+            formulas.retain(|_| matches!(of, "read" | "write" | "all"));
+            let mut figure = spread(&[("", measured)], of);
+            for formula in formulas {
+                let plot = &mut figure.plots[0];
+                plot.up = Axis::from_zero(plot.up.to.max(formula.value));
+                plot.series.push(Series::level(formula.name, "", "formula", &plot.across, formula.value));
+                figure.notes.push(formula.text);
+            }
+            return Figure { name, ..figure };
+        }
+        let nodes: Vec<NodeId> = (0..run.names.nodes.len()).map(|node| NodeId(node as u16)).collect();
+        let (nodes, more) =
+            run.listed(nodes.into_iter().filter(|node| run.viewpoint.is_none_or(|eyes| eyes == *node)));
+        let more = more.filter(|_| chart.is_own());
+        let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
+        let is_split = run.session.is_sharded();
+        let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
+        let (title, titles, counts, columns) = plan(chart, &names, is_split);
+        let metrics = run.session.cached_metrics();
+        let felt = match chart {
+            Chart::Availability => metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind)),
+            _ => Outages::default(),
+        };
+        let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
+        let windows = self.windows.between(&ask, from.0.div_ceil(step.0), now.0.min(to.0) / step.0 + 1);
+
+        let operations: Vec<_> =
+            windows.iter().flat_map(|(_, measured)| measured.dots.iter().copied()).collect();
+        let lit = match run.selected {
+            Some(Selected::Operation(op)) => vec![op],
+            _ => Vec::new(),
+        };
+        let axes = past(run, from, to);
+        let middle = |number: u64| Time(number * step.0 + step.0 / 2).as_ms();
+        // The title says everything about a single line.
+        let has_keys = columns.iter().filter(|column| column.drawn.is_some()).count() > titles.len();
+        let line = |(place, column): (usize, &Column)| {
+            let (plot, ink) = column.drawn?;
+            let point = |(number, measured): &(u64, Measured)| (middle(*number), measured.values[place]);
+            let key = if has_keys { column.key } else { "" };
+            Some((plot, Series::new(key, Form::Line, ink, windows.iter().map(point).collect())))
+        };
+        let lines: Vec<(usize, Series)> = columns.iter().enumerate().filter_map(line).collect();
+        let mut plots: Vec<Plot> = Vec::new();
+        for (place, title) in titles.iter().enumerate() {
+            let is_first = place == 0;
+            let mut series = if is_first { dots(&operations, &lit) } else { Vec::new() };
+            let formulas = formulas.iter().filter(|_| is_first);
+            // Nodes are compared, so they share an axis.
+            let alike =
+                lines.iter().filter(|(plot, _)| *plot == place || chart.is_own()).map(|(_, series)| series);
+            let values = alike.chain(&series).flat_map(Series::values);
+            let values: Vec<f64> = values.chain(formulas.clone().map(|formula| formula.value)).collect();
+            let values = values.into_iter();
+            let up = match chart {
+                Chart::Latency => Axis::log(values),
+                Chart::Availability | Chart::Utilisation => Axis::from_zero(100.0),
+                _ => Axis::from_zero(values.fold(0.0, f64::max)),
+            };
+            series.extend(lines.iter().filter(|(plot, _)| *plot == place).map(|(_, series)| series.clone()));
+            let level = |formula: &theory::Formula| {
+                Series::level(formula.name, "", "formula", &axes.across, formula.value)
+            };
+            series.extend(formulas.map(level));
+            plots.push(Plot { title: (*title).to_owned(), up, series, ..axes.clone() });
+        }
+
+        let nines = (chart == Chart::Availability).then(|| availability(run));
+        let cleared =
+            run.cleared(from).filter(|_| matches!(chart, Chart::Queue | Chart::Utilisation | Chart::Traffic));
+        let mut says = texts::each_point(units::tick(step.as_ms()));
+        let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();
+        if chart == Chart::Latency && (operations.len() as u64) < counted {
+            let (dots, all) = (units::grouped(operations.len() as f64), units::grouped(counted as f64));
+            says.push_str(&texts::some_dots(&all, &dots));
+        }
+        let row = |(number, measured): &(u64, Measured)| {
+            let (from, to) = (Time(number * step.0).as_ms(), Time((number + 1) * step.0).as_ms());
+            // Bands end at the playhead, and so may the last window.
+            let lasts = |band: &&Band| band.to > from || band.to >= now.as_ms();
+            let broken = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
+            let mut trouble: Vec<&str> = broken.map(|band| band.text.as_str()).collect();
+            trouble.dedup();
+            let count =
+                (!counts.is_empty()).then_some((!measured.is_cleared).then_some(measured.count as f64));
+            let values = [Some(to)].into_iter().chain(count).chain(measured.values.iter().copied());
+            let mut row = Row::new(Cell::Number(Some(from)), values);
+            row.cells.push(Cell::Text(trouble.join(", ")));
+            row
+        };
+        let rows = windows.iter().map(row).collect();
+        let mut table = Table::new(says.clone(), &[(texts::FROM, "ms"), (texts::TO, "ms")], rows);
+        table.columns.extend((!counts.is_empty()).then(|| (counts.to_owned(), "")));
+        table.columns.extend(columns.iter().map(|column| (column.title.clone(), column.unit)));
+        table.columns.push((texts::MEANWHILE.to_owned(), ""));
+        let place = |(row, (number, measured)): (usize, &(u64, Measured))| Place {
+            op: measured.slowest,
+            ..Place::column(*number, middle(*number), table.words(row))
+        };
+        Figure {
+            name,
+            title: title.to_owned(),
+            spoken: texts::spoken(title, &says),
+            empty: if chart.is_own() { texts::NEEDS_WORK } else { texts::NOTHING_MEASURED },
+            plots,
+            height: 138.0,
+            places: windows.iter().enumerate().map(place).chain(places(&operations, &run.names)).collect(),
+            notes: formulas
+                .into_iter()
+                .map(|formula| formula.text)
+                .chain(nines)
+                .chain(more)
+                .chain(cleared)
+                .collect(),
+            table,
+            about: says,
+        }
     }
 }
 

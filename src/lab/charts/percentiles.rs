@@ -116,6 +116,28 @@ fn duration(seconds: f64) -> String {
     }
 }
 
+/// The quantity that percentile charts show, in the chart panel and in comparisons.
+pub struct Percentiles {
+    quantity: &'static str,
+}
+
+impl Default for Percentiles {
+    fn default() -> Self {
+        Self { quantity: SPREADS[1].0 }
+    }
+}
+
+impl Percentiles {
+    /// Its name in [`SPREADS`].
+    pub fn quantity(&self) -> &'static str {
+        self.quantity
+    }
+
+    pub fn choose(&mut self, quantity: &'static str) {
+        self.quantity = quantity;
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -247,7 +247,7 @@ fn a_picture_needs_nothing_beside_itself() {
 fn through_the_eyes_of_a_node_only_its_own_work_is_seen() {
     let mut lab = page();
     play_to(&mut lab, 300);
-    lab.run.ground.attention.eyes = Some(NodeId(1));
+    lab.run.viewpoint = Some(NodeId(1));
     let figure = show(&mut lab, Chart::Latency);
     assert_eq!((shown(&lab.run).0, figure.plots.len()), (Chart::Queue, 1));
     assert_eq!(figure.plots[0].title, "n2");
@@ -281,7 +281,7 @@ fn what_clients_measured_is_no_file_through_the_eyes_of_a_node() {
     lab.save_operations();
     let [Effect::Save { name, text }] = lab.effects.as_slice() else { panic!("{:?}", lab.effects) };
     assert!(name == "netsplit-operations.csv" && text.starts_with("op"));
-    lab.run.ground.attention.eyes = Some(NodeId(1));
+    lab.run.viewpoint = Some(NodeId(1));
     lab.save_operations();
     assert_eq!(lab.effects.len(), 1);
 }

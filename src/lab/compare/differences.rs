@@ -7,13 +7,11 @@ use netsplit_scenario::model::names::Names;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::About;
 
-use super::Side;
-use crate::describe;
+use crate::run::Run;
 use crate::setup::controls::{self, Control, Field, Takes, list};
-use crate::setup::settings::Settings;
-use crate::shell::Lab;
-use crate::texts;
-use crate::units;
+use crate::setup::settings::{self, Settings};
+use crate::setup::sharding;
+use crate::{describe, texts, units};
 
 const NAMED: usize = 2;
 
@@ -34,54 +32,51 @@ struct Setting {
 
 const NONE: &str = "–";
 
-impl Lab {
-    fn settings(&self) -> Vec<Setting> {
-        let scenario = self.run.session.scenario();
-        let value = self.run.session.about().title.to_owned();
-        let mut all = vec![Setting { endpoint: String::new(), what: texts::PROTOCOL.to_owned(), value }];
-        let mut add = |endpoint: &str, prefix: &str, controls: Vec<Control>| {
-            all.extend(controls.into_iter().map(|control| setting(endpoint, prefix, &control)));
-        };
-        add("", "", self.controls(Settings::Protocol));
-        add("", "", self.scheme_control());
-        add("", texts::OF_SHARDING, self.controls(Settings::Split));
-        add("", texts::OF_NETWORK, self.controls(Settings::Network));
-        add("", texts::OF_CLUSTER, self.controls(Settings::Cluster));
-        for link in &scenario.links {
-            let mut quality = link.quality.over(&scenario.network);
-            let controls = list(Takes::Now, |form| controls::network(&mut quality, form));
-            let [a, b] = link.between.map(|endpoint| self.run.names.endpoint(endpoint));
-            add("", &texts::of_link(a, b), controls);
-        }
-        for client in (0..scenario.clients.len()).map(|client| ClientId(client as u16)) {
-            add(self.run.names.client(client), "", self.controls(Settings::Client(client)));
-        }
-        places(scenario, &mut all);
-        all
+fn all_settings(run: &Run) -> Vec<Setting> {
+    let scenario = run.session.scenario();
+    let value = run.session.about().title.to_owned();
+    let mut all = vec![Setting { endpoint: String::new(), what: texts::PROTOCOL.to_owned(), value }];
+    let mut add = |endpoint: &str, prefix: &str, controls: Vec<Control>| {
+        all.extend(controls.into_iter().map(|control| setting(endpoint, prefix, &control)));
+    };
+    add("", "", settings::controls(run, Settings::Protocol));
+    add("", "", sharding::scheme_control(run));
+    add("", texts::OF_SHARDING, settings::controls(run, Settings::Split));
+    add("", texts::OF_NETWORK, settings::controls(run, Settings::Network));
+    add("", texts::OF_CLUSTER, settings::controls(run, Settings::Cluster));
+    for link in &scenario.links {
+        let mut quality = link.quality.over(&scenario.network);
+        let controls = list(Takes::Now, |form| controls::network(&mut quality, form));
+        let [a, b] = link.between.map(|endpoint| run.names.endpoint(endpoint));
+        add("", &texts::of_link(a, b), controls);
     }
+    for client in (0..scenario.clients.len()).map(|client| ClientId(client as u16)) {
+        add(run.names.client(client), "", settings::controls(run, Settings::Client(client)));
+    }
+    places(scenario, &mut all);
+    all
+}
 
-    pub(super) fn differences(&mut self) -> Vec<Difference> {
-        let run = |lab: &Self| (lab.run.session.scenario().clone(), lab.run.session.about().clone());
-        let (a, first) = self.on_side(Side::A, |lab| (lab.settings(), run(lab)));
-        let (mut rows, second) = self.on_side(Side::B, |lab| (crossed_out(&a, &lab.settings()), run(lab)));
-        rows.extend(scripts(&first, &second));
-        let (scenario, other) = (first.0, second.0);
-        let plain = |mut scenario: Scenario| {
-            (scenario.title, scenario.note) = (String::new(), String::new());
-            scenario.bookmarks.clear();
-            scenario.locked.clear();
-            scenario
-        };
-        // A difference is never hidden.
-        if rows.is_empty() && plain(scenario) != plain(other) {
-            rows.push(Difference {
-                what: texts::HAS_NO_CONTROL.to_owned(),
-                a: texts::ITS_OWN.to_owned(),
-                b: texts::ITS_OWN.to_owned(),
-            });
-        }
-        rows
+pub(super) fn differences(runs: [&Run; 2]) -> Vec<Difference> {
+    let [first, second] = runs.map(|run| (run.session.scenario().clone(), run.session.about().clone()));
+    let mut rows = crossed_out(&all_settings(runs[0]), &all_settings(runs[1]));
+    rows.extend(scripts(&first, &second));
+    let (scenario, other) = (first.0, second.0);
+    let plain = |mut scenario: Scenario| {
+        (scenario.title, scenario.note) = (String::new(), String::new());
+        scenario.bookmarks.clear();
+        scenario.locked.clear();
+        scenario
+    };
+    // A difference is never hidden.
+    if rows.is_empty() && plain(scenario) != plain(other) {
+        rows.push(Difference {
+            what: texts::HAS_NO_CONTROL.to_owned(),
+            a: texts::ITS_OWN.to_owned(),
+            b: texts::ITS_OWN.to_owned(),
+        });
     }
+    rows
 }
 
 fn setting(endpoint: &str, prefix: &str, control: &Control) -> Setting {

@@ -8,11 +8,10 @@ use netsplit_sim::protocol::{Consistency, Parameter, Range};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
-use super::Side;
-use crate::run::replication_modes;
-use crate::shell::Lab;
-use crate::texts;
-use crate::units;
+use crate::run::side::Side;
+use crate::run::{Run, replication_modes};
+use crate::workspace::Workspace;
+use crate::{texts, units};
 
 const PARAMETERS: usize = 2;
 
@@ -23,81 +22,76 @@ pub struct Preset {
     scenario: Scenario,
 }
 
-impl Lab {
-    /// On the map and among shops, runs differ by the plain words of the headline.
-    pub(super) fn speaks_of_rules(&self) -> bool {
-        self.run.has_sites() || self.run.has_shops()
-    }
+/// On the map and among shops, runs differ by the plain words of the headline.
+pub(super) fn speaks_of_rules(run: &Run) -> bool {
+    run.has_sites() || run.has_shops()
+}
 
-    pub(super) fn presets(&self) -> Vec<Preset> {
-        if self.speaks_of_rules() {
-            let (scenario, own) =
-                (self.run.session.scenario(), replication_modes::words(&self.run.session).0);
-            let others = replication_modes::offered(scenario).into_iter().filter(|rule| rule.says != own);
-            return others
-                .map(|rule| Preset {
-                    text: rule.says.to_owned(),
-                    hint: rule.system.to_owned(),
-                    scenario: rule.over(scenario).0,
-                })
-                .collect();
-        }
-        let about = self.run.session.about();
-        let values = self.run.session.parameters(NodeId(0));
-        let nodes = self.run.session.group_size();
-        let mut with_values: Vec<(&Parameter, u64)> = about.parameters.iter().zip(values).collect();
-        // Choices and numbers of replicas first: those are what the book is about. The others are tuning.
-        with_values.put_in_order_by_key(|(parameter, _)| match parameter.range {
-            Range::Choice { .. } | Range::Replicas { .. } => 0,
-            Range::Count { .. } | Range::Time { .. } => 1,
-        });
-        let parameters = with_values.into_iter().filter_map(|(parameter, value)| {
-            let to = turned(parameter, value, nodes)?;
-            let mut scenario = self.run.session.scenario().clone();
-            scenario.protocol.set(parameter, to, nodes);
-            let equals = if matches!(parameter.range, Range::Choice { .. }) { ":" } else { " =" };
-            let text = format!("{}{equals} {}", parameter.title, in_words(parameter, to));
-            let hint = texts::preset_hint(in_words(parameter, value), parameter.summary);
-            Some(Preset { text, hint, scenario })
-        });
-        let mut presets: Vec<_> = parameters.take(PARAMETERS).collect();
-        presets.extend(self.other_protocol());
-        presets
+pub(super) fn presets(run: &Run) -> Vec<Preset> {
+    if speaks_of_rules(run) {
+        let (scenario, own) = (run.session.scenario(), replication_modes::words(&run.session).0);
+        let others = replication_modes::offered(scenario).into_iter().filter(|rule| rule.says != own);
+        return others
+            .map(|rule| Preset {
+                text: rule.says.to_owned(),
+                hint: rule.system.to_owned(),
+                scenario: rule.over(scenario).0,
+            })
+            .collect();
     }
+    let about = run.session.about();
+    let values = run.session.parameters(NodeId(0));
+    let nodes = run.session.group_size();
+    let mut with_values: Vec<(&Parameter, u64)> = about.parameters.iter().zip(values).collect();
+    // Choices and numbers of replicas first: those are what the book is about. The others are tuning.
+    with_values.put_in_order_by_key(|(parameter, _)| match parameter.range {
+        Range::Choice { .. } | Range::Replicas { .. } => 0,
+        Range::Count { .. } | Range::Time { .. } => 1,
+    });
+    let parameters = with_values.into_iter().filter_map(|(parameter, value)| {
+        let to = turned(parameter, value, nodes)?;
+        let mut scenario = run.session.scenario().clone();
+        scenario.protocol.set(parameter, to, nodes);
+        let equals = if matches!(parameter.range, Range::Choice { .. }) { ":" } else { " =" };
+        let text = format!("{}{equals} {}", parameter.title, in_words(parameter, to));
+        let hint = texts::preset_hint(in_words(parameter, value), parameter.summary);
+        Some(Preset { text, hint, scenario })
+    });
+    let mut presets: Vec<_> = parameters.take(PARAMETERS).collect();
+    presets.extend(other_protocol(run));
+    presets
+}
 
-    /// A protocol with a weak promise if this one's is strong, and the other way round.
-    fn other_protocol(&self) -> Option<Preset> {
-        let here = self.run.session.contract();
-        let strong = here.consistency == Consistency::Linearizable;
-        let nodes = self.run.session.group_size();
-        let found = self.run.protocols().find_map(|entry| {
-            let about = (entry.about)();
-            let parameters: Vec<u64> =
-                about.parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
-            let there = (entry.contract)(&parameters, nodes);
-            let weak = there.consistency > Consistency::Causal;
-            let other = if strong { weak } else { there.consistency == Consistency::Linearizable };
-            (other && about.id != self.run.session.about().id && nodes > 1).then_some((about, there))
-        });
-        let (about, there) = found?;
-        let (scenario, _) = self.run.session.scenario().with_protocol(about.id);
-        Some(Preset {
-            text: texts::instead(about.title),
-            hint: texts::promise(consistency(&here), consistency(&there), about.summary),
-            scenario,
-        })
-    }
+/// A protocol with a weak promise if this one's is strong, and the other way round.
+fn other_protocol(run: &Run) -> Option<Preset> {
+    let here = run.session.contract();
+    let strong = here.consistency == Consistency::Linearizable;
+    let nodes = run.session.group_size();
+    let found = run.protocols().find_map(|entry| {
+        let about = (entry.about)();
+        let parameters: Vec<u64> =
+            about.parameters.iter().map(|parameter| parameter.range.default_value(nodes)).collect();
+        let there = (entry.contract)(&parameters, nodes);
+        let weak = there.consistency > Consistency::Causal;
+        let other = if strong { weak } else { there.consistency == Consistency::Linearizable };
+        (other && about.id != run.session.about().id && nodes > 1).then_some((about, there))
+    });
+    let (about, there) = found?;
+    let (scenario, _) = run.session.scenario().with_protocol(about.id);
+    Some(Preset {
+        text: texts::instead(about.title),
+        hint: texts::promise(consistency(&here), consistency(&there), about.summary),
+        scenario,
+    })
+}
 
-    /// Makes B a copy of A, except for the preset of this number.
-    pub fn make_preset(&mut self, number: usize) {
-        if !self.is_comparing() {
-            return;
-        }
-        let Some(Preset { text, scenario, .. }) = self.presets().into_iter().nth(number) else { return };
-        self.group += 1;
-        self.on_side(Side::B, |lab| lab.edit(scenario));
-        self.say(texts::preset_made(&text));
-    }
+/// Makes run B a copy of run A, except for the preset with this number.
+pub fn apply_preset(workspace: &mut Workspace, number: usize) {
+    let Some([a, _]) = workspace.runs.both() else { return };
+    let Some(Preset { text, scenario, .. }) = presets(a).into_iter().nth(number) else { return };
+    workspace.begin_undo_group();
+    workspace.edit(Side::B, scenario);
+    workspace.out.announce(texts::preset_made(&text));
 }
 
 fn turned(parameter: &Parameter, value: u64, nodes: u16) -> Option<u64> {

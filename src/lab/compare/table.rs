@@ -1,19 +1,12 @@
 //! The comparison in words and numbers: what differs, which promises each run kept, and what each cost.
 
-use netsplit_sim::ids::NodeId;
-use netsplit_sim::protocol::About;
-
-use super::Side;
-use super::differences::Difference;
-use super::presets::{Preset, in_words};
-use crate::charts::latency;
-use crate::charts::percentiles;
+use super::differences::{Difference, differences};
+use super::presets::{Preset, presets};
+use crate::charts::{latency, percentiles};
 use crate::results::checks::{self, Figure, Lamp, Trend};
 use crate::run::Run;
-use crate::run::replication_modes;
-use crate::shell::Lab;
-use crate::texts;
-use crate::units;
+use crate::workspace::runs::Runs;
+use crate::{texts, units};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CompareTable {
@@ -69,88 +62,24 @@ impl CompareTable {
     }
 }
 
-impl Lab {
-    pub fn is_same_run(&self) -> bool {
-        self.run.both().is_some_and(|[a, b]| a.session.hash() == b.session.hash())
-    }
+pub fn is_same_run(runs: &Runs) -> bool {
+    runs.both().is_some_and(|[a, b]| a.session.hash() == b.session.hash())
+}
 
-    pub fn compare_table(&mut self) -> CompareTable {
-        let presets = self.on_side(Side::A, |lab| lab.presets());
-        let Some(runs) = self.run.both_mut() else { return CompareTable::default() };
-        let [a, b] = runs.map(|Run { session, .. }| {
-            let metrics = session.metrics().list().to_vec();
-            (checks::lamps(session, None), checks::figures(&metrics, &[]))
-        });
-        CompareTable {
-            presets,
-            differs: self.differences(),
-            verdicts: verdict_rows(&a.0, &b.0),
-            figures: figure_rows(&a.1, &b.1),
-            charts: self.compared_charts().unwrap_or_default(),
-        }
-    }
-
-    fn compared_charts(&self) -> Option<[crate::charts::chart::Figure; 2]> {
-        let runs = self.run.both()?;
-        let spread = percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], self.shown.spread);
-        Some([latency::compared(runs), spread])
-    }
-
-    /// A short title for each run, such as `A: Quorum, R = 1`: its protocol and the parameters that differ. If only the
-    /// sharding or another setting differs, that is the title.
-    pub fn side_titles(&mut self) -> [String; 2] {
-        if let Some([a, b]) = self.chapter.open().map(|(scene, _)| scene.sides.as_slice()) {
-            return [a.clone(), b.clone()];
-        }
-        // For a class, runs that were given titles of their own go by those.
-        if let Some([a, b]) = self.run.both().map(|runs| runs.map(|run| &run.session.scenario().title))
-            && self.present.on
-            && a != b
-            && !a.is_empty()
-            && !b.is_empty()
-        {
-            return [format!("A: {a}"), format!("B: {b}")];
-        }
-        // The page asks at every frame.
-        let asked = self
-            .run
-            .both()
-            .map(|runs| runs.map(|run| (run.session.edit_revision(), run.session.parameters(NodeId(0)))));
-        if self.compare.titled != asked {
-            (self.compare.titles, self.compare.titled) = (self.titles(), asked);
-        }
-        self.compare.titles.clone()
-    }
-
-    fn titles(&mut self) -> [String; 2] {
-        let differences = self.differences();
-        let Some(runs) = self.run.both() else { return Default::default() };
-        let [one, other] = runs.map(|run| replication_modes::words(&run.session).1);
-        if self.speaks_of_rules() && (one != other || differences.is_empty()) {
-            return [format!("A: {one}"), format!("B: {other}")];
-        }
-        let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));
-        let schemes = runs.map(|run| run.scheme().map_or(texts::NOT_SHARDED, |about| about.title));
-        if (a.0.id, &a.1) == (b.0.id, &b.1) && schemes[0] != schemes[1] {
-            return [format!("A: {}", schemes[0]), format!("B: {}", schemes[1])];
-        }
-        if let Some(Difference { what, a, b }) =
-            differences.first().filter(|_| (a.0.id, &a.1) == (b.0.id, &b.1))
-        {
-            return [format!("A: {what} = {a}"), format!("B: {what} = {b}")];
-        }
-        let title = |side: Side, (about, values): &(About, Vec<u64>), others: &[u64]| {
-            let mut text = format!("{}: {}", side.letter(), about.title);
-            if a.0.id == b.0.id {
-                let settings = about.parameters.iter().zip(values).zip(others);
-                for ((parameter, &value), _) in settings.filter(|((_, here), there)| here != there).take(2) {
-                    let name = parameter.symbol.unwrap_or(parameter.title);
-                    text.push_str(&format!(", {name} = {}", in_words(parameter, value)));
-                }
-            }
-            text
-        };
-        [title(Side::A, &a, &b.1), title(Side::B, &b, &a.1)]
+/// `quantity` is the one that the percentile chart shows. Without a comparison the table is empty.
+pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
+    let Some(mut runs) = runs.both_mut() else { return CompareTable::default() };
+    let [a, b] = runs.each_mut().map(|Run { session, .. }| {
+        let metrics = session.metrics().list().to_vec();
+        (checks::lamps(session, None), checks::figures(&metrics, &[]))
+    });
+    let runs = runs.map(|run| &*run);
+    CompareTable {
+        presets: presets(runs[0]),
+        differs: differences(runs),
+        verdicts: verdict_rows(&a.0, &b.0),
+        figures: figure_rows(&a.1, &b.1),
+        charts: [latency::compared(runs), percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], quantity)],
     }
 }
 

@@ -1,6 +1,8 @@
-//! The form of "Break it", and how far its hunt has got.
+//! “Break it”: the user tries to violate a guarantee by hand, and then workers search for the smallest set of faults that does.
 
-pub(crate) mod actions;
+mod search;
+#[cfg(test)]
+mod tests;
 
 use netsplit_experiments::hunt::{Answer, Means, Quarry, Tally};
 use netsplit_sim::protocol::Promise;
@@ -12,7 +14,7 @@ use crate::units;
 pub const MEANS: [(&str, &str); 3] =
     [("all", texts::ALL_MEANS), ("faults", texts::ONLY_FAULTS), ("contract", texts::WITHIN_CONTRACT)];
 
-pub struct Hunting {
+pub struct FaultSearch {
     /// The name of its verdict.
     pub promise: String,
     /// One of [`MEANS`].
@@ -21,14 +23,14 @@ pub struct Hunting {
     pub chase: Option<Chase>,
 }
 
-impl Default for Hunting {
+impl Default for FaultSearch {
     fn default() -> Self {
         let promise = Promise::NoLostWrites.checker().to_owned();
         Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), chase: None }
     }
 }
 
-impl Hunting {
+impl FaultSearch {
     pub(crate) fn quarry(&self) -> Quarry {
         let faults = Means::all()
             .filter(|means| self.means == "faults" && means.is_everyday() && *means != Means::ByHand);

@@ -1,4 +1,4 @@
-//! The guided runs, and how far the visitor has got in the open one.
+//! Guided scenes that play on the lab's cluster.
 
 pub mod player;
 
@@ -8,43 +8,63 @@ use netsplit_scenes::Scene;
 use netsplit_scenes::cluster::Guide;
 
 use crate::charts::formula_plot::{Plot, curves};
+use crate::workspace::Workspace;
+use crate::workspace::saved_runs::SceneProgress;
 
 /// With more machines than this, the stage leaves out details.
 const CROWD: usize = 12;
 
 #[derive(Default)]
-pub struct Chapter {
+pub struct Guided {
     /// Empty until they are fetched.
-    pub scenes: Vec<Rc<Scene>>,
-    pub(crate) fetching: bool,
-    pub(crate) visit: Visit,
-    /// A guided run that goes on in the lab, with the number of its changes by then. Until somebody changes it there,
-    /// it is not the lab's own run.
-    pub(crate) lent: Option<(u64, u64)>,
-    pub played: Vec<String>,
-    pub(crate) looked_ms: f64,
+    scenes: Vec<Rc<Scene>>,
+    is_fetching: bool,
+    /// Set once the scenes are fetched.
+    player: Option<Player>,
+    /// The slugs of the scenes that were played to their end.
+    played: Vec<String>,
+    measured_ms: f64,
 }
 
-/// How far the visitor has got in a guided run. It is saved with the run; a run of the lab has none.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Visit {
-    pub(crate) slug: Option<String>,
-    pub(crate) guide: Guide,
+/// The code that plays scenes is reached only through these pointers, so the lab's first download doesn't contain it.
+#[derive(Clone, Copy)]
+struct Player {
+    open: fn(&mut Guided, &mut Workspace, Option<&str>),
+    measure: fn(&mut Guided, &mut Workspace),
 }
 
-impl Chapter {
-    pub fn open(&self) -> Option<(&Rc<Scene>, &Guide)> {
-        let scene = self.scenes.iter().find(|scene| Some(&scene.slug) == self.visit.slug.as_ref())?;
-        self.visit.guide.fits(scene).then_some((scene, &self.visit.guide))
+impl Guided {
+    /// The scene that the open run belongs to, and the progress in it.
+    pub fn current<'a>(&'a self, workspace: &'a Workspace) -> Option<(&'a Rc<Scene>, &'a Guide)> {
+        let SceneProgress { slug, guide } = &workspace.scene;
+        let scene = self.scenes.iter().find(|scene| Some(&scene.slug) == slug.as_ref())?;
+        guide.fits(scene).then_some((scene, guide))
     }
 
-    pub fn is_crowded(&self) -> bool {
-        self.open().is_some_and(|(scene, _)| scene.names.nodes.len() > CROWD)
+    /// Like [`Self::current`], but only while the scene's page is shown.
+    pub fn shown<'a>(&'a self, workspace: &'a Workspace) -> Option<(&'a Rc<Scene>, &'a Guide)> {
+        self.current(workspace).filter(|_| workspace.page.route.is_chapter())
+    }
+
+    pub fn scenes(&self) -> &[Rc<Scene>] {
+        &self.scenes
+    }
+
+    pub fn played(&self) -> &[String] {
+        &self.played
+    }
+
+    pub(crate) fn is_fetching(&self) -> bool {
+        self.is_fetching
+    }
+
+    pub fn is_crowded(&self, workspace: &Workspace) -> bool {
+        self.current(workspace).is_some_and(|(scene, _)| scene.names.nodes.len() > CROWD)
     }
 
     /// What the beats measured so far, beside its formula, if the scene has such a chart and a point is known.
-    pub fn plot(&self) -> Option<Plot> {
-        let (scene, guide) = self.open()?;
+    pub fn plot(&self, workspace: &Workspace) -> Option<Plot> {
+        let (scene, guide) = self.current(workspace)?;
         let talk = guide.dialogue(scene);
         // Before the bet it would give the answer away.
         talk.is_past_bet().then_some(())?;

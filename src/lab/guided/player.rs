@@ -1,9 +1,9 @@
-//! Guided runs on the lab's cluster. [`netsplit_scenes`] decides what is said and what can be pressed. Here a press
-//! starts runs, adds steps to their scripts and lets time pass. Only the gesture that a beat waits for does anything:
-//! everything else can be done in the lab. Only while people have a task, they may do what they like.
+//! Plays a guided scene. [`netsplit_scenes`] decides the captions and the buttons. Here a button starts runs, adds steps to their
+//! scripts and lets time pass. Only the gesture that a beat is waiting for has an effect, unless the scene has set a task.
 
 use std::rc::Rc;
 
+use netsplit_scenario::Scenario;
 use netsplit_scenes::catalogue::progress;
 use netsplit_scenes::cluster::{Guide, RunUpdate};
 use netsplit_scenes::scene::read;
@@ -12,264 +12,230 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
-use crate::compare::Side;
-use crate::guided::Visit;
+use super::{Guided, Player};
 use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::page::route::Route;
-use crate::shell::{Lab, Player, Tone};
+use crate::run::side::Side;
 use crate::texts;
-use crate::units::SPEEDS;
+use crate::workspace::Workspace;
+use crate::workspace::saved_runs::SceneProgress;
 
 pub(crate) const SCENES: &str = "lessons.txt";
 /// How often the measures are updated while a run plays, in milliseconds.
-const LOOK_EVERY_MS: f64 = 120.0;
+const MEASURE_EVERY_MS: f64 = 120.0;
 
-impl Lab {
-    /// Shows a guided run, as far as the visitor had got in it.
-    pub(crate) fn open_scene(&mut self, slug: Option<&str>) {
+impl Guided {
+    /// Opens or leaves a scene after the address has changed. Returns to the lab's own run if there is one. Otherwise the
+    /// scene's run continues in the lab.
+    pub(crate) fn follow_route(&mut self, workspace: &mut Workspace) {
+        if let Route::Chapter { slug, .. } = workspace.page.route.clone() {
+            self.open(workspace, slug.as_deref());
+        } else if workspace.page.route.is_lab()
+            && workspace.scene.slug.is_some()
+            && !workspace.restore_latest(None)
+        {
+            workspace.borrow_scene_run();
+        }
+    }
+
+    /// Opens a scene where the user left it, or fetches the scenes first.
+    fn open(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
         match self.player {
-            Some(player) => (player.open)(self, slug),
-            None if std::mem::replace(&mut self.chapter.fetching, true) => {}
-            None => self.effects.push(Effect::Fetch(SCENES.to_owned())),
+            Some(player) => (player.open)(self, workspace, slug),
+            None if std::mem::replace(&mut self.is_fetching, true) => {}
+            None => workspace.out.push(Effect::Fetch(SCENES.to_owned())),
         }
     }
 
-    fn open_fetched_scene(&mut self, slug: Option<&str>) {
-        let found = self.chapter.scenes.iter().find(|scene| Some(scene.slug.as_str()) == slug).cloned();
+    fn open_fetched(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
+        let found = self.scenes.iter().find(|scene| Some(scene.slug.as_str()) == slug).cloned();
         if slug.is_some() && found.is_none() {
-            self.notice(Tone::Plain, texts::NO_SUCH_GUIDED_RUN);
+            workspace.out.notify(Tone::Plain, texts::NO_SUCH_GUIDED_RUN);
         }
-        let Some(scene) = found.or(self.chapter.scenes.first().cloned()) else { return };
-        let is_there = self.chapter.visit.slug.as_ref() == Some(&scene.slug) && self.chapter.open().is_some();
-        // A scene that was over starts again.
-        let goes_on =
-            |lab: &Self| lab.chapter.open().is_some_and(|(scene, guide)| !guide.dialogue(scene).is_over());
-        // A class sees it from its beginning.
-        if self.present.on || !(is_there || self.bring_back_latest(Some(&scene.slug)) && goes_on(self)) {
-            self.leave_behind();
-            self.start_scene(&scene);
+        let Some(scene) = found.or(self.scenes.first().cloned()) else { return };
+        let is_open = workspace.scene.slug.as_ref() == Some(&scene.slug) && self.current(workspace).is_some();
+        let is_unfinished = |workspace: &Workspace| {
+            self.current(workspace).is_some_and(|(scene, guide)| !guide.dialogue(scene).is_over())
+        };
+        // A class always sees a scene from its beginning, and a finished scene starts again.
+        if workspace.page.mode.is_presenting
+            || !(is_open || workspace.restore_latest(Some(&scene.slug)) && is_unfinished(workspace))
+        {
+            workspace.archive_run();
+            workspace.scene = SceneProgress { slug: Some(scene.slug.clone()), guide: Guide::default() };
+            match workspace.scene.guide.runs(&scene) {
+                Ok(runs) => _ = start_runs(workspace, runs),
+                Err(problems) => workspace.out.report(&problems),
+            }
+            workspace.clock.playing = false;
         }
-        self.show_through_eyes();
+        self.apply_viewpoint(workspace);
     }
 
-    /// Brings back the lab's own run. If there was none, the guided run goes on in the lab, and a copy of it stays as
-    /// it is.
-    pub(crate) fn leave_chapter(&mut self) {
-        if self.chapter.visit.slug.is_some() && !self.bring_back_latest(None) {
-            self.lend();
-        }
-    }
-
-    pub fn open_in_lab(&mut self) {
-        self.lend();
-        self.tell_address();
-    }
-
-    fn lend(&mut self) {
-        self.leave_behind();
-        self.chapter.lent = Some((self.saved.open(), self.touched()));
-    }
-
-    /// Takes in the guided runs once they are fetched, and shows the one that the address names.
-    pub fn take_scenes(&mut self, text: Option<&str>) {
-        self.chapter.fetching = false;
+    /// Takes the fetched scenes, and opens the one that the address names. `None` if fetching failed.
+    pub fn receive_scenes(&mut self, workspace: &mut Workspace, text: Option<&str>) {
+        self.is_fetching = false;
         match text.map(read::unpack) {
             Some(Ok(scenes)) => {
-                let here = scenes.into_iter().filter(|scene| !scene.beats.is_empty());
-                self.chapter.scenes = here.map(Rc::new).collect();
-                self.player =
-                    Some(Player { open: Self::open_fetched_scene, follow: Self::follow_fetched_scene });
+                self.scenes =
+                    scenes.into_iter().filter(|scene| !scene.beats.is_empty()).map(Rc::new).collect();
+                self.player = Some(Player { open: Self::open_fetched, measure: Self::measure_fetched });
             }
             Some(Err(problems)) => {
                 let problem = problems.first().map(ToString::to_string).unwrap_or_default();
-                self.notice(Tone::Bad, texts::guided_runs_unreadable(&problem));
+                workspace.out.notify(Tone::Bad, texts::guided_runs_unreadable(&problem));
             }
-            None => self.notice(Tone::Bad, texts::GUIDED_RUNS_NOT_LOADED),
+            None => workspace.out.notify(Tone::Bad, texts::GUIDED_RUNS_NOT_LOADED),
         }
-        if let Route::Chapter { slug, .. } = self.page.route.clone()
-            && !self.chapter.scenes.is_empty()
-        {
-            self.open_scene(slug.as_deref());
+        if workspace.page.route.is_chapter() && !self.scenes.is_empty() {
+            self.follow_route(workspace);
         }
     }
 
-    fn start_scene(&mut self, scene: &Rc<Scene>) {
-        self.chapter.visit = Visit { slug: Some(scene.slug.clone()), guide: Guide::default() };
-        match self.chapter.visit.guide.runs(scene) {
-            Ok(runs) => _ = self.begin_runs(runs),
-            Err(problems) => self.complain(&problems),
-        }
-        self.clock.playing = false;
-    }
-
-    fn begin_runs(&mut self, runs: Vec<netsplit_scenario::Scenario>) -> bool {
-        self.example = None;
-        let mut runs = runs.into_iter();
-        if !runs.next().is_some_and(|run| self.replace(run, |_| {})) {
-            return false;
-        }
-        match runs.next().map(|second| self.run.beside(second)) {
-            Some(Ok(second)) => self.put_beside(second),
-            Some(Err(problems)) => self.complain(&problems),
-            None => {}
-        }
-        true
-    }
-
-    pub fn go_on(&mut self, press: Press) {
-        let Some((scene, _)) = self.chapter.open() else { return };
-        let scene = Rc::clone(scene);
+    /// Presses one of the scene's buttons. Returns the next scene's route, if the button leads there.
+    pub(crate) fn press(&self, workspace: &mut Workspace, press: Press) -> Option<Route> {
+        let scene = Rc::clone(self.current(workspace)?.0);
         if press == Press::Next {
-            let next = self.chapter.scenes.iter().skip_while(|other| other.slug != scene.slug).nth(1);
-            let next = if scene.next_scene.is_empty() {
-                next.map(|next| &next.slug)
-            } else {
-                Some(&scene.next_scene)
-            };
-            if let Some(slug) = next.cloned() {
-                let address = Route::Chapter { number: 1, slug: Some(slug) }.print();
-                self.effects.push(Effect::Address(address.clone()));
-                self.navigate(&address);
-            }
-            return;
+            let following = self.scenes.iter().skip_while(|other| other.slug != scene.slug).nth(1);
+            let slug = if scene.next_scene.is_empty() { &following?.slug } else { &scene.next_scene };
+            return Some(Route::Chapter { number: 1, slug: Some(slug.clone()) });
         }
-        match self.chapter.visit.guide.press(&scene, press) {
-            Ok(Some(turn)) => self.take_turn(&scene, turn),
+        match workspace.scene.guide.press(&scene, press) {
+            Ok(Some(update)) => apply(workspace, &scene, update),
             Ok(None) => {}
-            Err(problems) => self.complain(&problems),
+            Err(problems) => workspace.out.report(&problems),
         }
-        self.show_through_eyes();
-        let said = self.chapter.visit.guide.dialogue(&scene).sentence();
-        self.say(said);
+        self.apply_viewpoint(workspace);
+        let sentence = workspace.scene.guide.dialogue(&scene).sentence();
+        workspace.out.announce(sentence);
+        None
     }
 
-    fn take_turn(&mut self, scene: &Scene, turn: RunUpdate) {
-        if turn.rewinds {
-            let from = self.chapter.visit.guide.starts_at();
-            self.on_each_side(|lab| {
-                lab.run.session.seek(from, u64::MAX);
-                lab.rewritten();
-            });
-        } else {
-            if !turn.runs.is_empty() && !self.begin_runs(turn.runs) {
-                return;
-            }
-            for action in &turn.actions {
-                self.on_each_side(|lab| {
-                    if let Err(problem) = lab.run.session.do_step(action.clone()) {
-                        lab.complain(&[problem]);
-                    }
-                    lab.refresh();
-                });
-            }
-            self.chapter.visit.guide.begin(scene, self.run.session.now());
-        }
-        self.play_at(turn.speed);
-        self.clock.playing = true;
-    }
-
-    pub(crate) fn on_each_side(&mut self, what: impl Fn(&mut Self)) {
-        self.on_side(Side::A, &what);
-        if self.is_comparing() {
-            self.on_side(Side::B, &what);
+    /// Shows only what one node knows, if the beat names one.
+    fn apply_viewpoint(&self, workspace: &mut Workspace) {
+        let viewpoint = self.shown(workspace).and_then(|(scene, guide)| guide.viewpoint(scene));
+        for &side in workspace.runs.sides() {
+            let run = &mut workspace.runs[side];
+            (run.viewpoint, run.is_guided) = (viewpoint, workspace.page.route.is_chapter());
+            workspace.refresh(side);
         }
     }
 
-    /// Chooses the speed nearest to this one, in seconds of the run per second.
-    pub(crate) fn play_at(&mut self, speed: f64) {
-        let wanted = speed * 1e9;
-        let off = |index: &usize| (libm::log(SPEEDS[*index].0 as f64 / wanted).abs() * 1e6) as u64;
-        self.clock.speed = (0..SPEEDS.len()).min_by_key(off).unwrap_or(0);
-    }
-
-    /// Shows only what the node sees that the beat names.
-    fn show_through_eyes(&mut self) {
-        let beat = self.chapter.open().and_then(|(scene, guide)| guide.viewpoint(scene));
-        let guided = self.page.route.is_chapter();
-        self.on_each_side(|lab| {
-            let attention = &mut lab.run.ground.attention;
-            (attention.eyes, attention.guided) = (beat.filter(|_| guided), guided);
-            lab.refresh();
-        });
-    }
-
-    /// Lets the open scene measure its runs, now and then while they play.
-    pub(crate) fn follow_scene(&mut self) {
+    /// Lets the open scene measure its runs, at intervals while they play.
+    pub(crate) fn measure(&mut self, workspace: &mut Workspace) {
         if let Some(player) = self.player {
-            (player.follow)(self);
+            (player.measure)(self, workspace);
         }
     }
 
-    fn follow_fetched_scene(&mut self) {
-        let Some((scene, guide)) = self.chapter.open() else { return };
-        if !self.page.route.is_chapter() || guide.runs_until().is_none() || self.run.session.is_replaying() {
+    fn measure_fetched(&mut self, workspace: &mut Workspace) {
+        let Some((scene, guide)) = self.shown(workspace) else { return };
+        let session = &workspace.runs[Side::A].session;
+        if guide.runs_until().is_none() || session.is_replaying() {
             return;
         }
-        let (scene, now) = (Rc::clone(scene), self.run.session.now());
-        let mut ends = self.chapter.visit.guide.advance_to(now);
-        if !ends && self.clock.clock_ms - self.chapter.looked_ms < LOOK_EVERY_MS {
+        let (scene, now) = (Rc::clone(scene), session.now());
+        let (guide, clock) = (&mut workspace.scene.guide, &mut workspace.clock);
+        let mut ends = guide.advance_to(now);
+        if !ends && clock.clock_ms - self.measured_ms < MEASURE_EVERY_MS {
             return;
         }
-        self.chapter.looked_ms = self.clock.clock_ms;
-        let mut guide = std::mem::take(&mut self.chapter.visit.guide);
-        guide.measure(&scene, &mut self.run.session, false);
-        if self.is_comparing() {
-            self.on_side(Side::B, |lab| guide.measure(&scene, &mut lab.run.session, true));
+        self.measured_ms = clock.clock_ms;
+        for &side in workspace.runs.sides() {
+            guide.measure(&scene, &mut workspace.runs[side].session, side == Side::B);
         }
         ends |= guide.check_task(&scene);
-        let talk = guide.dialogue(&scene);
-        let (sentence, is_over) = (talk.sentence(), talk.is_over());
-        drop(talk);
-        self.chapter.visit.guide = guide;
+        let dialogue = guide.dialogue(&scene);
         if ends {
-            self.clock.playing = false;
-            self.say(sentence);
+            clock.playing = false;
+            workspace.out.announce(dialogue.sentence());
         }
-        if is_over && !self.chapter.played.contains(&scene.slug) {
-            self.chapter.played.push(scene.slug.clone());
-            self.effects.push(Effect::Store(progress::STORAGE_KEY, self.chapter.played.join(" ")));
+        if dialogue.is_over() && !self.played.contains(&scene.slug) {
+            self.played.push(scene.slug.clone());
+            workspace.out.push(Effect::Store(progress::STORAGE_KEY, self.played.join(" ")));
         }
     }
 
-    /// Adds the scenes that the browser remembers as played. Other tabs add to the list too.
-    pub fn take_played(&mut self, stored: &str, once: &str) {
-        let mut names = progress::read(stored, once);
-        names.extend(std::mem::take(&mut self.chapter.played));
+    /// Adds the scenes that the browser has stored as played. Other tabs add to that list too.
+    pub(crate) fn load_played(&mut self, stored: fn(&str) -> Option<String>) {
+        let [current, legacy] =
+            [progress::STORAGE_KEY, progress::LEGACY_STORAGE_KEY].map(|key| stored(key).unwrap_or_default());
+        let mut names = progress::read(&current, &legacy);
+        names.append(&mut self.played);
         for name in names {
-            if !self.chapter.played.contains(&name) {
-                self.chapter.played.push(name);
+            if !self.played.contains(&name) {
+                self.played.push(name);
             }
         }
     }
 
-    /// How far the runs may play now: to the end of the beat.
-    pub(crate) fn scene_limit(&self, target: Time) -> Time {
-        let open = self.chapter.open().filter(|_| self.page.route.is_chapter());
-        match open.map(|(_, guide)| guide.runs_until()) {
-            Some(Some(until)) => target.min(until.max(self.run.session.now())),
-            // It waits for a press.
-            Some(None) => self.run.session.now(),
-            None => target,
-        }
+    /// How far the runs may play: to the end of the beat, or not at all while the scene waits for a button.
+    pub(crate) fn play_limit(&self, workspace: &Workspace) -> Time {
+        let now = workspace.runs[Side::A].session.now();
+        self.shown(workspace)
+            .map_or(Time::MAX, |(_, guide)| guide.runs_until().map_or(now, |until| until.max(now)))
     }
 
-    /// Whether a gesture may change the run. In a guided run, the one that the beat waits for presses its button, and
-    /// all others do nothing.
-    pub(crate) fn is_free(&mut self, gesture: &Action) -> bool {
-        if !self.page.route.is_chapter() {
-            return true;
-        }
-        let Some((scene, guide)) = self.chapter.open() else { return false };
-        if guide.is_task(scene) {
-            return true;
-        }
-        if guide.pending_actions(scene).iter().any(|wanted| answers(gesture, wanted)) {
-            self.go_on(Press::Go);
-        } else if guide.runs_until().is_none() {
-            self.notice(Tone::Plain, texts::FOLLOW_THE_BUTTONS);
-        }
-        false
+    /// Whether the scene has given the user a task.
+    pub(crate) fn allows_gestures(&self, workspace: &Workspace) -> bool {
+        self.shown(workspace).is_some_and(|(scene, guide)| guide.is_task(scene))
     }
+
+    /// The gesture that the beat is waiting for presses its button. Any other gesture does nothing.
+    pub(crate) fn on_blocked_gesture(&self, workspace: &mut Workspace, gesture: &Action) {
+        let Some((scene, guide)) = self.current(workspace) else { return };
+        if guide.pending_actions(scene).iter().any(|wanted| answers(gesture, wanted)) {
+            self.press(workspace, Press::Go);
+        } else if guide.runs_until().is_none() {
+            workspace.out.notify(Tone::Plain, texts::FOLLOW_THE_BUTTONS);
+        }
+    }
+}
+
+/// Continues the scene's run in the lab.
+pub fn open_in_lab(workspace: &mut Workspace) {
+    workspace.borrow_scene_run();
+    workspace.push_address();
+}
+
+/// Returns false if the first run is invalid.
+fn start_runs(workspace: &mut Workspace, runs: Vec<Scenario>) -> bool {
+    workspace.example = None;
+    let mut runs = runs.into_iter();
+    if !runs.next().is_some_and(|run| workspace.replace(run)) {
+        return false;
+    }
+    if let Some(second) = runs.next().and_then(|second| workspace.build(second)) {
+        workspace.compare_with(second);
+    }
+    true
+}
+
+/// Makes the changes that a beat asks for, and plays.
+fn apply(workspace: &mut Workspace, scene: &Scene, update: RunUpdate) {
+    if update.rewinds {
+        let from = workspace.scene.guide.starts_at();
+        for &side in workspace.runs.sides() {
+            workspace.runs[side].session.seek(from, u64::MAX);
+            workspace.invalidate(side);
+        }
+    } else {
+        if !update.runs.is_empty() && !start_runs(workspace, update.runs) {
+            return;
+        }
+        for action in &update.actions {
+            for &side in workspace.runs.sides() {
+                if let Err(problem) = workspace.runs[side].session.do_step(action.clone()) {
+                    workspace.out.report(&[problem]);
+                }
+                workspace.refresh(side);
+            }
+        }
+        workspace.scene.guide.begin(scene, workspace.runs[Side::A].session.now());
+    }
+    workspace.clock.play_at(update.speed);
+    workspace.clock.playing = true;
 }
 
 /// Whether a gesture does what the beat asks for: cutting one of several links is enough, and a move may go anywhere.

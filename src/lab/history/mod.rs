@@ -1,13 +1,17 @@
-//! The state of the page that checks histories. It stays when the visitor goes to the lab and back.
-
-pub(crate) mod actions;
+//! The page that checks a history from a file. Its state stays when the user goes to the lab and back.
 
 use netsplit_experiments::files::{Opened, Unclear};
+use netsplit_experiments::work::{Report, Task};
+
+use crate::page::effect::Effect;
+use crate::page::job_queue::Desk;
+use crate::page::outbox::Outbox;
+use crate::texts;
 
 pub const FILE_BYTES: usize = 64 << 20;
 
 #[derive(Default)]
-pub struct Histories {
+pub struct History {
     pub opened: Option<Box<Opened>>,
     pub reading: String,
     pub problem: String,
@@ -17,4 +21,99 @@ pub struct Histories {
     pub initial: String,
     pub key: String,
     pub model: String,
+}
+
+/// An example: x is read as `new`, and later as `old` again.
+const EXAMPLE: &str = r#"{"process":0,"f":"write","key":"x","value":"old","out":null,"call":0,"return":1,"ok":true}
+{"process":0,"f":"write","key":"x","value":"new","out":null,"call":2,"return":7,"ok":true}
+{"process":1,"f":"read","key":"x","value":null,"out":"new","call":3,"return":4,"ok":true}
+{"process":2,"f":"read","key":"x","value":null,"out":"old","call":5,"return":6,"ok":true}
+{"process":1,"f":"write","key":"y","value":"hello","out":null,"call":8,"return":9,"ok":true}
+{"process":2,"f":"read","key":"y","value":null,"out":"hello","call":10,"return":11,"ok":true}
+"#;
+
+impl History {
+    pub fn show_example(&mut self, out: &mut Outbox) {
+        self.check(out, "example.jsonl".to_owned(), EXAMPLE.to_owned(), String::new());
+    }
+
+    /// Whether a file is small enough. If not, the page names the command line.
+    pub fn accepts_file(&mut self, name: &str, bytes: f64) -> bool {
+        let (size, most) = ((bytes / f64::from(1 << 20)).ceil(), FILE_BYTES >> 20);
+        let is_small = bytes <= FILE_BYTES as f64;
+        if !is_small {
+            self.problem = texts::file_too_large(name, size, most);
+        }
+        is_small
+    }
+
+    /// Takes in a chosen file, or why it can’t be read.
+    pub fn open_file(&mut self, out: &mut Outbox, name: &str, text: Result<String, String>) {
+        match text {
+            Ok(text) => self.check(out, name.to_owned(), text, String::new()),
+            Err(why) => self.problem = why,
+        }
+    }
+
+    /// Names the column of a table that holds the value in question.
+    pub fn choose_column(&mut self, asked: usize, column: Option<usize>) {
+        let sought = self.unclear.as_mut().and_then(|unclear| unclear.sought.get_mut(asked));
+        sought.into_iter().for_each(|sought| sought.place = column);
+    }
+
+    pub fn check_table(&mut self, out: &mut Outbox) {
+        let unclear = &mut self.unclear;
+        if let Some(columns) = unclear.as_ref().and_then(|unclear| unclear.chosen())
+            && let Some(unclear) = unclear.take()
+        {
+            self.check(out, unclear.name, unclear.text, columns);
+        }
+    }
+
+    /// Hands a history to the worker. `columns` says what the columns of a table are.
+    pub(crate) fn check(&mut self, out: &mut Outbox, name: String, text: String, columns: String) {
+        self.problem.clear();
+        self.unclear = None;
+        self.reading.clone_from(&name);
+        let initial = self.initial.trim().to_owned();
+        out.push(Effect::Work(Desk::History, Task::Open { name, text, initial, columns }));
+    }
+
+    pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {
+        let said = match report {
+            Report::Opened(opened) => {
+                let broken = || opened.verdicts.iter().filter(|verdict| verdict.state == "broken");
+                self.key.clear();
+                self.model = broken().next().map(|verdict| verdict.name.clone()).unwrap_or_default();
+                let broken = broken().count();
+                let said = texts::history_judged(&opened.name, &opened.operations, broken);
+                self.opened = Some(opened);
+                said
+            }
+            Report::Unclear(unclear) => {
+                let said = texts::which_column(&unclear.name);
+                self.unclear = Some(unclear);
+                said
+            }
+            Report::Failed(why) => {
+                self.problem.clone_from(&why);
+                why
+            }
+            _ => return,
+        };
+        self.reading.clear();
+        out.announce(said);
+    }
+
+    pub fn set_initial_value(&mut self, value: String) {
+        self.initial = value;
+    }
+
+    pub fn choose_key(&mut self, key: String) {
+        self.key = key;
+    }
+
+    pub fn choose_model(&mut self, model: String) {
+        self.model = model;
+    }
 }

@@ -2,8 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_experiments::literature::{Effort, Figure, Heading};
-use netsplit_experiments::work::Task;
+use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
+use netsplit_experiments::work::{Report, Task};
+
+use crate::page::effect::Effect;
+use crate::page::job_queue::Desk;
+use crate::page::outbox::{Outbox, Tone};
+use crate::{texts, units};
 
 #[derive(Default)]
 pub struct Evidence {
@@ -14,6 +19,70 @@ pub struct Evidence {
 }
 
 impl Evidence {
+    pub fn toggle_full(&mut self) {
+        self.full = !self.full;
+    }
+
+    pub fn measure(&mut self, out: &mut Outbox, groups: impl IntoIterator<Item = Heading>) {
+        let queue = &mut self.queue;
+        let begins = queue.is_empty();
+        for group in groups {
+            if queue.iter().all(|waiting| waiting.id != group.id) {
+                queue.push(group);
+            }
+        }
+        if begins {
+            self.measure_first(out);
+        }
+    }
+
+    fn measure_first(&self, out: &mut Outbox) {
+        let first = self.tasks().next();
+        out.extend(first.map(|task| Effect::Work(Desk::Figures, task)));
+    }
+
+    pub fn stop(&mut self, out: &mut Outbox) {
+        self.queue.clear();
+        out.push(Effect::Stop(Desk::Figures));
+    }
+
+    pub fn save(&self, out: &mut Outbox) {
+        let mut text = "group,what,measured,published,difference,tolerance\n".to_owned();
+        for group in HEADINGS {
+            for figure in self.figures.get(group.id).into_iter().flatten() {
+                let Figure { what, measured, published, within, .. } = figure;
+                let (what, difference) = (what.replace('"', "\"\""), figure.difference());
+                text.push_str(&format!(
+                    "{},\"{what}\",{measured},{published},{difference},{within}\n",
+                    group.id
+                ));
+            }
+        }
+        out.push(Effect::Save { name: "netsplit-figures.csv".to_owned(), text });
+    }
+
+    pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {
+        let Some(group) = self.queue.first().copied() else { return };
+        match report {
+            Report::Figures(figures) => {
+                out.announce(texts::group_measured(
+                    group.title,
+                    units::count(figures.len() as u64, texts::FIGURE),
+                ));
+                self.figures.insert(group.id, figures);
+            }
+            Report::Done => {
+                self.queue.remove(0);
+                self.measure_first(out);
+            }
+            Report::Failed(why) => {
+                self.queue.clear();
+                out.notify(Tone::Bad, why);
+            }
+            _ => {}
+        }
+    }
+
     pub fn tasks(&self) -> impl Iterator<Item = Task> {
         let effort = if self.full { Effort::Full } else { Effort::Quick };
         self.queue.iter().map(move |group| Task::Measure { group: group.id.to_owned(), effort })

@@ -1,11 +1,17 @@
 //! The form for many runs, and their results: one or two knobs with several values, each with several seeds.
 
-use crate::texts;
-
 use netsplit_experiments::knob::{self, Knob};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
+use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
+
+use crate::page::effect::Effect;
+use crate::page::job_queue::{Desk, WORKERS};
+use crate::page::outbox::{Outbox, Tone};
+use crate::run::Run;
+use crate::texts;
+use crate::workspace::Workspace;
 
 /// The most values of the second knob, because each has a line in the chart.
 const LINES: usize = 4;
@@ -25,7 +31,7 @@ const ALSO: [&str; 11] = [
 ];
 
 #[derive(Default)]
-pub struct Sweeping {
+pub struct ParameterSweep {
     /// The scenario that the form fits.
     of: Option<Scenario>,
     pub knobs: Vec<Knob>,
@@ -40,10 +46,10 @@ pub struct Sweeping {
     pub seeds: String,
     pub seconds: String,
     pub problem: String,
-    pub runs: Option<Runs>,
+    pub runs: Option<SweepRuns>,
 }
 
-pub struct Runs {
+pub struct SweepRuns {
     pub sweep: Sweep,
     pub results: Results,
     pub title: String,
@@ -54,9 +60,9 @@ pub struct Runs {
     pub took_ms: f64,
 }
 
-impl Sweeping {
+impl ParameterSweep {
     /// Fits the form to the current scenario. The script stays, so it happens in every run.
-    pub(crate) fn fit(&mut self, session: &Session) {
+    pub fn fit(&mut self, session: &Session) {
         if self.of.as_ref() == Some(session.scenario()) {
             return;
         }
@@ -92,6 +98,94 @@ impl Sweeping {
     pub(crate) fn turn_too(&mut self, knob: String) {
         self.second_values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
         self.second = knob;
+    }
+
+    pub fn fill(&mut self, run: &Run, field: &str, text: String) {
+        self.fit(&run.session);
+        self.problem.clear();
+        match field {
+            "sweep-knob" => self.turn(text),
+            "sweep-values" => self.values = text,
+            "sweep-second" => self.turn_too(text),
+            "sweep-second-values" => self.second_values = text,
+            "sweep-measure" => self.measure = text,
+            "sweep-seeds" => self.seeds = text,
+            _ => self.seconds = text,
+        }
+    }
+
+    pub fn start(&mut self, run: &Run, cores: u8, now_ms: f64, out: &mut Outbox) {
+        self.stop(out);
+        self.fit(&run.session);
+        let session = &run.session;
+        let link = session.link().map_err(|problem| problem.to_string());
+        let sweep = self.plan().and_then(|plan| Sweep::new(session.scenario().clone(), plan));
+        let (link, sweep) = match link.and_then(|link| Ok((link, sweep?))) {
+            Ok(both) => both,
+            Err(problem) => {
+                out.announce(problem.clone());
+                self.problem = problem;
+                return;
+            }
+        };
+        let title = session.scenario().title.clone();
+        let busy = cores.min(WORKERS).min(u8::try_from(sweep.jobs()).unwrap_or(u8::MAX)).max(1);
+        for first in 0..busy {
+            let (link, plan) = (link.clone(), sweep.plan().clone());
+            let share = Task::Sweep { link, plan, first: first.into(), of: busy.into() };
+            out.push(Effect::Work(Desk::Sweep(first), share));
+        }
+        out.announce(texts::runs_start(sweep.jobs()));
+        self.problem.clear();
+        let results = Results::new(&sweep);
+        self.runs = Some(SweepRuns { sweep, results, title, busy, began_ms: now_ms, took_ms: 0.0 });
+    }
+
+    pub fn stop(&mut self, out: &mut Outbox) {
+        if let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) {
+            runs.busy = 0;
+            out.extend((0..WORKERS).map(|worker| Effect::Stop(Desk::Sweep(worker))));
+        }
+    }
+
+    pub fn save(&self, out: &mut Outbox) {
+        if let Some(runs) = &self.runs {
+            let text = runs.results.csv(&runs.sweep);
+            out.push(Effect::Save { name: "netsplit-runs.csv".to_owned(), text });
+        }
+    }
+
+    pub(crate) fn on_report(&mut self, report: Report, now_ms: f64, out: &mut Outbox) {
+        // The runs were stopped, and this report was on its way.
+        let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) else { return };
+        runs.took_ms = now_ms - runs.began_ms;
+        match report {
+            Report::Job { job, outcome } => runs.results.add(job as usize, outcome),
+            Report::Done => {
+                runs.busy -= 1;
+                if runs.busy == 0 {
+                    let done = runs.results.done();
+                    out.announce(texts::runs_are_done(done));
+                }
+            }
+            Report::Failed(why) => {
+                self.problem = why;
+                self.stop(out);
+            }
+            _ => {}
+        }
+    }
+
+    /// Opens the run of a job at the instant that it was played to.
+    pub fn open_job(&self, workspace: &mut Workspace, job: usize) {
+        let Some(SweepRuns { sweep, .. }) = &self.runs else { return };
+        let scenario = sweep.scenario_of_job(job);
+        let text = texts::run_of_sweep(scenario.seed, sweep.words(sweep.cell_of(job)));
+        if workspace.load(scenario) {
+            workspace.play_new_run_to(Time(sweep.plan().until_ns));
+            workspace.push_address();
+            workspace.out.notify(Tone::Plain, text);
+        }
     }
 
     pub fn plan(&self) -> Result<Plan, String> {

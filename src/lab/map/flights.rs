@@ -2,10 +2,10 @@
 
 use netsplit_sim::ids::{Endpoint, MessageId, OpId};
 use netsplit_sim::time::Span;
-use netsplit_sim::trace::{DropCause, EventKind, REQUEST, RESPONSE};
+use netsplit_sim::trace::{DropCause, EventKind};
 
+use super::Map;
 use crate::geometry::Point;
-use crate::run::Run;
 
 /// How far to the right of the straight line messages travel, in pixels, so that both directions pass each other like
 /// traffic.
@@ -13,21 +13,8 @@ const LANE: f64 = 4.0;
 /// The most events that are searched for losses in one frame.
 const LOOK_BACK: usize = 4_000;
 
-/// How many colours the space-time diagram has for the kinds of a protocol's messages.
-const OUTLINES: u8 = 5;
-
 /// How far a node sees along a link, as a share of its length.
 const SIGHT: f64 = 0.35;
-
-/// The colour of a kind in the space-time diagram: 0 for requests, 1 for responses, then the protocol's own. The style
-/// sheet names them `--kind-0` and so on.
-pub fn outline(label: u8) -> u8 {
-    match label {
-        REQUEST => 0,
-        RESPONSE => 1,
-        kind => 2 + (kind % OUTLINES + kind / OUTLINES) % OUTLINES,
-    }
-}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Flight {
@@ -46,7 +33,7 @@ pub struct Flight {
 
 #[derive(Clone, Copy)]
 pub struct Context<'a> {
-    pub run: &'a Run,
+    pub map: Map<'a>,
     /// How long a lost message stays in sight, in virtual time.
     pub afterglow: Span,
     pub lit: &'a [OpId],
@@ -54,13 +41,13 @@ pub struct Context<'a> {
 
 pub fn flights(context: &Context<'_>, flights: &mut Vec<Flight>) {
     flights.clear();
-    let (frame, pointed) = (&context.run.frame, context.run.pointed_message());
-    if let Some(eyes) = context.run.ground.attention.eyes {
+    let (frame, pointed) = (&context.map.run.frame, context.map.state.pointed_message());
+    if let Some(eyes) = context.map.run.viewpoint {
         noticed(context, eyes.into(), flights);
         arriving(context, eyes.into(), flights);
         return;
     }
-    for flight in frame.flights.iter().filter(|flight| is_seen(context.run, flight.from, flight.to)) {
+    for flight in frame.flights.iter().filter(|flight| is_seen(context.map, flight.from, flight.to)) {
         let whole = flight.arrives.since(flight.sent).0;
         let until = flight.held.unwrap_or(frame.now);
         let share = if whole == 0 { 1.0 } else { until.since(flight.sent).0 as f64 / whole as f64 };
@@ -75,13 +62,13 @@ pub fn flights(context: &Context<'_>, flights: &mut Vec<Flight>) {
 
 /// What a node sees of its own messages: how they leave, and for a moment where they arrived.
 fn noticed(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
-    let floor = |other: Endpoint| link_floor(context.run, eyes, other).0.max(1) as f64;
-    let links = context.run.links_of(eyes);
+    let floor = |other: Endpoint| link_floor(context.map, eyes, other).0.max(1) as f64;
+    let links = context.map.run.links_of(eyes);
     let longest = links.iter().map(|link| link.floor.0).max().unwrap_or(0) as f64 * SIGHT;
     // Messages are over in a blink, so they stay in sight a while.
     let afterglow = context.afterglow.0.max(1) as f64 / 2.0;
-    for event in context.run.session.cluster().trace().kept().iter().rev().take(LOOK_BACK) {
-        let age = context.run.frame.now.since(event.at).0 as f64;
+    for event in context.map.run.session.cluster().trace().kept().iter().rev().take(LOOK_BACK) {
+        let age = context.map.run.frame.now.since(event.at).0 as f64;
         if age > longest + afterglow {
             break;
         }
@@ -104,10 +91,11 @@ fn noticed(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
 
 /// The last part of the way of messages that reach a node.
 fn arriving(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
-    for flight in context.run.frame.flights.iter().filter(|flight| flight.to == eyes && flight.held.is_none())
+    for flight in
+        context.map.run.frame.flights.iter().filter(|flight| flight.to == eyes && flight.held.is_none())
     {
-        let left = flight.arrives.since(context.run.frame.now).0 as f64;
-        let share = left / link_floor(context.run, flight.from, flight.to).0.max(1) as f64;
+        let left = flight.arrives.since(context.map.run.frame.now).0 as f64;
+        let share = left / link_floor(context.map, flight.from, flight.to).0.max(1) as f64;
         if share < SIGHT {
             let mut seen = on_the_way(context, flight.from, flight.to, 1.0 - share);
             seen.strength = 1.0 - share / SIGHT;
@@ -117,7 +105,7 @@ fn arriving(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
 }
 
 fn on_the_way(context: &Context<'_>, from: Endpoint, to: Endpoint, share: f64) -> Flight {
-    let curve = context.run.curve(from, to);
+    let curve = context.map.curve(from, to);
     let (on, length) = (curve.at(share), curve.from.distance(curve.to).max(1e-6));
     let way = Point::new((curve.to.x - curve.from.x) / length, (curve.to.y - curve.from.y) / length);
     Flight {
@@ -132,26 +120,26 @@ fn on_the_way(context: &Context<'_>, from: Endpoint, to: Endpoint, share: f64) -
 }
 
 /// From inside a site, what other sites tell each other is out of sight.
-fn is_seen(run: &Run, from: Endpoint, to: Endpoint) -> bool {
-    run.is_drawn(from) || run.is_drawn(to)
+fn is_seen(map: Map<'_>, from: Endpoint, to: Endpoint) -> bool {
+    map.is_drawn(from) || map.is_drawn(to)
 }
 
 /// Recent losses. A message that the network loses is gone at once. The cross is half way, because nobody can say where
 /// it was lost.
 fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
     let window = context.afterglow.0.max(1);
-    let trace = context.run.session.cluster().trace();
+    let trace = context.map.run.session.cluster().trace();
     for event in trace.kept().iter().rev().take(LOOK_BACK) {
-        let age = context.run.frame.now.since(event.at).0;
+        let age = context.map.run.frame.now.since(event.at).0;
         if age > window {
             break;
         }
         let EventKind::Dropped { from, to, why, .. } = event.kind else { continue };
-        if !is_seen(context.run, from, to) {
+        if !is_seen(context.map, from, to) {
             continue;
         }
         let Some(sent) = trace.get(event.cause.index()) else { continue };
-        let needs = link_floor(context.run, from, to).0.max(1) as f64;
+        let needs = link_floor(context.map, from, to).0.max(1) as f64;
         let travelled = event.at.since(sent.at).0 as f64 / needs;
         let got_to = match why {
             DropCause::NodeDown | DropCause::Busy => 0.97,
@@ -165,8 +153,8 @@ fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
     }
 }
 
-fn link_floor(run: &Run, from: Endpoint, to: Endpoint) -> Span {
-    run.link(from, to).map_or(Span::ZERO, |link| link.floor)
+fn link_floor(map: Map<'_>, from: Endpoint, to: Endpoint) -> Span {
+    map.run.link(from, to).map_or(Span::ZERO, |link| link.floor)
 }
 
 #[cfg(test)]

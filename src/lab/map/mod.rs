@@ -1,12 +1,188 @@
-//! The map: where nodes, clients and links are drawn, and what pointers and keys do to them.
+//! The map: nodes, clients, links and messages in pixels, and the gestures on them.
+//!
+//! [`MapState`] is what the map remembers, and `input` and `viewport` change it. [`Map`] pairs that state with its run, for
+//! everything that only reads: `layout` computes positions, [`picture`] and [`flights`] are what the page draws, and `menu`
+//! fills the menus.
 
 pub mod flights;
 pub mod health;
-pub mod input;
+pub(crate) mod input;
 pub mod keys;
 pub mod layout;
 pub mod menu;
 pub mod messages;
 pub mod picture;
 pub(crate) mod round_trip;
-pub mod viewport;
+mod selection;
+mod viewport;
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use netsplit_sim::ids::{Endpoint, MessageId, NodeId, SiteId};
+use netsplit_sim::setup::Position;
+
+use crate::geometry::{Point, Size, View};
+use crate::run::Run;
+use crate::run::large_cluster::Chosen;
+use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+use health::Health;
+use input::state::{Dropped, Hold};
+use layout::plates::Layout;
+
+/// The size until the page has measured the map.
+const DEFAULT_SIZE: Size = Size { width: 600.0, height: 480.0 };
+
+/// The map of one side.
+pub struct MapState {
+    side: Side,
+    size: Size,
+    view: View,
+    /// Whether the view shows the whole cluster. Then it is fitted again when the map is resized.
+    fitted: bool,
+    /// The site that fills the map, instead of the world.
+    inside: Option<SiteId>,
+    hold: Hold,
+    dropped: Option<Dropped>,
+    /// The endpoint that is being moved, and where it is now.
+    moving: Option<(Endpoint, Position)>,
+    /// Whether its whole site moves with it.
+    carries_site: bool,
+    /// Whether the keyboard moves it.
+    grabbed: bool,
+    /// Where Tab enters the group of endpoints, and the group of links.
+    endpoint_stop: Option<Endpoint>,
+    link_stop: Option<(Endpoint, Endpoint)>,
+    swipe: Option<(Point, Point)>,
+    hovered: Option<MessageId>,
+    menu: Option<Target>,
+    health: Health,
+    /// Cached, because every message in flight needs them.
+    layout: RefCell<Option<Rc<Layout>>>,
+    detail: Cell<Option<Chosen>>,
+}
+
+/// A map with the run that it shows.
+#[derive(Clone, Copy)]
+pub struct Map<'a> {
+    pub run: &'a Run,
+    state: &'a MapState,
+    workspace: &'a Workspace,
+}
+
+impl Map<'_> {
+    /// Whether a class is still predicting the result, so that states and latencies stay hidden.
+    fn hides_results(&self) -> bool {
+        self.workspace.page.mode.hides_results
+    }
+}
+
+impl MapState {
+    pub(crate) fn new(side: Side) -> Self {
+        Self {
+            side,
+            size: DEFAULT_SIZE,
+            view: View::default(),
+            fitted: true,
+            inside: None,
+            hold: Hold::Nothing,
+            dropped: None,
+            moving: None,
+            carries_site: false,
+            grabbed: false,
+            endpoint_stop: None,
+            link_stop: None,
+            swipe: None,
+            hovered: None,
+            menu: None,
+            health: Health::default(),
+            layout: RefCell::default(),
+            detail: Cell::default(),
+        }
+    }
+
+    /// A new map with the same size and view.
+    pub(crate) fn same_view(&self, side: Side) -> Self {
+        Self { size: self.size, view: self.view, fitted: self.fitted, ..Self::new(side) }
+    }
+
+    /// Call it when the map's run has become run A.
+    pub(crate) fn become_a(&mut self) {
+        self.side = Side::A;
+    }
+
+    pub fn size(&self) -> Size {
+        self.size
+    }
+
+    pub fn is_fitted(&self) -> bool {
+        self.fitted
+    }
+
+    /// The target whose menu is open.
+    pub fn menu(&self) -> Option<Target> {
+        self.menu
+    }
+
+    /// The message under the pointer.
+    pub fn hovered(&self) -> Option<MessageId> {
+        self.hovered
+    }
+
+    /// The message whose menu is open, or that is under the pointer.
+    pub fn pointed_message(&self) -> Option<MessageId> {
+        match self.menu {
+            Some(Target::Message(message)) => Some(message),
+            _ => self.hovered,
+        }
+    }
+
+    /// Whether the user holds anything. A resting finger counts, because it may be about to open a menu.
+    pub(crate) fn is_held(&self) -> bool {
+        self.moving.is_some() || matches!(self.hold, Hold::Press { touch: true, .. })
+    }
+
+    pub fn read<'a>(&'a self, workspace: &'a Workspace) -> Map<'a> {
+        self.read_run(&workspace.runs[self.side], workspace)
+    }
+
+    /// For a run that isn't open.
+    pub(crate) fn read_run<'a>(&'a self, run: &'a Run, workspace: &'a Workspace) -> Map<'a> {
+        Map { run, state: self, workspace }
+    }
+
+    /// Catches up with the run's new frame.
+    pub(crate) fn update(&mut self, workspace: &mut Workspace) {
+        let run = &mut workspace.runs[self.side];
+        self.follow(run, workspace.clock.playing);
+        if let Some(Target::Message(message)) = self.menu
+            && !workspace.clock.rebuilding
+            && !run.is_under_way(message)
+        {
+            self.close_menu(workspace);
+        }
+    }
+
+    pub(crate) fn follow(&mut self, run: &mut Run, is_playing: bool) {
+        self.hovered = self.hovered.filter(|message| run.is_under_way(*message));
+        self.endpoint_stop = self.endpoint_stop.or_else(|| Some(NodeId(0).into()));
+        self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
+        self.health.update(run, is_playing);
+    }
+
+    /// Drops whatever refers to the run's old past.
+    pub(crate) fn invalidate(&mut self, run: &Run) {
+        (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
+        self.layout.take();
+        self.detail.take();
+        self.inside = self.inside.filter(|site| run.has(Target::Site(*site)));
+        self.endpoint_stop = self.endpoint_stop.filter(|endpoint| run.has(Target::Endpoint(*endpoint)));
+        self.link_stop = self.link_stop.filter(|(a, b)| run.has(Target::Link(*a, *b)));
+        if self.moving.is_some_and(|(endpoint, _)| !run.has(Target::Endpoint(endpoint))) {
+            (self.moving, self.grabbed, self.hold) = (None, false, Hold::Nothing);
+        }
+        self.menu = self.menu.filter(|target| run.has(*target));
+    }
+}

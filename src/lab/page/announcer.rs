@@ -8,6 +8,8 @@ use netsplit_sim::history::{History, Outcome};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::trace::EventKind;
 
+use super::effect::Effect;
+use super::outbox::Outbox;
 use crate::describe::{self, Names};
 use crate::texts;
 
@@ -44,7 +46,7 @@ const LOOK: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
-    pub level: Telling,
+    level: Telling,
     /// The length of the record at the last look.
     seen: usize,
     said_ms: f64,
@@ -56,6 +58,15 @@ pub struct Announcer {
 impl Announcer {
     pub(crate) fn new(level: Telling) -> Self {
         Self { level, ..Self::default() }
+    }
+
+    pub fn level(&self) -> Telling {
+        self.level
+    }
+
+    pub fn choose_level(&mut self, name: String, out: &mut Outbox) {
+        self.level = Telling::find(&name);
+        out.push(Effect::Store("netsplit.telling", name));
     }
 
     /// Takes in what happened since the last frame, if the run plays. Returns what to announce now. `eyes`: only what

@@ -4,14 +4,14 @@ use netsplit_experiments::work::Task;
 
 use crate::page::job_queue::Desk;
 use crate::run::selection::Target;
+use crate::run::side::Side;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
     Copy(String),
     Announce(String),
-    Focus(Target),
-    /// The focus goes to this on stage B.
-    FocusB(Target),
+    /// Move the focus to an element of this side's map.
+    Focus(Side, Target),
     /// Scroll to the element with this id and give it the focus.
     Show(&'static str),
     Apply(Theme),

@@ -4,6 +4,7 @@
 //! the next. The remote control goes through them and on to the next run, and back the same way. Scenes and guided runs
 //! have steps of their own.
 
+mod editing;
 pub mod list;
 pub(crate) mod remote;
 pub mod shelf;

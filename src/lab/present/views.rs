@@ -6,13 +6,17 @@ use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
+use super::Present;
 use crate::geometry::Point;
 use crate::run::Run;
+use crate::run::selection::Pointed;
+use crate::run::side::Side;
+use crate::sharding::Split;
 use crate::sharding::space::{points, turn};
-use crate::sharding::{Pointed, Split};
-use crate::shell::Lab;
 use crate::texts;
 use crate::views::replicas::log::{Logs, Page, State};
+use crate::workspace::Workspace;
+use crate::workspace::runs::Runs;
 
 /// As many logs and entries as can be read from afar.
 const LOGS: usize = 7;
@@ -82,31 +86,33 @@ fn head(run: &Run, node: &NodeFrame) -> Head {
     }
 }
 
-impl Lab {
-    pub(crate) fn note_the_beginning(&mut self) {
-        self.on_each_side(|lab| {
-            lab.run.session.resume(u64::MAX);
-            lab.refresh();
-            let (side, logs) = (lab.run.meant as usize, Logs::of(&lab.run, &listed(&lab.run)));
-            lab.present.showing.committed[side] = logs.each().map(|log| log.committed).min().unwrap_or(0);
-            lab.present.showing.owners[side] = owners(&lab.run);
-        });
-        self.check_opening();
+impl Present {
+    /// Remembers each run's commit index and key owners at the start of an entry, to show what changes.
+    pub(super) fn record_start(&mut self, workspace: &mut Workspace) {
+        for &side in workspace.runs.sides() {
+            workspace.runs[side].session.resume(u64::MAX);
+            workspace.refresh(side);
+            let run = &workspace.runs[side];
+            let logs = Logs::of(run, &listed(run));
+            self.showing.committed[side as usize] = logs.each().map(|log| log.committed).min().unwrap_or(0);
+            self.showing.owners[side as usize] = owners(run);
+        }
+        workspace.verify_link();
     }
 
     /// The index of the first entry that is shown, and the logs from there. It stays the same, so that entries are seen to change.
-    pub fn wall_logs(&self) -> (usize, Vec<Log>) {
-        let (run, nodes) = (&self.run, listed(&self.run));
+    pub fn logs(&self, runs: &Runs, side: Side) -> (usize, Vec<Log>) {
+        let (run, nodes) = (&runs[side], listed(&runs[side]));
         let logs = Logs::of(run, &nodes);
-        let from = self.present.showing.committed[run.meant as usize].saturating_sub(2) as usize;
-        let listed = from + ENTRIES / run.all().count();
+        let from = self.showing.committed[side as usize].saturating_sub(2) as usize;
+        let listed = from + ENTRIES / runs.sides().len();
         let rows: Vec<_> = logs.rows(Page { from, listed, follows: false }).collect();
         let all = nodes.iter().zip(logs.each()).enumerate().map(|(place, (node, log))| {
             let cells = rows.iter().map(|(index, cells)| {
                 cells[place].map(|(entry, state)| Cell {
                     term: entry.term,
                     is_committed: *index <= log.committed,
-                    is_doomed: state == State::Doomed && !self.present.hides(),
+                    is_doomed: state == State::Doomed && !self.hides(),
                 })
             });
             Log { head: head(run, node), cells: cells.collect() }
@@ -114,33 +120,10 @@ impl Lab {
         (from + 1, all.collect())
     }
 
-    /// Empty if the protocol has no elections.
-    pub fn wall_voters(&self) -> Vec<Voter> {
-        let run = &self.run;
-        let voter = |node: &NodeFrame| {
-            let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
-            let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
-                let due = run.session.cluster().timer_due_at(timer)?;
-                // The timer of a paused node is overdue.
-                let left = due.since(run.session.now().min(due));
-                Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))
-            });
-            Some(Voter {
-                head: head(run, node),
-                is_down,
-                leads: node.replica.leads && !is_down,
-                timer,
-                voted_for: ballot.voted_for.map(|node| (node, run.names.node(node).to_owned())),
-                votes: ballot.votes,
-            })
-        };
-        listed(run).into_iter().filter_map(voter).collect()
-    }
-
     /// `None` if the data isn't sharded.
-    pub fn wall_keys(&self) -> Option<Keys> {
-        let map = Split::of(&self.run.frame, Pointed::default())?.map;
-        let (now, before) = (owners(&self.run), &self.present.showing.owners[self.run.meant as usize]);
+    pub fn keys(&self, runs: &Runs, side: Side) -> Option<Keys> {
+        let map = Split::of(&runs[side].frame, Pointed::default())?.map;
+        let (now, before) = (owners(&runs[side]), &self.showing.owners[side as usize]);
         let on_ring = |share: f64| Point::new(libm::sin(TAU * share), -libm::cos(TAU * share));
         let columns = (libm::ceil(libm::sqrt(now.len() as f64)) as usize).max(2);
         let in_row = |place: usize| 2.0 * place as f64 / (columns - 1) as f64 - 1.0;
@@ -161,4 +144,26 @@ impl Lab {
             points: points(map).into_iter().map(|(share, node, _)| (on_ring(share), node)).collect(),
         })
     }
+}
+
+/// Empty if the protocol has no elections.
+pub fn voters(run: &Run) -> Vec<Voter> {
+    let voter = |node: &NodeFrame| {
+        let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
+        let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
+            let due = run.session.cluster().timer_due_at(timer)?;
+            // The timer of a paused node is overdue.
+            let left = due.since(run.session.now().min(due));
+            Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))
+        });
+        Some(Voter {
+            head: head(run, node),
+            is_down,
+            leads: node.replica.leads && !is_down,
+            timer,
+            voted_for: ballot.voted_for.map(|node| (node, run.names.node(node).to_owned())),
+            votes: ballot.votes,
+        })
+    };
+    listed(run).into_iter().filter_map(voter).collect()
 }

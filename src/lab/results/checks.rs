@@ -8,7 +8,10 @@ use netsplit_sim::time::Time;
 
 use crate::charts::chart::Cell;
 use crate::run::Run;
+use crate::run::side::Side;
 use crate::texts::runs as texts;
+use crate::views::selected_write;
+use crate::workspace::Workspace;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lamp {
@@ -161,6 +164,33 @@ pub fn changed(run: &Run) -> Vec<Figure> {
     let changed = run.marks().iter().map(|mark| mark.at).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
     // A window excludes its end, but what happens now counts.
     figures(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
+}
+
+/// The check whose evidence is unfolded in the list of results.
+#[derive(Default)]
+pub struct Checks {
+    unfolded: Option<&'static str>,
+}
+
+impl Checks {
+    pub fn results(&self, run: &mut Run) -> Vec<Lamp> {
+        lamps(&mut run.session, self.unfolded)
+    }
+
+    pub fn toggle(&mut self, name: &'static str) {
+        self.unfolded = Some(name).filter(|_| self.unfolded != Some(name));
+    }
+}
+
+/// The operations that charts highlight: the evidence of the unfolded check, the selected write, and the selected operation.
+pub fn highlighted_operations(checks: &Checks, workspace: &mut Workspace, side: Side) -> Vec<OpId> {
+    let run = &mut workspace.runs[side];
+    run.session.metrics();
+    let open = checks.results(run).into_iter().filter(|lamp| lamp.open);
+    let mut operations: Vec<OpId> = open.flat_map(|lamp| lamp.operations).collect();
+    operations.extend(selected_write::highlighted(run, &workspace.page));
+    operations.extend(run.selected_operation().map(|operation| operation.id));
+    operations
 }
 
 #[cfg(test)]

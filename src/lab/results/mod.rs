@@ -3,6 +3,7 @@
 pub mod checks;
 pub mod meters;
 pub mod models;
-pub(crate) mod replay;
+pub mod replay;
+pub mod reset;
 pub mod status;
 pub mod why;

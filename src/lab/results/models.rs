@@ -22,7 +22,7 @@ pub struct Models {
 impl Models {
     /// A task for the worker, if the run has changed. There is one at a time, so the answers follow as fast as the
     /// worker can.
-    pub fn question(&mut self, session: &Session) -> Option<Task> {
+    pub(crate) fn next_task(&mut self, session: &Session) -> Option<Task> {
         let now = (session.hash(), session.now());
         if self.waits || self.asked.is_some() || self.judged == Some(now) {
             return None;
@@ -39,7 +39,16 @@ impl Models {
         }
     }
 
-    pub fn hear(&mut self, report: Report) {
+    pub fn choose(&mut self, name: &'static str) {
+        self.chosen = Some(name);
+    }
+
+    /// The worker didn't load, so the user has to ask again.
+    pub(crate) fn wait_for_retry(&mut self) {
+        self.waits = true;
+    }
+
+    pub(crate) fn on_report(&mut self, report: Report) {
         match report {
             Report::Judged { models, small, .. } => {
                 (self.judged, self.found, self.small) = (self.asked, models, small);
@@ -57,7 +66,10 @@ impl Models {
         }
     }
 
-    pub fn try_again(&mut self) {
+    pub(crate) fn retry(&mut self) {
+        if !self.waits {
+            return;
+        }
         (self.judged, self.waits) = (None, false);
         self.problem.clear();
     }

@@ -5,6 +5,7 @@ use netsplit_protocols::partitioning::{self, Layout};
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::sharding::ShardMap;
 
@@ -16,7 +17,7 @@ pub(crate) const VIRTUAL_NODES: u64 = 4;
 /// If a node has more keys than this, one dot represents several.
 const MOST_DOTS: usize = 24;
 
-pub struct Owners {
+pub(crate) struct Owners {
     /// The version of the shard map and the number of script steps that this was computed from.
     version: (u64, usize),
     /// By key.
@@ -50,17 +51,6 @@ pub(crate) struct Rebalance {
     /// After a join or a leave: the id of another scheme, and how many keys that scheme would move.
     pub(crate) alternative: Option<(&'static str, usize)>,
     pub(crate) joined: Option<NodeId>,
-}
-
-impl Run {
-    pub(crate) fn follow_owners(&mut self) {
-        let Some(map) = self.shard_map() else { return self.split.owners = None };
-        let now = self.session.now();
-        let version = (map.version, self.session.scenario().script.partition_point(|step| step.at <= now));
-        if self.split.owners.as_ref().is_none_or(|owners| owners.version != version) {
-            self.split.owners = Some(Owners::of(&self.session, map, version));
-        }
-    }
 }
 
 impl Owners {
@@ -164,4 +154,45 @@ fn slots(keys: &[KeyOwner], keys_per_dot: usize, nodes: usize) -> Vec<Slots> {
         taken[slot.to] = true;
     }
     slots
+}
+
+impl Run {
+    pub(crate) fn follow_owners(&mut self) {
+        let Some(map) = self.shard_map() else { return self.owners = None };
+        let now = self.session.now();
+        let version = (map.version, self.session.scenario().script.partition_point(|step| step.at <= now));
+        if self.owners.as_ref().is_none_or(|owners| owners.version != version) {
+            self.owners = Some(Owners::of(&self.session, map, version));
+        }
+    }
+
+    /// The newest shard map; `None` without sharding.
+    pub(crate) fn shard_map(&self) -> Option<&ShardMap> {
+        let views = self.frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
+        views.max_by_key(|view| (view.keeps_map, view.map.version)).map(|view| &*view.map)
+    }
+
+    /// The nodes that are in the cluster now, without those on standby.
+    pub(crate) fn members(&self) -> Vec<NodeId> {
+        self.shard_map()
+            .map_or_else(|| self.frame.nodes.iter().map(|node| node.id).collect(), |map| map.nodes.clone())
+    }
+
+    /// Where the keys are, if the map shows them. No single node knows all of that, and guided runs speak of lettered shards.
+    pub(crate) fn shown_owners(&self) -> Option<&Owners> {
+        self.owners.as_ref().filter(|_| self.viewpoint.is_none() && !self.is_guided)
+    }
+
+    /// Whether nodes list their shards by letter. Guided runs and the directory speak of single shards; elsewhere dots are enough.
+    pub(crate) fn shows_shard_letters(&self) -> bool {
+        let is_directory =
+            self.session.scenario().partitioning.as_ref().is_some_and(|chosen| chosen.scheme == "directory");
+        self.session.is_sharded() && (is_directory || self.shown_owners().is_none())
+    }
+
+    /// Whether the data is sharded. Through the eyes of a node that is out of sight.
+    pub fn shows_shards(&self) -> bool {
+        let tells = |node: &NodeFrame| node.replica.sharding.is_some();
+        self.viewpoint.is_none() && self.frame.nodes.iter().any(tells)
+    }
 }

@@ -45,6 +45,14 @@ pub(crate) fn on_the_globe(at: Position) -> Coordinates {
     }
 }
 
+pub(crate) fn sum(a: Position, b: Position) -> Position {
+    Position { x_km: a.x_km + b.x_km, y_km: a.y_km + b.y_km }
+}
+
+pub(crate) fn difference(a: Position, b: Position) -> Position {
+    Position { x_km: a.x_km - b.x_km, y_km: a.y_km - b.y_km }
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_scenario::model::cities::CITIES;

@@ -1,7 +1,11 @@
 //! One thing is selected in all views: for an operation, the space-time diagram shows its events, the list its row, and
 //! the inspector its card.
 
-use netsplit_sim::ids::{Endpoint, EventId, MessageId, OpId, SiteId};
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::{Endpoint, EventId, Key, MessageId, NodeId, OpId, SiteId};
+use netsplit_sim::trace::Event;
+
+use super::Run;
 
 /// Something on the stage that can have the focus, be pressed or be dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,4 +24,34 @@ pub enum Selected {
     Event(EventId),
     /// A message that may have arrived long ago.
     Message(MessageId),
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Pointed {
+    /// A key of a shard. A key outlives the shard: if another replaces it, the key stays the same.
+    pub shard: Option<Key>,
+    pub node: Option<NodeId>,
+    /// A key of the shard whose card is open.
+    pub chosen: Option<Key>,
+}
+
+impl Run {
+    pub fn select(&mut self, selected: Option<Selected>) {
+        self.selected = selected;
+    }
+
+    pub fn selected_event(&self) -> Option<(EventId, Event)> {
+        let Some(Selected::Event(id)) = self.selected else { return None };
+        self.session.cluster().trace().get(id.index()).map(|event| (id, *event))
+    }
+
+    pub fn selected_operation(&self) -> Option<&Operation> {
+        let Some(Selected::Operation(op)) = self.selected else { return None };
+        self.session.cluster().history().operations.get(op.index())
+    }
+
+    pub fn selected_endpoint(&self) -> Option<Endpoint> {
+        let Some(Selected::Target(Target::Endpoint(endpoint))) = self.selected else { return None };
+        Some(endpoint)
+    }
 }

@@ -2,23 +2,24 @@
 
 use netsplit_scenario::model::{Revision, Scenario};
 
+use crate::page::outbox::Tone;
 use crate::run::Run;
-use crate::shell::{Lab, Tone};
+use crate::run::side::Side;
 use crate::texts;
+use crate::workspace::Workspace;
 
-impl Lab {
-    /// Not in an assignment, because submissions are graded at the assignment's revision.
-    pub fn offers_fixes(&self) -> bool {
-        let is_old = |run: &Run| run.session.scenario().revision < Revision::CURRENT;
-        self.task().is_none() && (is_old(&self.run) || self.run.both().into_iter().flatten().any(is_old))
-    }
+/// Not in an assignment, because submissions are graded at the assignment's revision.
+pub fn offers_fixes(workspace: &Workspace) -> bool {
+    let is_old = |run: &Run| run.session.scenario().revision < Revision::CURRENT;
+    workspace.page.assignment().is_none() && workspace.runs.all().any(is_old)
+}
 
-    /// Replays the same scenario under the current revision. Undo brings the old run back.
-    pub fn rerun_with_fixes(&mut self) {
-        self.group += 1;
-        let scenario = Scenario { revision: Revision::CURRENT, ..self.run.session.scenario().clone() };
-        if self.edit_from_start(scenario) {
-            self.notice(Tone::Plain, texts::WHAT_WAS_FIXED);
-        }
+/// Replays the same scenario under the current revision. Undo brings the old run back.
+pub fn rerun_with_fixes(workspace: &mut Workspace, side: Side) {
+    workspace.begin_undo_group();
+    let scenario =
+        Scenario { revision: Revision::CURRENT, ..workspace.runs[side].session.scenario().clone() };
+    if workspace.edit_from_start(side, scenario) {
+        workspace.out.notify(Tone::Plain, texts::WHAT_WAS_FIXED);
     }
 }

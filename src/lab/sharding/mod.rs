@@ -2,7 +2,7 @@
 //! Everything is read off the newest shard map in the frame, so nothing here depends on a scheme.
 
 pub mod actions;
-mod membership;
+pub mod membership;
 pub mod space;
 
 use netsplit_sim::frame::Frame;
@@ -12,6 +12,8 @@ use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap, ShardState, ShardVi
 use netsplit_sim::time::{Span, Time};
 
 use crate::geometry::nice_at_least;
+use crate::run::Run;
+use crate::run::selection::Pointed;
 
 /// More shards than this have numbers instead of letters.
 const LETTERS: usize = 26;
@@ -20,34 +22,6 @@ const STEPS: u8 = 5;
 /// How far back operations count as load.
 const WINDOW: Span = Span::from_s(1);
 const LOOK_BACK: usize = 20_000;
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Pointed {
-    /// A key of a shard. A key outlives the shard: if another replaces it, the key stays the same.
-    pub shard: Option<Key>,
-    pub node: Option<NodeId>,
-    /// A key of the shard whose card is open.
-    pub chosen: Option<Key>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct SplitDrag {
-    /// The first key behind it in the map.
-    pub from: Key,
-    pub to: Key,
-    /// When a key last moved it; `None` while a pointer holds it.
-    pub since_ms: Option<f64>,
-}
-
-/// A change that was asked for. It is watched, to explain a refusal.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PendingChange {
-    /// How much of the record was searched for a refusal.
-    pub seen: usize,
-    /// Why it can't be done, as far as the page can tell.
-    pub why: Option<&'static str>,
-    pub refused: bool,
-}
 
 pub struct Split<'a> {
     frame: &'a Frame,
@@ -89,6 +63,11 @@ fn label(map: &ShardMap, shard: &Shard) -> String {
 }
 
 impl<'a> Split<'a> {
+    /// `None` without sharding, and from the viewpoint of one node.
+    pub fn shown(run: &'a Run) -> Option<Self> {
+        Self::of(&run.frame, run.pointed).filter(|_| run.shows_shards())
+    }
+
     pub fn of(frame: &'a Frame, pointed: Pointed) -> Option<Self> {
         let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
         let map = &views.max_by_key(|view| (view.keeps_map, view.map.version))?.map;

@@ -2,17 +2,22 @@
 
 pub(crate) mod captioned;
 pub mod embed;
-pub(crate) mod files;
-mod handout;
+pub mod files;
+pub mod handout;
+pub mod pictures;
 pub mod qr_code;
 
 use netsplit_scenario::Session;
-use netsplit_scenario::model::Locks;
+use netsplit_scenario::model::{Lock, Locks};
 
+use crate::page::Page;
+use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::page::route::Route;
-use crate::texts;
-use crate::units;
-
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+use crate::{texts, units};
 use embed::Embed;
 use qr_code::Code;
 
@@ -80,6 +85,67 @@ pub fn only_here(address: &str) -> Option<&'static str> {
         .then_some(texts::ONLY_HERE)
 }
 
-pub fn hex(hash: u64) -> String {
-    format!("{hash:016x}")
+#[derive(Default)]
+pub struct Share {
+    card: Option<Card>,
+}
+
+impl Share {
+    pub fn card(&self) -> Option<&Card> {
+        self.card.as_ref()
+    }
+
+    /// Opens the card, and copies the link.
+    pub fn open(&mut self, workspace: &mut Workspace) {
+        workspace.clock.playing = false;
+        let run = &workspace.runs[Side::A];
+        let card = Card::new(&workspace.page.base, workspace.own_route(), &run.session, run.locks().clone());
+        if !card.address.is_empty() {
+            workspace.out.push(Effect::Copy(card.address.clone()));
+        }
+        self.card = Some(card);
+    }
+
+    /// Closes the full-screen QR code, or else the card.
+    pub fn close(&mut self) {
+        self.card = self.card.take().filter(|card| card.showing).map(|card| Card { showing: false, ..card });
+    }
+
+    pub(crate) fn dismiss(&mut self) {
+        self.card = None;
+    }
+
+    /// Reports whether the browser has copied the link or the snippet.
+    pub(crate) fn report_copy(&mut self, workspace: &mut Workspace, is_snippet: bool, has_copied: bool) {
+        let said = match (has_copied, is_snippet) {
+            (true, false) => texts::LINK_COPIED,
+            (true, true) => texts::SNIPPET_COPIED,
+            (false, _) => texts::COPY_IT_YOURSELF,
+        };
+        if let Some(card) = &mut self.card {
+            card.said = said;
+        } else if workspace.page.assignment().is_some() {
+            return workspace.out.notify(Tone::Plain, if has_copied { texts::COPIED } else { said });
+        }
+        workspace.out.announce(said);
+    }
+
+    /// Shows the QR code full screen.
+    pub fn show_code(&mut self, showing: bool) {
+        if let Some(card) = &mut self.card {
+            card.showing = showing && card.code.is_ok();
+        }
+    }
+
+    /// Adds or removes a lock in the link. The open run stays as it is.
+    pub fn toggle_lock(&mut self, run: &Run, page: &Page, lock: Lock) {
+        let Some(card) = &self.card else { return };
+        let mut locks = card.locks.clone();
+        if !locks.remove(&lock) {
+            locks.insert(lock);
+        }
+        let route =
+            run.session.link_with(locks.clone()).map(Route::Run).map_err(|problem| problem.to_string());
+        self.card = Some(Card { embed: card.embed, ..Card::new(&page.base, route, &run.session, locks) });
+    }
 }

@@ -1,124 +1,79 @@
-//! Opens an address: a run, a comparison, a list for a class, or another page. And the way back: the address of what is
-//! open.
+//! Opens an address, which may involve a run, an assignment, a presentation and a guided scene.
 
-use netsplit_scenario::Session;
+use netsplit_scenes::Press;
 
+use super::Lab;
+use crate::page::effect::Effect;
+use crate::page::panels::Panel;
 use crate::page::route::Route;
-use crate::present::list;
-use crate::share::hex;
-use crate::shell::{Lab, Opening, Tone};
-use crate::texts;
-use crate::units;
-use crate::workspace::branches::Branches;
+use crate::run::side::Side;
+use crate::share::files;
+use crate::{assignments, present};
 
 impl Lab {
-    pub fn navigate(&mut self, hash: &str) {
-        self.come_back(hash, None);
-    }
-
-    /// Opens an address. If the browser remembers the number of the run that was there, that run comes back as it was.
-    pub fn come_back(&mut self, hash: &str, number: Option<u64>) {
-        let route = Route::parse(hash);
-        let is_back = number.is_some_and(|number| self.bring_back(number, &route));
-        self.work.homework.is_open &= !route.is_lab() || route == Route::Lab;
+    /// `run_id` is the id that the browser stored with the address. If that run is still saved, it comes back as it was.
+    pub fn open_address(&mut self, hash: &str, run_id: Option<u64>) {
+        let (route, workspace) = (Route::parse(hash), &mut self.workspace);
+        let is_restored = run_id.is_some_and(|id| workspace.restore(id, &route));
         match &route {
-            Route::Lab => {}
-            Route::Run(_) if is_back => {}
-            Route::Compare(..) if is_back && self.is_comparing() => {}
-            Route::Run(code) | Route::Embed(code, _) => self.open(code, number.is_some()),
-            Route::Task(task, run) => {
-                if let Some(start) = self.open_task(task).filter(|_| !is_back) {
-                    self.open(run.as_ref().unwrap_or(&start), true);
-                    self.page.notices.retain(|notice| notice.tone == Tone::Bad);
-                }
+            Route::Task(code, run) => self.assignments.open(workspace, code, run.as_deref(), is_restored),
+            Route::Present(list) => self.present.open_list(workspace, list),
+            _ => {}
+        }
+        workspace.open_route(route, run_id, is_restored);
+        self.present.follow_route(workspace);
+        self.guided.follow_route(workspace);
+    }
+
+    /// Opens a route, and adds it to the browser's history.
+    pub(super) fn go_to(&mut self, route: &Route) {
+        self.open_address(&route.print(), None);
+        self.workspace.out.push(Effect::Address(route.print()));
+    }
+
+    /// Loads what the browser has stored, which other tabs may have added to.
+    pub fn load_storage(&mut self, stored: fn(&str) -> Option<String>) {
+        self.guided.load_played(stored);
+        if let Some(list) = stored(present::STORED) {
+            self.present.remember(&list);
+        }
+        self.assignments.load_answers(&mut self.workspace, stored);
+    }
+
+    pub fn press_scene_button(&mut self, press: Press) {
+        if let Some(next) = self.guided.press(&mut self.workspace, press) {
+            // The new address comes first, so that the browser stores the next run's id with it.
+            self.workspace.out.push(Effect::Address(next.print()));
+            self.open_address(&next.print(), None);
+        }
+    }
+
+    /// Opens the teacher's panel, for a new assignment unless one is open.
+    pub fn edit_assignment(&mut self) {
+        if self.workspace.page.assignment().is_none() {
+            match assignments::create(self.run(Side::A)) {
+                Ok(route) => self.go_to(&route),
+                Err(problem) => return self.workspace.out.report(&[problem]),
             }
-            Route::Present(codes) => self.open_list(codes),
-            Route::Compare(a, b) => self.open_pair([a, b], is_back),
-            // The stage is out of sight, or a guided run takes it.
-            Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
         }
-        self.run.ground.menu = None;
-        self.page.route = route;
-        let is_listed = self.present.entry().is_some_and(|slide| list::route(slide) == self.page.route);
-        if !self.page.route.is_lab() && !is_listed {
-            self.leave_wall();
-        }
-        if let Route::Chapter { slug, .. } = self.page.route.clone() {
-            self.open_scene(slug.as_deref());
-        } else if self.page.route.is_lab() {
-            self.leave_chapter();
-        }
+        self.present.set_preparing(false);
+        self.workspace.page.open_panel(Panel::TASK, &mut self.workspace.out);
     }
 
-    pub(crate) fn open(&mut self, code: &str, is_back: bool) {
-        match Session::open(code) {
-            Ok((session, until, hash)) => {
-                self.leave_behind();
-                self.put_on_stage(self.run.take_up(session), Branches::default());
-                self.play_to(Opening { until, hash, is_back });
-            }
-            Err(problems) => {
-                let first = problems.first().map(ToString::to_string).unwrap_or_default();
-                self.notice(Tone::Bad, texts::link_unreadable(first));
-            }
-        }
+    /// Plays a student's run.
+    pub fn open_submission(&mut self, link: &str) {
+        self.go_to(&self.assignments.route(Some(link)));
+        self.workspace.clock.playing = true;
     }
 
-    /// Plays the run of a link, which is at its start, to the link's instant.
-    pub(crate) fn play_to(&mut self, opening: Opening) {
-        let until = opening.until;
-        self.example = None;
-        self.clock.playing = false;
-        self.page.opening = Some(opening);
-        // The next frames do the rest.
-        self.clock.rebuilding = true;
-        self.run.session.seek(until, 50_000);
-        self.refresh();
-        self.check_opening();
-        self.fit();
-    }
-
-    /// Compares the hashes once the run has reached the link's instant.
-    pub(crate) fn check_opening(&mut self) {
-        if self.clock.rebuilding {
-            return;
+    /// Opens a dropped or chosen file: submissions while an assignment is open, and otherwise a scenario.
+    pub fn open_file(&mut self, name: &str, text: Result<String, String>) {
+        let workspace = &mut self.workspace;
+        let is_submission = workspace.page.assignment().is_some() && !name.ends_with(".toml");
+        match text {
+            Ok(text) if is_submission => self.assignments.read_answers(workspace, name, &text),
+            Err(why) if is_submission => self.assignments.add_answers(workspace, Vec::new(), vec![why]),
+            text => files::read_scenario(name, text, &mut workspace.out),
         }
-        let Some(Opening { until, hash: expected, is_back }) = self.page.opening.take() else { return };
-        self.fit();
-        let (hash, now) = (self.run.session.hash(), self.run.session.now());
-        let (there, here) = (units::playhead(until), units::playhead(now));
-        let (tone, text) = match expected {
-            Some(expected) if now == until && expected == hash => return,
-            Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),
-            Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
-            // During a presentation, only problems get a notice.
-            None if is_back || self.present.on => return,
-            None => (Tone::Plain, texts::no_hash(&here)),
-        };
-        self.notice(tone, text);
-    }
-
-    /// Opens a list for a class. The stored list stays until this one is changed.
-    fn open_list(&mut self, text: &str) {
-        let (list, problems) = list::read(text);
-        if let Some(first) = problems.first() {
-            let more = if problems.len() > 1 { texts::MORE_PROBLEMS } else { "" };
-            self.notice(Tone::Bad, texts::list_incomplete(first, more));
-        }
-        if list.is_empty() {
-            return;
-        }
-        let runs = units::count(list.len() as u64, texts::RUN);
-        self.notice(Tone::Plain, texts::list_from_link(runs));
-        self.present.list = list;
-        self.present.lent = true;
-        self.present.preparing = true;
-        self.clock.playing = false;
-    }
-
-    /// The address of what is on the stage; `None` if it is too long for a link.
-    pub fn address(&mut self) -> Option<String> {
-        let route = self.own_route().ok()?;
-        Some(format!("{}{}", self.page.base, route.print()))
     }
 }

@@ -1,4 +1,4 @@
-//! The detailed views of a run. They share one selection.
+//! The detailed views of a run. They share the run's selection.
 
 pub mod causality;
 pub mod code;
@@ -6,7 +6,48 @@ pub mod events;
 pub mod operations;
 pub mod replicas;
 pub mod selected_write;
-pub(crate) mod selection;
 pub mod spacetime;
 pub mod time_window;
-pub(crate) mod viewing;
+
+use crate::charts::Charts;
+use crate::run::Run;
+use code::Code;
+use events::Happened;
+use operations::Operations;
+use replicas::Data;
+use spacetime::SpaceTime;
+
+/// The views of one run. Their settings survive when the run is replaced.
+#[derive(Default)]
+pub struct Views {
+    pub spacetime: SpaceTime,
+    pub operations: Operations,
+    pub events: Happened,
+    pub replicas: Data,
+    pub code: Code,
+    pub charts: Charts,
+}
+
+impl Views {
+    /// Lays out the timeline of the operations, which shares its time window with the space-time diagram.
+    pub fn lay_out_operations(&mut self, run: &mut Run, width: f64) {
+        self.operations.follow(run);
+        self.spacetime.lay_out_window(run, width);
+    }
+
+    /// Drops whatever lies beyond the run's playhead.
+    pub(crate) fn update(&mut self, run: &Run) {
+        let cluster = run.session.cluster();
+        self.spacetime.truncate(cluster.trace());
+        self.events.saw(cluster.trace());
+        self.operations.saw(cluster.history());
+    }
+
+    /// Drops whatever refers to the run's old past.
+    pub(crate) fn invalidate(&mut self) {
+        self.spacetime.forget();
+        self.operations.forget();
+        self.events.forget();
+        self.code.forget();
+    }
+}

@@ -2,8 +2,13 @@
 
 use netsplit_scenario::session::Stride;
 
+use crate::run::side::Side;
+use crate::units::SPEEDS;
+
 /// How many events a seek handles at once. The next frames do the rest.
 pub(crate) const SEEK: u64 = 20_000;
+/// The same for a run that was just opened.
+pub(super) const FIRST_SEEK: u64 = 50_000;
 /// How much slower the run plays when something happens.
 const EASE: f64 = 0.1;
 /// For how long, in milliseconds of wall-clock time.
@@ -47,6 +52,8 @@ pub struct Clock {
     pub clock_ms: f64,
     pub stride: Stride,
     pub easing: Easing,
+    /// The map whose message menu has paused the run. Closing that menu resumes it.
+    pub(crate) paused_by: Option<Side>,
 }
 
 impl Clock {
@@ -59,6 +66,27 @@ impl Clock {
             clock_ms: 0.0,
             stride: Stride::Event,
             easing: Easing::default(),
+            paused_by: None,
         }
+    }
+
+    pub fn toggle_play(&mut self) {
+        (self.playing, self.paused_by) = (!self.playing, None);
+    }
+
+    pub fn pause(&mut self) {
+        (self.playing, self.paused_by) = (false, None);
+    }
+
+    /// Sets the speed by its index in [`SPEEDS`].
+    pub fn choose_speed(&mut self, speed: usize) {
+        self.speed = speed.min(SPEEDS.len() - 1);
+    }
+
+    /// Sets the speed that is nearest to this one, in virtual seconds per second.
+    pub(crate) fn play_at(&mut self, speed: f64) {
+        let wanted = speed * 1e9;
+        let error = |index: &usize| (libm::log(SPEEDS[*index].0 as f64 / wanted).abs() * 1e6) as u64;
+        self.speed = (0..SPEEDS.len()).min_by_key(error).unwrap_or(0);
     }
 }

@@ -1,103 +1,196 @@
-//! Changes that are made in both runs, and undone in both.
+//! Changes a run: actions at the playhead, edits of the scenario, and undo. In a comparison, a gesture goes to both runs.
 
-use netsplit_scenario::{Problem, Session};
+use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
 
-use crate::compare::{Compare, Side};
-use crate::shell::{Lab, Tone};
-use crate::texts;
+use super::clock::SEEK;
+use super::locks::lock_of;
+use super::runs::Comparison;
+use super::{Event, Workspace};
+use crate::page::outbox::Tone;
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::{texts, units};
 
-impl Lab {
-    /// Repeats in the other run what was just done here. `None` if there is no other run.
-    pub(crate) fn mirror(
-        &mut self,
-        what: impl FnOnce(&mut Session) -> Result<(), Problem>,
-    ) -> Option<Result<(), Problem>> {
-        if !self.compare.mirrors {
-            return None;
-        }
-        let other = self.run.meant.other();
-        self.run.other()?;
-        Some(self.on_side(other, |lab| {
-            let result = what(&mut lab.run.session);
-            lab.refresh();
-            result
-        }))
+/// The runs of a comparison that a change is made in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// For gestures and faults, so that both runs face the same conditions.
+    BothRuns,
+    /// For settings, which are meant to differ.
+    ThisRun,
+}
+
+type Change<'a> = &'a dyn Fn(&mut Session) -> Result<(), Problem>;
+
+impl Workspace {
+    /// The following changes are undone together.
+    pub(crate) fn begin_undo_group(&mut self) {
+        self.undo_group += 1;
     }
 
-    /// The action as the other run needs it, or why it has none. `None` if it is about a message, because each run has
-    /// its own.
-    pub(crate) fn in_other_words(&self, action: &Action) -> Option<Result<Action, Problem>> {
-        let other = self.run.other().filter(|_| self.compare.mirrors)?;
-        match action {
-            Action::DropMessage(_)
-            | Action::DuplicateMessage(_)
-            | Action::HoldMessage(_)
-            | Action::ReleaseMessage(_) => None,
-            Action::Command(node, number, target) => {
-                let known = self.run.session.about().commands.get(usize::from(*number))?;
-                let there = other.session.about();
-                let same = there
-                    .commands
-                    .iter()
-                    .position(|command| command.id == known.id && command.target == known.target);
-                Some(match same {
-                    Some(place) => Ok(Action::Command(*node, place as u8, *target)),
-                    None => Err(Problem::general(texts::no_such_command(there.title, known.title))),
-                })
+    /// Performs a gesture at the playhead. Returns false if it was refused.
+    pub fn act(&mut self, side: Side, action: Action) -> bool {
+        self.begin_undo_group();
+        self.act_in_group(side, Reach::BothRuns, action)
+    }
+
+    /// Performs a gesture that consists of several actions.
+    pub(crate) fn act_all(&mut self, side: Side, actions: Vec<Action>) {
+        self.begin_undo_group();
+        for action in actions {
+            self.act_in_group(side, Reach::BothRuns, action);
+        }
+    }
+
+    /// Performs an action as part of the current undo group.
+    pub(crate) fn act_in_group(&mut self, side: Side, reach: Reach, action: Action) -> bool {
+        if self.page.route.is_chapter() && !self.page.mode.scene_allows_gestures {
+            self.events.push(Event::Blocked(action));
+            return false;
+        }
+        if !self.allows(side, lock_of(&action)) {
+            return false;
+        }
+        let group = self.undo_group;
+        let mirrored = (reach == Reach::BothRuns && self.runs.is_comparing())
+            .then(|| translate(&action, &self.runs[side].session, &self.runs[side.other()].session));
+        let there =
+            mirrored.map(|action| move |session: &mut Session| session.act_grouped(group, action.clone()?));
+        let there = there.as_ref().map(|change| change as Change<'_>);
+        self.change(side, &|session| session.act_grouped(group, action.clone()), there)
+    }
+
+    /// Sets a parameter of one run's sharding scheme at the playhead.
+    pub(crate) fn configure_sharding(&mut self, side: Side, id: &str, value: u64) {
+        let group = Some(self.undo_group);
+        self.change(side, &|session| session.configure_partitioning(id, value, group), None);
+    }
+
+    /// Adds a step to this side's script, and optionally another to the other side's.
+    fn change(&mut self, side: Side, here: Change<'_>, there: Option<Change<'_>>) -> bool {
+        if self.clock.rebuilding {
+            // Most replays end soon enough to wait for them.
+            self.resume(SEEK);
+            self.refresh(side);
+        }
+        if self.clock.rebuilding && self.runs.is_replaying() {
+            self.out.notify(Tone::Plain, texts::STILL_REPLAYING);
+            return false;
+        }
+        let here = here(&mut self.runs[side].session);
+        let there = there.map(|change| change(&mut self.runs[side.other()].session));
+        if there.is_some() {
+            self.refresh(side.other());
+        }
+        let (done_in, problem) = match (here, there) {
+            (Ok(()), there) => {
+                let session = &self.runs[side].session;
+                if let Some(step) =
+                    session.scenario().script.iter().rposition(|step| step.at <= session.now())
+                {
+                    self.out.announce(session.describe_step(step));
+                }
+                self.refresh(side);
+                let Some(Err(problem)) = there else { return true };
+                (side, problem)
             }
-            action => Some(Ok(action.clone())),
-        }
-    }
-
-    pub(crate) fn only_on(&mut self, here: bool, why: &str) {
-        let did = if here { self.run.meant } else { self.run.meant.other() };
-        self.notice(Tone::Plain, texts::only_done_in(did.letter(), did.other().letter(), why));
-    }
-
-    /// Counts what each run has changed since the last look, so that one undo takes back both.
-    pub(crate) fn note_changes(&mut self) {
-        let Some(now) = self.changes_made() else { return };
-        let new = [0, 1].map(|side: usize| now[side].saturating_sub(self.compare.made[side]));
-        if new != [0, 0] {
-            self.compare.done.push(new);
-            self.compare.undone.clear();
-        }
-        self.compare.made = now;
-    }
-
-    pub(crate) fn forget_changes(&mut self) {
-        self.compare.made = self.changes_made().unwrap_or_default();
-        self.compare.done.clear();
-        self.compare.undone.clear();
-    }
-
-    fn changes_made(&self) -> Option<[u64; 2]> {
-        Some(self.run.both()?.map(|run| run.session.change_count()))
-    }
-
-    /// Undoes or redoes a change; in a comparison, in both runs. `false` if there is none.
-    pub(crate) fn retrace(&mut self, undoes: bool) -> bool {
-        let what: fn(&mut Session) -> bool = if undoes { Session::undo } else { Session::redo };
-        if !self.is_comparing() {
-            let any = what(&mut self.run.session);
-            if any {
-                self.rewritten();
+            (Err(problem), Some(Ok(()))) => (side.other(), problem),
+            (Err(problem), _) => {
+                self.out.report(&[problem]);
+                return false;
             }
-            return any;
+        };
+        self.out
+            .notify(Tone::Plain, texts::only_done_in(done_in.letter(), done_in.other().letter(), problem));
+        true
+    }
+
+    /// Replaces one run's scenario, and replays it to the playhead. Returns false if that was refused.
+    pub(crate) fn edit(&mut self, side: Side, scenario: Scenario) -> bool {
+        if !self.allows_edit(side, &scenario) {
+            return false;
         }
-        let Compare { done, undone, .. } = &mut self.compare;
+        let size = |run: &Run| (run.names.nodes.len(), run.names.clients.len());
+        let before = size(&self.runs[side]);
+        if let Err(problems) = self.runs[side].edit(self.undo_group, scenario) {
+            self.out.report(&problems);
+            return false;
+        }
+        self.invalidate(side);
+        if size(&self.runs[side]) != before {
+            self.refit(side);
+        }
+        true
+    }
+
+    /// Like [`Self::edit`], and announces that the run is replayed from its start.
+    pub(crate) fn edit_from_start(&mut self, side: Side, scenario: Scenario) -> bool {
+        if scenario == *self.runs[side].session.scenario() {
+            return true;
+        }
+        if !self.edit(side, scenario) {
+            return false;
+        }
+        let run = &self.runs[side];
+        if !run.is_at_start() || run.session.is_replaying() {
+            self.out.announce(texts::changed_from_the_start(units::playhead(run.session.seek_target())));
+        }
+        true
+    }
+
+    pub fn undo(&mut self) {
+        if !self.page.route.is_chapter() && self.step_history(true) {
+            self.out.announce(texts::UNDONE);
+        }
+    }
+
+    pub fn redo(&mut self) {
+        if self.step_history(false) {
+            self.out.announce(texts::REDONE);
+        }
+    }
+
+    /// Undoes or redoes one step, in both runs of a comparison. Returns false if there is none.
+    pub(crate) fn step_history(&mut self, undoes: bool) -> bool {
+        let step: fn(&mut Session) -> bool = if undoes { Session::undo } else { Session::redo };
+        let Some(comparison) = &mut self.runs.comparison else {
+            let has_changed = step(&mut self.runs[Side::A].session);
+            if has_changed {
+                self.invalidate(Side::A);
+            }
+            return has_changed;
+        };
+        let Comparison { done, undone, .. } = &mut **comparison;
         let (from, to) = if undoes { (done, undone) } else { (undone, done) };
         let Some(counts) = from.pop() else { return false };
         to.push(counts);
         for (side, count) in Side::BOTH.into_iter().zip(counts) {
-            self.on_side(side, |lab| {
-                if (0..count).filter(|_| what(&mut lab.run.session)).count() > 0 {
-                    lab.rewritten();
-                }
-            });
+            if (0..count).filter(|_| step(&mut self.runs[side].session)).count() > 0 {
+                self.invalidate(side);
+            }
         }
-        self.level();
+        self.synchronize(Side::A);
         true
+    }
+}
+
+/// The same action for the other run of a comparison, which may have a different protocol.
+fn translate(action: &Action, here: &Session, there: &Session) -> Result<Action, Problem> {
+    let different_messages = || Problem::general(texts::MESSAGES_DIFFER);
+    match action {
+        Action::DropMessage(_)
+        | Action::DuplicateMessage(_)
+        | Action::HoldMessage(_)
+        | Action::ReleaseMessage(_) => Err(different_messages()),
+        Action::Command(node, number, target) => {
+            let known = here.about().commands.get(usize::from(*number)).ok_or_else(different_messages)?;
+            let mut commands = there.about().commands.iter();
+            match commands.position(|command| command.id == known.id && command.target == known.target) {
+                Some(place) => Ok(Action::Command(*node, place as u8, *target)),
+                None => Err(Problem::general(texts::no_such_command(there.about().title, known.title))),
+            }
+        }
+        action => Ok(action.clone()),
     }
 }

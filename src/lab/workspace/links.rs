@@ -1,80 +1,163 @@
-//! A comparison as a link: the links of both runs, joined. Each of them also opens its run alone.
+//! Opens the link of a run or a comparison, verifies its hash, and makes the link of the open runs.
 
-use netsplit_scenario::session::SavedSession;
 use netsplit_scenario::{Problem, Session};
 use netsplit_sim::time::Time;
 
-use crate::compare::Side;
+use super::branches::Branches;
+use super::clock::{FIRST_SEEK, SEEK};
+use super::{Event, Workspace};
+use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::Run;
-use crate::share::hex;
-use crate::shell::{Lab, Tone};
-use crate::workspace::branches::Branches;
-use crate::workspace::clock::SEEK;
+use crate::run::side::Side;
 use crate::{texts, units};
 
-/// A link to a comparison that is being opened: both runs play to its instant, then their hashes are compared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct PairOpening {
-    until: [Time; 2],
-    hash: [Option<u64>; 2],
+pub fn hex(hash: u64) -> String {
+    format!("{hash:016x}")
 }
 
-impl Lab {
-    /// Opens two runs side by side, or leaves everything as it is if either can't be read. `has_a`: A is already on the
-    /// stage and keeps its undo and branches.
-    pub(crate) fn open_pair(&mut self, codes: [&str; 2], has_a: bool) {
+/// A link that is being opened. The run plays to the link's instant, and then the hashes are compared.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Opening {
+    pub(super) until: Time,
+    pub(super) hash: Option<u64>,
+    /// Whether the run was open in this tab before. Then a missing hash isn't worth a notice.
+    pub(super) is_back: bool,
+}
+
+/// The same for a comparison, whose link is the links of both runs, joined.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PairOpening {
+    pub(super) until: [Time; 2],
+    pub(super) hash: [Option<u64>; 2],
+}
+
+impl Workspace {
+    /// Opens the runs that a route names, and makes it the current route. `run_id` is the id that the browser stored with
+    /// the address, and `is_restored` is true if that run is open again already.
+    pub(crate) fn open_route(&mut self, route: Route, run_id: Option<u64>, is_restored: bool) {
+        match &route {
+            Route::Run(_) if is_restored => {}
+            Route::Compare(..) if is_restored && self.runs.is_comparing() => {}
+            Route::Run(code) | Route::Embed(code, _) => self.open_link(code, run_id.is_some()),
+            Route::Compare(a, b) => self.open_pair([a, b], is_restored),
+            // The map is hidden, or a guided scene takes it over.
+            Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
+            Route::Lab | Route::Task(..) | Route::Present(_) => {}
+        }
+        if matches!(route, Route::Run(_) | Route::Compare(..) | Route::Present(_)) {
+            self.page.mode.assignment = None;
+        }
+        self.page.route = route;
+        self.events.push(Event::Navigated);
+    }
+
+    pub(crate) fn open_link(&mut self, code: &str, is_back: bool) {
+        match Session::open(code) {
+            Ok((session, until, hash)) => {
+                self.archive_run();
+                self.install(Run::of(session), Branches::default());
+                self.play_link(until, hash, is_back);
+            }
+            Err(problems) => {
+                let first = problems.first().map(ToString::to_string).unwrap_or_default();
+                self.out.notify(Tone::Bad, texts::link_unreadable(first));
+            }
+        }
+    }
+
+    /// Plays a run that was just opened to its link's instant.
+    pub(super) fn play_link(&mut self, until: Time, hash: Option<u64>, is_back: bool) {
+        self.opening = Some(Opening { until, hash, is_back });
+        self.play_new_run_to(until);
+        self.verify_link();
+        self.refit(Side::A);
+    }
+
+    /// Pauses a run that was just opened at an instant. The following frames finish a long seek.
+    pub(crate) fn play_new_run_to(&mut self, until: Time) {
+        self.example = None;
+        (self.clock.playing, self.clock.rebuilding) = (false, true);
+        self.runs[Side::A].session.seek(until, FIRST_SEEK);
+        self.refresh(Side::A);
+    }
+
+    /// Compares the hashes once the run has reached the link's instant.
+    pub(crate) fn verify_link(&mut self) {
+        if self.clock.rebuilding {
+            return;
+        }
+        let Some(Opening { until, hash: expected, is_back }) = self.opening.take() else { return };
+        self.refit(Side::A);
+        let session = &self.runs[Side::A].session;
+        let (hash, now) = (session.hash(), session.now());
+        let (there, here) = (units::playhead(until), units::playhead(now));
+        let (tone, text) = match expected {
+            Some(expected) if now == until && expected == hash => return,
+            Some(expected) if now == until => (Tone::Bad, texts::other_run(&there, hex(expected), hex(hash))),
+            Some(_) => (Tone::Bad, texts::cant_compare(&there, &here)),
+            // During a presentation, only problems get a notice.
+            None if is_back || self.page.mode.is_presenting => return,
+            None => (Tone::Plain, texts::no_hash(&here)),
+        };
+        self.out.notify(tone, text);
+    }
+
+    /// Call it before moving the playhead away from the instant of a link that is still being opened.
+    pub(crate) fn skip_verification(&mut self) {
+        self.opening = None;
+    }
+
+    /// Changes nothing if either link is invalid. `has_a`: run A is open already, and keeps its undo steps and branches.
+    fn open_pair(&mut self, codes: [&str; 2], has_a: bool) {
         let ((a, a_until, a_hash), (b, b_until, b_hash)) = match codes.map(Session::open) {
             [Ok(a), Ok(b)] => (a, b),
             [Err(problems), _] => return self.refuse_pair(Side::A, &problems),
             [_, Err(problems)] => return self.refuse_pair(Side::B, &problems),
         };
-        let other = self.run.take_up(b);
-        if has_a && self.run.session.edit(a.scenario().clone()).is_ok() {
-            self.rewritten();
+        if has_a && self.runs[Side::A].session.edit(a.scenario().clone()).is_ok() {
+            self.invalidate(Side::A);
         } else {
-            self.leave_behind();
-            self.put_on_stage(self.run.take_up(a), Branches::default());
+            self.archive_run();
+            self.install(Run::of(a), Branches::default());
         }
         self.example = None;
-        self.clock.playing = false;
-        self.clock.rebuilding = true;
-        self.run.session.seek(a_until, SEEK);
-        self.put_beside(other);
-        self.compare.opening = Some(PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash] });
-        self.check_pair();
-        self.fit();
-        self.on_side(Side::B, Self::fit);
+        (self.clock.playing, self.clock.rebuilding) = (false, true);
+        self.runs[Side::A].session.seek(a_until, SEEK);
+        self.compare_with(Run::of(b));
+        self.expect_pair(Some(PairOpening { until: [a_until, b_until], hash: [a_hash, b_hash] }));
+        self.verify_pair();
+        self.refit(Side::A);
+        self.refit(Side::B);
     }
 
-    /// Brings both runs to where the address has them, if that is newer than what was stored.
-    pub(crate) fn catch_up_pair(&mut self, [a, b]: [&str; 2], stored: [&SavedSession; 2]) {
-        let a = self.on_side(Side::A, |lab| lab.catch_up(a, stored[0]));
-        let b = self.on_side(Side::B, |lab| lab.catch_up(b, stored[1]));
-        self.level();
-        self.note_changes();
-        self.compare.opening = a.zip(b).map(|(a, b)| PairOpening { until: [a.0, b.0], hash: [a.1, b.1] });
+    pub(super) fn expect_pair(&mut self, opening: Option<PairOpening>) {
+        if let Some(comparison) = &mut self.runs.comparison {
+            comparison.opening = opening;
+        }
     }
 
     fn refuse_pair(&mut self, side: Side, problems: &[Problem]) {
-        let (side, why) = (side.letter(), problems.first().map(ToString::to_string).unwrap_or_default());
-        self.notice(Tone::Bad, texts::comparison_unreadable(side, why));
+        let why = problems.first().map(ToString::to_string).unwrap_or_default();
+        self.out.notify(Tone::Bad, texts::comparison_unreadable(side.letter(), why));
     }
 
     /// Compares the hashes once both runs have reached the link's instant.
-    pub(crate) fn check_pair(&mut self) {
-        let Some(opening) = self.compare.opening else { return };
-        let Some(runs) = self.run.both().filter(|_| !self.run.is_replaying()) else { return };
-        let shown = runs.map(|run| (run.session.now(), run.session.hash()));
-        self.compare.opening = None;
-        let mut differs = Vec::new();
-        let mut verified = Vec::new();
-        for (place, side) in Side::BOTH.into_iter().enumerate() {
-            let (until, expected) = (opening.until[place], opening.hash[place]);
-            let ((now, hash), letter) = (shown[place], side.letter());
+    pub(crate) fn verify_pair(&mut self) {
+        if self.runs.is_replaying() {
+            return;
+        }
+        let Some(opening) = self.runs.comparison.as_mut().and_then(|both| both.opening.take()) else {
+            return;
+        };
+        let (mut differs, mut verified) = (Vec::new(), Vec::new());
+        for side in Side::BOTH {
+            let (until, expected) = (opening.until[side as usize], opening.hash[side as usize]);
+            let (session, letter) = (&self.runs[side].session, side.letter());
+            let (now, hash) = (session.now(), session.hash());
             match expected {
                 Some(expected) if now == until && expected == hash => {
-                    verified.push(format!("{letter} {}", hex(hash)));
+                    verified.push(format!("{letter} {}", hex(hash)))
                 }
                 Some(_) if now != until => {
                     differs.push(texts::shared_at(letter, units::playhead(until), units::playhead(now)));
@@ -85,22 +168,26 @@ impl Lab {
         }
         if !differs.is_empty() {
             let same = if verified.is_empty() { String::new() } else { texts::verified(verified.join(", ")) };
-            self.notice(Tone::Bad, texts::cant_verify(differs.join("; "), &same));
+            self.out.notify(Tone::Bad, texts::cant_verify(differs.join("; "), &same));
         }
     }
 
-    /// The address of the run or the comparison on the stage, or why it has none.
+    /// The route that opens the open runs as they are now, or the reason why there is none.
     pub fn own_route(&self) -> Result<Route, String> {
-        let Some([a, b]) = self.run.both() else {
-            let route = |run| match self.task() {
-                Some(task) => Route::Task(task.code(), Some(run)),
-                None => Route::Run(run),
-            };
-            return self.run.session.link().map(route).map_err(|problem| problem.to_string());
-        };
-        let code = |side: Side, run: &Run| {
-            run.session.link().map_err(|problem| format!("{}: {problem}", side.letter()))
-        };
-        Ok(Route::Compare(code(Side::A, a)?, code(Side::B, b)?))
+        let link = |side: Side| self.runs[side].session.link();
+        if self.runs.is_comparing() {
+            let code = |side: Side| link(side).map_err(|problem| format!("{}: {problem}", side.letter()));
+            return Ok(Route::Compare(code(Side::A)?, code(Side::B)?));
+        }
+        let run = link(Side::A).map_err(|problem| problem.to_string())?;
+        Ok(match self.page.assignment() {
+            Some(code) => Route::Task(code.to_owned(), Some(run)),
+            None => Route::Run(run),
+        })
+    }
+
+    /// `None` if the run is too long for a link.
+    pub fn address(&self) -> Option<String> {
+        Some(self.page.address(&self.own_route().ok()?))
     }
 }

@@ -2,12 +2,15 @@
 //! This is for teaching, not for security: the page also offers the run without locks.
 
 use netsplit_scenario::Scenario;
-pub use netsplit_scenario::model::{Lock, Locks};
 use netsplit_sim::action::Action;
 use netsplit_sim::sites::Together;
 
-use crate::shell::{Lab, Tone};
+use super::Workspace;
+use crate::page::outbox::Tone;
+use crate::run::side::Side;
 use crate::texts;
+
+pub use netsplit_scenario::model::{Lock, Locks};
 
 pub const REASON: &str = texts::LOCKED;
 
@@ -77,36 +80,24 @@ fn locks_of_change(old: &Scenario, new: &Scenario) -> Locks {
     touched.into_iter().filter(|(_, touched)| *touched).map(|(lock, _)| lock).collect()
 }
 
-impl Lab {
-    pub fn locks(&self) -> &Locks {
-        &self.run.session.scenario().locked
+impl Workspace {
+    /// Whether the link's author has left this unlocked. If not, the user gets a notice.
+    pub(crate) fn allows(&mut self, side: Side, lock: Lock) -> bool {
+        let is_locked = self.runs[side].is_locked(lock);
+        if is_locked {
+            self.out.notify(Tone::Plain, texts::is_locked(title(lock)));
+        }
+        !is_locked
     }
 
-    pub fn is_locked(&self, lock: Lock) -> bool {
-        self.locks().contains(&lock)
-    }
-
-    /// Whether this is allowed. If not, the person is told.
-    pub fn allows(&mut self, lock: Lock) -> bool {
-        if !self.is_locked(lock) {
+    pub(super) fn allows_edit(&mut self, side: Side, new: &Scenario) -> bool {
+        if self.runs[side].locks().is_empty() && !self.page.route.is_chapter() {
             return true;
         }
-        self.notice(Tone::Plain, texts::is_locked(title(lock)));
-        false
-    }
-
-    pub(crate) fn allows_action(&mut self, action: &Action) -> bool {
-        self.is_free(action) && self.allows(lock_of(action))
-    }
-
-    pub(crate) fn allows_change(&mut self, new: &Scenario) -> bool {
-        if self.locks().is_empty() && !self.page.route.is_chapter() {
-            return true;
-        }
-        let locks = locks_of_change(self.run.session.scenario(), new);
+        let locks = locks_of_change(self.runs[side].session.scenario(), new);
         if self.page.route.is_chapter() {
             return locks.is_empty();
         }
-        locks.into_iter().all(|lock| self.allows(lock))
+        locks.into_iter().all(|lock| self.allows(side, lock))
     }
 }

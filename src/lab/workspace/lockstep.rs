@@ -1,79 +1,101 @@
-//! Keeps both runs at the same instant. The slower one holds both back.
+//! Starts and ends a comparison, and keeps its two runs at the same instant. The slower run holds both back.
 
-use netsplit_scenario::Session;
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::{Span, Time};
 
-use crate::compare::{LONGEST, SHORTEST, Side, TOGETHER};
+use super::clock::SEEK;
+use super::{Event, Workspace};
+use crate::page::outbox::Tone;
+use crate::page::panels::Panel;
 use crate::run::Run;
-use crate::shell::{Lab, Tone};
+use crate::run::side::Side;
 use crate::texts;
-use crate::workspace::clock::SEEK;
 
-impl Lab {
-    /// Plays on towards an instant, in both runs if two are compared.
+/// The most events that a run handles before it waits for the other.
+const BATCH: u64 = 20_000;
+/// The bounds of the virtual time that a run plays before it waits for the other.
+const LONGEST: Span = Span::from_s(1);
+const SHORTEST: Span = Span(1_000);
+
+impl Workspace {
+    /// Opens a second run beside run A, at the same instant.
+    pub(crate) fn compare_with(&mut self, mut b: Run) {
+        b.was_sharded = self.runs[Side::A].was_sharded;
+        self.runs.start_comparison(b);
+        self.events.push(Event::ComparisonStarted);
+        self.page.panel = Panel::COMPARE;
+        self.synchronize(Side::A);
+    }
+
+    /// Ends the comparison. The Back button leads to it.
+    pub fn end_comparison(&mut self, keep: Side) {
+        if !self.runs.is_comparing() {
+            return;
+        }
+        self.archive_run();
+        self.drop_comparison(keep);
+        if keep == Side::B {
+            self.events.push(Event::KeptB);
+            self.invalidate(Side::A);
+            self.refit(Side::A);
+        }
+        self.push_address();
+        self.out.announce(texts::comparison_ended(keep.letter()));
+    }
+
+    pub(super) fn drop_comparison(&mut self, keep: Side) {
+        self.runs.end_comparison(keep);
+        self.clock.paused_by = self.clock.paused_by.filter(|side| *side == keep).map(|_| Side::A);
+        if self.page.panel == Panel::COMPARE {
+            self.page.panel = Panel::OVERVIEW;
+        }
+    }
+
+    /// Plays the open runs towards an instant.
     pub(crate) fn advance(&mut self, until: Time, budget: u64) -> Progress {
-        let next = until.min(self.run.session.now() + self.compare.chunk);
-        let Some(runs) = self.run.both_mut() else { return self.run.session.advance(until, budget) };
-        let mut most = 0;
-        let (mut full, mut unfinished) = (None, false);
-        for (side, Run { session, .. }) in Side::BOTH.into_iter().zip(runs) {
+        let Some(chunk) = self.runs.comparison.as_ref().map(|comparison| comparison.chunk) else {
+            return self.runs[Side::A].session.advance(until, budget);
+        };
+        let next = until.min(self.runs[Side::A].session.now() + chunk);
+        let (mut most, mut full, mut unfinished) = (0, None, false);
+        for side in Side::BOTH {
+            let session = &mut self.runs[side].session;
             let before = session.cluster().totals().events;
-            match session.advance(next, TOGETHER) {
+            match session.advance(next, BATCH) {
                 Progress::Reached => {}
                 Progress::OutOfBudget => unfinished = true,
                 Progress::TraceFull => full = full.or(Some(side)),
             }
             most = most.max(session.cluster().totals().events - before);
         }
-        let chunk = &mut self.compare.chunk;
-        if most > 2 * budget {
-            *chunk = Span((chunk.0 / 2).max(SHORTEST.0));
-        } else if most < budget / 2 {
-            *chunk = Span((chunk.0 * 2).min(LONGEST.0));
+        if let Some(comparison) = &mut self.runs.comparison {
+            if most > 2 * budget {
+                comparison.chunk = Span((chunk.0 / 2).max(SHORTEST.0));
+            } else if most < budget / 2 {
+                comparison.chunk = Span((chunk.0 * 2).min(LONGEST.0));
+            }
         }
         if let Some(side) = full {
             self.clock.playing = false;
-            self.notice(Tone::Bad, texts::record_is_full_of(side.letter()));
+            self.out.notify(Tone::Bad, texts::record_is_full_of(side.letter()));
             return Progress::Reached;
         }
-        // The next frames go on from here.
+        // The following frames continue from here.
         self.clock.rebuilding |= unfinished;
         if next >= until && !unfinished { Progress::Reached } else { Progress::OutOfBudget }
     }
 
+    /// Continues an unfinished replay of the open runs.
     pub(crate) fn resume(&mut self, budget: u64) -> Progress {
-        let Some(runs) = self.run.both_mut() else { return self.run.session.resume(budget) };
+        let Some(runs) = self.runs.both_mut() else { return self.runs[Side::A].session.resume(budget) };
         let [a, b] = runs.map(|run| run.session.resume(budget));
         if b == Progress::OutOfBudget { b } else { a }
     }
 
-    pub(crate) fn replayed(&self) -> f64 {
-        let share = |session: &Session| session.now().0 as f64 / session.seek_target().0.max(1) as f64;
-        let there = self.run.other().map_or(1.0, |other| share(&other.session));
-        share(&self.run.session).min(there)
-    }
-
-    /// Does in every frame what run B needs, and keeps both at the same time.
-    pub(crate) fn follow_other(&mut self) {
-        if !self.is_comparing() {
-            return;
-        }
-        self.on_side(Side::B, |lab| {
-            lab.hold_on();
-            lab.follow_split();
-        });
-        self.level();
-        self.on_side(Side::B, Self::refresh);
-        self.note_changes();
-        self.check_pair();
-    }
-
-    /// Brings the other run to the time of this one, and both to the end of that instant.
-    pub(crate) fn level(&mut self) {
-        let here = self.run.meant;
-        let Some([a, b]) = self.run.both_mut() else { return };
-        let (this, other) = if here == Side::A { (a, b) } else { (b, a) };
+    /// Brings the other run to the playhead of the leading one, and both to the end of that instant.
+    pub(crate) fn synchronize(&mut self, leading: Side) {
+        let Some([a, b]) = self.runs.both_mut() else { return };
+        let (this, other) = if leading == Side::A { (a, b) } else { (b, a) };
         let mut moved = false;
         for session in [&mut this.session, &mut other.session] {
             if !session.is_replaying() && session.is_mid_instant() && !session.is_full() {
@@ -84,17 +106,16 @@ impl Lab {
         if other.session.seek_target() != this.session.seek_target() {
             moved = true;
             other.session.seek(this.session.seek_target(), SEEK);
-            let both_stand = !other.session.is_replaying() && !this.session.is_replaying();
-            // Its record is full, so neither gets any further.
-            if both_stand && other.session.now() < this.session.now() {
+            let both_arrived = !other.session.is_replaying() && !this.session.is_replaying();
+            // The other run's trace is full, so neither gets any further.
+            if both_arrived && other.session.now() < this.session.now() {
                 this.session.seek(other.session.now(), SEEK);
             }
         }
-        self.clock.rebuilding |= self.run.is_replaying();
+        self.clock.rebuilding |= self.runs.is_replaying();
         if moved {
-            for side in [here, here.other()] {
-                self.on_side(side, Self::refresh);
-            }
+            self.refresh(leading);
+            self.refresh(leading.other());
         }
     }
 }

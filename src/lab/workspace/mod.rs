@@ -1,12 +1,246 @@
-//! The open runs, the clock that plays them, and their saved history.
+//! The state that all features share: the open runs, the clock that plays them, and the page around them.
+//!
+//! Features change a run only through the [`Workspace`]: `editing` for changes, `links` to open an address, and
+//! `back_button` for the runs that were open before. The workspace knows no feature. It queues an [`Event`] when
+//! something happens that features have to react to, and [`Lab`](crate::Lab) delivers it.
 
-pub(crate) mod back_button;
+mod back_button;
 pub mod branches;
 pub mod clock;
-mod editing;
-mod keeping;
-pub(crate) mod links;
+pub mod editing;
+pub mod links;
 pub mod locks;
 mod lockstep;
-pub(crate) mod runs;
+pub mod runs;
 pub mod saved_runs;
+
+use netsplit_scenario::edit::templates;
+use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::Key;
+use netsplit_sim::time::Time;
+
+use crate::examples;
+use crate::page::Page;
+use crate::page::outbox::Outbox;
+use crate::page::panels::Panel;
+use crate::run::Run;
+use crate::run::large_cluster::longest_way;
+use crate::run::side::Side;
+use branches::Branches;
+use clock::{Clock, SEEK};
+use runs::Runs;
+use saved_runs::{SavedRuns, SceneProgress, StoredRuns};
+
+/// Virtual milliseconds per second. At a lower speed, timers take too long to fire.
+const SLOWEST_MS: f64 = 20.0;
+/// In one-way delays between the farthest sites: time for an election, and then to fill the meters' window.
+const WARM_UP: u64 = 140;
+
+/// Something that features have to react to.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Event {
+    /// Run A is a different run now.
+    Replaced,
+    /// Run B is a different run now.
+    ComparisonStarted,
+    /// The comparison ended, and run B became run A.
+    KeptB,
+    /// The run has a different past, so everything derived from it is invalid.
+    Rewritten(Side),
+    /// The run's frame was updated.
+    Updated(Side),
+    /// The map should show the whole cluster again.
+    Refit(Side),
+    /// The playhead moved by a single step, which should be announced.
+    Stepped(Side),
+    /// A presentation starts, so menus and cards should close.
+    ScreenCleared,
+    /// The address changed.
+    Navigated,
+    /// A guided scene blocked a gesture. It may be the one that the scene is waiting for.
+    Blocked(Action),
+}
+
+pub struct Workspace {
+    pub runs: Runs,
+    pub clock: Clock,
+    pub page: Page,
+    pub out: Outbox,
+    /// The key whose value the map shows.
+    watched: Key,
+    /// The example that the run started from, until the run is changed into something else.
+    pub(crate) example: Option<usize>,
+    pub(crate) branches: Branches,
+    /// The guided scene that the run belongs to. It is saved and restored with the run.
+    pub(crate) scene: SceneProgress,
+    saved: SavedRuns,
+    /// A scene's run that continues in the lab, with its edit revision. It becomes the lab's own run once it is changed.
+    borrowed: Option<(u64, u64)>,
+    opening: Option<links::Opening>,
+    /// Counts gestures. All changes of one gesture are undone together.
+    undo_group: u64,
+    events: Vec<Event>,
+}
+
+impl Workspace {
+    /// Opens the link, if one is given and valid, and otherwise the first example. Also returns whether it was the link.
+    pub(crate) fn new(page: Page, link: Option<&str>, stored: &StoredRuns) -> (Self, bool) {
+        let (run, opening) = match link.and_then(|code| Session::open(code).ok()) {
+            Some((session, until, hash)) => (Run::of(session), Some((until, hash))),
+            None => (Run::new(examples::ALL[0].scenario()).expect("the first example is valid"), None),
+        };
+        let mut workspace = Self {
+            watched: run.first_key(),
+            runs: Runs::new(run),
+            clock: Clock::new(!page.reduced_motion),
+            page,
+            out: Outbox::default(),
+            example: Some(0),
+            branches: Branches::default(),
+            scene: SceneProgress::default(),
+            saved: SavedRuns::new(stored),
+            borrowed: None,
+            opening: None,
+            undo_group: 0,
+            events: Vec::new(),
+        };
+        workspace.refresh(Side::A);
+        workspace.refit(Side::A);
+        workspace.use_default_speed();
+        workspace.store_run_id();
+        if let Some((until, hash)) = opening {
+            workspace.play_link(until, hash, false);
+        }
+        (workspace, opening.is_some())
+    }
+
+    pub fn watched(&self) -> Key {
+        self.watched
+    }
+
+    pub fn watch(&mut self, key: Key) {
+        self.watched = key;
+        self.refresh(Side::A);
+    }
+
+    pub fn example(&self) -> Option<usize> {
+        self.example
+    }
+
+    pub fn branches(&self) -> &Branches {
+        &self.branches
+    }
+
+    /// Whether the page may show what a fault has done. It may not before a class has predicted it, in a guided scene,
+    /// or from the viewpoint of one node.
+    pub fn shows_results(&self, side: Side) -> bool {
+        !(self.page.mode.hides_results || self.page.route.is_chapter()) && self.runs[side].viewpoint.is_none()
+    }
+
+    pub(crate) fn take_events(&mut self) -> Vec<Event> {
+        std::mem::take(&mut self.events)
+    }
+
+    /// Asks the map to show the whole cluster.
+    pub(crate) fn refit(&mut self, side: Side) {
+        self.events.push(Event::Refit(side));
+    }
+
+    /// The announcement depends on the message that the user points at, which only the map knows.
+    pub(crate) fn announce_step(&mut self, side: Side) {
+        self.events.push(Event::Stepped(side));
+    }
+
+    /// Removes notices, menus and cards.
+    pub(crate) fn clear_screen(&mut self) {
+        self.out.dismiss_all();
+        self.clock.paused_by = None;
+        self.events.push(Event::ScreenCleared);
+    }
+
+    /// Call it after the session has advanced or received an action.
+    pub(crate) fn refresh(&mut self, side: Side) {
+        self.runs[side].update(self.watched);
+        self.clock.rebuilding &= self.runs.is_replaying();
+        self.events.push(Event::Updated(side));
+        let is_sharded = self.runs[side].shows_shards();
+        if is_sharded != std::mem::replace(&mut self.runs[side].was_sharded, is_sharded) {
+            if is_sharded && !self.page.is_simple() {
+                self.page.panel = Panel::SPLIT;
+            } else if self.page.panel == Panel::SPLIT {
+                self.page.panel = Panel::OVERVIEW;
+            }
+        }
+    }
+
+    /// Call it after the session's past has changed. The following frames replay the run to the playhead.
+    pub(crate) fn invalidate(&mut self, side: Side) {
+        self.runs[side].invalidate();
+        self.events.push(Event::Rewritten(side));
+        self.clock.remainder = 0.0;
+        self.clock.rebuilding = true;
+        if self.watched.0 >= self.runs[side].session.scenario().keys {
+            self.watched = Key(0);
+        }
+        self.refresh(side);
+    }
+
+    /// Pauses, and moves the playhead. The following frames finish a long seek.
+    pub(crate) fn seek(&mut self, side: Side, to: Time) {
+        (self.clock.playing, self.clock.rebuilding) = (false, true);
+        self.clock.remainder = 0.0;
+        self.runs[side].session.seek(to, SEEK);
+        self.refresh(side);
+    }
+
+    /// Starts a new run, and saves the old one for the Back button. Returns false if the scenario is invalid.
+    pub(crate) fn load(&mut self, scenario: Scenario) -> bool {
+        let Some(run) = self.build(scenario) else { return false };
+        self.archive_run();
+        self.install(run, Branches::default());
+        true
+    }
+
+    /// Like [`Self::load`], but discards the old run.
+    pub(crate) fn replace(&mut self, scenario: Scenario) -> bool {
+        self.build(scenario).map(|run| self.install(run, Branches::default())).is_some()
+    }
+
+    /// Reports the problems of an invalid scenario.
+    pub(crate) fn build(&mut self, scenario: Scenario) -> Option<Run> {
+        Run::new(scenario).map_err(|problems| self.out.report(&problems)).ok()
+    }
+
+    fn install(&mut self, mut run: Run, branches: Branches) {
+        self.drop_comparison(Side::A);
+        run.was_sharded = self.runs[Side::A].was_sharded;
+        self.watched = run.first_key();
+        self.runs[Side::A] = run;
+        (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);
+        self.events.push(Event::Replaced);
+        self.invalidate(Side::A);
+        self.refit(Side::A);
+        self.use_default_speed();
+    }
+
+    /// An example has its own speed. Any other run plays so that its longest link takes a quarter of a second or less.
+    pub(crate) fn use_default_speed(&mut self) {
+        let run = &self.runs[Side::A];
+        let example = examples::origin(run.session.scenario());
+        // The world map plays twice as fast, because there the meters matter more than single messages.
+        let delays_per_second = if run.has_sites() { 8.0 } else { 4.0 };
+        let by_distance = (delays_per_second * longest_way(&run.session, &run.frame).as_ms()).max(SLOWEST_MS);
+        self.clock.play_at(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0);
+    }
+
+    /// Skips ahead until a new cluster on the world map has a leader and has served its first requests.
+    pub(crate) fn warm_up(&mut self) {
+        let run = &mut self.runs[Side::A];
+        if run.has_sites() {
+            let until = Time::ZERO + templates::longest_delay(run.session.scenario()) * WARM_UP;
+            run.session.seek(until, SEEK);
+            self.invalidate(Side::A);
+        }
+    }
+}

@@ -1,120 +1,167 @@
-//! The open run, and a second one beside it in a comparison. One of them is current, and that is the run that the
-//! methods of the lab read and change.
+//! The open run, and a second one during a comparison.
 
-use std::ops::{Deref, DerefMut};
+use std::ops::{Index, IndexMut};
 
+use netsplit_sim::time::Span;
+
+use super::links::PairOpening;
 use crate::run::Run;
-use crate::shell::Lab;
+use crate::run::side::Side;
+use crate::texts;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Side {
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Sides {
     A,
+    /// The default, so that something differs at all.
+    #[default]
     B,
+    Both,
 }
 
-impl Side {
-    pub const BOTH: [Self; 2] = [Self::A, Self::B];
+impl Sides {
+    /// Each with its name in `data-control` behind `side-`, and the text on its button.
+    pub const ALL: [(Self, &'static str, &'static str); 3] =
+        [(Self::A, "a", "A"), (Self::B, "b", "B"), (Self::Both, "both", texts::BOTH)];
 
-    pub fn letter(self) -> &'static str {
+    pub(crate) fn all(self) -> &'static [Side] {
         match self {
-            Self::A => "A",
-            Self::B => "B",
-        }
-    }
-
-    pub fn other(self) -> Self {
-        match self {
-            Self::A => Self::B,
-            Self::B => Self::A,
+            Self::A => &[Side::A],
+            Self::B => &[Side::B],
+            Self::Both => &Side::BOTH,
         }
     }
 }
 
-/// The open runs. Dereferences to the current one.
-pub(crate) struct Runs {
+/// Index it with a [`Side`]. Side B exists only during a comparison.
+pub struct Runs {
     a: Run,
-    b: Option<Box<Run>>,
-    pub(crate) meant: Side,
+    pub(super) comparison: Option<Box<Comparison>>,
+}
+
+pub(super) struct Comparison {
+    pub(super) b: Run,
+    /// The runs that the controls change.
+    chosen: Sides,
+    /// How far both runs play before they wait for each other.
+    pub(super) chunk: Span,
+    /// How many changes of each run one undo reverts, the latest last.
+    pub(super) done: Vec<[u64; 2]>,
+    /// The same for redo.
+    pub(super) undone: Vec<[u64; 2]>,
+    /// Each run's number of changes when they were last counted.
+    pub(super) counted: [u64; 2],
+    pub(super) opening: Option<PairOpening>,
 }
 
 impl Runs {
-    pub(crate) fn new(run: Run) -> Self {
-        Self { a: run, b: None, meant: Side::A }
+    pub(super) fn new(run: Run) -> Self {
+        Self { a: run, comparison: None }
+    }
+
+    pub fn is_comparing(&self) -> bool {
+        self.comparison.is_some()
+    }
+
+    /// The sides that have a run.
+    pub fn sides(&self) -> &'static [Side] {
+        if self.is_comparing() { &Side::BOTH } else { &[Side::A] }
+    }
+
+    /// The runs that the controls change.
+    pub fn chosen(&self) -> Sides {
+        self.comparison.as_ref().map_or(Sides::A, |comparison| comparison.chosen)
+    }
+
+    pub(crate) fn choose(&mut self, sides: Sides) {
+        if let Some(comparison) = &mut self.comparison {
+            comparison.chosen = sides;
+        }
+    }
+
+    /// The side that the panels show.
+    pub fn shown_side(&self) -> Side {
+        if self.chosen() == Sides::B { Side::B } else { Side::A }
     }
 
     pub(crate) fn both(&self) -> Option<[&Run; 2]> {
-        Some([&self.a, self.b.as_deref()?])
-    }
-
-    pub(crate) fn all(&self) -> impl Iterator<Item = &Run> {
-        [Some(&self.a), self.b.as_deref()].into_iter().flatten()
+        Some([&self.a, &self.comparison.as_ref()?.b])
     }
 
     pub(crate) fn both_mut(&mut self) -> Option<[&mut Run; 2]> {
-        Some([&mut self.a, self.b.as_deref_mut()?])
+        Some([&mut self.a, &mut self.comparison.as_mut()?.b])
     }
 
-    pub(crate) fn other(&self) -> Option<&Run> {
-        let [a, b] = self.both()?;
-        Some(if self.meant == Side::A { b } else { a })
-    }
-
-    pub(crate) fn put_beside(&mut self, run: Run) {
-        self.b = Some(Box::new(run));
-    }
-
-    pub(crate) fn keep(&mut self, side: Side) {
-        if let Some(b) = self.b.take().filter(|_| side == Side::B) {
-            self.a = *b;
-        }
-        self.meant = Side::A;
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Run> {
+        self.sides().iter().map(|side| &self[*side])
     }
 
     pub(crate) fn is_replaying(&self) -> bool {
-        self.a.session.is_replaying() || self.b.as_ref().is_some_and(|b| b.session.is_replaying())
+        self.all().any(|run| run.session.is_replaying())
     }
-}
 
-impl Deref for Runs {
-    type Target = Run;
+    /// A number that changes whenever either run is changed.
+    pub(crate) fn edit_revision(&self) -> u64 {
+        self.all().map(|run| run.session.edit_revision()).sum()
+    }
 
-    fn deref(&self) -> &Run {
-        match &self.b {
-            Some(b) if self.meant == Side::B => b,
-            _ => &self.a,
+    pub fn can_undo(&self) -> bool {
+        self.comparison.as_ref().map_or_else(|| self.a.session.can_undo(), |both| !both.done.is_empty())
+    }
+
+    pub fn can_redo(&self) -> bool {
+        self.comparison.as_ref().map_or_else(|| self.a.session.can_redo(), |both| !both.undone.is_empty())
+    }
+
+    /// Records the changes since the last call as one undo step for both runs.
+    pub(crate) fn record_undo_step(&mut self) {
+        let Some(comparison) = &mut self.comparison else { return };
+        let now = [&self.a, &comparison.b].map(|run| run.session.change_count());
+        let new = [0, 1].map(|side: usize| now[side].saturating_sub(comparison.counted[side]));
+        if new != [0, 0] {
+            comparison.done.push(new);
+            comparison.undone.clear();
+        }
+        comparison.counted = now;
+    }
+
+    pub(super) fn start_comparison(&mut self, b: Run) {
+        self.comparison = Some(Box::new(Comparison {
+            counted: [&self.a, &b].map(|run| run.session.change_count()),
+            b,
+            chosen: Sides::default(),
+            chunk: Span::from_ms(1),
+            done: Vec::new(),
+            undone: Vec::new(),
+            opening: None,
+        }));
+    }
+
+    /// The run of the kept side becomes run A.
+    pub(super) fn end_comparison(&mut self, keep: Side) {
+        if let Some(comparison) = self.comparison.take().filter(|_| keep == Side::B) {
+            self.a = comparison.b;
         }
     }
 }
 
-impl DerefMut for Runs {
-    fn deref_mut(&mut self) -> &mut Run {
-        match &mut self.b {
-            Some(b) if self.meant == Side::B => b,
-            _ => &mut self.a,
+const NO_B: &str = "side B exists only during a comparison";
+
+impl Index<Side> for Runs {
+    type Output = Run;
+
+    fn index(&self, side: Side) -> &Run {
+        match side {
+            Side::A => &self.a,
+            Side::B => &self.comparison.as_ref().expect(NO_B).b,
         }
     }
 }
 
-impl Lab {
-    /// Makes A current. Whatever happens to the page starts with it.
-    pub fn look_at_a(&mut self) {
-        self.run.meant = Side::A;
-    }
-
-    pub fn look_at_shown(&mut self) {
-        self.run.meant = self.shown_side();
-    }
-
-    /// Does something with this side as the current one.
-    pub fn on_side<T>(&mut self, side: Side, what: impl FnOnce(&mut Self) -> T) -> T {
-        let before = std::mem::replace(&mut self.run.meant, side);
-        let result = what(self);
-        // A comparison that ended meanwhile has left only A.
-        self.run.meant = if self.is_comparing() { before } else { Side::A };
-        result
-    }
-
-    pub fn look_at_chosen<T>(&mut self, look: impl FnOnce(&mut Self) -> T) -> T {
-        self.on_side(self.shown_side(), look)
+impl IndexMut<Side> for Runs {
+    fn index_mut(&mut self, side: Side) -> &mut Run {
+        match side {
+            Side::A => &mut self.a,
+            Side::B => &mut self.comparison.as_mut().expect(NO_B).b,
+        }
     }
 }

@@ -8,7 +8,6 @@ use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenes::cluster::Guide;
 
-use crate::guided::Visit;
 use crate::workspace::branches::{Branches, NOTHING};
 
 /// The key of the runs in the tab's storage.
@@ -32,6 +31,13 @@ pub struct StoredRuns {
     pub number: Option<u64>,
     /// A number that no run has had before.
     pub unused: u64,
+}
+
+/// How far the user has got in a guided scene. The lab's own runs have no scene.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SceneProgress {
+    pub(crate) slug: Option<String>,
+    pub(crate) guide: Guide,
 }
 
 pub struct SavedPair {
@@ -81,7 +87,7 @@ pub struct SavedRun {
     pub branches: Branches,
     pub compared: Option<SavedPair>,
     /// The guided run that it is, and how far the visitor had got.
-    pub visit: Visit,
+    pub progress: SceneProgress,
     /// Whether it was read from storage. Then its address may be newer.
     pub stored: bool,
 }
@@ -94,9 +100,9 @@ impl SavedRun {
             let compared = self.compared.as_ref().filter(|_| with_rest);
             let compared =
                 compared.map_or_else(|| Some(NOTHING.to_owned()), |compared| compared.write(steps))?;
-            let scene = self.visit.slug.as_deref().unwrap_or(NOTHING);
+            let scene = self.progress.slug.as_deref().unwrap_or(NOTHING);
             let (guide, current, count) =
-                (self.visit.guide.write(), self.branches.current, branches.lines().count());
+                (self.progress.guide.write(), self.branches.current, branches.lines().count());
             Some(format!(
                 "{RUN}{number} {scene} {BEATS} {guide} {current} {count} {run} {compared}\n{branches}"
             ))
@@ -112,7 +118,7 @@ impl SavedRun {
             (BEATS, guide) => Guide::read(guide)?,
             _ => Guide::default(),
         };
-        let visit = Visit { slug, guide };
+        let progress = SceneProgress { slug, guide };
         let (current, count): (usize, usize) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
         if branches.lines().count() != count {
             return None;
@@ -123,7 +129,7 @@ impl SavedRun {
             compared => Some(SavedPair::read(compared, &kept)?),
         };
         let branches = Branches::read(branches, current, &kept)?;
-        Some(Self { kept, branches, compared, visit, stored: true })
+        Some(Self { kept, branches, compared, progress, stored: true })
     }
 }
 
@@ -136,7 +142,7 @@ enum Slot {
 impl Slot {
     fn scene(&self) -> Option<&str> {
         match self {
-            Self::Whole(saved_run) => saved_run.visit.slug.as_deref(),
+            Self::Whole(saved_run) => saved_run.progress.slug.as_deref(),
             Self::Stored(text) => text.split(' ').nth(2).filter(|slug| *slug != NOTHING),
         }
     }
@@ -149,7 +155,7 @@ pub struct SavedRuns {
     slots: Vec<(u64, Slot)>,
     /// The state at the last call of [`SavedRuns::write`]: the open run, the changes of each side and of the branches,
     /// and the progress in a guided run.
-    pub(crate) written: Option<([u64; 4], Visit)>,
+    pub(crate) written: Option<([u64; 4], SceneProgress)>,
 }
 
 impl SavedRuns {
@@ -264,8 +270,8 @@ mod tests {
             done: vec![[9, 0], [1, 1], [0, 1]],
             undone: Vec::new(),
         };
-        let visit = Visit { slug: Some("floor".to_owned()), ..Visit::default() };
-        SavedRun { kept: session.save(), branches, compared: Some(compared), visit, stored: false }
+        let progress = SceneProgress { slug: Some("floor".to_owned()), ..SceneProgress::default() };
+        SavedRun { kept: session.save(), branches, compared: Some(compared), progress, stored: false }
     }
 
     fn seed(saved_run: Option<SavedRun>) -> Option<u64> {
@@ -312,7 +318,7 @@ mod tests {
             let name = "A name, with ~ and run 3 4 é";
             assert_eq!(tree, [("First run", 0, 0), (name, 1, 1), ("Branch 2", 2, 2)]);
             assert_eq!((run.kept.scenario().seed, run.branches.current, run.stored), (number, 1, true));
-            assert_eq!(run.visit.slug.as_deref(), Some("floor"));
+            assert_eq!(run.progress.slug.as_deref(), Some("floor"));
             let compared = run.compared.expect("it was compared");
             assert_eq!(compared.kept.scenario().seed, number);
             assert_eq!(compared.done, [[1, 1], [0, 1]], "as far as both runs can go back");
@@ -326,7 +332,7 @@ mod tests {
             kept: changed(seed, 6, 500).save(),
             branches: Branches::default(),
             compared: None,
-            visit: Visit::default(),
+            progress: SceneProgress::default(),
             stored: false,
         };
         for seed in 1..12 {
@@ -347,7 +353,7 @@ mod tests {
         // The old format had an answer and measures there.
         let text = saved.write(&open).replacen(" floor 2 ", " floor quarter ", 1);
         let run = read(&text).take(1).expect("the run is there");
-        assert_eq!((run.visit.slug.as_deref(), run.visit.guide), (Some("floor"), Guide::default()));
+        assert_eq!((run.progress.slug.as_deref(), run.progress.guide), (Some("floor"), Guide::default()));
     }
 
     #[test]

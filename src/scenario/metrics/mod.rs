@@ -6,7 +6,7 @@
 pub(crate) mod attribution;
 pub mod availability;
 mod charts;
-mod csv;
+pub mod csv;
 pub mod distribution;
 pub(crate) mod load;
 pub mod lost_writes;

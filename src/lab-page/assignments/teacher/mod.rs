@@ -3,7 +3,7 @@
 use netsplit_experiments::assignment::guessing::TRIES;
 use netsplit_experiments::assignment::marks::{Mark, by_way};
 use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
-use netsplit_lab::assignments::{Homework, Marks};
+use netsplit_lab::assignments::{self, Assignments, Marks};
 use netsplit_lab::page::job_queue::Pile;
 use netsplit_lab::share::only_here;
 use netsplit_scenario::model::limits;
@@ -13,12 +13,12 @@ use crate::widgets::fields::{file, link, options, press, read, toggle, words_fie
 use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab =
-    Tab { is_there: |lab| lab.task().is_some(), ..Tab::new::<TaskPanel>(Panel::TASK, texts::TASK_TAB) };
+    Tab { is_there: |lab| lab.assignment().is_some(), ..Tab::new::<TaskPanel>(Panel::TASK, texts::TASK_TAB) };
 
 #[component]
 fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
-    let (lab, live) = (&*live.read(), &live.to(To::Page));
-    let Some(Terms { words, free, goals: wanted }) = lab.task().map(|task| &task.terms) else {
+    let (lab, live) = (&*live.read(), &live.to(To::A));
+    let Some(Terms { words, free, goals: wanted }) = lab.assignment().map(|task| &task.terms) else {
         return Html::default();
     };
     let part = |part: Part| {
@@ -30,40 +30,44 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             "task-free",
             part.words(),
             free.contains(&part),
-            live.press(move |lab| lab.change_terms(&turn)),
+            live.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &turn)),
         )
     };
-    let chosen = live.hear(|live, file| read(live, &file, limits::TEXT_BYTES, Lab::open_file));
+    let chosen = live.hear(|live, file| {
+        read(live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+    });
     html! {
         <div class="task">
             <textarea rows="3" data-control="task-words" aria-label={texts::YOUR_TASK} maxlength={WORDS.0.to_string()} value={words.clone()}
-                oninput={live.enter(|lab, words| lab.change_terms(&|terms| terms.words.clone_from(&words)))} />
+                oninput={live.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
             { goals(lab) }
             <details data-control="task-goals">
                 <summary>{ texts::CHANGE_GOALS }</summary>
                 <p class="exports">{ texts::STUDENTS_MAY_CHANGE }{ for Part::ALL.map(part) }</p>
                 { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, live)) }
-                if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, live.press(|lab| lab.change_terms(&|terms| terms.goals.push(Goal::default())))) } }
+                if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, live.press(|lab, _| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals.push(Goal::default())))) } }
             </details>
-            { guesses(lab.work().homework.pile(Pile::Guesses), wanted.len(), live) }
-            { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.task_address(), live) }
+            { guesses(lab.assignments.pile(Pile::Guesses), wanted.len(), live) }
+            { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), live) }
             if let Some(warning) = only_here(&lab.page().base) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
-                oninput={live.enter(|lab, text| lab.take_answers("", &text))} />
+                oninput={live.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
             <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
             // Above the marks, because a long list of them would push it out of sight.
-            { ungraded(&lab.work().homework, live) }
-            { marks(lab.work().homework.pile(Pile::Answers), live) }
-            <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(Lab::leave_task)) }</p>
+            { ungraded(&lab.assignments, live) }
+            { marks(lab.assignments.pile(Pile::Answers), live) }
+            <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
         </div>
     }
 }
 
 fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
     let set = |set: fn(&mut Goal, String)| {
-        move |lab: &mut Lab, text: String| {
-            lab.change_terms(&|terms| terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone())));
+        move |lab: &mut Lab, _, text: String| {
+            lab.assignments.change_terms(&mut lab.workspace, &|terms| {
+                terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone()))
+            });
         }
     };
     let choose = set(|goal, words| {
@@ -77,7 +81,7 @@ fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
             <select data-control="goal-trial" aria-label={texts::GOAL_TRIAL} onchange={live.enter(choose)}>
                 { options(Trial::ALL.map(|trial| (trial.words(), trial.words())), goal.trial.words()) }
             </select>
-            { " " }{ link("goal-remove", texts::REMOVE_GOAL, live.press(move |lab| lab.change_terms(&remove))) }
+            { " " }{ link("goal-remove", texts::REMOVE_GOAL, live.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &remove))) }
         </fieldset>
     }
 }
@@ -87,7 +91,7 @@ fn open(mark: &Mark, live: &Live) -> Html {
     if code.is_empty() {
         words.into()
     } else {
-        link("answer", words, live.press(move |lab| lab.open_answer(&code)))
+        link("answer", words, live.press(move |lab, _| lab.open_submission(&code)))
     }
 }
 
@@ -102,18 +106,18 @@ fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, live: &Live) -> Html {
     };
     html! {
         <p data-guessed={guessed.len().to_string()}>
-            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, live.press(Lab::try_guessing)) } } else { { says } }
+            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, live.press(|lab, _| lab.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
         </p>
     }
 }
 
-fn ungraded(homework: &Homework, live: &Live) -> Html {
+fn ungraded(homework: &Assignments, live: &Live) -> Html {
     html! {
         if !homework.ungraded.is_empty() {
             <h3>{ texts::NOT_GRADED }</h3>
             <ul data-control="ungraded">{ for homework.ungraded.iter().map(|why| html! { <li>{ why.clone() }</li> }) }</ul>
             // Otherwise this button is beside the marks.
-            if homework.pile(Pile::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, live.press(Lab::clear_answers)) }</p> }
+            if homework.pile(Pile::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, live.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }</p> }
         }
     }
 }
@@ -132,8 +136,8 @@ fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
     html! {
         if marks.len() < *of { <p role="status">{ texts::marked_so_far(marks.len(), of) }</p> } else if *of > 0 {
             <h3 data-marked={of.to_string()}>{ texts::solved_it(solved, of) }</h3>
-            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, live.press(Lab::save_marks)) }{ press("marks-clear", texts::CLEAR_MARKS, live.press(Lab::clear_answers)) }
-                if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, live.press(Lab::list_solutions)) } }</p>
+            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, live.press(|lab, _| lab.assignments.save_marks(&mut lab.workspace.out))) }{ press("marks-clear", texts::CLEAR_MARKS, live.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }
+                if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, live.press(|lab, _| lab.present_solutions())) } }</p>
             <ul>{ for by_way(marks).into_iter().map(way) }</ul>
         }
     }

@@ -9,8 +9,8 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn EvidenceView(LiveProps { live }: &LiveProps) -> Html {
     let lab = live.read();
-    let evidence = &lab.work().evidence;
-    let full = live.on(|lab, _: Event| lab.measure_fully(!lab.work().evidence.full));
+    let evidence = &lab.evidence;
+    let full = live.on(|lab, _, _: Event| lab.evidence.toggle_full());
     let all = evidence.figures.values().flatten();
     let (count, agree) = (all.clone().count(), all.filter(|figure| figure.agrees()).count());
     html! {
@@ -20,13 +20,13 @@ pub(crate) fn EvidenceView(LiveProps { live }: &LiveProps) -> Html {
             <p class="buttons">
                 if evidence.queue.is_empty() {
                     <button type="button" class="primary" data-control="evidence-all"
-                        onclick={live.press(|lab| lab.measure(HEADINGS))}>{ texts::MEASURE_ALL }</button>
+                        onclick={live.press(|lab, _| lab.evidence.measure(&mut lab.workspace.out, HEADINGS))}>{ texts::MEASURE_ALL }</button>
                 } else {
-                    { press("evidence-stop", texts::STOP, live.press(Lab::stop_measuring)) }
+                    { press("evidence-stop", texts::STOP, live.press(|lab, _| lab.evidence.stop(&mut lab.workspace.out))) }
                 }
                 <label class="check"><input type="checkbox" data-control="evidence-full" checked={evidence.full} onchange={full} />
                     { texts::MORE_TRIALS }</label>
-                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, live.press(Lab::save_evidence)) } }
+                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, live.press(|lab, _| lab.evidence.save(&mut lab.workspace.out))) } }
             </p>
             <p role="status" class="small">
                 if count == 0 { { texts::NOT_MEASURED } } else { { texts::measured(count, agree) } }
@@ -51,7 +51,7 @@ fn group(evidence: &Evidence, heading: Heading, live: &Live) -> Html {
             <header>
                 <h3>{ heading.title }</h3>
                 <button type="button" disabled={place.is_some()}
-                    onclick={live.press(move |lab| lab.measure([heading]))}>{ words }</button>
+                    onclick={live.press(move |lab, _| lab.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
             </header>
             <p>{ heading.about }</p>
             <p class="small">{ heading.source }</p>

@@ -1,9 +1,8 @@
 //! Many runs: one or two settings over several values, each with several seeds. The chart grows as runs end.
 
 use netsplit_experiments::knob::Knob;
-use netsplit_lab::charts::formula_plot;
-use netsplit_lab::charts::formula_plot::Plot;
-use netsplit_lab::jobs::sweep::{Runs, Sweeping};
+use netsplit_lab::charts::formula_plot::{self, Plot};
+use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
 
 use crate::charts::Chart;
 use crate::widgets::fields::{head, link, options, press};
@@ -13,17 +12,22 @@ pub(crate) const PANEL: Tab = Tab::new::<ManyRuns>(Panel::RUNS, texts::RUNS_TAB)
 
 #[component]
 fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
-    live.write().fit_sweep();
+    live.look(|lab, side| lab.sweep.fit(&lab.workspace.runs[side].session));
     let lab = live.read();
-    let form = &lab.work().sweeping;
+    let form = &lab.sweep;
     let runs = form.runs.as_ref();
     let (done, of, running) =
         runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.busy > 0));
     // Enter in a field submits the form even while the button says Stop.
     let submit = live
-        .on(move |lab, ()| {
+        .on(move |lab, side, ()| {
             if !running {
-                lab.begin_sweep();
+                lab.sweep.start(
+                    &lab.workspace.runs[side],
+                    lab.jobs.cores(),
+                    lab.workspace.clock.clock_ms,
+                    &mut lab.workspace.out,
+                );
             }
         })
         .reform(|event: SubmitEvent| event.prevent_default());
@@ -55,11 +59,11 @@ fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
                 </div>
                 <p class="buttons">
                     if running {
-                        { press("sweep-stop", texts::STOP, live.press(Lab::stop_sweep)) }
+                        { press("sweep-stop", texts::STOP, live.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
                     } else {
                         <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN }</button>
                     }
-                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, live.press(Lab::save_sweep)) } }
+                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, live.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
                 </p>
             </form>
             if !form.problem.is_empty() { <p class="problem" role="alert">{ form.problem.clone() }</p> }
@@ -68,7 +72,7 @@ fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn runs(live: &Live, form: &Sweeping, runs: &Runs) -> Html {
+fn runs(live: &Live, form: &ParameterSweep, runs: &SweepRuns) -> Html {
     let (done, of) = (runs.results.done(), runs.sweep.jobs());
     let mut status = if runs.busy > 0 {
         texts::runs_done(done, of)
@@ -94,12 +98,12 @@ fn runs(live: &Live, form: &Sweeping, runs: &Runs) -> Html {
 }
 
 /// For each value, the first run that lost a write or broke a promise.
-fn broken(live: &Live, runs: &Runs) -> Html {
+fn broken(live: &Live, runs: &SweepRuns) -> Html {
     let row = |cell| {
         let (job, verdict) = runs.results.broke(cell)?;
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == verdict);
         let verdict = checker.map_or(verdict, |checker| checker.title).to_owned();
-        let open = live.press(move |lab| lab.open_job(job));
+        let open = live.press(move |lab, _| lab.sweep.open_job(&mut lab.workspace, job));
         let seed = texts::open_seed(runs.sweep.scenario_of_job(job).seed);
         Some(html! {
             <tr key={cell}><td>{ runs.sweep.words(cell) }</td><td>{ verdict }</td>
@@ -120,7 +124,7 @@ fn broken(live: &Live, runs: &Runs) -> Html {
 }
 
 /// A measure that was chosen after the runs has no chart until they are run again.
-fn plot(form: &Sweeping, runs: &Runs) -> Option<Plot> {
+fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
     let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure)?;
     let known = form.measures.iter().find(|(name, ..)| *name == form.measure);
     let (title, unit) = known.map_or(("", ""), |(_, title, unit)| (title, unit));
@@ -138,7 +142,7 @@ fn select(
     let of = none.map(|none| (String::new(), none.to_owned())).into_iter().chain(of.iter().cloned());
     html! {
         <label class="field"><span>{ label }</span>
-            <select data-control={name} onchange={live.enter(move |lab, text| lab.fill_sweep(name, text))}>
+            <select data-control={name} onchange={live.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
                 { options(of, chosen) }
             </select>
         </label>
@@ -147,7 +151,7 @@ fn select(
 
 fn text(live: &Live, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
     // At every key, or the next drawing would put the old text back.
-    let oninput = live.enter(move |lab, text| lab.fill_sweep(name, text));
+    let oninput = live.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text));
     html! {
         <label class="field"><span>{ label }</span>
             <input type="text" data-control={name} value={value.to_owned()} title={help.to_owned()} autocomplete="off" {oninput} />

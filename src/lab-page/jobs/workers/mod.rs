@@ -46,7 +46,7 @@ impl Workers {
             self.running.insert(desk, running);
         }
         let Some(running) = self.running.get(&desk) else {
-            return self.live.act(move |lab| lab.lose(desk, vec![task.clone()]));
+            return self.live.act(move |lab, _| lab.on_worker_lost(desk, vec![task.clone()]));
         };
         match &mut *running.waiting.borrow_mut() {
             Some(waiting) => waiting.push(task),
@@ -82,7 +82,7 @@ impl Running {
                 for report in Array::from(&event.data()).iter() {
                     let report = report_of(&Uint8Array::new(&report).to_vec())
                         .unwrap_or_else(|| Report::Failed(texts::OTHER_VERSION.to_owned()));
-                    live.act(move |lab| lab.hear(desk, report.clone()));
+                    live.act(move |lab, _| lab.on_report(desk, report.clone()));
                 }
             })
         };
@@ -90,7 +90,7 @@ impl Running {
             let (live, waiting) = (live.clone(), Rc::clone(&waiting));
             move || {
                 let undone = waiting.take().unwrap_or_default();
-                live.act(move |lab| lab.lose(desk, undone.clone()));
+                live.act(move |lab, _| lab.on_worker_lost(desk, undone.clone()));
             }
         };
         let late = {

@@ -7,6 +7,7 @@ use netsplit_lab::map::keys::KeysOverlay;
 use netsplit_lab::map::keys::dots::Dot;
 use netsplit_lab::map::keys::ring::{Arc, Ring};
 use netsplit_lab::map::picture::Stage;
+use netsplit_lab::sharding::membership::can_change_membership;
 
 use crate::map::shapes::px;
 use crate::widgets::fields::press;
@@ -107,7 +108,8 @@ fn arc(ring: &Ring, arc: &Arc) -> Html {
 /// In a comparison the buttons change both runs.
 #[component]
 pub(crate) fn MembershipButtons(LiveProps { live }: &LiveProps) -> Html {
-    let (can_change, summary) = live.look(|lab| (lab.can_change_membership(), lab.keys_summary()));
+    let (can_change, summary) =
+        live.look(|lab, side| (can_change_membership(&lab.workspace, side), lab.map(side).keys_summary()));
     let spoken = summary
         .filter(|summary| summary.is_done)
         .map(|summary| format!("{}. {}", summary.title, summary.comparison));
@@ -115,8 +117,8 @@ pub(crate) fn MembershipButtons(LiveProps { live }: &LiveProps) -> Html {
     html! {
         if can_change {
             <div class="membership">
-                { press("add-node", texts::ADD_NODE, both.press(Lab::add_node)) }
-                { press("remove-node", texts::REMOVE_NODE, both.press(Lab::remove_node)) }
+                { press("add-node", texts::ADD_NODE, both.press(|lab, side| lab.sharding.add_node(&mut lab.workspace, side))) }
+                { press("remove-node", texts::REMOVE_NODE, both.press(|lab, side| lab.sharding.remove_node(&mut lab.workspace, side))) }
                 <p class="unseen" role="status">{ spoken }</p>
             </div>
         }

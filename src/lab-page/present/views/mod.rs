@@ -2,10 +2,10 @@
 
 mod solutions;
 
-use netsplit_lab::compare::Side;
+use netsplit_lab::compare;
 use netsplit_lab::present::Step;
 use netsplit_lab::present::list::{Kind, Slide, View};
-use netsplit_lab::present::views::{Cell, Head, Log, Voter};
+use netsplit_lab::present::views::{Cell, Head, Log, Voter, voters};
 use netsplit_lab::run::value_colours::HUES;
 use netsplit_lab::share::qr_code::code;
 
@@ -17,14 +17,14 @@ use crate::widgets::prelude::*;
 
 /// Beside the stage: nothing that answers before the run does.
 pub(crate) fn talk(lab: &Lab, live: &Live) -> Html {
-    let present = lab.present();
+    let present = &lab.present;
     let bet = present.entry().filter(|slide| slide.has_bet());
     html! {
         <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
             if present.step == Step::Hidden {
                 if bet.is_some() { <TicketCode base={lab.page().base.clone()} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
             } else if !present.showing.is_live {
-                <p class="present-question">{ lab.wall_caption().unwrap_or(present.question()) }</p>
+                <p class="present-question">{ lab.present.caption(&lab.workspace).unwrap_or(present.question()) }</p>
                 { for bet.map(|slide| tickets(lab, slide, live)) }
                 if bet.is_some() && present.waits() { <p>{ texts::HOLD_IT_UP }</p> }
             }
@@ -46,12 +46,15 @@ fn TicketCode(CodeProps { base }: &CodeProps) -> Html {
 }
 
 fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
-    let (tally, right) = (lab.present().showing.tally, slide.right.filter(|_| lab.is_decided()));
+    let (tally, right) = (
+        lab.present.showing.tally,
+        slide.right.filter(|_| lab.present.is_decided(&lab.workspace, &lab.guided)),
+    );
     let hands: u32 = tally.into_iter().map(u32::from).sum();
     let ticket = |(place, answer): (usize, &String)| {
         html! {
             <button type="button" class="ticket" data-ticket={(place + 1).to_string()} data-right={right.map(|right| (right == place).to_string())}
-                onclick={live.to(To::Page).press(move |lab| lab.count_hands(Some(place)))}>
+                onclick={live.to(To::A).press(move |lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(place)))}>
                 <b>{ place + 1 }</b><span>{ answer }{ if right == Some(place) { "\u{a0}✓" } else { "" } }</span>
                 if hands > 0 {
                     <svg role="img" aria-label={texts::place_of(tally[place], hands)}><rect height="100%" width={format!("{}%", 100 * u32::from(tally[place]) / hands)} /></svg>
@@ -66,27 +69,27 @@ fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
 #[component]
 pub(crate) fn WallView(LiveProps { live }: &LiveProps) -> Html {
     let lab = &mut *live.write();
-    match (lab.present().kind(), lab.present().entry()) {
+    match (lab.present.kind(), lab.present.entry()) {
         (Kind::Runs, _) => {}
         (Kind::Three, Some(slide)) => {
-            return html! { <solutions::Solutions code={slide.code.clone()} hides={lab.present().hides()} /> };
+            return html! { <solutions::Solutions code={slide.code.clone()} hides={lab.present.hides()} /> };
         }
         _ => return Html::default(),
     }
-    let titles = lab.is_comparing().then(|| lab.side_titles());
-    let draw = match lab.present().showing.view {
+    let titles = lab.side_titles();
+    let draw = match lab.present.showing.view {
         View::Logs => logs,
         View::Keys => keys,
         View::Votes => votes,
         View::Cluster => {
-            let figures = |titles| html! { <div class="wall-gist">if !lab.present().hides() { { gist(&lab.compare_table(), &titles) } }</div> };
+            let figures = |titles| html! { <div class="wall-gist">if !lab.present.hides() { { gist(&compare::table(&mut lab.workspace.runs, lab.percentiles.quantity()), &titles) } }</div> };
             return titles.map(figures).unwrap_or_default();
         }
     };
-    let sides = [Side::A, Side::B].into_iter().take(1 + usize::from(titles.is_some()));
+    let sides = lab.workspace.runs.sides().iter().copied();
     html! {
         <div class="wall-view">{ for sides.map(|side| html! {
-            <section>{ for titles.iter().map(|titles| html! { <h2>{ titles[side as usize].clone() }</h2> }) }{ lab.on_side(side, |lab| draw(lab)) }</section>
+            <section>{ for titles.iter().map(|titles| html! { <h2>{ titles[side as usize].clone() }</h2> }) }{ draw(lab, side) }</section>
         }) }</div>
     }
 }
@@ -101,8 +104,8 @@ fn heading(Head { node, site, role, term, side }: Head) -> Html {
     }
 }
 
-fn votes(lab: &Lab) -> Html {
-    let voters = lab.wall_voters();
+fn votes(lab: &Lab, side: Side) -> Html {
+    let voters = voters(lab.run(side));
     if voters.is_empty() {
         return texts::HAS_NO_ELECTIONS.into();
     }
@@ -136,8 +139,8 @@ fn votes(lab: &Lab) -> Html {
     }
 }
 
-fn logs(lab: &Lab) -> Html {
-    let (first, logs) = lab.wall_logs();
+fn logs(lab: &Lab, side: Side) -> Html {
+    let (first, logs) = lab.present.logs(&lab.workspace.runs, side);
     let Some(count) = logs.first().map(|log| log.cells.len()) else { return texts::HAS_NO_LOGS.into() };
     let cell = |cell: Option<Cell>| match cell {
         Some(Cell { term, is_committed, is_doomed }) => html! {
@@ -152,13 +155,13 @@ fn logs(lab: &Lab) -> Html {
                 <tr><th scope="col">{ texts::LOG_INDEX }</th>{ for (first..first + count).map(|index| html! { <th scope="col">{ index }</th> }) }</tr>
                 { for logs.into_iter().map(row) }
             </table>
-            <p>{ texts::how_to_read_logs(lab.run().term_word()) }</p>
+            <p>{ texts::how_to_read_logs(lab.run(side).term_word()) }</p>
         </>
     }
 }
 
-fn keys(lab: &Lab) -> Html {
-    let Some(keys) = lab.wall_keys() else { return texts::HAS_NO_SHARDS.into() };
+fn keys(lab: &Lab, side: Side) -> Html {
+    let Some(keys) = lab.present.keys(&lab.workspace.runs, side) else { return texts::HAS_NO_SHARDS.into() };
     let size = (40.0 / libm::sqrt(keys.keys.len() as f64)).min(7.0);
     html! {
         <>
@@ -171,8 +174,8 @@ fn keys(lab: &Lab) -> Html {
                     <circle class={classes!(hue(node.0.into()), has_moved.then_some("moved"))} cx={px(100.0 * at.x)} cy={px(100.0 * at.y)} r={px(size)} />
                 }) }
             </svg>
-            <p class="wall-nodes">{ for (0..).zip(&lab.run().names.nodes).take(HUES.into()).map(|(node, name)| html! { <span class={hue(node)}>{ name }</span> }) }</p>
-            <p class="wall-moved">if !lab.present().hides() { { keys.says } }</p>
+            <p class="wall-nodes">{ for (0..).zip(&lab.run(side).names.nodes).take(HUES.into()).map(|(node, name)| html! { <span class={hue(node)}>{ name }</span> }) }</p>
+            <p class="wall-moved">if !lab.present.hides() { { keys.says } }</p>
         </>
     }
 }

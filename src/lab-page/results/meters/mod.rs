@@ -4,19 +4,18 @@ mod texts;
 
 use std::rc::Rc;
 
-use netsplit_lab::compare::Side;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
 use netsplit_lab::results::meters::{Meter, MetersView};
-use netsplit_lab::results::why::Subject;
+use netsplit_lab::run::causes::Subject;
 use web_sys::Element;
 
 use crate::widgets::prelude::*;
 
 #[component]
 pub(crate) fn Meters(LiveProps { live }: &LiveProps) -> Html {
-    let MetersView { ticks, flags, meters, counts, spoken, .. } = live.write().meters();
+    let MetersView { ticks, flags, meters, counts, spoken, .. } = live.write().meters_view();
     let is_comparing = live.read().is_comparing();
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
@@ -57,7 +56,8 @@ fn flag(Flag { x, title, label, is_election, is_raised }: Flag) -> Html {
 }
 
 fn explain(live: &Live, (side, subject): (Side, Subject)) {
-    live.to(if side == Side::A { To::Page } else { To::B }).act(move |lab| lab.open_why(subject));
+    live.to(if side == Side::A { To::A } else { To::B })
+        .act(move |lab, side| lab.why.open(&mut lab.workspace, side, subject));
 }
 
 /// A number with the hooks that say which metric it is, and of which window.
@@ -94,7 +94,7 @@ fn meter(Meter { kind, headline, strip }: Meter, counts: &[Count], is_comparing:
             <p class="meter-subtitle">
                 if let Kind::Latency { .. } = kind {
                     <button type="button" class="text" data-control="meter-reads" title={texts::SWAP}
-                        onclick={live.to(To::Page).press(Lab::swap_meter_latency)}>{ subtitle }</button>
+                        onclick={live.to(To::A).press(|lab, _| lab.meters.swap_latency(&lab.workspace.runs))}>{ subtitle }</button>
                 } else { { subtitle } }
             </p>
             <p class="meter-numbers">

@@ -3,6 +3,7 @@
 use netsplit_checkers::models::{Availability, MODELS, Model};
 use netsplit_experiments::files;
 use netsplit_experiments::work::Judgement;
+use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
 use crate::map::px;
@@ -37,7 +38,7 @@ const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, 
 #[component]
 fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
     let lab = live.read();
-    let models = &lab.work().models;
+    let models = &lab.models;
     // Begins with the strongest model that is broken.
     let broken = || PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == "broken");
     let chosen = models.chosen.or_else(broken).unwrap_or(PLACES[0].0);
@@ -60,7 +61,7 @@ fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
                 }) }
             </p>
             <p class="small" data-control="models-status">{ status }
-                if models.waits { { " " }{ link("models-again", texts::TRY_AGAIN, live.press(Lab::try_again)) } }
+                if models.waits { { " " }{ link("models-again", texts::TRY_AGAIN, live.press(|lab, side| lab.retry_jobs(side))) } }
             </p>
             { for find(chosen).map(|model| card(models, model, live)) }
         </section>
@@ -102,7 +103,7 @@ fn implied(model: &Model) -> Html {
 fn model(place: &(&'static str, f64, f64, &'static str), state: String, chosen: bool, live: &Live) -> Html {
     let &(name, middle, y, title) = place;
     let Some(model) = find(name) else { return Html::default() };
-    let (onclick, onkeydown) = live.press_or_push(move |lab| lab.explain_model(Some(name)));
+    let (onclick, onkeydown) = live.press_or_push(move |lab, _| lab.models.choose(name));
     let words = match state.as_str() {
         "holds" => texts::KEPT_BY_THIS_RUN,
         "broken" => texts::BROKEN_BY_THIS_RUN,
@@ -157,7 +158,7 @@ fn card(models: &Models, model: &Model, live: &Live) -> Html {
                 } }
                 { found.map_or("", |found| &found.sentence).to_owned() }
                 if let Some(at) = found.and_then(|found| found.at_ns) {
-                    { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, live.press(move |lab| lab.scrub(Time(at)))) }
+                    { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, Time(at)))) }
                 }
             </p>
             <h4>{ texts::SMALLEST_BREAK }</h4>

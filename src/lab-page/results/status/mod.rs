@@ -2,9 +2,10 @@
 
 pub(crate) mod texts;
 
-use netsplit_lab::compare::Side;
 use netsplit_lab::page::emphasis::{Piece, Screens, pieces};
-use netsplit_lab::results::status::{Status, Tone};
+use netsplit_lab::results::reset;
+use netsplit_lab::results::status::{self, Status, Tone};
+use netsplit_lab::results::why::lost_writes;
 use netsplit_sim::action::Action;
 
 use crate::widgets::icons::{Icon, button};
@@ -15,21 +16,22 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn StatusLine(LiveProps { live }: &LiveProps) -> Html {
     let lab = &mut *live.write();
-    if lab.shown().why.is_some() || !lab.tells_aftermath() {
+    let side = lab.shown_side();
+    if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
         return Html::default();
     }
-    let sides = &Side::BOTH[..if lab.is_comparing() { 2 } else { 1 }];
-    let each: Html = sides.iter().map(|side| lab.on_side(*side, |lab| sentence(lab, *side, live))).collect();
-    let heal = live.press(|lab| _ = lab.act(Action::HealAll));
+
+    let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, live)).collect();
+    let heal = live.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     html! {
-        <section class={classes!("status", lab.has_tall_status().then_some("tall"), lab.can_heal().then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
-            if let Some(note) = lab.long_note() { <p class="note">{ note }</p> }
+        <section class={classes!("status", status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
+            if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row">
                 { each }
-                if lab.can_reset() {
-                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={live.press(Lab::reset)}>{ texts::RESET }</button>
+                if reset::can_reset(&lab.workspace) {
+                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={live.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }
-                if lab.can_heal() {
+                if status::can_heal(lab.run(side)) {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>
                 }
             </div>
@@ -38,7 +40,7 @@ pub(crate) fn StatusLine(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
-    let Status { text, tone, why } = lab.status().unwrap_or_default();
+    let Status { text, tone, why } = lab.status(side).unwrap_or_default();
     let tone = match tone {
         Tone::Plain => "plain",
         Tone::Latency => "latency",
@@ -46,8 +48,11 @@ fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
         Tone::Lost => "lost",
         Tone::Failed => "failed",
     };
-    let lost = Some(lab.lost_count()).filter(|count| *count > 0).map(|count| count.to_string());
-    let open = why.map(|subject| acting_on(side, live).press(move |lab| lab.open_why_here(subject)));
+    let lost =
+        Some(lost_writes::count(lab.run_mut(side))).filter(|count| *count > 0).map(|count| count.to_string());
+    let open = why.map(|subject| {
+        acting_on(side, live).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
+    });
     html! {
         <>
             <p data-status={tone} data-lost={lost}>
@@ -60,7 +65,7 @@ fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
 }
 
 pub(crate) fn acting_on(side: Side, live: &Live) -> Live {
-    live.to(if side == Side::A { To::Page } else { To::B })
+    live.to(if side == Side::A { To::A } else { To::B })
 }
 
 pub(crate) fn why_button(onclick: Callback<MouseEvent>) -> Html {
@@ -83,10 +88,10 @@ pub(crate) fn marked(text: &str) -> Html {
 /// Its content comes with the tools, so that the first screen loads without it.
 #[component]
 pub(crate) fn WhyPanel(LiveProps { live }: &LiveProps) -> Html {
-    let Some(side) = live.read().why_side() else { return Html::default() };
+    let Some(side) = live.read().why.side() else { return Html::default() };
     html! {
         <section class="why-panel" id="why" tabindex="-1" aria-label={texts::WHY}>
-            { button(Icon::CLOSE, texts::CLOSE, "why-close", false, live.press(Lab::close_why)) }
+            { button(Icon::CLOSE, texts::CLOSE, "why-close", false, live.press(|lab, side| lab.why.close(&mut lab.workspace, side))) }
             { lazy::show(|tools| tools.why, &acting_on(side, live)) }
         </section>
     }
@@ -95,7 +100,7 @@ pub(crate) fn WhyPanel(LiveProps { live }: &LiveProps) -> Html {
 /// The numbers of the panel's bars, on the map.
 pub(crate) fn why_badges(live: &Live) -> Html {
     lazy::here()
-        .filter(|_| live.read().why_side().is_some())
+        .filter(|_| live.read().why.side().is_some())
         .map(|tools| (tools.why_badges)(live))
         .unwrap_or_default()
 }

@@ -1,16 +1,19 @@
 //! Below the explanation: the list of lost or overwritten writes, and two logs that diverge.
 
-use netsplit_lab::results::why::Subject;
 use netsplit_lab::results::why::log_divergence::{Entry, Parting};
+use netsplit_lab::results::why::lost_writes;
+use netsplit_lab::run::causes::Subject;
 
 use crate::map::menu::facts;
 use crate::results::status::texts;
 use crate::widgets::prelude::*;
 
-pub(super) fn details(lab: &mut Lab) -> Html {
-    let lost = match lab.shown().why {
-        Some(Subject::OverwrittenWrite(_)) => lab.lost(true),
-        Some(Subject::LostWrite(_) | Subject::Violation("no-lost-writes")) => lab.lost(false),
+pub(super) fn details(lab: &mut Lab, side: Side) -> Html {
+    let lost = match lab.why.subject() {
+        Some(Subject::OverwrittenWrite(_)) => lost_writes::list(&mut lab.workspace, side, true),
+        Some(Subject::LostWrite(_) | Subject::Violation("no-lost-writes")) => {
+            lost_writes::list(&mut lab.workspace, side, false)
+        }
         _ => None,
     };
     html! {
@@ -19,18 +22,20 @@ pub(super) fn details(lab: &mut Lab) -> Html {
                 <details data-lost={lost.count.to_string()}>
                     <summary>{ lost.title.clone() }</summary>
                     <p>{ texts::EACH_WAS_ACKNOWLEDGED }</p>
-                    { for lost.list(lab.run()).into_iter().map(|(why, whose)| html! { <><p>{ why }</p>{ facts(whose) }</> }) }
+                    { for lost.list(lab.run(side)).into_iter().map(|(why, whose)| html! { <><p>{ why }</p>{ facts(whose) }</> }) }
                 </details>
             }
-            { two_logs(lab) }
+            { two_logs(lab, side) }
         </>
     }
 }
 
-fn two_logs(lab: &mut Lab) -> Html {
-    let Some(Parting { says, logs }) = lab.parting() else { return Html::default() };
+fn two_logs(lab: &mut Lab, side: Side) -> Html {
+    let Some(Parting { says, logs }) = lab.why.log_divergence(&lab.workspace, side) else {
+        return Html::default();
+    };
     let entry = |Entry { term, value, is_doomed }| {
-        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| lab.run().term_words(term)) }</small>{ value }</td> }
+        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| lab.run(side).term_words(term)) }</small>{ value }</td> }
     };
     html! {
         <table class="two-logs">

@@ -13,11 +13,13 @@ use crate::widgets::prelude::*;
 
 #[component]
 pub(crate) fn WhyContent(LiveProps { live }: &LiveProps) -> Html {
-    let (explanation, offer) = live.look(|lab| (lab.explanation(), lab.why_offer()));
+    let (explanation, offer) = live.look(|lab, side| {
+        (lab.why.explanation(&mut lab.workspace, side), lab.why.offer(&mut lab.workspace, side))
+    });
     let Some(Explanation { title, bars, says, terms, .. }) = explanation else {
-        return html! { if !live.read().is_rebuilding() { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
+        return html! { if !live.read().clock().rebuilding { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
     };
-    let side = live.read().why_side().filter(|_| live.read().is_comparing());
+    let side = live.read().why.side().filter(|_| live.read().is_comparing());
     let tick = |(position, time): (f64, String)| html! { <span class="tick" ~style={format!("left:{:.1}%", 100.0 * position)}>{ time }</span> };
     html! {
         <>
@@ -30,7 +32,7 @@ pub(crate) fn WhyContent(LiveProps { live }: &LiveProps) -> Html {
                 <p>{ marked(&says) }{ " " }{ terms }</p>
                 if let Some(offer) = offer {
                     <p class="offer">
-                        <button type="button" class="pill" data-control="replay" onclick={live.press(Lab::accept_why_offer)}>{ offer.label }</button>
+                        <button type="button" class="pill" data-control="replay" onclick={live.press(|lab, side| lab.accept_offer(side))}>{ offer.label }</button>
                         <small>{ offer.price }</small>
                     </p>
                 }
@@ -63,7 +65,8 @@ fn bar(number: usize, bar: &Bar) -> Html {
 
 #[component]
 pub(crate) fn WhyBadges(LiveProps { live }: &LiveProps) -> Html {
-    let (size, badges) = live.look(|lab| (lab.run().ground.size, lab.why_badges()));
+    let (size, badges) = live
+        .look(|lab, side| (lab.maps[side].size(), lab.why.badges(&mut lab.workspace, side, &lab.maps[side])));
     let badge = |(number, point): (usize, Point)| {
         html! { <g transform={format!("translate({:.0} {:.0})", point.x, point.y)}><circle r="13" /><text y="6">{ number }</text></g> }
     };

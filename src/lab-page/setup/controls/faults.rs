@@ -9,15 +9,15 @@ use super::{row, why};
 use crate::widgets::prelude::*;
 
 pub(super) fn faults(lab: &Lab, live: &Live) -> Html {
-    let (now, mut plan, each) = (lab.run().session.now(), lab.plan().clone(), live.to(To::Each));
-    let tolerances = lab.run().session.contract().tolerances;
+    let (now, mut plan) = (lab.shown_run().session.now(), lab.setup.faults().clone());
+    let tolerances = lab.shown_run().session.contract().tolerances;
     let kind = |&fault: &Fault| {
         let tolerance = tolerances.iter().find(|tolerance| tolerance.fault == fault);
         let outside = tolerance.is_some_and(|tolerance| tolerance.survives == Survives::None);
         html! {
             <label class="check">
                 <input type="checkbox" data-fault={fault.id()} checked={plan.chosen.contains(&fault)}
-                    onchange={live.on(move |lab, _: Event| lab.toggle_fault(fault))} />
+                    onchange={live.on(move |lab, _, _: Event| lab.setup.toggle_fault(fault))} />
                 <span>{ fault.title() }
                     if outside { <span class="unit">{ texts::NOT_SURVIVED }</span> }</span>
             </label>
@@ -36,11 +36,11 @@ pub(super) fn faults(lab: &Lab, live: &Live) -> Html {
             { for list(Takes::Now, |form| plan.faults(now, form)).into_iter().map(row) }
             <p class="small" role="status">{ plan.comes_to(now) }</p>
             <button type="button" data-control="add-faults" disabled={plan.chosen.is_empty()}
-                onclick={each.press(|lab| lab.add_faults())}>{ texts::ADD_FAULTS }</button>
+                onclick={live.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
             <h4 class="kicker">{ texts::OR_WEAR }</h4>
             { for list(Takes::Now, |form| plan.wear(form)).into_iter().map(row) }
             <p class="small">{ plan.wear_comes_to(now) }</p>
-            <button type="button" data-control="add-wear" onclick={each.press(|lab| lab.add_wear())}>{ texts::ADD_WEAR }</button>
+            <button type="button" data-control="add-wear" onclick={live.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
         </details>
     }
 }

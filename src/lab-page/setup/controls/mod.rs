@@ -4,7 +4,9 @@ mod faults;
 mod row;
 
 use netsplit_lab::setup::controls::{Control, Entry, Field};
-use netsplit_lab::setup::settings::Settings;
+use netsplit_lab::setup::headline;
+use netsplit_lab::setup::settings::{self, Settings};
+use netsplit_lab::setup::sharding::scheme_control;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use crate::setup::protocol::{contract, gallery};
@@ -17,21 +19,21 @@ pub(crate) use row::control_row;
 pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
     let explained = use_state(|| false);
     let (is_explained, explain) = (*explained, explained.setter());
-    let lamps = live.write().lamps();
+    let lamps = live.look(|lab, side| lab.checks.results(&mut lab.workspace.runs[side]));
     let lab = &*live.read();
-    let at_start = lab.run().session.now() == Time::ZERO;
+    let at_start = lab.shown_run().session.now() == Time::ZERO;
     let row = |control: Control| row(lab, control, live);
-    let rows = |of| lab.controls(of).into_iter().map(row).collect::<Html>();
-    let split = lab.controls(Settings::Split);
+    let rows = |of| settings::controls(lab.shown_run(), of).into_iter().map(row).collect::<Html>();
+    let split = settings::controls(lab.shown_run(), Settings::Split);
     html! {
         <section class={classes!("controls", is_explained.then_some("explained"))} aria-label={texts::SET_UP}>
-            if !lab.is_calm() { { examples(lab, live) } }
-            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+            if !lab.page().is_simple() { { examples(lab, live) } }
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
             { why(lab, Lock::Protocol) }
             <section class="group splitting">
-                { for lab.scheme_control().into_iter().map(row) }
+                { for scheme_control(lab.shown_run()).into_iter().map(row) }
                 <p class="small">
-                    if let Some(scheme) = lab.run().scheme() {
+                    if let Some(scheme) = lab.shown_run().scheme() {
                         { scheme.summary }
                         if !scheme.paper.is_empty() { <>{ " " }<i>{ scheme.paper }</i></> }
                     } else {
@@ -56,45 +58,44 @@ pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
                 <button type="button" class="text" aria-pressed={is_explained.to_string()}
                     onclick={move |_| explain.set(!is_explained)}>{ if is_explained { texts::HIDE_EXPLANATIONS } else { texts::EXPLAIN_SETTINGS } }</button>
             </div>
-            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
             <details class="group" open=true>
                 <summary>{ texts::NETWORK }</summary>
                 { rows(Settings::Network) }
-                <p class="small">{ texts::least_delay(units::span(lab.scenario_now().network.floor(1_000.0))) }</p>
+                <p class="small">{ texts::least_delay(units::span(lab.shown_run().scenario_now().network.floor(1_000.0))) }</p>
             </details>
             </fieldset>
             <details class="group">
                 <summary>{ texts::CLIENTS }</summary>
                 { client_picker(lab, live) }
                 { why(lab, Lock::Workload) }
-                <fieldset class="lockable" disabled={lab.is_locked(Lock::Workload)}>{ workload(lab, live) }</fieldset>
+                <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Workload)}>{ workload(lab, live) }</fieldset>
             </details>
-            <fieldset class="lockable" disabled={lab.is_locked(Lock::Faults)}>{ faults::faults(lab, live) }</fieldset>
-            <fieldset class="lockable" disabled={lab.is_locked(Lock::Protocol)}>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Faults)}>{ faults::faults(lab, live) }</fieldset>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
                 <details class="group">
                     <summary>{ texts::CLUSTER }</summary>
                     { rows(Settings::Cluster) }
                 </details>
             </fieldset>
-            <fieldset class="lockable" disabled={lab.is_locked(Lock::Time)}>{ script(lab, live) }</fieldset>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Time)}>{ script(lab, live) }</fieldset>
         </section>
     }
 }
 
 /// While its slider is dragged, it shows the slider's value.
 fn row(lab: &Lab, mut control: Control, live: &Live) -> Html {
-    if let (Some((name, Entry::Number(draft), _)), Field::Number { value, .. }) =
-        (&lab.run().draft, &mut control.field)
-        && *name == control.name
+    if let (Some(Entry::Number(draft)), Field::Number { value, .. }) =
+        (lab.setup.draft(lab.shown_side(), &control.name), &mut control.field)
     {
         *value = *draft;
     }
-    control_row(control, None, lab.run().session.now() != Time::ZERO, live)
+    control_row(control, None, lab.shown_run().session.now() != Time::ZERO, live)
 }
 
 fn why(lab: &Lab, lock: Lock) -> Html {
     let words = html! { <p class="small locked-why">{ REASON }{ "." }</p> };
-    if lab.is_locked(lock) { words } else { Html::default() }
+    if lab.shown_run().is_locked(lock) { words } else { Html::default() }
 }
 
 fn examples(lab: &Lab, live: &Live) -> Html {
@@ -102,24 +103,30 @@ fn examples(lab: &Lab, live: &Live) -> Html {
         <div class="try">
             <label class="kicker" for="example">{ texts::TRY }</label>
             { crate::widgets::fields::example_menu(lab, live) }
-            <p class="note">{ lab.note() }</p>
+            <p class="note">{ headline::note(lab.shown_run()) }</p>
             { crate::setup::revision::offer(lab, live) }
         </div>
     }
 }
 
 fn client_picker(lab: &Lab, live: &Live) -> Html {
-    let choose = live.to(To::Each).enter(|lab, client| lab.choose_clients(client.parse().ok().map(ClientId)));
-    let chosen = lab.run().workload_of.map(|client| client.0);
+    let choose = live
+        .to(To::Each)
+        .enter(|lab, side, client| lab.setup.choose_client(side, client.parse().ok().map(ClientId)));
+    let chosen = lab.setup.client(lab.shown_side()).map(|client| client.0);
     let words = ["workload-of", "client", texts::FOR, texts::ALL_CLIENTS];
-    all_or_one(words, &lab.run().names.clients, chosen, choose)
+    all_or_one(words, &lab.shown_run().names.clients, chosen, choose)
 }
 
 /// Operations that the protocol refuses are folded, with the reason.
 fn workload(lab: &Lab, live: &Live) -> Html {
-    let Some(client) = lab.chosen_clients().first().copied() else { return Html::default() };
+    let Some(client) = lab.setup.clients(lab.shown_side(), lab.shown_run()).first().copied() else {
+        return Html::default();
+    };
     let (refused, kept): (Vec<Control>, Vec<Control>) =
-        lab.controls(Settings::Client(client)).into_iter().partition(|control| lab.refuses(control));
+        settings::controls(lab.shown_run(), Settings::Client(client))
+            .into_iter()
+            .partition(|control| settings::refuses(lab.shown_run(), control));
     let names = |all: &mut dyn Iterator<Item = &Control>| {
         all.map(|control| control.title.to_lowercase()).collect::<Vec<_>>().join(", ")
     };
@@ -132,7 +139,7 @@ fn workload(lab: &Lab, live: &Live) -> Html {
                 <details class="refused">
                     <summary>{ texts::refused(names(&mut refused.iter())) }</summary>
                     <p class={classes!("small", (!asked.is_empty()).then_some("warns"))}>
-                        { texts::refuses(lab.run().session.about().title) }
+                        { texts::refuses(lab.shown_run().session.about().title) }
                         if !asked.is_empty() { { texts::still_asked(asked) } }
                     </p>
                     { for refused.into_iter().map(row) }
@@ -144,7 +151,7 @@ fn workload(lab: &Lab, live: &Live) -> Html {
 
 /// The time bar's marks as a list, for people who can't see or hit them.
 fn script(lab: &Lab, live: &Live) -> Html {
-    let marks = lab.run().marks();
+    let marks = lab.shown_run().marks();
     if marks.is_empty() {
         return Html::default();
     }
@@ -153,7 +160,7 @@ fn script(lab: &Lab, live: &Live) -> Html {
             <summary>{ texts::changes_made(marks.len()) }</summary>
             <ol>
                 { for marks.into_iter().map(|mark| html! {
-                    <li>{ moment(mark.at, mark.text, &live.to(To::Page)) }</li>
+                    <li>{ moment(mark.at, mark.text, &live.to(To::A)) }</li>
                 }) }
             </ol>
         </details>

@@ -22,8 +22,12 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
         Callback::from(move |(entry, done): (Entry, bool)| {
             let name = name.clone();
             match of {
-                None => live.act(move |lab| lab.enter(&name, &entry, done)),
-                Some(target) if done => live.act(move |lab| lab.enter_on(target, &name, &entry)),
+                None => {
+                    live.act(move |lab, side| lab.setup.enter(&mut lab.workspace, side, &name, &entry, done))
+                }
+                Some(target) if done => {
+                    live.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry))
+                }
                 Some(_) => {}
             }
         })

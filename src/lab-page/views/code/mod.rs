@@ -24,10 +24,10 @@ type Files = BTreeMap<&'static str, Fetched>;
 
 #[component]
 fn Code(LiveProps { live }: &LiveProps) -> Html {
-    live.write().look_at_code();
+    live.look(|lab, side| lab.views[side].code.follow(&mut lab.workspace, side));
     let lab = &*live.read();
-    let code = &lab.run().views.code;
-    let trace = lab.run().session.cluster().trace();
+    let code = &lab.shown_views().code;
+    let trace = lab.shown_run().session.cluster().trace();
     let shown = code.shown.as_ref().and_then(|(id, ran)| Some((*id, trace.get(id.index())?, ran.as_ref())));
     let function = shown.and_then(|_| code.function());
     let files = use_mut_ref(Files::new);
@@ -61,12 +61,12 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
         let files = files.clone();
         live.hear(move |live, _: MouseEvent| {
             files.borrow_mut().retain(|_, file| !matches!(file, Fetched::Missing));
-            live.act(move |lab| lab.choose_function(number));
+            live.act(move |lab, side| lab.views[side].code.choose_function(number));
         })
     };
 
     let handled = shown.and_then(|(id, _, ran)| trace.get(ran.map_or(id, |ran| ran.handled).index()));
-    let node = handled.and_then(|event| handler(event.kind)).map(|node| lab.run().names.node(node));
+    let node = handled.and_then(|event| handler(event.kind)).map(|node| lab.shown_run().names.node(node));
     html! {
         <div class="code" data-event={shown.map(|(id, ..)| id.0.to_string())}>
             <header class="code-head">
@@ -83,8 +83,8 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
                 }
                 if let Some(node) = node {
                     <div class="code-steps" role="group" aria-label={texts::events_at(node)}>
-                        { press("code-previous", texts::previous_at(node), live.press(|lab| lab.go_to_handled(false))) }
-                        { press("code-next", texts::next_at(node), live.press(|lab| lab.go_to_handled(true))) }
+                        { press("code-previous", texts::previous_at(node), live.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, false))) }
+                        { press("code-next", texts::next_at(node), live.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, true))) }
                     </div>
                 }
             </header>
@@ -121,19 +121,19 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
 
 /// `None` if the event is out of sight.
 fn told(lab: &Lab, id: EventId) -> Option<String> {
-    let event = lab.run().session.cluster().trace().get(id.index())?;
-    let is_in_sight = lab.run().is_in_sight(event);
-    is_in_sight.then(|| texts::event_at(lab.run().event_words(id), units::playhead(event.at)))
+    let event = lab.shown_run().session.cluster().trace().get(id.index())?;
+    let is_in_sight = lab.shown_run().is_in_sight(event);
+    is_in_sight.then(|| texts::event_at(lab.shown_run().event_words(id), units::playhead(event.at)))
 }
 
 fn link(lab: &Lab, before: &str, id: EventId, live: &Live) -> Option<Html> {
     let words = told(lab, id)?;
-    let select = live.press(move |lab| lab.select(Some(Selected::Event(id))));
+    let select = live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))));
     Some(html! { <span class="code-link">{ before }{ fields::link("code-cause", words, select) }</span> })
 }
 
 fn nothing(lab: &Lab) -> &'static str {
-    if lab.clock().playing && lab.run().session.cluster().trace().len() > LONG {
+    if lab.clock().playing && lab.shown_run().session.cluster().trace().len() > LONG {
         texts::PAUSE_FOR_CODE
     } else {
         texts::NO_CODE_YET
@@ -182,7 +182,7 @@ fn foot(file: Option<&Fetched>, expanded: bool, live: &Live) -> Html {
             <span class={classes!("code-note", class)} data-compiled={is_compiled.map(|is| is.to_string())}>{ note }</span>
             if is_compiled.is_some() {
                 { fields::link("code-expand", if expanded { texts::ONLY_FUNCTION } else { texts::WHOLE_FILE },
-                    live.press(move |lab| lab.show_file(!expanded))) }
+                    live.press(move |lab, side| lab.views[side].code.show_file(!expanded))) }
             }
         </footer>
     }

@@ -21,20 +21,25 @@ const CANVAS: &str = "spacetime-canvas";
 #[component]
 fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
-    let gesture = live.on(|lab, gesture| match gesture {
-        Gesture::Window(change) => lab.change_window(change),
-        Gesture::Sized(size) => lab.resize_diagram(size),
-        Gesture::Pressed(at, by_finger) => lab.press_diagram(at, by_finger),
+    let gesture = live.on(|lab, side, gesture| match gesture {
+        Gesture::Window(change) => lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change),
+        Gesture::Sized(size) => lab.views[side].spacetime.resize(size),
+        Gesture::Pressed(at, by_finger) => lab.views[side].spacetime.click(
+            &mut lab.workspace.runs[side],
+            at,
+            by_finger,
+            &mut lab.workspace.out,
+        ),
     });
     use_gestures(&frame, &ground, gesture);
-    let picture = live.write().diagram();
+    let picture = live.look(|lab, side| lab.views[side].spacetime.picture(&lab.workspace.runs[side]));
     use_drawn(&ground, picture.size.height as i64, |ground, height| {
         set_lengths(ground, &[("height", *height as f64)]);
     });
     let lab = &*live.read();
-    let (run, state) = (lab.run(), &lab.run().views.spacetime);
-    let (selected, causes) = (narration::selected(run), narration::causes(run, &picture));
-    let note = narration::note(run, &picture);
+    let (run, state) = (lab.shown_run(), &lab.shown_views().spacetime);
+    let (selected, causes) = (narration::selected(run, state), narration::causes(run, state, &picture));
+    let note = narration::note(run, state, &picture);
     // Nobody could follow a list that changes all the time.
     let told = if lab.clock().playing { Vec::new() } else { narration::events(run, &picture) };
     let has_place = !state.causality.is_empty();
@@ -45,26 +50,36 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
     let is_told = !selected.is_empty();
     let onkeydown = live.keys(move |sign, shift| {
         if let Some(change) = window_key(sign, shift) {
-            return act(move |lab| lab.change_window(change));
+            return act(move |lab, side| {
+                lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change)
+            });
         }
         match sign {
             "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" => {
                 let sign = sign.to_owned();
-                act(move |lab| lab.walk_diagram(&sign))
+                act(move |lab, side| {
+                    lab.views[side].spacetime.move_selection(
+                        &mut lab.workspace.runs[side],
+                        &sign,
+                        &mut lab.workspace.out,
+                    )
+                })
             }
-            "Escape" if is_told => act(|lab| lab.select(None)),
-            "h" => act(Lab::toggle_routine),
-            "Enter" if has_place => act(Lab::go_to_selected),
+            "Escape" if is_told => act(|lab, side| lab.run_mut(side).select(None)),
+            "h" => act(|lab, side| lab.views[side].spacetime.toggle_routine()),
+            "Enter" if has_place => {
+                act(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))
+            }
             _ => None,
         }
     });
     html! {
         <div class="spacetime">
             <div class="st-bar">
-                { window_buttons(state.window.follow, &live.on(Lab::change_window)) }
+                { window_buttons(state.window.follow, &live.on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent))) }
                 <button type="button" data-control="spacetime-fold" aria-pressed={(!state.unfolded).to_string()}
                     title={texts::HIDE_HEARTBEATS_SAYS}
-                    onclick={live.press(Lab::toggle_routine)}>{ texts::HIDE_HEARTBEATS }</button>
+                    onclick={live.press(|lab, side| lab.views[side].spacetime.toggle_routine())}>{ texts::HIDE_HEARTBEATS }</button>
                 { kinds(lab, live) }
             </div>
             <div class="st-words">
@@ -74,7 +89,7 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
                         { texts::SPACE_TIME_PRESS }</p>
                 } else {
                     <p class="st-selected">{ selected }
-                        if has_place { { link("spacetime-go", texts::GO_THERE, live.press(Lab::go_to_selected)) } }
+                        if has_place { { link("spacetime-go", texts::GO_THERE, live.press(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) } }
                     </p>
                     if !causes.is_empty() {
                         <p class="st-causes">
@@ -102,7 +117,7 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
                     <canvas id={CANVAS} aria-hidden="true"></canvas>
                 </div>
             </div>
-            <p class="unseen" id="st-summary">{ narration::summary(run, &picture) }</p>
+            <p class="unseen" id="st-summary">{ narration::summary(state, &picture) }</p>
             <p class="unseen" id="st-keys">{ texts::SPACE_TIME_KEYS }</p>
             if !told.is_empty() {
                 <ol class="unseen" aria-label={texts::EVENTS_IN_VIEW}>
@@ -117,21 +132,21 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
 }
 
 fn kinds(lab: &Lab, live: &Live) -> Html {
-    let about = lab.run().session.about();
+    let about = lab.shown_run().session.about();
     let labels = [REQUEST, RESPONSE].into_iter().chain(0..about.messages.len() as u8);
-    let is_hidden = |label: u8| lab.run().views.spacetime.hidden.contains(&label);
+    let is_hidden = |label: u8| lab.shown_views().spacetime.hidden.contains(&label);
     let hidden = labels.clone().filter(|label| is_hidden(*label)).count();
     html! {
         <details class="st-kinds" data-control="spacetime-kinds">
             <summary>{ texts::KINDS }if hidden > 0 { { texts::hidden(hidden) } }</summary>
             <div class="st-list" role="group" aria-label={texts::MESSAGES_TO_SHOW}>
                 { for labels.map(|label| {
-                    let toggle = live.on(move |lab, _: Event| lab.toggle_messages(label));
+                    let toggle = live.on(move |lab, side, _: Event| lab.views[side].spacetime.toggle_messages(label));
                     html! {
                         <label><input type="checkbox" data-control={format!("kind-{label}")} checked={!is_hidden(label)} onchange={toggle} />{ describe::message_kind(label, about) }</label>
                     }
                 }) }
-                if hidden > 0 { <button type="button" onclick={live.press(Lab::show_all_messages)}>{ texts::SHOW_ALL }</button> }
+                if hidden > 0 { <button type="button" onclick={live.press(|lab, side| lab.views[side].spacetime.show_all_messages())}>{ texts::SHOW_ALL }</button> }
             </div>
         </details>
     }
@@ -152,7 +167,7 @@ impl Diagram {
     /// Paints the diagram if it is open and has changed.
     pub(crate) fn show(&mut self, live: &Live) {
         let mut lab = live.write();
-        if lab.shown().dock != Some(Panel::SPACE_TIME) {
+        if lab.page().dock != Some(Panel::SPACE_TIME) {
             return *self = Self::default();
         }
         let canvas = document().get_element_by_id(CANVAS).and_then(|canvas| canvas.dyn_into().ok());
@@ -160,7 +175,8 @@ impl Diagram {
             *self = Self { brush: canvas.and_then(Brush::new), shown: None };
         }
         let Some(brush) = &mut self.brush else { return };
-        let picture = lab.look_at_chosen(Lab::diagram);
+        let (side, lab) = (lab.shown_side(), &mut *lab);
+        let picture = lab.views[side].spacetime.picture(&lab.workspace.runs[side]);
         let shown = Some((picture, window().device_pixel_ratio().clamp(1.0, 3.0)));
         if self.shown == shown {
             return;

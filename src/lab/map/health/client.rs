@@ -6,8 +6,8 @@ use netsplit_sim::time::{Span, Time};
 
 use super::texts;
 use super::writes::{Writes, is_write};
-use crate::results::why::Subject;
 use crate::run::Run;
+use crate::run::causes::Subject;
 
 const WAITING_AFTER: Span = Span::from_s(1);
 /// How long a stale read or a failure stays on show after the client is served properly again.

@@ -5,45 +5,32 @@ use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::replica::Lag;
-use super::{ReplicaState, Trouble, stores_data, texts};
-use crate::map::menu::Menu;
-use crate::run::Run;
-use crate::shell::Lab;
+use super::{ReplicaState, Trouble, texts};
+use crate::map::Map;
+use crate::map::menu::model::Menu;
+use crate::run::replicas::stores_data;
 use crate::{describe, units};
 
 /// The most keys that a menu lists. The Node state panel has all of them.
 const LISTED: usize = 6;
 
-impl Lab {
+impl Map<'_> {
     pub(crate) fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
-        if !self.present.hides() {
-            self.run.add_replica_facts(node, menu);
-        }
-    }
-
-    pub(crate) fn add_client_facts(&self, client: ClientId, menu: &mut Menu) {
-        if !self.present.hides() {
-            self.run.add_client_facts(client, menu);
-        }
-    }
-}
-
-impl Run {
-    fn add_replica_facts(&self, node: NodeId, menu: &mut Menu) {
-        let Some(node) = self.frame.nodes.get(node.index()) else { return };
-        if self.ground.attention.eyes.is_some() || !stores_data(node) {
+        let Some(node) = self.run.frame.nodes.get(node.index()) else { return };
+        if self.hides_results() || self.run.viewpoint.is_some() || !stores_data(node) {
             return;
         }
         let state = match self.replica_state(node.id) {
             ReplicaState::Diverged(writes) => texts::diverged(texts::writes(writes)),
             state => state.description(),
         };
-        menu.fact(&texts::replica(self.names.node(node.id)), state);
-        let mut missing = vec![0; self.health.writes.keys.len()];
-        let lag = Lag::new(self, &self.health.writes, &self.health.divergence);
+        menu.fact(&texts::replica(self.run.names.node(node.id)), state);
+        let mut missing = vec![0; self.state.health.writes.keys.len()];
+        let lag = Lag::new(self.run, &self.state.health.writes, &self.state.health.divergence);
         lag.missing(node, &mut |write| missing[write.call.key().0 as usize] += 1);
         // The number of rows never changes, or the buttons below them would move while the run plays.
-        let own = (0..self.session.scenario().keys).map(Key).filter(|key| self.is_replica_of(node, *key));
+        let own =
+            (0..self.run.session.scenario().keys).map(Key).filter(|key| self.run.is_replica_of(node, *key));
         let mut keys: Vec<(Key, usize)> =
             own.map(|key| (key, missing.get(key.0 as usize).copied().unwrap_or(0))).collect();
         if keys.len() > LISTED {
@@ -63,7 +50,7 @@ impl Run {
     }
 
     fn value_at(&self, node: &NodeFrame, key: Key) -> String {
-        let history = self.session.cluster().history();
+        let history = self.run.session.cluster().history();
         let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == key).collect();
         match held[..] {
             [] => texts::NO_VALUE.to_owned(),
@@ -78,8 +65,11 @@ impl Run {
     }
 
     /// A client has no count of its own: it shows the count of the replica that it talks to.
-    fn add_client_facts(&self, client: ClientId, menu: &mut Menu) {
-        let Some(home) = self.frame.clients.get(client.index()).map(|client| client.home) else { return };
+    pub(crate) fn add_client_facts(&self, client: ClientId, menu: &mut Menu) {
+        if self.hides_results() {
+            return;
+        }
+        let Some(home) = self.run.frame.clients.get(client.index()).map(|client| client.home) else { return };
         menu.fact(texts::LAST_READ, self.last_read(client).unwrap_or_else(|| units::NO_SAMPLE.to_owned()));
         menu.leading_facts = menu.facts.len();
         self.add_replica_facts(home, menu);
@@ -88,7 +78,7 @@ impl Run {
     /// The stale read that the client shows, with the value that it missed; otherwise its latest read.
     fn last_read(&self, client: ClientId) -> Option<String> {
         let (history, latest) =
-            (self.session.cluster().history(), self.health.writes.clients.get(client.index())?);
+            (self.run.session.cluster().history(), self.state.health.writes.clients.get(client.index())?);
         let stale = latest.stale.filter(|op| {
             latest.read == Some(*op) || self.client_trouble(client) == Some(Trouble::Stale(*op))
         });
@@ -100,7 +90,7 @@ impl Run {
             _ => texts::NO_VALUE.to_owned(),
         };
         let newer = stale
-            .and(self.health.writes.of_key(key))
+            .and(self.state.health.writes.of_key(key))
             .map_or(&[][..], |writes| writes.newer_than(read.version));
         let missed =
             newer.iter().rfind(|write| write.at <= read.invoked).and_then(|write| write.call.writes());

@@ -1,11 +1,10 @@
 //! The one state that a replica shows.
 
-use netsplit_protocols::quorum::Quorum;
 use netsplit_protocols::raft::Raft;
 use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Version};
+use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
 use netsplit_sim::ledger::Written;
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::time::{Span, Time};
@@ -14,6 +13,7 @@ use super::texts;
 use super::writes::{Acknowledged, Writes, bit, is_write};
 use crate::run::Run;
 use crate::run::large_cluster::{is_crowd, longest_way};
+use crate::run::replicas::held_version;
 
 /// Replication always takes a moment, so a replica counts as behind only after this long.
 const BEHIND_AFTER: Span = Span::from_ms(250);
@@ -233,12 +233,6 @@ impl<'a> Lag<'a> {
     }
 }
 
-fn held_version(node: &NodeFrame, key: Key) -> Option<Version> {
-    let keys = &node.replica.keys;
-    let last = keys[..keys.partition_point(|held| held.key <= key)].last();
-    last.filter(|held| held.key == key).map(|held| held.version)
-}
-
 /// The time before which a write should have arrived. It is now if the user sends single writes to see each one spread.
 fn before(run: &Run, longest: Span) -> Time {
     let delay = run.session.profile().propagation_delay;
@@ -298,46 +292,4 @@ pub(super) fn uncommitted(run: &Run, writes: &Writes) -> Vec<usize> {
         }
     }
     counts
-}
-
-impl Run {
-    /// Whether a node is supposed to store a key.
-    pub(crate) fn is_replica_of(&self, node: &NodeFrame, key: Key) -> bool {
-        let replica = &node.replica;
-        if let Some(sharding) = &replica.sharding {
-            let Some(shard) = sharding.map.owner(key).filter(|shard| shard.members.contains(&node.id)) else {
-                return false;
-            };
-            // With N below the size of the shard, only some of its members get each key.
-            let is_everywhere =
-                self.parameter(node.id, "n").is_none_or(|n| n as usize >= shard.members.len());
-            let is_proxy = sharding.copies.iter().any(|copy| copy.id == shard.id && copy.role == "proxy");
-            return is_everywhere && !is_proxy || held_version(node, key).is_some();
-        }
-        let is_quorum = self.session.about().id == "quorum" && !self.session.is_sharded();
-        let quorum = is_quorum.then(|| self.session.cluster().replica::<Quorum>(node.id)).flatten();
-        stores_data(node)
-            && replica.part.is_none_or(|part| part.has(key))
-            && quorum.is_none_or(|replica| replica.keeps_key(key))
-    }
-
-    /// The value that a node has for one of the protocol's parameters.
-    pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
-        let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;
-        self.session.parameters(node).get(place).copied()
-    }
-
-    fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
-        self.link(from, to).is_none_or(|link| !if link.a == from { link.cut_forward } else { link.cut_back })
-    }
-
-    /// Whether a request can get from one endpoint to the other, and its response back.
-    pub(crate) fn is_connected(&self, a: Endpoint, b: Endpoint) -> bool {
-        self.link(a, b).is_none_or(|link| !link.cut_forward && !link.cut_back)
-    }
-}
-
-/// A proxy only forwards requests, and a spare is not yet a member of the Raft cluster.
-pub(crate) fn stores_data(node: &NodeFrame) -> bool {
-    !matches!(node.replica.role, "proxy" | "spare")
 }

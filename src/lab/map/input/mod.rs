@@ -1,4 +1,129 @@
-//! Pointer and keyboard input on the map.
+//! Input on the map: [`pointer`](mod@pointer) and [`keyboard`] recognise gestures, and this file has the steps that they share.
 
-pub mod pointer;
+mod keyboard;
+mod pointer;
 pub(crate) mod state;
+
+use netsplit_scenario::model::Lock;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::sites::Together;
+
+use super::MapState;
+use crate::geometry::Point;
+use crate::page::effect::Effect;
+use crate::run::selection::{Selected, Target};
+use crate::workspace::Workspace;
+use crate::workspace::clock::Clock;
+use crate::workspace::editing::Reach;
+use state::{Drag, Hold};
+
+impl MapState {
+    pub fn open_menu(&mut self, workspace: &mut Workspace, target: Target) {
+        workspace.runs[self.side].selected = Some(Selected::Target(target));
+        if let Target::Message(_) = target {
+            self.pause_for_message(&mut workspace.clock);
+        } else if self.menu != Some(target) {
+            self.dismiss_menu(&mut workspace.clock);
+        }
+        self.menu = Some(target);
+    }
+
+    /// A message would be gone before its menu is read, so the run pauses until the menu closes.
+    fn pause_for_message(&self, clock: &mut Clock) {
+        if std::mem::take(&mut clock.playing) {
+            clock.paused_by = Some(self.side);
+        }
+    }
+
+    /// Closes the menu, and leaves the focus where it is.
+    pub(crate) fn dismiss_menu(&mut self, clock: &mut Clock) {
+        self.menu = None;
+        if clock.paused_by.take_if(|side| *side == self.side).is_some() {
+            clock.playing = true;
+        }
+    }
+
+    /// Closes the menu without resuming the run.
+    pub(crate) fn forget_menu(&mut self) {
+        self.menu = None;
+    }
+
+    /// Closes the menu, and returns the focus to its element.
+    pub fn close_menu(&mut self, workspace: &mut Workspace) {
+        if let Some(target) = self.menu {
+            self.dismiss_menu(&mut workspace.clock);
+            workspace.out.push(Effect::Focus(self.side, target));
+        }
+    }
+
+    pub(crate) fn toggle_link(&mut self, workspace: &mut Workspace, a: Endpoint, b: Endpoint) {
+        let map = self.read(workspace);
+        let Some(link) = map.cable(a, b) else { return };
+        let actions = map.to_cut(a, b, !link.cut_forward && !link.cut_back);
+        self.link_stop = Some((a, b));
+        self.dismiss_menu(&mut workspace.clock);
+        workspace.act_all(self.side, actions);
+    }
+
+    /// `grip` leads from the pointer to the endpoint's centre.
+    fn start_drag(&mut self, workspace: &mut Workspace, endpoint: Endpoint, grip: Point, with_site: bool) {
+        if !workspace.allows(self.side, Lock::Move) {
+            self.hold = Hold::Nothing;
+            return;
+        }
+        workspace.begin_undo_group();
+        let run = &workspace.runs[self.side];
+        let (origin, site) = (run.place_of(endpoint), run.site_of(endpoint).filter(|_| with_site));
+        self.carries_site = site.is_some();
+        self.moving = Some((endpoint, origin));
+        self.endpoint_stop = Some(endpoint);
+        self.hold = Hold::Endpoint(Drag {
+            endpoint,
+            grip,
+            origin,
+            site: site.map(|site| (site, run.frame.sites[site.index()])),
+            committed: origin,
+            committed_ms: workspace.clock.clock_ms,
+        });
+    }
+
+    /// Applies the dragged endpoint's position to the run, if it has moved.
+    fn commit_drag(&mut self, workspace: &mut Workspace) {
+        let (Hold::Endpoint(drag), Some((endpoint, place))) = (self.hold, self.moving) else { return };
+        if place == drag.committed {
+            return;
+        }
+        let action = match drag.site {
+            Some((site, before)) if place == drag.origin => Some(Action::Site(site, Together::Move(before))),
+            _ => self.read(workspace).to_move(endpoint, place),
+        };
+        if action.is_some_and(|action| workspace.act_in_group(self.side, Reach::BothRuns, action)) {
+            self.hold =
+                Hold::Endpoint(Drag { committed: place, committed_ms: workspace.clock.clock_ms, ..drag });
+        }
+    }
+
+    fn finish_drag(&mut self, workspace: &mut Workspace) {
+        self.commit_drag(workspace);
+        if let Hold::Endpoint(_) = self.hold {
+            let map = self.read(workspace);
+            let (now, steps) = (map.run.session.now(), map.run.session.scenario().script.len());
+            self.dropped = map.drag().map(|drag| (drag, now, steps));
+            self.hold = Hold::Nothing;
+            // The user chose this view by dropping the endpoint there.
+            self.fitted = false;
+        }
+        (self.moving, self.grabbed) = (None, false);
+    }
+
+    /// Puts the dragged endpoint back where it was.
+    fn revert_drag(&mut self, workspace: &mut Workspace) {
+        if let Hold::Endpoint(drag) = self.hold {
+            self.moving = Some((drag.endpoint, drag.origin));
+            self.commit_drag(workspace);
+            self.hold = Hold::Nothing;
+        }
+        (self.moving, self.grabbed) = (None, false);
+    }
+}

@@ -5,8 +5,8 @@ use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::{ShardMap, ShardState};
 
 use crate::geometry::{Point, Rect, Size};
+use crate::map::Map;
 use crate::map::layout::detail::Detail;
-use crate::run::Run;
 use crate::run::key_owners::Owners;
 
 /// How far along its route a dot is while the new node fetches keys, once it has this key, and while the old shard is sealed.
@@ -33,7 +33,7 @@ pub fn tray(centre: Point, detail: Detail) -> Rect {
     Rect::around(centre, if detail == Detail::Cards { 46.0 } else { 19.0 }, detail.radius())
 }
 
-impl Run {
+impl Map<'_> {
     /// Where a node's dots go; `None` if it is too small for them, or not drawn.
     pub(super) fn key_area(&self, node: NodeId) -> Option<Rect> {
         let detail =
@@ -44,8 +44,8 @@ impl Run {
 }
 
 /// The dots and their radius. Nodes that are drawn too small for dots have none.
-pub(super) fn place(run: &Run, owners: &Owners, map: &ShardMap) -> (Vec<Dot>, f64) {
-    let areas: Vec<Option<Rect>> = run.frame.nodes.iter().map(|node| run.key_area(node.id)).collect();
+pub(super) fn place(map: Map<'_>, owners: &Owners, shards: &ShardMap) -> (Vec<Dot>, f64) {
+    let areas: Vec<Option<Rect>> = map.run.frame.nodes.iter().map(|node| map.key_area(node.id)).collect();
     let Some(area) = areas.iter().flatten().next() else { return (Vec::new(), 0.0) };
     let count = owners.slots.iter().map(|slot| slot.from.max(slot.to) + 1).max().unwrap_or(1);
     let grid = Grid::fitting(count, area);
@@ -57,8 +57,8 @@ pub(super) fn place(run: &Run, owners: &Owners, map: &ShardMap) -> (Vec<Dot>, f6
         // Inside a site, the nodes of other sites aren't drawn.
         let Some(here) = (if owner.now == owner.to { to } else { from }) else { continue };
         let (from, to) = (from.unwrap_or(here), to.unwrap_or(here));
-        let bend = bend(run, from, to, slot.to);
-        let done = if owner.now == owner.to { 1.0 } else { progress(run, map, key) };
+        let bend = bend(map, from, to, slot.to);
+        let done = if owner.now == owner.to { 1.0 } else { progress(map, shards, key) };
         let at =
             if done == 1.0 { to } else { from.towards(bend, done).towards(bend.towards(to, done), done) };
         dots.push(Dot { key, at, from: (owner.from != owner.to).then_some(from), bend, to });
@@ -67,8 +67,8 @@ pub(super) fn place(run: &Run, owners: &Owners, map: &ShardMap) -> (Vec<Dot>, f6
 }
 
 /// Routes bend away from the middle of the map, so that they don't follow the links, and each by a different amount.
-fn bend(run: &Run, from: Point, to: Point, slot: usize) -> Point {
-    let (middle, Size { width, height }) = (from.towards(to, 0.5), run.ground.size);
+fn bend(map: Map<'_>, from: Point, to: Point, slot: usize) -> Point {
+    let (middle, Size { width, height }) = (from.towards(to, 0.5), map.state.size);
     let by = (70.0 + 22.0 * (slot % 6) as f64) / from.distance(to).max(180.0);
     let [one, other] =
         [by, -by].map(|by| Point::new(middle.x + (to.y - from.y) * by, middle.y - (to.x - from.x) * by));
@@ -77,10 +77,11 @@ fn bend(run: &Run, from: Point, to: Point, slot: usize) -> Point {
     Point::new(outer.x.clamp(0.0, width), outer.y.clamp(0.0, height))
 }
 
-fn progress(run: &Run, map: &ShardMap, key: Key) -> f64 {
-    let found = map.moves.iter().find_map(|moving| Some((moving, moving.to.keys.binary_search(&key).ok()?)));
+fn progress(map: Map<'_>, shards: &ShardMap, key: Key) -> f64 {
+    let found =
+        shards.moves.iter().find_map(|moving| Some((moving, moving.to.keys.binary_search(&key).ok()?)));
     let Some((moving, index)) = found else { return 0.0 };
-    let receiver = &run.frame.nodes[moving.to.members[0].index()];
+    let receiver = &map.run.frame.nodes[moving.to.members[0].index()];
     let copies = receiver.replica.sharding.iter().flat_map(|view| &view.copies);
     match copies.into_iter().find(|copy| copy.id == moving.to.id).map(|copy| copy.state) {
         _ if moving.sealing => SEALING,

@@ -8,13 +8,11 @@ pub mod ring;
 pub(crate) mod texts;
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::sharding::ShardMap;
 
+use super::Map;
 use crate::geometry::Margin;
 use crate::map::picture::Stage;
-use crate::run::Run;
-use crate::run::key_owners::{Owners, Rebalance};
-use crate::shell::Lab;
+use crate::run::key_owners::Rebalance;
 use crate::units;
 use dots::Dot;
 use ring::Ring;
@@ -58,42 +56,17 @@ impl Summary {
     }
 }
 
-impl Run {
-    /// The newest shard map; `None` without sharding.
-    pub(crate) fn shard_map(&self) -> Option<&ShardMap> {
-        let views = self.frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
-        views.max_by_key(|view| (view.keeps_map, view.map.version)).map(|view| &*view.map)
-    }
-
-    /// The nodes that are in the cluster now, without those on standby.
-    pub(crate) fn members(&self) -> Vec<NodeId> {
-        self.shard_map()
-            .map_or_else(|| self.frame.nodes.iter().map(|node| node.id).collect(), |map| map.nodes.clone())
-    }
-
-    /// Where the keys are, if the map shows them. No single node knows all of that, and guided runs speak of lettered shards.
-    pub(crate) fn shown_owners(&self) -> Option<&Owners> {
-        let attention = &self.ground.attention;
-        self.split.owners.as_ref().filter(|_| attention.eyes.is_none() && !attention.guided)
-    }
-
-    /// Whether nodes list their shards by letter. Guided runs and the directory speak of single shards; elsewhere dots are enough.
-    pub(crate) fn shows_shard_letters(&self) -> bool {
-        let is_directory =
-            self.session.scenario().partitioning.as_ref().is_some_and(|chosen| chosen.scheme == "directory");
-        self.session.is_sharded() && (is_directory || self.shown_owners().is_none())
-    }
-
+impl Map<'_> {
     /// Leaves room above the cluster for the count of moved keys, and below it for the ring and the buttons.
     pub(crate) fn with_room_for_keys(&self, margin: Margin) -> Margin {
         let room =
-            if self.shown_owners().is_some() { (self.ground.size.height / 12.0).min(40.0) } else { 0.0 };
+            if self.run.shown_owners().is_some() { (self.state.size.height / 12.0).min(40.0) } else { 0.0 };
         Margin { top: margin.top + room, bottom: margin.bottom + room, ..margin }
     }
 
     /// The label below a node's dots, such as “6 keys”.
     fn key_count(&self, node: NodeId) -> Option<String> {
-        let (owners, is_member) = (self.shown_owners()?, self.shard_map()?.nodes.contains(&node));
+        let (owners, is_member) = (self.run.shown_owners()?, self.run.shard_map()?.nodes.contains(&node));
         let is_joining =
             owners.rebalance.as_ref().is_some_and(|change| change.joined == Some(node) && !change.is_done);
         Some(match owners.keys.iter().filter(|key| key.now == node).count() {
@@ -103,12 +76,10 @@ impl Run {
             count => units::count(count as u64, texts::KEY),
         })
     }
-}
 
-impl Lab {
     pub fn keys_summary(&self) -> Option<Summary> {
         // A class that is asked to predict the number must not see it yet.
-        let owners = self.run.shown_owners().filter(|_| !self.present.hides())?;
+        let owners = self.run.shown_owners().filter(|_| !self.hides_results())?;
         owners.rebalance.as_ref().map(|rebalance| Summary::of(rebalance, owners.keys.len()))
     }
 
@@ -120,7 +91,7 @@ impl Lab {
             stage.moves.clear();
         }
         for mark in &mut stage.nodes {
-            let Some(count) = self.run.key_count(mark.node).filter(|count| *count != mark.badge) else {
+            let Some(count) = self.key_count(mark.node).filter(|count| *count != mark.badge) else {
                 continue;
             };
             mark.endpoint.spoken = format!("{}, {count}", mark.endpoint.spoken);
@@ -131,13 +102,13 @@ impl Lab {
     }
 
     fn keys_overlay(&self) -> Option<KeysOverlay> {
-        let (owners, map) = (self.run.shown_owners()?, self.run.shard_map()?);
-        let (dots, dot_radius) = dots::place(&self.run, owners, map);
+        let (owners, shards) = (self.run.shown_owners()?, self.run.shard_map()?);
+        let (dots, dot_radius) = dots::place(*self, owners, shards);
         let mut legend = match owners.keys_per_dot {
             1 => texts::ONE_KEY_PER_DOT.to_owned(),
             keys => texts::keys_per_dot(keys),
         };
-        let replicas = map.shards.iter().map(|shard| shard.members.len());
+        let replicas = shards.shards.iter().map(|shard| shard.members.len());
         legend += &match (replicas.clone().min(), replicas.max()) {
             (_, Some(1)) => ".".to_owned(),
             (Some(least), Some(most)) if least == most => texts::on_first_of(most),
@@ -153,7 +124,7 @@ impl Lab {
             summary: self.keys_summary(),
             legend,
             has_letters: self.run.shows_shard_letters(),
-            ring: ring::of(&self.run, owners, map),
+            ring: ring::of(*self, owners, shards),
         })
     }
 }

@@ -4,7 +4,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::sharding::ShardMap;
 
 use crate::geometry::{Point, Rect, Size};
-use crate::run::Run;
+use crate::map::Map;
 use crate::run::key_owners::Owners;
 use crate::sharding::space::turn;
 
@@ -48,11 +48,11 @@ impl Ring {
 }
 
 /// `None` if the scheme has no ring, or every corner of the map is taken.
-pub(super) fn of(run: &Run, owners: &Owners, map: &ShardMap) -> Option<Ring> {
-    let (points, places) = (&map.picture.points, &map.picture.places);
+pub(super) fn of(map: Map<'_>, owners: &Owners, shards: &ShardMap) -> Option<Ring> {
+    let (points, places) = (&shards.picture.points, &shards.picture.places);
     let mut from = turn(points.last()?.0) - 1.0;
-    let (centre, radius) = free_corner(run)?;
-    let selected = run.selected_endpoint().and_then(|endpoint| endpoint.node());
+    let (centre, radius) = free_corner(map)?;
+    let selected = map.run.selected_endpoint().and_then(|endpoint| endpoint.node());
     let marked = selected.or(owners.rebalance.as_ref().and_then(|rebalance| rebalance.joined));
     let mut arcs: Vec<Arc> = Vec::new();
     for &(point, node) in points.iter() {
@@ -65,7 +65,7 @@ pub(super) fn of(run: &Run, owners: &Owners, map: &ShardMap) -> Option<Ring> {
         from = to;
     }
     if points.len() <= MOST_LABELS {
-        label(run, &mut arcs, LABEL / (std::f64::consts::TAU * (radius + LABEL / 2.0)));
+        label(map, &mut arcs, LABEL / (std::f64::consts::TAU * (radius + LABEL / 2.0)));
     }
     let keys = places.iter().zip(&owners.keys).map(|(place, key)| (turn(*place), key.from != key.to));
     let keys = keys.step_by(places.len().div_ceil(MOST_MARKS).max(1)).collect();
@@ -73,38 +73,39 @@ pub(super) fn of(run: &Run, owners: &Owners, map: &ShardMap) -> Option<Ring> {
 }
 
 /// Labels the marked arcs first, and then each other arc whose label is at least `gap` away from the rest.
-fn label(run: &Run, arcs: &mut [Arc], gap: f64) {
+fn label(map: Map<'_>, arcs: &mut [Arc], gap: f64) {
     let mut taken: Vec<f64> = Vec::new();
     for is_marked in [true, false] {
         for arc in arcs.iter_mut().filter(|arc| arc.is_marked == is_marked) {
             let middle = f64::midpoint(arc.from, arc.to);
             if taken.iter().all(|other| (gap..=1.0 - gap).contains(&(other - middle).abs())) {
                 taken.push(middle);
-                arc.label = short_name(run, arc.node);
+                arc.label = short_name(map, arc.node);
             }
         }
     }
 }
 
 /// The initial of the node's site if that identifies the node, and otherwise the node's own name.
-fn short_name(run: &Run, node: NodeId) -> String {
-    let initial = |node: NodeId| run.names.site(run.site_of(node.into())?).chars().next();
-    let is_unique =
-        |own: &char| run.frame.nodes.iter().all(|other| other.id == node || initial(other.id) != Some(*own));
+fn short_name(map: Map<'_>, node: NodeId) -> String {
+    let initial = |node: NodeId| map.run.names.site(map.run.site_of(node.into())?).chars().next();
+    let is_unique = |own: &char| {
+        map.run.frame.nodes.iter().all(|other| other.id == node || initial(other.id) != Some(*own))
+    };
     initial(node)
         .filter(is_unique)
-        .map_or_else(|| run.names.node(node).chars().take(3).collect(), String::from)
+        .map_or_else(|| map.run.names.node(node).chars().take(3).collect(), String::from)
 }
 
 /// The centre and radius of a ring that covers no node or client. It shrinks before it changes corners, so that it is
 /// easy to find again. The top left corner is for the summary, and the buttons are at the right edge.
-fn free_corner(run: &Run) -> Option<(Point, f64)> {
-    let Size { width, height } = run.ground.size;
-    let drawn = run.names.endpoints().into_iter().filter(|endpoint| run.is_drawn(*endpoint));
-    let mut taken: Vec<Rect> = drawn.map(|endpoint| run.footprint(endpoint)).collect();
-    taken.extend(run.layout().plates.iter().map(|plate| plate.ground));
+fn free_corner(map: Map<'_>) -> Option<(Point, f64)> {
+    let Size { width, height } = map.state.size;
+    let drawn = map.run.names.endpoints().into_iter().filter(|endpoint| map.is_drawn(*endpoint));
+    let mut taken: Vec<Rect> = drawn.map(|endpoint| map.footprint(endpoint)).collect();
+    taken.extend(map.layout().plates.iter().map(|plate| plate.ground));
     // Without a world map, the scale is in the bottom left corner.
-    let scale = if run.is_on_the_map() { 0.0 } else { 26.0 };
+    let scale = if map.is_on_the_map() { 0.0 } else { 26.0 };
     for smallest in [(width / 22.0).min(40.0), 0.0] {
         for (is_left, is_top) in [(true, false), (false, false), (false, true)] {
             for radius in [62.0, 50.0, 40.0, 32.0, 25.0].into_iter().filter(|radius| *radius >= smallest) {

@@ -32,7 +32,9 @@ fn summary(lab: &Lab) -> Summary {
 /// The first replica of each key, straight from the shard map.
 fn first_replicas(lab: &Lab) -> Vec<NodeId> {
     let map = lab.run.shard_map().expect("the cluster is sharded");
-    (0..map.owners.len() as u32).map(|key| map.owner(Key(key)).expect("it has a shard").members[0]).collect()
+    (0..map.owners.len() as u32)
+        .map(|key| shards.owner(Key(key)).expect("it has a shard").members[0])
+        .collect()
 }
 
 /// Makes a change and plays until it is finished. Returns how many keys the shard map then has on another node.
@@ -224,9 +226,9 @@ fn many_keys_share_dots_and_many_nodes_keep_the_count() {
 fn the_count_is_hidden_from_a_class_and_the_keys_from_a_single_node() {
     let mut lab = sharded("ring");
     rebalance(&mut lab, Lab::add_node);
-    lab.run.ground.attention.eyes = Some(NodeId(1));
+    lab.run.viewpoint = Some(NodeId(1));
     assert_eq!(lab.stage().keys, None);
-    lab.run.ground.attention.eyes = None;
+    lab.run.viewpoint = None;
     assert!(lab.keys_summary().is_some());
     lab.present_run();
     assert_eq!(lab.keys_summary(), None);

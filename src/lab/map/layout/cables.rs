@@ -5,9 +5,9 @@ use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Curve, Point, Rect};
+use crate::map::Map;
 use crate::map::layout::detail::CLIENT_LINES;
 use crate::map::layout::plates::SIGN;
-use crate::run::Run;
 use crate::run::selection::{Selected, Target};
 
 /// With more sites than this, all their cables would hide the map.
@@ -15,7 +15,7 @@ const ALL_CABLES: usize = 4;
 /// With more sites than this, there is no room for a cable to bend around one.
 const BENT_CABLES: usize = 5;
 
-impl Run {
+impl Map<'_> {
     /// Whether two endpoints are one end of a cable.
     pub(crate) fn is_with(&self, one: Endpoint, other: Endpoint) -> bool {
         one == other || self.plate_of(one).is_some_and(|site| self.plate_of(other) == Some(site))
@@ -34,18 +34,18 @@ impl Run {
     /// What is drawn of a cluster with sites. Of many cables: those of the leader, of the chosen site, and what is cut.
     pub(crate) fn cables(&self) -> Vec<LinkFrame> {
         let mut ends: Vec<Endpoint> = Vec::new();
-        for node in self.frame.nodes.iter().map(|node| Endpoint::from(node.id)) {
+        for node in self.run.frame.nodes.iter().map(|node| Endpoint::from(node.id)) {
             if !ends.iter().any(|end| self.is_with(*end, node)) {
                 ends.push(node);
             }
         }
         let is_few = if self.is_on_the_map() { ends.len() <= ALL_CABLES } else { !self.is_crowded() };
-        let leader = self.leader().map(Endpoint::from).or(ends.first().copied());
+        let leader = self.run.leader().map(Endpoint::from).or(ends.first().copied());
         let matters = |end: Endpoint| {
             [leader, self.chosen_endpoint()].into_iter().flatten().any(|one| self.is_with(one, end))
                 || self
                     .plate_of(end)
-                    .is_some_and(|site| self.selected == Some(Selected::Target(Target::Site(site))))
+                    .is_some_and(|site| self.run.selected == Some(Selected::Target(Target::Site(site))))
         };
         let mut drawn = Vec::new();
         for (place, &a) in ends.iter().enumerate() {
@@ -56,35 +56,38 @@ impl Run {
             }
         }
         // On a plate a link is worth drawing only when it is cut.
-        let homes =
-            self.frame.clients.iter().filter_map(|client| self.link(client.home.into(), client.id.into()));
+        let homes = self
+            .run
+            .frame
+            .clients
+            .iter()
+            .filter_map(|client| self.run.link(client.home.into(), client.id.into()));
         drawn.extend(
             homes.filter(|link| self.is_drawn(link.b) && !ends.iter().any(|end| self.is_with(*end, link.b))),
         );
-        drawn.extend(self.cut_links().filter(|link| self.is_on_the_map() && self.is_with(link.a, link.b)));
         drawn
-    }
-
-    pub(crate) fn cut_links(&self) -> impl Iterator<Item = &LinkFrame> {
-        self.frame.links.iter().filter(|link| link.cut_forward || link.cut_back)
+            .extend(self.run.cut_links().filter(|link| self.is_on_the_map() && self.is_with(link.a, link.b)));
+        drawn
     }
 
     /// The links between the machines of a cable that are cut.
     pub(crate) fn cut_in(&self, a: Endpoint, b: Endpoint) -> impl Iterator<Item = &LinkFrame> {
         let joins = move |one, other| self.is_with(one, a) && self.is_with(other, b);
-        self.cut_links()
+        self.run
+            .cut_links()
             .filter(move |link| link.b.node().is_some() && (joins(link.a, link.b) || joins(link.b, link.a)))
     }
 
     /// How many links between machines a cable has.
     pub(crate) fn strands(&self, a: Endpoint, b: Endpoint) -> usize {
-        let count = |end| self.plate_of(end).map_or(1, |site| self.session.scenario().nodes_at(site).count());
+        let count =
+            |end| self.plate_of(end).map_or(1, |site| self.run.session.scenario().nodes_at(site).count());
         count(a) * count(b)
     }
 
     /// A link, or the cable that it stands for. A cable is cut in a direction when all its links are.
     pub(crate) fn cable(&self, a: Endpoint, b: Endpoint) -> Option<LinkFrame> {
-        let mut cable = self.link(a, b)?;
+        let mut cable = self.run.link(a, b)?;
         if self.is_cable(a, b) {
             let is_cut_from = |end: Endpoint| {
                 let is_cut = |link: &&LinkFrame| {
@@ -100,8 +103,8 @@ impl Run {
     /// What the ends of a link or cable are called.
     pub(crate) fn end_names(&self, a: Endpoint, b: Endpoint) -> [&str; 2] {
         [a, b].map(|end| match self.plate_of(end) {
-            Some(site) if self.is_cable(a, b) => self.names.site(site),
-            _ => self.names.endpoint(end),
+            Some(site) if self.is_cable(a, b) => self.run.names.site(site),
+            _ => self.run.names.endpoint(end),
         })
     }
 
@@ -151,7 +154,7 @@ impl Run {
     /// Everybody at each end of a link or cable.
     fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
         [a, b].map(|end| match self.plate_of(end) {
-            Some(site) if self.is_cable(a, b) => self.session.scenario().members(site),
+            Some(site) if self.is_cable(a, b) => self.run.session.scenario().members(site),
             _ => vec![end],
         })
     }
@@ -175,7 +178,7 @@ impl Run {
     /// What cuts or heals a link or cable: one step, unless that would heal what is cut within a site.
     pub(crate) fn to_cut(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
         let is_within = |link: &LinkFrame| self.is_with(link.a, link.b);
-        if self.is_cable(a, b) && self.is_on_the_map() && !self.cut_links().any(is_within) {
+        if self.is_cable(a, b) && self.is_on_the_map() && !self.run.cut_links().any(is_within) {
             let ends = self.at_ends(a, b);
             return vec![Action::Partition(if cuts { ends.into() } else { vec![ends.concat()] })];
         }

@@ -3,10 +3,11 @@
 use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Point, Rect};
+use crate::map::Map;
 use crate::map::layout::plates::SIGN;
-use crate::run::Run;
-pub use crate::run::large_cluster::Detail;
 use crate::run::large_cluster::{SMALL_RADIUS, is_crowd};
+
+pub use crate::run::large_cluster::Detail;
 
 /// The radius of a node's disc on a card.
 pub const NODE_RADIUS: f64 = 25.0;
@@ -90,20 +91,20 @@ impl Detail {
     }
 }
 
-impl Run {
+impl Map<'_> {
     /// It doesn't depend on positions, so it never changes during a drag.
     pub fn detail(&self) -> Detail {
         let (ground, mut nodes, mut clients) =
-            (&self.ground, self.frame.nodes.len(), self.frame.clients.len());
+            (&self.state, self.run.frame.nodes.len(), self.run.frame.clients.len());
         let inputs = (ground.size, ground.inside, nodes);
         if let Some((_, detail)) = ground.detail.get().filter(|(known, _)| *known == inputs) {
             return detail;
         }
         if let Some(site) = ground.inside {
-            nodes = self.session.scenario().nodes_at(site).count();
-            clients = self.session.scenario().members(site).len() - nodes;
+            nodes = self.run.session.scenario().nodes_at(site).count();
+            clients = self.run.session.scenario().members(site).len() - nodes;
         }
-        let sites = if self.is_on_the_map() { self.frame.sites.len() } else { 0 };
+        let sites = if self.is_on_the_map() { self.run.frame.sites.len() } else { 0 };
         let has_room = |detail: Detail, headers: usize, fraction: f64| {
             // The layout is tried out with this detail.
             ground.detail.set(Some((inputs, detail)));
@@ -136,25 +137,25 @@ impl Run {
         self.detail() == Detail::Dots
     }
 
-    /// The radius of a node's disc. A client's label is wider than this: see [`Run::footprint`].
+    /// The radius of a node's disc. A client's label is wider than this: see [`Map::footprint`].
     pub fn radius_of(&self, endpoint: Endpoint) -> f64 {
         if endpoint.node().is_some() { self.detail().radius() } else { CLIENT_RADIUS }
     }
 
     /// The room below a node for the letters of its shards.
     fn blocks_height(&self, detail: Detail) -> f64 {
-        if detail != Detail::Dots && self.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
+        if detail != Detail::Dots && self.run.shows_shard_letters() { BLOCK.1 + 2.0 } else { 0.0 }
     }
 
     /// A node without its header, or a client.
     pub(crate) fn cell(&self, endpoint: Endpoint) -> Extent {
-        let (detail, name) = (self.detail(), self.names.endpoint(endpoint));
+        let (detail, name) = (self.detail(), self.run.names.endpoint(endpoint));
         if endpoint.client().is_some() {
             return detail.client(name);
         }
         let cell = detail.cell(name);
         // A shop has no role to show.
-        let role = if detail == Detail::Cards && self.has_shops() { 14.0 } else { 0.0 };
+        let role = if detail == Detail::Cards && self.run.has_shops() { 14.0 } else { 0.0 };
         Extent { below: cell.below - role + self.blocks_height(detail), ..cell }
     }
 

@@ -7,9 +7,9 @@ use std::rc::Rc;
 use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 
 use crate::geometry::{Point, Rect, Size};
+use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
 use crate::map::layout::plates::{Layout, Plate, SIGN, stand_in_rows, step_aside};
-use crate::run::Run;
 use crate::run::large_cluster::{is_crowd, seed};
 use crate::run::projection::on_the_map;
 
@@ -30,7 +30,7 @@ struct Lot {
     members: Vec<(Endpoint, Point)>,
 }
 
-impl Run {
+impl Map<'_> {
     pub(crate) fn lies(&self, endpoint: Endpoint) -> Point {
         self.layout().points.get(self.number_of(endpoint)).copied().unwrap_or_default()
     }
@@ -38,35 +38,35 @@ impl Run {
     fn number_of(&self, endpoint: Endpoint) -> usize {
         match endpoint.kind() {
             EndpointKind::Node(node) => node.index(),
-            EndpointKind::Client(client) => self.frame.nodes.len() + client.index(),
+            EndpointKind::Client(client) => self.run.frame.nodes.len() + client.index(),
         }
     }
 
     /// Whether the cards of the sites fit on the map, at least in rows.
     pub(crate) fn sites_fit(&self) -> bool {
-        let scenario = self.session.scenario();
+        let scenario = self.run.session.scenario();
         let room = |site: SiteId| {
             let own = &scenario.sites[site.index()];
             self.lot(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
         };
         let mut rooms: Vec<Rect> = scenario.site_ids().map(room).collect();
-        stand_in_rows(&mut rooms, self.ground.size);
-        rooms.iter().all(|room| room.inside(self.ground.size))
+        stand_in_rows(&mut rooms, self.state.size);
+        rooms.iter().all(|room| room.inside(self.state.size))
     }
 
     pub(crate) fn layout(&self) -> Rc<Layout> {
-        let ground = &self.ground;
-        let seen = (ground.size, ground.view, ground.inside, ground.attention.moving);
-        let nodes = self.frame.nodes.iter().map(|node| node.position);
-        let places = nodes.chain(self.frame.clients.iter().map(|client| client.position));
+        let ground = &self.state;
+        let seen = (ground.size, ground.view, ground.inside, ground.moving);
+        let nodes = self.run.frame.nodes.iter().map(|node| node.position);
+        let places = nodes.chain(self.run.frame.clients.iter().map(|client| client.position));
         let mut known = ground.layout.borrow_mut();
         known.take_if(|known| known.seen != seen || !places.clone().eq(known.places.iter().copied()));
         Rc::clone(known.get_or_insert_with(|| {
             let mut points: Vec<Point> =
-                self.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
+                self.run.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
             self.give_way(&mut points);
             let plates = self.put_on_plates(&mut points);
-            if let Some((held, place)) = ground.attention.moving.filter(|_| !ground.attention.carries_site) {
+            if let Some((held, place)) = ground.moving.filter(|_| !ground.carries_site) {
                 points[self.number_of(held)] = ground.view.point(place);
             }
             Rc::new(Layout { points, plates, seen, places: places.collect() })
@@ -75,15 +75,15 @@ impl Run {
 
     /// Endpoints at the same place are spread around it, because a file without positions has all of them at one.
     fn in_ring(&self, endpoint: Endpoint) -> Point {
-        let at = self.ground.view.point(self.place_of(endpoint));
-        let place = self.place_of(endpoint);
-        let nodes = || self.frame.nodes.iter().filter(|node| node.position == place);
-        let clients = || self.frame.clients.iter().filter(|client| client.position == place);
+        let at = self.state.view.point(self.run.place_of(endpoint));
+        let place = self.run.place_of(endpoint);
+        let nodes = || self.run.frame.nodes.iter().filter(|node| node.position == place);
+        let clients = || self.run.frame.clients.iter().filter(|client| client.position == place);
         let (node_count, client_count) = (nodes().count(), clients().count());
         if node_count + client_count < 2 {
             return at;
         }
-        let room = self.ground.size.width.min(self.ground.size.height) / 2.0 - 45.0;
+        let room = self.state.size.width.min(self.state.size.height) / 2.0 - 45.0;
         if let Some(node) = endpoint.node().filter(|_| is_crowd(node_count)) {
             let place = nodes().take_while(|one| one.id != node).count();
             return seed(at, place, node_count, room - 50.0);
@@ -91,7 +91,7 @@ impl Run {
         // The radius at which neighbours on a ring are `apart` pixels from each other.
         let ring = |of, apart: f64| if of > 1 { apart / 2.0 / libm::sin(PI / of as f64) } else { 0.0 };
         // Inside a site they have the stage to themselves.
-        let (apart, first) = if self.ground.inside.is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
+        let (apart, first) = if self.state.inside.is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
         let nodes_at = ring(node_count, apart);
         let around = if node_count == 0 { 0.0 } else { nodes_at + 85.0 };
         let clients_at = ring(client_count, 85.0).max(around);
@@ -112,13 +112,13 @@ impl Run {
 
     /// Machines a few kilometres apart would hide each other. Clients make room for machines, and nobody for what is dragged.
     fn give_way(&self, points: &mut [Point]) {
-        let held = self.ground.attention.moving.map(|(held, _)| held);
-        let mut loose = self.names.endpoints();
+        let held = self.state.moving.map(|(held, _)| held);
+        let mut loose = self.run.names.endpoints();
         // The theatre finds places for its own people.
-        let is_fixed = is_crowd(self.frame.nodes.len()) && self.is_crowded() || self.is_theatre();
+        let is_fixed = is_crowd(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_theatre();
         loose.retain(|one| !is_fixed && self.plate_of(*one).is_none() && Some(*one) != held);
         let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
-        let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.ground.size);
+        let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.state.size);
         let mut rooms = wanted.clone();
         for step in 0..STEPS {
             let mut is_calm = true;
@@ -159,22 +159,22 @@ impl Run {
     }
 
     fn put_on_plates(&self, points: &mut [Point]) -> Vec<Plate> {
-        let inside = self.ground.inside;
-        let sites = (0..self.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
+        let inside = self.state.inside;
+        let sites = (0..self.run.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
         let lot = |site| {
-            let at = self.ground.view.point(on_the_map(self.site_shown_at(site)));
-            let title = self.site_title(site, self.site_shown_at(site));
+            let at = self.state.view.point(on_the_map(self.site_shown_at(site)));
+            let title = self.run.site_title(site, self.site_shown_at(site));
             if inside.is_some() { self.door(site, title, at) } else { self.lot(site, title, at) }
         };
         let lots: Vec<Lot> = sites.clone().map(lot).collect();
         let mut rooms: Vec<Rect> = lots.iter().map(|lot| lot.room).collect();
-        step_aside(&mut rooms, self.ground.size);
+        step_aside(&mut rooms, self.state.size);
         let plate = |((site, lot), room): ((SiteId, Lot), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
             lot.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
             let pin = Some(lot.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
             let ground = Rect { centre: by(lot.ground.centre), ..lot.ground };
-            let name = self.session.scenario().sites[site.index()].name.clone();
+            let name = self.run.session.scenario().sites[site.index()].name.clone();
             Plate { site, name, title: lot.title, ground, pin, side: None }
         };
         sites.zip(lots).zip(rooms).map(plate).collect()
@@ -182,11 +182,12 @@ impl Run {
 
     /// From inside a site, another one is a sign at the edge of the stage, in its direction.
     fn door(&self, site: SiteId, title: String, at: Point) -> Lot {
-        let Size { width, height } = self.ground.size;
+        let Size { width, height } = self.state.size;
         let stage =
             Rect::around(Point::new(width / 2.0, height / 2.0), width / 2.0, height / 2.0 - 2.5 * SIGN);
         let ground = Rect::around(Point::default(), text_width(&title, 16.0) / 2.0 + 12.0, SIGN / 2.0);
-        let members = self.session.scenario().members(site).into_iter().map(|one| (one, Point::default()));
+        let members =
+            self.run.session.scenario().members(site).into_iter().map(|one| (one, Point::default()));
         Lot {
             title,
             room: Rect::around(stage.edge(at), ground.half_width, SIGN),
@@ -198,7 +199,7 @@ impl Run {
     /// A card with the site's nodes in rows, and its clients in rows below the card.
     fn lot(&self, site: SiteId, title: String, at: Point) -> Lot {
         let (nodes, clients): (Vec<Endpoint>, Vec<Endpoint>) =
-            self.session.scenario().members(site).into_iter().partition(|member| member.node().is_some());
+            self.run.session.scenario().members(site).into_iter().partition(|member| member.node().is_some());
         let widest = |all: &[Endpoint]| {
             let cells = all.iter().map(|one| self.cell(*one));
             cells.fold(Extent::default(), |most, cell| if cell.side > most.side { cell } else { most })
@@ -212,7 +213,7 @@ impl Run {
         }
         (client.side, client.above) = (client.side + GAP / 2.0, client.above + GAP);
         let fitting =
-            |cell: Extent, part: f64| ((part * self.ground.size.width / (2.0 * cell.side)) as usize).max(1);
+            |cell: Extent, part: f64| ((part * self.state.size.width / (2.0 * cell.side)) as usize).max(1);
         let columns = match nodes.len() {
             few @ 0..=3 => few.max(1),
             many => libm::ceil(libm::sqrt(if has_cards { 1.0 } else { 1.5 } * many as f64)) as usize,

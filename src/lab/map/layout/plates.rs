@@ -42,14 +42,6 @@ pub(crate) struct Layout {
     pub(crate) places: Vec<Position>,
 }
 
-pub(crate) fn sum(a: Position, b: Position) -> Position {
-    Position { x_km: a.x_km + b.x_km, y_km: a.y_km + b.y_km }
-}
-
-pub(crate) fn difference(a: Position, b: Position) -> Position {
-    Position { x_km: a.x_km - b.x_km, y_km: a.y_km - b.y_km }
-}
-
 /// Pushes rectangles apart, each time along the shorter way, and keeps them on the stage. If that does not end, they stand in
 /// rows.
 pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {

@@ -5,10 +5,11 @@ use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
 use super::{BLOCKS, texts};
 use crate::geometry::Point;
-use crate::map::health::{self, ReplicaState, Trouble, stores_data};
+use crate::map::Map;
+use crate::map::health::{self, ReplicaState, Trouble};
 use crate::map::layout::detail::Extent;
-use crate::results::meters::numbers::milliseconds;
-use crate::run::Run;
+use crate::run::replicas::stores_data;
+use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::sharding::{ShardCopy, Split};
 use crate::{describe, units};
@@ -80,7 +81,8 @@ pub struct ClientMark {
 
 /// The settings that all nodes and clients of one picture share.
 pub(super) struct Marks<'a> {
-    run: &'a Run,
+    map: Map<'a>,
+    latencies_ms: &'a [Option<f64>],
     watched: Key,
     conceals: bool,
     /// Whether single values matter: who has the seat, or where the one write has got to.
@@ -89,42 +91,43 @@ pub(super) struct Marks<'a> {
 }
 
 impl<'a> Marks<'a> {
-    pub(super) fn new(run: &'a Run, watched: Key, conceals: bool) -> Self {
-        let (scenario, is_guided) = (run.session.scenario(), run.ground.attention.guided);
-        let follows_writes = run.is_by_hand() || is_guided && scenario.keys == 1;
+    pub(super) fn new(map: Map<'a>, latencies_ms: &'a [Option<f64>]) -> Self {
+        let (scenario, is_guided) = (map.run.session.scenario(), map.run.is_guided);
+        let follows_writes = map.run.is_by_hand() || is_guided && scenario.keys == 1;
         Self {
-            run,
-            watched,
-            conceals,
-            shows_values: run.is_theatre() || follows_writes && !run.session.is_sharded(),
-            leader_term: run.leader().and_then(|leader| run.frame.nodes[leader.index()].replica.term),
+            map,
+            latencies_ms,
+            watched: map.workspace.watched(),
+            conceals: map.hides_results(),
+            shows_values: map.run.is_theatre() || follows_writes && !map.run.session.is_sharded(),
+            leader_term: map.run.leader().and_then(|leader| map.run.frame.nodes[leader.index()].replica.term),
         }
     }
 
     fn endpoint(&self, endpoint: Endpoint, spoken: String) -> EndpointMark {
-        let (run, attention) = (self.run, &self.run.ground.attention);
+        let (map, state) = (self.map, self.map.state);
         EndpointMark {
-            name: run.names.endpoint(endpoint).to_owned(),
-            at: run.point_of(endpoint),
-            selected: run.selected_endpoint() == Some(endpoint),
-            moving: !attention.carries_site && attention.moving.is_some_and(|(moving, _)| moving == endpoint),
-            tab_stop: attention.endpoint_stop == Some(endpoint),
+            name: map.run.names.endpoint(endpoint).to_owned(),
+            at: map.point_of(endpoint),
+            selected: map.run.selected_endpoint() == Some(endpoint),
+            moving: !state.carries_site && state.moving.is_some_and(|(moving, _)| moving == endpoint),
+            tab_stop: state.endpoint_stop == Some(endpoint),
             spoken,
         }
     }
 
     pub(super) fn node(&self, node: &NodeFrame) -> NodeMark {
-        let (run, id, attention) = (self.run, Endpoint::from(node.id), &self.run.ground.attention);
-        let name = run.names.node(node.id);
+        let (map, id) = (self.map, Endpoint::from(node.id));
+        let name = map.run.names.node(node.id);
         let mark = |spoken| NodeMark {
             node: node.id,
             endpoint: self.endpoint(id, spoken),
-            housing: match run.has_card(id) {
+            housing: match map.has_card(id) {
                 true => Housing::Card,
-                false if !run.is_crowded() && run.is_its_site(id) => Housing::Site,
+                false if !map.is_crowded() && map.is_its_site(id) => Housing::Site,
                 false => Housing::Shared,
             },
-            cell: run.cell(id),
+            cell: map.cell(id),
             status: Status::Up,
             state: None,
             label: texts::OUT_OF_SIGHT.to_owned(),
@@ -140,12 +143,12 @@ impl<'a> Marks<'a> {
             standing_by: false,
             lit: false,
         };
-        if attention.hides(id) {
+        if map.run.hides(id) {
             return mark(texts::spoken_out_of_sight(name));
         }
         // No node knows whether it is behind.
-        let is_known = node.status != Status::Up || !self.conceals && attention.eyes.is_none();
-        let state = is_known.then(|| run.replica_state(node.id));
+        let is_known = node.status != Status::Up || !self.conceals && map.run.viewpoint.is_none();
+        let state = is_known.then(|| map.replica_state(node.id));
         let (label, described) = match state {
             Some(ReplicaState::UpToDate) if !stores_data(node) => {
                 (health::texts::NO_DATA.to_owned(), health::texts::NO_DATA.to_owned())
@@ -157,7 +160,7 @@ impl<'a> Marks<'a> {
             Some(state) => (state.label().to_owned(), state.description()),
             None => Default::default(),
         };
-        let has_role = node.status != Status::Down && !attention.guided && !run.has_shops();
+        let has_role = node.status != Status::Down && !map.run.is_guided && !map.run.has_shops();
         let traits = [
             if has_role { node.replica.role } else { "" },
             if node.lie.is_some() { texts::LIES } else { "" },
@@ -166,7 +169,7 @@ impl<'a> Marks<'a> {
         let badge = joined(&traits, " · ");
         // A crashed node may still have this on its disk, but it isn't leading.
         let leads = node.replica.leads && node.status != Status::Down;
-        let term = node.replica.term.map(|term| run.term_words(term));
+        let term = node.replica.term.map(|term| map.run.term_words(term));
         let (value, holds, values) = self.held(node);
         let queue = if node.queue == 0 { String::new() } else { texts::in_line(node.queue) };
         let spoken = [
@@ -184,7 +187,8 @@ impl<'a> Marks<'a> {
             status: node.status,
             state,
             label,
-            key: (run.session.scenario().keys > 1 || run.is_theatre()).then(|| run.shown_key(self.watched)),
+            key: (map.run.session.scenario().keys > 1 || map.run.is_theatre())
+                .then(|| map.run.shown_key(self.watched)),
             value: self.shows_values.then_some(value),
             values,
             leads,
@@ -197,15 +201,15 @@ impl<'a> Marks<'a> {
 
     /// The node's value of the watched key: for the disc, for screen readers, and the number of values.
     fn held(&self, node: &NodeFrame) -> (String, String, usize) {
-        let (run, watched) = (self.run, self.watched);
+        let (map, watched) = (self.map, self.watched);
         let held: Vec<_> = node.replica.keys.iter().filter(|held| held.key == watched).collect();
         let (values, key): (Vec<_>, _) =
-            (held.iter().map(|held| held.value).collect(), run.shown_key(watched));
+            (held.iter().map(|held| held.value).collect(), map.run.shown_key(watched));
         let single = |value: String| (texts::is_value(&key, &value), value);
         let (spoken, value) = match values[..] {
-            _ if run.is_theatre() => single(run.holder(held.last().map(|held| held.op))),
+            _ if map.run.is_theatre() => single(map.run.holder(held.last().map(|held| held.op))),
             [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
-            [one] => single(describe::stored_value(run.session.cluster().history(), watched, one)),
+            [one] => single(describe::stored_value(map.run.session.cluster().history(), watched, one)),
             _ => {
                 let count = values.len();
                 (texts::has_values(&key, count, describe::values(&values)), texts::several_values(count))
@@ -215,25 +219,30 @@ impl<'a> Marks<'a> {
     }
 
     pub(super) fn client(&self, client: &ClientFrame) -> ClientMark {
-        let run = self.run;
-        let hidden = run.ground.attention.hides(client.id.into());
+        let map = self.map;
+        let hidden = map.run.hides(client.id.into());
         let concealed = hidden || self.conceals;
-        let trouble = run.client_trouble(client.id).filter(|_| !concealed);
+        let trouble = map.client_trouble(client.id).filter(|_| !concealed);
         let is_served = !concealed && !trouble.is_some_and(Trouble::is_unserved);
-        let latency = run.meters.client_latency_ms(client.id).filter(|_| is_served && !run.is_theatre());
+        let latency = self
+            .latencies_ms
+            .get(client.id.index())
+            .copied()
+            .flatten()
+            .filter(|_| is_served && !map.run.is_theatre());
         let latency = latency.map_or_else(String::new, |latency| texts::ms(milliseconds(latency)));
         let saw = if hidden { String::new() } else { self.saw(client.id) };
         let label = match trouble {
             // The response about the seat is the point of that run.
-            Some(Trouble::Stale(_)) if run.is_theatre() && !saw.is_empty() => texts::stale(&saw),
-            Some(trouble) => trouble.label_in(run),
+            Some(Trouble::Stale(_)) if map.run.is_theatre() && !saw.is_empty() => texts::stale(&saw),
+            Some(trouble) => trouble.label_in(map.run),
             None if self.shows_values => saw.clone(),
             None => String::new(),
         };
         let spoken = [
-            &texts::spoken_client(run.names.client(client.id), run.names.node(client.home))[..],
+            &texts::spoken_client(map.run.names.client(client.id), map.run.names.node(client.home))[..],
             latency.as_str(),
-            &trouble.map(|trouble| trouble.label_in(run)).unwrap_or_default(),
+            &trouble.map(|trouble| trouble.label_in(map.run)).unwrap_or_default(),
             &if saw.is_empty() { saw } else { texts::last(saw) },
         ];
         let endpoint = self.endpoint(client.id.into(), joined(&spoken, ", "));
@@ -242,10 +251,10 @@ impl<'a> Marks<'a> {
 
     /// The outcome of the client's last operation on the watched key.
     fn saw(&self, client: ClientId) -> String {
-        let (run, history) = (self.run, self.run.session.cluster().history());
+        let (map, history) = (self.map, self.map.run.session.cluster().history());
         match last_seen(history, client, self.watched) {
             Seen::Nothing => String::new(),
-            seen if run.is_theatre() && seen.is_certain() => run.told(seen).to_owned(),
+            seen if map.run.is_theatre() && seen.is_certain() => map.run.told(seen).to_owned(),
             Seen::Empty => texts::READ_NOTHING.to_owned(),
             Seen::Read(value) => texts::read(describe::stored_value(history, self.watched, value)),
             Seen::Several(found) => match history.values(found) {

@@ -3,8 +3,8 @@
 use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Point, Size};
+use crate::map::Map;
 use crate::map::layout::plates::Plate;
-use crate::run::Run;
 
 /// The ground during a partition.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -16,18 +16,18 @@ pub struct Lands {
 }
 
 /// Around each plate, or each node. There is none if the partition runs through a plate or a crowd.
-pub(super) fn lands(run: &Run, plates: &[Plate]) -> Lands {
-    let loose = run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
-    let loose = loose.filter(|node| run.plate_of(*node).is_none() && !run.is_crowded());
+pub(super) fn lands(map: Map<'_>, plates: &[Plate]) -> Lands {
+    let loose = map.run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
+    let loose = loose.filter(|node| map.plate_of(*node).is_none() && !map.is_crowded());
     let mut owners: Vec<_> =
-        loose.filter_map(|node| Some((run.side_of(node)?, run.point_of(node)))).collect();
+        loose.filter_map(|node| Some((map.run.side_of(node)?, map.point_of(node)))).collect();
     owners.extend(plates.iter().filter_map(|plate| Some((plate.side?, plate.ground.centre))));
     let mut lands = Lands::default();
     if owners.iter().all(|(side, _)| *side == owners[0].0) {
         return lands;
     }
     for &(side, at) in &owners {
-        let corners = land(at, owners.iter().map(|(_, at)| *at), run.ground.size);
+        let corners = land(at, owners.iter().map(|(_, at)| *at), map.state.size);
         for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
             let middle = from.towards(to, 0.5);
             let is_as_near = |other: Point| (other.distance(middle) - at.distance(middle)).abs() < 0.01;

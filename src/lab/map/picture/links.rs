@@ -6,11 +6,11 @@ use netsplit_sim::sorting::InOrder;
 
 use super::{Cut, shown_links, texts};
 use crate::geometry::{Curve, Line, Point, Rect, place_labels};
+use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, text_width};
 use crate::map::round_trip::RoundTrip;
-use crate::results::meters::numbers::milliseconds as ms;
-use crate::run::Run;
 use crate::run::large_cluster::is_crowd;
+use crate::run::time_scale::milliseconds as ms;
 use crate::units;
 
 /// With more links than this, only those of the selected endpoint have labels.
@@ -55,24 +55,25 @@ pub struct LimitMark {
     pub caption: &'static str,
 }
 
-pub(super) fn links(run: &Run, shows_limit: bool) -> Vec<LinkMark> {
-    let (mut shown, chosen) = (shown_links(run), run.chosen_endpoint());
+pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
+    let (mut shown, chosen) = (shown_links(map), map.chosen_endpoint());
     // The one that Tab goes to may be out of sight.
     let ends = |link: &LinkFrame| (link.a, link.b);
-    let stop = run.ground.attention.link_stop.filter(|stop| shown.iter().any(|link| ends(link) == *stop));
+    let stop = map.state.link_stop.filter(|stop| shown.iter().any(|link| ends(link) == *stop));
     let stop = stop.or(shown.first().map(ends));
-    let trip = (shows_limit && !is_crowd(run.frame.nodes.len())).then(|| run.limiting_trip(None)).flatten();
+    let trip =
+        (shows_limit && !is_crowd(map.run.frame.nodes.len())).then(|| map.limiting_trip(None)).flatten();
     let trip = trip.filter(|trip| trip.ms >= LOCAL_MS);
-    let limit = trip.and_then(|trip| Some((place_among(run, trip, &mut shown)?, trip)));
-    let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(run, link, chosen, stop)).collect();
-    if run.is_crowded() && !run.is_on_the_map() {
+    let limit = trip.and_then(|trip| Some((place_among(map, trip, &mut shown)?, trip)));
+    let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(map, link, chosen, stop)).collect();
+    if map.is_crowded() && !map.is_on_the_map() {
         marks.iter_mut().for_each(|mark| mark.label = None);
         return marks;
     }
-    let mut taken = obstacles(run);
+    let mut taken = obstacles(map);
     if let Some((place, trip)) = limit {
         let mark = &mut marks[place];
-        let limit = limit_mark(run, trip, mark.curve, &taken);
+        let limit = limit_mark(map, trip, mark.curve, &taken);
         mark.spoken.push_str(texts::LIMITS_WRITES);
         mark.label.take_if(|_| !mark.frayed && limit.area.is_some());
         taken.extend(limit.area);
@@ -85,15 +86,16 @@ pub(super) fn links(run: &Run, shows_limit: bool) -> Vec<LinkMark> {
         mark.cross = free.map(|spot| spot.centre);
         taken.extend(free);
     }
-    label(&mut marks, run, taken);
+    label(&mut marks, map, taken);
     marks
 }
 
 /// Finds the link that carries a round trip, and adds it if it is not drawn yet. A trip within a site has no link on the map.
-fn place_among(run: &Run, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
-    let first_at_site = |end| run.plate_of(end).and_then(|site| run.session.scenario().nodes_at(site).next());
+fn place_among(map: Map<'_>, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
+    let first_at_site =
+        |end| map.plate_of(end).and_then(|site| map.run.session.scenario().nodes_at(site).next());
     let [a, b] = <[Endpoint; 2]>::from(trip.ends).map(|end| first_at_site(end).map_or(end, Endpoint::from));
-    let link = run.cable(a, b).filter(|_| run.is_drawn(a) || run.is_drawn(b))?;
+    let link = map.cable(a, b).filter(|_| map.is_drawn(a) || map.is_drawn(b))?;
     shown.iter().position(|one| (one.a, one.b) == (link.a, link.b)).or_else(|| {
         shown.push(link);
         Some(shown.len() - 1)
@@ -101,25 +103,25 @@ fn place_among(run: &Run, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option
 }
 
 fn mark(
-    run: &Run,
+    map: Map<'_>,
     link: &LinkFrame,
     chosen: Option<Endpoint>,
     stop: Option<(Endpoint, Endpoint)>,
 ) -> LinkMark {
-    let (a, b, km) = (link.a, link.b, run.km(link));
+    let (a, b, km) = (link.a, link.b, map.km(link));
     let (length, delay) = (units::km(km), link.quality.floor(km));
     let round_trip = texts::ms(ms(2.0 * delay.as_ms()));
-    let (cut, is_cable, [one, other]) = (Cut::of(run, link), run.is_cable(a, b), run.end_names(a, b));
-    let lit = chosen.is_some_and(|endpoint| run.is_end(endpoint, link));
-    let torn = if is_cable && cut == Cut::No { run.cut_in(a, b).count() } else { 0 };
+    let (cut, is_cable, [one, other]) = (Cut::of(map, link), map.is_cable(a, b), map.end_names(a, b));
+    let lit = chosen.is_some_and(|endpoint| map.is_end(endpoint, link));
+    let torn = if is_cable && cut == Cut::No { map.cut_in(a, b).count() } else { 0 };
     let one_way = |from, to| (texts::cut_one_way(from, to), texts::spoken_cut_one_way(from, to));
     let (label, state) = match cut {
         Cut::No if torn > 0 => {
-            let some = texts::some_are_cut(torn, run.strands(a, b));
+            let some = texts::some_are_cut(torn, map.strands(a, b));
             (some.clone(), some)
         }
         // A guided run has no highlighted trip whose label would say what the times are.
-        Cut::No if lit && !is_cable || run.ground.attention.guided => {
+        Cut::No if lit && !is_cable || map.run.is_guided => {
             (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_WHOLE.to_owned())
         }
         Cut::No => (round_trip.clone(), texts::LINK_IS_WHOLE.to_owned()),
@@ -127,11 +129,11 @@ fn mark(
         Cut::Forward => one_way(one, other),
         Cut::Back => one_way(other, one),
     };
-    let curve = run.curve(a, b);
+    let curve = map.curve(a, b);
     LinkMark {
         a,
         b,
-        id: run.names.link(a, b),
+        id: map.run.names.link(a, b),
         curve,
         cut,
         cross: None,
@@ -150,9 +152,9 @@ fn covered(area: &Rect, taken: &[Rect]) -> f64 {
 }
 
 /// The largest form of the label that fits on the link or beside it.
-fn limit_mark(run: &Run, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> LimitMark {
-    let (is_estimate, now) = (run.drag().is_some(), ms(trip.ms));
-    let before = run.recent_drag().and_then(|drag| run.limiting_trip(Some(drag))).map(|trip| ms(trip.ms));
+fn limit_mark(map: Map<'_>, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> LimitMark {
+    let (is_estimate, now) = (map.drag().is_some(), ms(trip.ms));
+    let before = map.recent_drag().and_then(|drag| map.limiting_trip(Some(drag))).map(|trip| ms(trip.ms));
     let time = match before.filter(|before| *before != now) {
         Some(before) => texts::changed_ms(before, now),
         None => texts::ms(now),
@@ -176,7 +178,7 @@ fn limit_mark(run: &Run, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> Limit
         for lift in lifts {
             for on in SPOTS.map(|share| curve.at(share)) {
                 let area = Rect::around(Point::new(on.x, on.y + lift * half_height), half_width, half_height);
-                let cost = covered(&area, taken) + if area.inside(run.ground.size) { 0.0 } else { 1e6 };
+                let cost = covered(&area, taken) + if area.inside(map.state.size) { 0.0 } else { 1e6 };
                 if cost < best.0 {
                     best = (cost, area, font_size, caption);
                 }
@@ -192,12 +194,12 @@ fn limit_mark(run: &Run, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> Limit
 
 /// Finds places for the labels, first for links of the selected endpoint, then for links between nodes. If a label has no
 /// room, the time alone may fit.
-fn label(marks: &mut [LinkMark], run: &Run, mut taken: Vec<Rect>) {
+fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
     let is_busy = marks.len() > LABELLED_LINKS;
     let mut order: Vec<usize> = (0..marks.len()).filter(|&i| marks[i].lit || !is_busy).collect();
     order
         .put_in_order_by_key(|&i| (!marks[i].lit, marks[i].cut == Cut::No, marks[i].b.client().is_some(), i));
-    let is_moving = run.ground.attention.moving.is_some();
+    let is_moving = map.state.moving.is_some();
     let mut texts: Vec<Option<String>> =
         marks.iter_mut().map(|mark| mark.label.take().map(|(_, text)| text)).collect();
     let ways: Vec<(Point, Point)> = marks.iter().map(|mark| mark.curve.middle_part()).collect();
@@ -219,7 +221,7 @@ fn label(marks: &mut [LinkMark], run: &Run, mut taken: Vec<Rect>) {
                 || marks[i].is_cable && marks[i].cut != Cut::No && marks[i].cross.is_none(),
         };
         let lines: Vec<Line> = todo.iter().map(line).collect();
-        for (&i, place) in todo.iter().zip(place_labels(&lines, &ways, &taken, run.ground.size)) {
+        for (&i, place) in todo.iter().zip(place_labels(&lines, &ways, &taken, map.state.size)) {
             let Some(at) = place else { continue };
             if let Some(text) = texts[i].take() {
                 taken.push(Rect::around(at, half_width(&text), LABEL.1));
@@ -230,12 +232,12 @@ fn label(marks: &mut [LinkMark], run: &Run, mut taken: Vec<Rect>) {
 }
 
 /// The areas that labels may not cover.
-fn obstacles(run: &Run) -> Vec<Rect> {
-    let mut endpoints = run.names.endpoints();
-    endpoints.retain(|one| run.is_drawn(*one) && (one.client().is_some() || run.plate_of(*one).is_none()));
-    let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| run.footprint(one)).collect();
-    for plate in &run.layout().plates {
-        let (ground, has_crown) = (plate.ground, run.detail() == Detail::Cards);
+fn obstacles(map: Map<'_>) -> Vec<Rect> {
+    let mut endpoints = map.run.names.endpoints();
+    endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.plate_of(*one).is_none()));
+    let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();
+    for plate in &map.layout().plates {
+        let (ground, has_crown) = (plate.ground, map.detail() == Detail::Cards);
         let above = Point::new(ground.centre.x, ground.centre.y - ground.half_height);
         taken.extend([ground].into_iter().chain(has_crown.then(|| Rect::around(above, 16.0, CROWN))));
     }

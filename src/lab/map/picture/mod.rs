@@ -6,21 +6,20 @@ mod links;
 mod texts;
 
 use netsplit_sim::frame::LinkFrame;
-use netsplit_sim::ids::{Endpoint, Key, NodeId};
+use netsplit_sim::ids::{Endpoint, NodeId};
 
-use crate::describe;
+use super::Map;
 use crate::geometry::{Point, Size};
 use crate::map::layout::detail::Detail;
 use crate::map::layout::plates::Plate;
-use crate::run::Run;
 use crate::run::projection::on_the_map;
 use crate::sharding::Split;
-use crate::units;
+use crate::{describe, units};
+use endpoints::{Marks, add_copies};
 
 pub use crate::map::layout::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
-pub use crate::run::selection::Target;
+
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
-use endpoints::{Marks, add_copies};
 pub use lands::Lands;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 
@@ -77,9 +76,9 @@ pub enum Cut {
 
 impl Cut {
     /// No node sees that its links are cut.
-    pub(crate) fn of(run: &Run, link: &LinkFrame) -> Self {
+    pub(crate) fn of(map: Map<'_>, link: &LinkFrame) -> Self {
         match (link.cut_forward, link.cut_back) {
-            _ if run.ground.attention.eyes.is_some() => Self::No,
+            _ if map.run.viewpoint.is_some() => Self::No,
             (false, false) => Self::No,
             (true, true) => Self::Both,
             (true, false) => Self::Forward,
@@ -98,95 +97,109 @@ pub struct MoveMark {
 
 /// The links that are drawn: all between nodes, and one from each client to its node. In a crowd only those of the chosen
 /// endpoint.
-pub(crate) fn shown_links(run: &Run) -> Vec<LinkFrame> {
+pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
     let is_shown = |link: &LinkFrame| match (link.a.node(), link.b.client()) {
         (Some(node), Some(client)) => {
-            run.is_on_stage(client)
-                && run.frame.clients.get(client.index()).is_some_and(|one| one.home == node)
+            map.run.is_on_stage(client)
+                && map.run.frame.clients.get(client.index()).is_some_and(|one| one.home == node)
         }
         _ => true,
     };
-    if run.has_sites() {
-        return run.cables();
+    if map.run.has_sites() {
+        return map.cables();
     }
-    if run.is_crowded() {
-        let links = run.chosen_endpoint().map_or_else(Vec::new, |endpoint| run.links_of(endpoint));
+    if map.is_crowded() {
+        let links = map.chosen_endpoint().map_or_else(Vec::new, |endpoint| map.run.links_of(endpoint));
         return links.into_iter().filter(is_shown).collect();
     }
-    run.frame.links.iter().copied().filter(is_shown).collect()
+    map.run.frame.links.iter().copied().filter(is_shown).collect()
 }
 
-/// `conceals`: the audience is still predicting the result, so states and latencies stay hidden.
-pub fn stage(run: &Run, watched: Key, conceals: bool) -> Stage {
-    let (frame, attention) = (&run.frame, &run.ground.attention);
-    let sees_all = attention.eyes.is_none();
-    let (scale_km, scale_pixels) = run.ground.view.scale_bar();
-    let split = Split::of(frame, attention.pointed).filter(|_| sees_all);
-    let marks = Marks::new(run, watched, conceals);
-    let drawn = frame.nodes.iter().filter(|node| run.is_drawn(node.id.into()));
+impl Map<'_> {
+    /// `latencies_ms` has each client's recent latency, as the meters show it.
+    pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> Stage {
+        let mut stage = draw(*self, latencies_ms);
+        self.add_keys(&mut stage);
+        stage
+    }
+
+    pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
+        // In a guided scene the limiting round trip would give away the answer.
+        links::links(*self, !self.hides_results() && !self.run.is_guided)
+    }
+}
+
+fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> Stage {
+    let frame = &map.run.frame;
+    let sees_all = map.run.viewpoint.is_none();
+    let (scale_km, scale_pixels) = map.state.view.scale_bar();
+    let split = Split::of(frame, map.run.pointed).filter(|_| sees_all);
+    let marks = Marks::new(map, latencies_ms);
+    let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let mut nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
     if let Some(split) = &split {
         nodes.iter_mut().for_each(|mark| add_copies(mark, split));
     }
-    let clients = frame.clients.iter().filter(|client| run.is_drawn(client.id.into()));
-    let mut plates = run.layout().plates.clone();
+    let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
+    let mut plates = map.layout().plates.clone();
     for plate in &mut plates {
-        let mut sides = run.session.scenario().nodes_at(plate.site).map(|node| run.side_of(node.into()));
+        let mut sides =
+            map.run.session.scenario().nodes_at(plate.site).map(|node| map.run.side_of(node.into()));
         plate.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
     }
-    let dragged_site = run.drag().and_then(|drag| drag.site).map(|(site, _)| site);
-    let moves_clients =
-        dragged_site.is_some() && frame.clients.iter().any(|one| run.site_of(one.id.into()) == dragged_site);
-    // No node knows that.
-    let leaderless = frame.leaderless.filter(|_| sees_all);
+    let dragged_site = map.drag().and_then(|drag| drag.site).map(|(site, _)| site);
+    let moves_clients = dragged_site.is_some()
+        && frame.clients.iter().any(|one| map.run.site_of(one.id.into()) == dragged_site);
+    // No single node knows this. Outside guided scenes the status line explains it.
+    let leaderless = frame.leaderless.filter(|_| sees_all && map.workspace.page.route.is_chapter());
     Stage {
-        size: run.ground.size,
-        detail: run.detail(),
+        size: map.state.size,
+        detail: map.detail(),
         keys: None,
-        // In a guided run the limiting round trip would give away the answer.
-        links: links::links(run, !conceals && !attention.guided),
+        links: map.link_marks(),
         nodes,
-        moves: split.map_or_else(Vec::new, |split| move_marks(run, &split)),
+        moves: split.map_or_else(Vec::new, |split| move_marks(map, &split)),
         clients: clients.map(|client| marks.client(client)).collect(),
-        lands: lands::lands(run, &plates),
+        lands: lands::lands(map, &plates),
         plates,
-        inside: run.ground.inside.map(|site| run.names.site(site).to_owned()),
-        map: run.map(),
-        has_shops: run.has_shops(),
-        is_sharded: run.session.is_sharded(),
-        leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &run.names)),
+        inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
+        map: map.world(),
+        has_shops: map.run.has_shops(),
+        is_sharded: map.run.session.is_sharded(),
+        leaderless: leaderless.map_or_else(String::new, |why| describe::leaderless(why, &map.run.names)),
         scale: (scale_pixels, units::km(scale_km)),
-        swipe: attention.swipe,
-        ghost: ghost(run),
+        swipe: map.state.swipe,
+        ghost: ghost(map),
         hint: if moves_clients { texts::CLIENTS_MOVE_TOO } else { "" },
     }
 }
 
-fn ghost(run: &Run) -> Option<Ghost> {
-    let drag = run.recent_drag().filter(|drag| drag.site.is_some() == run.is_on_the_map())?;
+fn ghost(map: Map<'_>) -> Option<Ghost> {
+    let drag = map.recent_drag().filter(|drag| drag.site.is_some() == map.is_on_the_map())?;
     let (place, label) = match drag.site {
-        Some((site, old)) => (on_the_map(old), texts::was(run.site_title(site, old))),
-        None => (drag.origin, texts::was_here(run.names.endpoint(drag.endpoint))),
+        Some((site, old)) => (on_the_map(old), texts::was(map.run.site_title(site, old))),
+        None => (drag.origin, texts::was_here(map.run.names.endpoint(drag.endpoint))),
     };
-    let (from, to) = (run.ground.view.point(place), run.point_of(drag.endpoint));
+    let (from, to) = (map.state.view.point(place), map.point_of(drag.endpoint));
     (from.distance(to) > GHOST_APART).then_some(Ghost { from, to, label })
 }
 
-fn move_marks(run: &Run, split: &Split<'_>) -> Vec<MoveMark> {
+fn move_marks(map: Map<'_>, split: &Split<'_>) -> Vec<MoveMark> {
     let mark = |(from, to): (NodeId, NodeId)| {
-        let (begin, end) = (run.point_of(from.into()), run.point_of(to.into()));
+        let (begin, end) = (map.point_of(from.into()), map.point_of(to.into()));
         MoveMark {
-            id: format!("{}-{}", run.names.node(from), run.names.node(to)),
-            from: begin.step(end, run.radius_of(from.into()) + 8.0),
-            to: end.step(begin, run.radius_of(to.into()) + 12.0),
+            id: format!("{}-{}", map.run.names.node(from), map.run.names.node(to)),
+            from: begin.step(end, map.radius_of(from.into()) + 8.0),
+            to: end.step(begin, map.radius_of(to.into()) + 12.0),
         }
     };
     split.arrows().into_iter().take(ARROWS).map(mark).collect()
 }
 
-pub fn crossed(stage: &Stage, from: Point, to: Point) -> Vec<(Endpoint, Endpoint)> {
+/// The links that a line crosses, except those that are cut already.
+pub fn crossed(links: &[LinkMark], from: Point, to: Point) -> Vec<(Endpoint, Endpoint)> {
     let crosses = |link: &&LinkMark| link.curve.crosses(from, to);
-    let whole = stage.links.iter().filter(|link| link.cut != Cut::Both);
+    let whole = links.iter().filter(|link| link.cut != Cut::Both);
     whole.filter(crosses).map(|link| (link.a, link.b)).collect()
 }
 

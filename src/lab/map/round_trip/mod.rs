@@ -11,8 +11,8 @@ use netsplit_sim::setup::{Mix, Pace};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
+use super::Map;
 use crate::map::input::state::{Drag, Dropped, Hold};
-use crate::run::Run;
 
 /// The most keys whose writes are averaged, where different keys have different replicas.
 const SAMPLED_KEYS: u32 = 64;
@@ -34,7 +34,7 @@ struct Write {
 }
 
 struct Distances<'a> {
-    run: &'a Run,
+    map: Map<'a>,
     /// If given, distances are as they were before this drag.
     before: Option<Drag>,
 }
@@ -42,25 +42,26 @@ struct Distances<'a> {
 impl Distances<'_> {
     /// `None` if a message can't get there and back.
     fn one_way_ms(&self, a: Endpoint, b: Endpoint) -> Option<f64> {
-        let run = self.run;
-        let is_up =
-            |end: Endpoint| end.node().is_none_or(|node| run.frame.nodes[node.index()].status == Status::Up);
+        let map = self.map;
+        let is_up = |end: Endpoint| {
+            end.node().is_none_or(|node| map.run.frame.nodes[node.index()].status == Status::Up)
+        };
         if !is_up(a) || !is_up(b) {
             return None;
         }
-        let Some(link) = run.link(a, b) else { return Some(0.0) };
-        let km = match (self.before, run.site_of(a).zip(run.site_of(b))) {
+        let Some(link) = map.run.link(a, b) else { return Some(0.0) };
+        let km = match (self.before, map.run.site_of(a).zip(map.run.site_of(b))) {
             (Some(Drag { site: Some((moved, old)), .. }), Some((one, other))) if one != other => {
-                let place = |site| if site == moved { old } else { run.site_shown_at(site) };
+                let place = |site| if site == moved { old } else { map.site_shown_at(site) };
                 place(one).distance_km(place(other))
             }
             (Some(drag @ Drag { site: None, .. }), sites)
                 if sites.is_none_or(|(one, other)| one == other) =>
             {
-                let place = |end| if end == drag.endpoint { drag.origin } else { run.shown_at(end) };
+                let place = |end| if end == drag.endpoint { drag.origin } else { map.shown_at(end) };
                 place(a).distance_km(place(b))
             }
-            _ => run.km(&link),
+            _ => map.km(&link),
         };
         (!link.cut_forward && !link.cut_back).then(|| link.quality.floor(km).as_ms())
     }
@@ -77,10 +78,10 @@ impl Distances<'_> {
 
     /// The nodes that store a key, and the one among them that leads.
     fn replicas(&self, key: Key) -> (Vec<NodeId>, Option<NodeId>) {
-        let nodes = &self.run.frame.nodes;
+        let nodes = &self.map.run.frame.nodes;
         let Some(shard) = nodes[0].replica.sharding.as_ref().and_then(|view| view.map.owner(key)) else {
-            let replicas = nodes.iter().filter(|node| self.run.is_replica_of(node, key));
-            return (replicas.map(|node| node.id).collect(), self.run.leader());
+            let replicas = nodes.iter().filter(|node| self.map.run.is_replica_of(node, key));
+            return (replicas.map(|node| node.id).collect(), self.map.run.leader());
         };
         let leads = |node: &NodeFrame| {
             node.replica
@@ -96,9 +97,9 @@ impl Distances<'_> {
 
     /// The round trip that a coordinator waits for, and how many times.
     fn replication(&self, from: Endpoint, replicas: &[NodeId]) -> Option<(RoundTrip, f64)> {
-        let (run, all) = (self.run, replicas.len());
-        let parameter = |id: &str| run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
-        Some(match (run.session.profile().write_quorum)(&parameter, all) {
+        let (map, all) = (self.map, replicas.len());
+        let parameter = |id: &str| map.run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
+        Some(match (map.run.session.profile().write_quorum)(&parameter, all) {
             WriteQuorum::Replicas { count, rounds } => {
                 (self.quorum(from, replicas, count.min(all))?, rounds.into())
             }
@@ -109,7 +110,7 @@ impl Distances<'_> {
 
     /// LOCAL_QUORUM, or EACH_QUORUM if `everywhere`.
     fn regional_quorum(&self, from: Endpoint, replicas: &[NodeId], everywhere: bool) -> Option<RoundTrip> {
-        let region = |node: NodeId| self.run.session.scenario().nodes[node.index()].region;
+        let region = |node: NodeId| self.map.run.session.scenario().nodes[node.index()].region;
         let (home, mut slowest) = (region(from.node()?), None::<RoundTrip>);
         for node in replicas.iter().filter(|node| everywhere || region(**node) == home) {
             let local: Vec<NodeId> =
@@ -128,10 +129,10 @@ impl Distances<'_> {
         client: &ClientFrame,
         (replicas, leader): &(Vec<NodeId>, Option<NodeId>),
     ) -> Option<Write> {
-        let (run, origin) = (self.run, Endpoint::from(client.id));
-        let is_elsewhere = run.session.is_sharded() && !replicas.contains(&client.home);
+        let (map, origin) = (self.map, Endpoint::from(client.id));
+        let is_elsewhere = map.run.session.is_sharded() && !replicas.contains(&client.home);
         let member = if is_elsewhere { *replicas.first()? } else { client.home };
-        let coordinator = match run.session.profile().coordinator {
+        let coordinator = match map.run.session.profile().coordinator {
             Coordinator::Client => {
                 let (trip, rounds) = self.replication(origin, replicas)?;
                 return Some(Write { ms: rounds * trip.ms, limit: Some(trip) });
@@ -140,10 +141,10 @@ impl Distances<'_> {
             Coordinator::KeyOwner => *replicas.first()?,
             Coordinator::AnyReplica => member,
         };
-        let parameters = &run.session.about().parameters;
+        let parameters = &map.run.session.about().parameters;
         let routing = parameters.iter().find(|parameter| parameter.id == "routing");
         let is_redirected =
-            match (routing.map(|routing| &routing.range), run.parameter(client.home, "routing")) {
+            match (routing.map(|routing| &routing.range), map.run.parameter(client.home, "routing")) {
                 (Some(Range::Choice { of, .. }), Some(chosen)) => of[chosen as usize].id == "redirect",
                 _ => false,
             };
@@ -168,10 +169,10 @@ impl Distances<'_> {
 
     /// A write of each writing client, to each of the first `keys` keys. Writes that can't succeed are left out.
     fn writes(&self, keys: u32) -> Vec<Vec<Write>> {
-        let scenario = self.run.session.scenario();
+        let scenario = self.map.run.session.scenario();
         let replicas: Vec<_> = (0..keys.min(scenario.keys)).map(|key| self.replicas(Key(key))).collect();
-        let is_by_hand = self.run.is_by_hand();
-        let writers = self.run.frame.clients.iter().zip(&scenario.clients).filter(|(_, client)| {
+        let is_by_hand = self.map.run.is_by_hand();
+        let writers = self.map.run.frame.clients.iter().zip(&scenario.clients).filter(|(_, client)| {
             let Mix { write, cas, add, insert, remove, .. } = client.mix;
             is_by_hand || client.pace != Pace::Silent && [write, cas, add, insert, remove] != [0; 5]
         });
@@ -186,24 +187,24 @@ fn mean(values: &mut dyn Iterator<Item = f64>) -> Option<f64> {
     (count > 0.0).then(|| sum / count)
 }
 
-impl Run {
+impl Map<'_> {
     /// During a drag: the write latency that the new distances predict, as the mean over the clients that can write.
     pub fn estimated_write_ms(&self) -> Option<f64> {
         self.drag().and_then(|_| self.predicted_write_ms())
     }
 
     fn predicted_write_ms(&self) -> Option<f64> {
-        let clients = Distances { run: self, before: None }.writes(SAMPLED_KEYS);
+        let clients = Distances { map: *self, before: None }.writes(SAMPLED_KEYS);
         mean(&mut clients.iter().filter_map(|writes| mean(&mut writes.iter().map(|write| write.ms))))
     }
 
     /// The round trip that limits the slowest client's writes, now or before a drag. With sharding, every shard has its own.
     pub(crate) fn limiting_trip(&self, before: Option<Drag>) -> Option<RoundTrip> {
-        if self.session.is_sharded() {
+        if self.run.session.is_sharded() {
             return None;
         }
         let mut slowest: Option<Write> = None;
-        for write in (Distances { run: self, before }).writes(1).into_iter().flatten() {
+        for write in (Distances { map: *self, before }).writes(1).into_iter().flatten() {
             // A margin, so that the highlight doesn't jump between trips of the same length.
             if write.limit.is_some() && slowest.is_none_or(|slowest| write.ms > slowest.ms + 0.01) {
                 slowest = Some(write);
@@ -214,20 +215,15 @@ impl Run {
 
     /// The drag in progress, if it changes distances. Carrying a node to another site changes nothing until it is dropped.
     pub(crate) fn drag(&self) -> Option<Drag> {
-        let Hold::Endpoint(drag) = self.ground.hold else { return None };
+        let Hold::Endpoint(drag) = self.state.hold else { return None };
         (drag.site.is_some() || !self.is_on_the_map()).then_some(drag)
     }
 
     /// The drag in progress, or the last one if it is recent and nothing was changed since.
     pub(crate) fn recent_drag(&self) -> Option<Drag> {
-        let (now, steps) = (self.session.now(), self.session.scenario().script.len());
+        let (now, steps) = (self.run.session.now(), self.run.session.scenario().script.len());
         let is_recent = |(_, at, then): &Dropped| *then == steps && *at <= now && now.since(*at) < DROP_LASTS;
-        self.drag().or(self.ground.dropped.filter(is_recent).map(|(drag, ..)| drag))
-    }
-
-    pub(crate) fn remember_drop(&mut self) {
-        let (now, steps) = (self.session.now(), self.session.scenario().script.len());
-        self.ground.dropped = self.drag().map(|drag| (drag, now, steps));
+        self.drag().or(self.state.dropped.filter(is_recent).map(|(drag, ..)| drag))
     }
 }
 

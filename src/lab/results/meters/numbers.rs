@@ -5,8 +5,9 @@ use netsplit_scenario::metrics::meters::{DEADLINE, Estimate, Reading, Request, W
 use super::strips::Source;
 use super::texts;
 use super::timeline::Windows;
-use crate::compare::Side;
-use crate::results::why::Subject;
+use crate::run::causes::Subject;
+use crate::run::side::Side;
+use crate::run::time_scale::milliseconds;
 use crate::units;
 
 /// A change is shown if it is larger than this many standard errors.
@@ -107,10 +108,6 @@ impl Number {
         };
         (a.value - b.value).abs() > noise
     }
-}
-
-pub fn milliseconds(value: f64) -> String {
-    if value < 9.95 { format!("{value:.1}") } else { units::grouped(value) }
 }
 
 /// Rounds neither up to 100 nor down to 0.

@@ -13,9 +13,10 @@ use netsplit_sim::time::{Span, Time};
 
 use super::numbers::{Count, Headline, Number};
 use super::texts;
-use super::timeline::{Flag, position, round_trip_ms, round_up};
-use crate::compare::Side;
-use crate::results::why::Subject;
+use super::timeline::{Flag, position};
+use crate::run::causes::Subject;
+use crate::run::side::Side;
+use crate::run::time_scale::{round_trip_ms, round_up};
 use crate::units;
 
 /// Along the axis.

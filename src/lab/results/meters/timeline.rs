@@ -3,7 +3,7 @@
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::metrics::meters::Window;
-use netsplit_scenario::model::{Client, Step, StepAction};
+use netsplit_scenario::model::{Client, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, NodeId};
@@ -13,51 +13,15 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;
-use crate::compare::Side;
 use crate::run::Run;
+use crate::run::side::Side;
+use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms, round_up};
 use crate::units;
 
-/// The axis has room for about this many requests of each client.
-const REQUESTS_IN_VIEW: f64 = 60.0;
-const SHORTEST_MS: f64 = 100.0;
-const LONGEST_MS: f64 = 20_000.0;
 /// The most flags of each kind: the latest.
 const FLAGS: usize = 30;
 /// The width of a letter of a flag, in percent of the axis.
 const LETTER: f64 = 2.5;
-
-/// The next of 1, 2, 5, 10, 20 and so on.
-pub(super) fn round_up(value: f64) -> f64 {
-    let power = libm::pow(10.0, libm::floor(libm::log10(value)));
-    [1.0, 2.0, 5.0].into_iter().map(|step| step * power).find(|round| *round >= value).unwrap_or(10.0 * power)
-}
-
-/// The length of the axis. It follows the clients' pace and not the playback speed, so that a link always shows the same
-/// numbers. `None` if clients send only scripted requests.
-pub(super) fn span(scenario: &Scenario) -> Option<Span> {
-    let interval_ms = |(id, client): (ClientId, &Client)| {
-        let round_trip = round_trip_ms(scenario, id);
-        match client.pace {
-            Pace::Silent => None,
-            Pace::Open { per_second } => Some(1_000.0 / per_second),
-            Pace::Closed { think } => Some(think.as_ms() + round_trip),
-            Pace::Job { accesses, compute } => {
-                Some(compute.as_ms() / f64::from(accesses.max(1)) + round_trip)
-            }
-        }
-    };
-    let starts_later = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
-    let slowest = (0..).map(ClientId).zip(&scenario.clients).filter_map(interval_ms).reduce(f64::max);
-    let slowest = slowest.or(scenario.script.iter().any(starts_later).then_some(LONGEST_MS))?;
-    Some(Span::from_ms_f64(round_up((slowest * REQUESTS_IN_VIEW).clamp(SHORTEST_MS, LONGEST_MS))))
-}
-
-/// From a client to the farthest node and back, at the start of the run.
-pub(super) fn round_trip_ms(scenario: &Scenario, client: ClientId) -> f64 {
-    let nodes = (0..).map(NodeId).take(scenario.nodes.len());
-    let farthest = nodes.map(|node| scenario.distance_km(client.into(), node.into())).fold(0.0, f64::max);
-    2.0 * scenario.network.floor(farthest).as_ms()
-}
 
 pub(super) fn is_read_only(scenario: &Scenario) -> bool {
     let only_reads = |client: &Client| client.mix == Mix { read: client.mix.read, ..Mix::default() };

@@ -10,9 +10,14 @@ mod trouble;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::time::Time;
 
+use super::replay::Replay;
 use crate::examples;
-use crate::results::why::Subject;
-use crate::shell::Lab;
+use crate::map::MapState;
+use crate::run::Run;
+use crate::run::causes::Subject;
+use crate::run::side::Side;
+use crate::setup::headline::note;
+use crate::workspace::Workspace;
 
 /// A longer note, in characters, doesn't fit in the status line of a phone.
 const SHORT_NOTE: usize = 80;
@@ -47,64 +52,60 @@ impl Status {
     }
 }
 
-impl Lab {
-    /// Whether the page may say what a fault has done: not before a class has guessed, not where a guide does the talking, and
-    /// not through the eyes of a node.
-    pub fn tells_aftermath(&self) -> bool {
-        !(self.present.hides() || self.page.route.is_chapter()) && self.run.ground.attention.eyes.is_none()
+/// `None` while results are hidden.
+pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Replay) -> Option<Status> {
+    if !workspace.shows_results(side) {
+        return None;
     }
+    let replay = replay.status(&workspace.runs[side]);
+    if let Some((text, false)) = replay {
+        return Some(Status::new(Tone::Plain, text));
+    }
+    let trouble = trouble::trouble(&mut workspace.runs[side]);
+    let (run, why) = (&workspace.runs[side], trouble.as_ref().and_then(|trouble| trouble.why));
+    if let Some(sale) = seat::told(run, workspace.watched()) {
+        let is_untouched = run.session.scenario().script.is_empty() && !note(run).is_empty();
+        let text = if is_untouched { note(run).to_owned() } else { sale };
+        return Some(Status::new(Tone::Plain, text).about(why));
+    }
+    if let Some((comparison, _)) = replay {
+        return Some(Status::new(Tone::Plain, comparison).about(why));
+    }
+    let map = map.read(workspace);
+    if let Some(status) = trouble.or_else(|| invitation(workspace).filter(|_| map.drag().is_none())) {
+        return Some(status);
+    }
+    let (is_after_drag, limit) = (map.recent_drag().is_some(), map.limiting_trip(None));
+    Some(steady::steady_state(&mut workspace.runs[side], is_after_drag, limit))
+}
 
-    /// Whether one click should offer to heal every link.
-    pub fn can_heal(&self) -> bool {
-        !self.is_locked(Lock::Faults) && self.run.cut_links().next().is_some()
+/// A suggestion of something to try, until the first thing has happened.
+fn invitation(workspace: &Workspace) -> Option<Status> {
+    let run = &workspace.runs[Side::A];
+    let (scenario, note) = (run.session.scenario(), note(run));
+    let first_step = scenario.script.first().map_or(Time::MAX, |step| step.at);
+    if first_step <= run.session.now() || !workspace.page.is_simple() || workspace.runs.is_comparing() {
+        return None;
     }
+    if examples::origin(scenario).is_some_and(|example| example.id == examples::WELCOME) {
+        return Some(Status::new(Tone::Plain, texts::INVITATION));
+    }
+    (!note.is_empty() && long_note(workspace).is_none()).then(|| Status::new(Tone::Plain, note))
+}
 
-    pub fn status(&mut self) -> Option<Status> {
-        if !self.tells_aftermath() {
-            return None;
-        }
-        let replay = self.replay_status();
-        if let Some((text, false)) = replay {
-            return Some(Status::new(Tone::Plain, text));
-        }
-        let trouble = self.run.trouble();
-        let why = trouble.as_ref().and_then(|trouble| trouble.why);
-        if let Some(told) = seat::told(&self.run, self.shown.watched) {
-            let is_untouched = self.run.session.scenario().script.is_empty() && !self.note().is_empty();
-            let text = if is_untouched { self.note().to_owned() } else { told };
-            return Some(Status::new(Tone::Plain, text).about(why));
-        }
-        if let Some((comparison, _)) = replay {
-            return Some(Status::new(Tone::Plain, comparison).about(why));
-        }
-        Some(trouble.or_else(|| self.invitation()).unwrap_or_else(|| self.run.steady_state()))
-    }
+/// A note that is too long for the status line. It has its own paragraph, where it stays while the user follows it.
+pub fn long_note(workspace: &Workspace) -> Option<&str> {
+    let run = &workspace.runs[Side::A];
+    let is_shown = workspace.page.is_simple() && !workspace.runs.is_comparing() && !is_tall(run);
+    Some(note(run)).filter(|note| is_shown && note.chars().count() > SHORT_NOTE)
+}
 
-    /// A suggestion of something to try, until the first thing has happened.
-    fn invitation(&self) -> Option<Status> {
-        let (scenario, note) = (self.run.session.scenario(), self.note());
-        let first_step = scenario.script.first().map_or(Time::MAX, |step| step.at);
-        if first_step <= self.run.session.now()
-            || self.run.drag().is_some()
-            || !self.is_calm()
-            || self.is_comparing()
-        {
-            return None;
-        }
-        if examples::origin(scenario).is_some_and(|example| example.id == examples::WELCOME) {
-            return Some(Status::new(Tone::Plain, texts::INVITATION));
-        }
-        (!note.is_empty() && self.long_note().is_none()).then(|| Status::new(Tone::Plain, note))
-    }
+/// The ticket shops take several sentences to explain.
+pub fn is_tall(run: &Run) -> bool {
+    run.has_shops()
+}
 
-    /// A note that is too long for the status line. It has its own paragraph, where it stays while the user follows it.
-    pub fn long_note(&self) -> Option<&str> {
-        let is_shown = self.is_calm() && !self.is_comparing() && !self.has_tall_status();
-        Some(self.note()).filter(|note| is_shown && note.chars().count() > SHORT_NOTE)
-    }
-
-    /// The ticket shops take several sentences to explain.
-    pub fn has_tall_status(&self) -> bool {
-        self.run.has_shops()
-    }
+/// Whether the status line offers to heal every link.
+pub fn can_heal(run: &Run) -> bool {
+    !run.is_locked(Lock::Faults) && run.cut_links().next().is_some()
 }

@@ -7,11 +7,13 @@ use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::bars::{Bar, Look};
-use super::{Subject, texts};
+use super::{Why, texts, witness};
 use crate::run::Run;
+use crate::run::causes::Subject;
 use crate::run::causes::faults::{Fault, Faults};
 use crate::run::causes::losses::Failover;
-use crate::shell::Lab;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
 use crate::{describe, units};
 
 /// The most operations of a witness that get a bar: the last ones.
@@ -38,279 +40,260 @@ const GUARANTEES: [(Promise, &str, &str); 6] = [
     (Promise::ReadAtomic, texts::READ_ATOMICITY_TITLE, texts::READ_ATOMICITY),
 ];
 
-impl Lab {
-    /// Of the current run. `None` while it is being rebuilt, or if the panel is closed or about the other run.
-    pub fn explanation(&mut self) -> Option<Explanation> {
-        let subject =
-            self.shown.why.filter(|_| self.why_side() == Some(self.run.meant) && !self.clock.rebuilding)?;
+impl Why {
+    /// `None` while the run is being replayed, or if the panel is closed or about the other run.
+    pub fn explanation(&self, workspace: &mut Workspace, side: Side) -> Option<Explanation> {
+        let subject = self.open.filter(|open| open.side == side && !workspace.clock.rebuilding)?.subject;
+        let run = &mut workspace.runs[side];
         let mut explanation = match subject {
-            Subject::StaleRead(op) => self.run.explain_stale_read(op),
-            Subject::LostWrite(op) => self.explain_loss(op),
+            Subject::StaleRead(op) => explain_stale_read(run, op),
+            Subject::LostWrite(op) => explain_loss(run, op),
             Subject::OverwrittenWrite(op) => {
-                let by = self
-                    .run
-                    .session
-                    .lost_writes()
-                    .overwritten
-                    .iter()
-                    .find(|one| one.op == op)
-                    .map(|one| one.by);
-                self.run.explain_overwrite(op, by?)
+                let by =
+                    run.session.lost_writes().overwritten.iter().find(|one| one.op == op).map(|one| one.by);
+                explain_overwrite(run, op, by?)
             }
-            Subject::Unserved(op) => self.run.explain_unserved(op),
-            Subject::Violation(name) => self.explain_violation(name),
+            Subject::Unserved(op) => explain_unserved(run, op),
+            Subject::Violation(name) => explain_violation(run, name),
         }?;
-        super::bars::arrange(&mut explanation.bars, self.run.session.now());
+        super::bars::arrange(&mut explanation.bars, run.session.now());
         Some(explanation)
     }
+}
 
-    fn explain_loss(&mut self, op: OpId) -> Option<Explanation> {
-        let lost = self.run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).copied();
-        let run = &*self.run;
-        let write = run.operation(op)?;
-        let (client, name) = (run.names.client(write.client), |node: NodeId| run.place_name(node.into()));
-        let end = lost.map_or(run.session.now(), |lost| run.time_of(lost.event));
-        let mut bars = vec![run.bar(write, Look::Plain)];
-        let mut says = lost.map(|lost| texts::sentence(run.loss_reason(&lost))).unwrap_or_default();
-        if let Some(Failover { old, new, at, accepted_afterwards }) =
-            run.failover(write, lost.as_ref(), &run.takeovers())
-        {
-            let role = run.leader_word().unwrap_or(texts::PRIMARY);
-            let faults = Faults::during(run, at.min(write.invoked), at);
-            bars.extend(faults.between(old.into(), new.into()).map(Bar::of_fault));
-            bars.push(Bar::of_node(run, new, Look::Plain, at, texts::takes_over(role)));
-            says = if accepted_afterwards {
-                texts::accepted_after_failover(
-                    name(old),
-                    units::span(run.origin(write)?.0.since(at)),
-                    name(new),
-                    role,
-                )
-            } else {
-                texts::lagged_at_failover(name(new), role)
-            };
+fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
+    let lost = run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).copied();
+    let write = run.operation(op)?;
+    let (client, name) = (run.names.client(write.client), |node: NodeId| run.place_name(node.into()));
+    let end = lost.map_or(run.session.now(), |lost| run.time_of(lost.event));
+    let mut bars = vec![bar(run, write, Look::Plain)];
+    let mut says = lost.map(|lost| texts::sentence(run.loss_reason(&lost))).unwrap_or_default();
+    if let Some(Failover { old, new, at, accepted_afterwards }) =
+        run.failover(write, lost.as_ref(), &run.takeovers())
+    {
+        let role = run.leader_word().unwrap_or(texts::PRIMARY);
+        let faults = Faults::during(run, at.min(write.invoked), at);
+        bars.extend(faults.between(old.into(), new.into()).map(Bar::of_fault));
+        bars.push(Bar::of_node(run, new, Look::Plain, at, texts::takes_over(role)));
+        says = if accepted_afterwards {
+            texts::accepted_after_failover(
+                name(old),
+                units::span(run.origin(write)?.0.since(at)),
+                name(new),
+                role,
+            )
         } else {
-            bars.extend(Faults::during(run, write.invoked, end).latest().map(Bar::of_fault));
-        }
-        let title = match lost {
-            Some(lost) => {
-                let what = if lost.cause == LossCause::Outdated {
-                    texts::KEEPS_OLDER_VALUE
-                } else {
-                    texts::LOSES_THE_WRITE
-                };
-                bars.push(Bar::of_node(run, lost.node, Look::Lost, end, what.to_owned()));
-                texts::write_is_lost(client)
-            }
-            None => {
-                run.doomed().filter(|(_, writes)| writes.contains(&op))?;
-                bars[0].look = Look::Lost;
-                texts::write_will_be_lost(client, run.will_or_may())
-            }
+            texts::lagged_at_failover(name(new), role)
         };
-        Some(Explanation { title, bars, says, ..run.violation_of(Promise::NoLostWrites) })
+    } else {
+        bars.extend(Faults::during(run, write.invoked, end).latest().map(Bar::of_fault));
     }
+    let title = match lost {
+        Some(lost) => {
+            let what = if lost.cause == LossCause::Outdated {
+                texts::KEEPS_OLDER_VALUE
+            } else {
+                texts::LOSES_THE_WRITE
+            };
+            bars.push(Bar::of_node(run, lost.node, Look::Lost, end, what.to_owned()));
+            texts::write_is_lost(client)
+        }
+        None => {
+            run.doomed().filter(|(_, writes)| writes.contains(&op))?;
+            bars[0].look = Look::Lost;
+            texts::write_will_be_lost(client, run.will_or_may())
+        }
+    };
+    Some(Explanation { title, bars, says, ..violation_of(run, Promise::NoLostWrites) })
+}
 
-    fn explain_violation(&mut self, checker: &str) -> Option<Explanation> {
-        let &(guarantee, title, _) = GUARANTEES.iter().find(|(promise, ..)| promise.checker() == checker)?;
-        let first_loss = self.run.session.lost_writes().discarded.first().map(|lost| lost.op);
-        if let Some(op) = first_loss.filter(|_| guarantee == Promise::NoLostWrites) {
-            return self.explain_loss(op);
-        }
-        let (witness, run) = (self.witness(checker)?.clone(), &*self.run);
-        let all: Vec<&Operation> = witness.operations.iter().filter_map(|op| run.operation(*op)).collect();
-        let shown = &all[all.len().saturating_sub(WITNESSED)..];
-        let last = shown.iter().max_by_key(|one| one.returned);
-        let mut bars = Vec::new();
-        for one in shown {
-            let is_wrong = Some(one) == last && one.call.kind() == CallKind::Read;
-            bars.push(run.bar(one, if is_wrong { Look::Stale } else { Look::Plain }));
-        }
-        let missed = last.and_then(|read| Some((*read, *run.missed_writes(read).first()?)));
-        bars.extend(match missed {
-            Some((read, write)) => run.why_missed(write, read),
-            None => {
-                let from = all.first().map_or(Time::ZERO, |first| first.invoked);
-                Faults::during(run, from, witness.at.unwrap_or(run.session.now())).latest().map(Bar::of_fault)
-            }
-        });
-        let says = texts::sentence(witness.sentence.trim_end_matches('.'));
-        Some(Explanation { title: texts::is_violated(title), bars, says, ..run.violation_of(guarantee) })
+fn explain_violation(run: &mut Run, checker: &str) -> Option<Explanation> {
+    let &(guarantee, title, _) = GUARANTEES.iter().find(|(promise, ..)| promise.checker() == checker)?;
+    let first_loss = run.session.lost_writes().discarded.first().map(|lost| lost.op);
+    if let Some(op) = first_loss.filter(|_| guarantee == Promise::NoLostWrites) {
+        return explain_loss(run, op);
     }
+    let witness = witness(run, checker)?.clone();
+    let all: Vec<&Operation> = witness.operations.iter().filter_map(|op| run.operation(*op)).collect();
+    let shown = &all[all.len().saturating_sub(WITNESSED)..];
+    let last = shown.iter().max_by_key(|one| one.returned);
+    let mut bars = Vec::new();
+    for one in shown {
+        let is_wrong = Some(one) == last && one.call.kind() == CallKind::Read;
+        bars.push(bar(run, one, if is_wrong { Look::Stale } else { Look::Plain }));
+    }
+    let missed = last.and_then(|read| Some((*read, *missed_writes(run, read).first()?)));
+    bars.extend(match missed {
+        Some((read, write)) => why_missed(run, write, read),
+        None => {
+            let from = all.first().map_or(Time::ZERO, |first| first.invoked);
+            Faults::during(run, from, witness.at.unwrap_or(run.session.now())).latest().map(Bar::of_fault)
+        }
+    });
+    let says = texts::sentence(witness.sentence.trim_end_matches('.'));
+    Some(Explanation { title: texts::is_violated(title), bars, says, ..violation_of(run, guarantee) })
 }
 
 fn is_acknowledged(write: &Operation) -> bool {
     matches!(write.outcome, Outcome::Written | Outcome::Swapped)
 }
 
-impl Run {
-    /// Says whether these settings make a guarantee.
-    fn violation_of(&self, guarantee: Promise) -> Explanation {
-        let name =
-            GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
-        let terms = self.session.guarantee_status();
-        let terms = match terms(guarantee.checker()) {
-            (true, _) => texts::is_a_bug(name),
-            // The contract has a particular reason, such as a wiped disk.
-            (false, why) if why != terms("").1 => why.to_owned(),
-            _ => texts::is_expected(name),
-        };
-        Explanation { terms, guarantee: Some(guarantee), ..Explanation::default() }
-    }
+/// Says whether these settings make a guarantee.
+fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
+    let name = GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
+    let terms = run.session.guarantee_status();
+    let terms = match terms(guarantee.checker()) {
+        (true, _) => texts::is_a_bug(name),
+        // The contract has a particular reason, such as a wiped disk.
+        (false, why) if why != terms("").1 => why.to_owned(),
+        _ => texts::is_expected(name),
+    };
+    Explanation { terms, guarantee: Some(guarantee), ..Explanation::default() }
+}
 
-    /// The newer writes of its key that were acknowledged before a read began, in the order of their calls.
-    fn missed_writes(&self, read: &Operation) -> Vec<&Operation> {
-        let operations = &self.session.cluster().history().operations[..read.id.index()];
-        let is_missed = |write: &&Operation| {
-            is_acknowledged(write)
-                && write.call.key() == read.call.key()
-                && write.returned_event < read.invoked_event
-                && write.version > read.version
-        };
-        operations.iter().filter(|_| read.call.kind() == CallKind::Read).filter(is_missed).collect()
-    }
+/// The newer writes of its key that were acknowledged before a read began, in the order of their calls.
+fn missed_writes<'a>(run: &'a Run, read: &Operation) -> Vec<&'a Operation> {
+    let operations = &run.session.cluster().history().operations[..read.id.index()];
+    let is_missed = |write: &&Operation| {
+        is_acknowledged(write)
+            && write.call.key() == read.call.key()
+            && write.returned_event < read.invoked_event
+            && write.version > read.version
+    };
+    operations.iter().filter(|_| read.call.kind() == CallKind::Read).filter(is_missed).collect()
+}
 
-    fn explain_stale_read(&self, op: OpId) -> Option<Explanation> {
-        let read = self.operation(op)?;
-        let (missed, client) = (self.missed_writes(read), self.names.client(read.client));
-        // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
-        // that began after the write of its own value had ended.
-        let operations = &self.session.cluster().history().operations;
-        let is_proof = |write: &&&Operation| match read.outcome {
-            Outcome::Read(None) => true,
-            Outcome::Read(value) => {
-                let mut sources = operations
-                    .iter()
-                    .filter(|one| one.call.key() == read.call.key() && one.call.writes() == value);
-                sources.all(|one| is_acknowledged(one) && one.returned_event < write.invoked_event)
-            }
-            _ => false,
-        };
-        let proof = missed.iter().find(is_proof);
-        let write = *proof.or(missed.first())?;
-        let mut stale = self.bar(read, Look::Stale);
-        stale.text += &texts::behind(missed.len());
-        let bars =
-            self.why_missed(write, read).into_iter().chain([self.bar(write, Look::Plain), stale]).collect();
-        let says = texts::read_began_after(units::span(read.invoked.since(write.returned?)));
-        let violation = Explanation { bars, says, ..self.violation_of(Promise::Linearizable) };
-        Some(match proof {
-            Some(_) => Explanation { title: texts::stale_and_violated(client), ..violation },
-            None => {
-                Explanation { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..violation }
-            }
-        })
-    }
-
-    /// The reason why a write missed the replica that served a later request: a fault, or else replication lag.
-    fn why_missed(&self, write: &Operation, later: &Operation) -> Option<Bar> {
-        let ((_, origin), end) = (self.origin(write)?, later.returned?);
-        let lag = |text, place| {
-            Some(Bar {
-                look: Look::Lag,
-                ..Bar::of_fault(Fault { from: write.invoked, to: end, text, place })
-            })
-        };
-        let Some(asked) = later.node else {
-            return lag(texts::cache_is_old(self.names.client(later.client)), Some([later.client.into(); 2]));
-        };
-        // The node that was asked may have passed the request on to another replica.
-        let has_it = self.applied(write, later.invoked).any(|(_, node)| node == asked);
-        let faults = Faults::during(self, write.invoked, end);
-        if has_it || self.session.is_sharded() {
-            return faults.latest().map(Bar::of_fault).or_else(|| lag(texts::LAG.to_owned(), None));
+fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
+    let read = run.operation(op)?;
+    let (missed, client) = (missed_writes(run, read), run.names.client(read.client));
+    // Linearizability leaves the order of overlapping writes open. So the read violates it only if it misses a write
+    // that began after the write of its own value had ended.
+    let operations = &run.session.cluster().history().operations;
+    let is_proof = |write: &&&Operation| match read.outcome {
+        Outcome::Read(None) => true,
+        Outcome::Read(value) => {
+            let mut sources = operations
+                .iter()
+                .filter(|one| one.call.key() == read.call.key() && one.call.writes() == value);
+            sources.all(|one| is_acknowledged(one) && one.returned_event < write.invoked_event)
         }
-        let (ends, name) = ([origin, asked].map(Endpoint::from), self.place_name(asked.into()));
-        match faults.between(ends[0], ends[1]) {
-            Some(fault) => {
-                Some(Bar::of_fault(Fault { text: texts::so_cant_reach(&fault.text, name), ..fault }))
-            }
-            None => faults.degradation().map(Bar::of_fault).or_else(|| lag(texts::lag_to(name), Some(ends))),
+        _ => false,
+    };
+    let proof = missed.iter().find(is_proof);
+    let write = *proof.or(missed.first())?;
+    let mut stale = bar(run, read, Look::Stale);
+    stale.text += &texts::behind(missed.len());
+    let bars =
+        why_missed(run, write, read).into_iter().chain([bar(run, write, Look::Plain), stale]).collect();
+    let says = texts::read_began_after(units::span(read.invoked.since(write.returned?)));
+    let violation = Explanation { bars, says, ..violation_of(run, Promise::Linearizable) };
+    Some(match proof {
+        Some(_) => Explanation { title: texts::stale_and_violated(client), ..violation },
+        None => Explanation { title: texts::stale(client), terms: texts::NO_PROOF.to_owned(), ..violation },
+    })
+}
+
+/// The reason why a write missed the replica that served a later request: a fault, or else replication lag.
+fn why_missed(run: &Run, write: &Operation, later: &Operation) -> Option<Bar> {
+    let ((_, origin), end) = (run.origin(write)?, later.returned?);
+    let lag = |text, place| {
+        Some(Bar { look: Look::Lag, ..Bar::of_fault(Fault { from: write.invoked, to: end, text, place }) })
+    };
+    let Some(asked) = later.node else {
+        return lag(texts::cache_is_old(run.names.client(later.client)), Some([later.client.into(); 2]));
+    };
+    // The node that was asked may have passed the request on to another replica.
+    let has_it = run.applied(write, later.invoked).any(|(_, node)| node == asked);
+    let faults = Faults::during(run, write.invoked, end);
+    if has_it || run.session.is_sharded() {
+        return faults.latest().map(Bar::of_fault).or_else(|| lag(texts::LAG.to_owned(), None));
+    }
+    let (ends, name) = ([origin, asked].map(Endpoint::from), run.place_name(asked.into()));
+    match faults.between(ends[0], ends[1]) {
+        Some(fault) => Some(Bar::of_fault(Fault { text: texts::so_cant_reach(&fault.text, name), ..fault })),
+        None => faults.degradation().map(Bar::of_fault).or_else(|| lag(texts::lag_to(name), Some(ends))),
+    }
+}
+
+fn explain_overwrite(run: &Run, op: OpId, by: OpId) -> Option<Explanation> {
+    let (loser, winner) = (run.operation(op)?, run.operation(by)?);
+    let [client, other] = [loser, winner].map(|write| run.names.client(write.client));
+    let (mut overwritten, mut kept) = (bar(run, loser, Look::Lost), bar(run, winner, Look::Plain));
+    overwritten.text += texts::THEN_OVERWRITTEN;
+    kept.text += texts::NEWER_TIMESTAMP;
+    Some(Explanation {
+        title: texts::write_is_overwritten(client),
+        bars: why_missed(run, loser, winner).into_iter().chain([overwritten, kept]).collect(),
+        says: texts::last_write_wins(other),
+        terms: texts::OVERWRITING_IS_EXPECTED.to_owned(),
+        guarantee: Some(Promise::NoLostWrites),
+    })
+}
+
+fn explain_unserved(run: &Run, op: OpId) -> Option<Explanation> {
+    let request = run.operation(op)?;
+    let (client, kind) = (run.names.client(request.client), describe::call_kind(request.call.kind()));
+    let took = units::span(request.returned.unwrap_or(run.session.now()).since(request.invoked));
+    let (title, outcome) = match request.outcome {
+        Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
+        Outcome::Refused(why) => (texts::was_refused(client, kind), texts::refusal(why)),
+        Outcome::Unknown(why) if !why.contains("time") => {
+            (texts::has_no_result(client, kind), texts::refusal(why))
         }
-    }
-
-    fn explain_overwrite(&self, op: OpId, by: OpId) -> Option<Explanation> {
-        let (loser, winner) = (self.operation(op)?, self.operation(by)?);
-        let [client, other] = [loser, winner].map(|write| self.names.client(write.client));
-        let (mut overwritten, mut kept) = (self.bar(loser, Look::Lost), self.bar(winner, Look::Plain));
-        overwritten.text += texts::THEN_OVERWRITTEN;
-        kept.text += texts::NEWER_TIMESTAMP;
-        Some(Explanation {
-            title: texts::write_is_overwritten(client),
-            bars: self.why_missed(loser, winner).into_iter().chain([overwritten, kept]).collect(),
-            says: texts::last_write_wins(other),
-            terms: texts::OVERWRITING_IS_EXPECTED.to_owned(),
-            guarantee: Some(Promise::NoLostWrites),
-        })
-    }
-
-    fn explain_unserved(&self, op: OpId) -> Option<Explanation> {
-        let request = self.operation(op)?;
-        let (client, kind) = (self.names.client(request.client), describe::call_kind(request.call.kind()));
-        let took = units::span(request.returned.unwrap_or(self.session.now()).since(request.invoked));
-        let (title, outcome) = match request.outcome {
-            Outcome::Pending => (texts::is_waiting(client, kind, took), String::new()),
-            Outcome::Refused(why) => (texts::was_refused(client, kind), texts::refusal(why)),
-            Outcome::Unknown(why) if !why.contains("time") => {
-                (texts::has_no_result(client, kind), texts::refusal(why))
-            }
-            Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {
-                (texts::timed_out(client, kind, took), String::new())
-            }
-            Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
-            _ => (texts::was_slow(client, kind, took), String::new()),
-        };
-        let mut bars = vec![self.bar(request, Look::Failed)];
-        let says = match self.obstacle(request) {
-            Some(obstacle) => {
-                let since =
-                    obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
-                let until = request.returned.unwrap_or(Time::MAX);
-                let stuck =
-                    |(node, what)| Bar { to: until, ..Bar::of_node(self, node, Look::Plain, since, what) };
-                bars.extend(obstacle.stuck.map(stuck));
-                bars.splice(0..0, obstacle.fault.map(Bar::of_fault));
-                texts::not_served_because(obstacle.reason)
-            }
-            None => {
-                bars.splice(0..0, self.faults_during(request).latest().map(Bar::of_fault));
-                let is_first_election = self.is_before_first_leader(request.invoked);
-                let says = if is_first_election { texts::NO_LEADER_YET } else { texts::NO_RESULT_IN_TIME };
-                says.to_owned()
-            }
-        };
-        Some(Explanation {
-            title,
-            bars,
-            says: says + &outcome,
-            terms: texts::ONLY_AVAILABILITY.to_owned(),
-            guarantee: None,
-        })
-    }
-
-    fn bar(&self, operation: &Operation, look: Look) -> Bar {
-        let (history, key) = (self.session.cluster().history(), self.shown_key(operation.call.key()));
-        let text = match (operation.call, operation.outcome) {
-            (Call::Write { value, .. }, Outcome::Written) => {
-                texts::writes_acknowledged(key, describe::value(value))
-            }
-            (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
-            (_, Outcome::Read(Some(value))) => {
-                texts::reads(key, describe::stored_value(history, operation.call.key(), value))
-            }
-            (_, Outcome::Read(None)) => texts::reads_nothing(key),
-            (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),
-            (call, Outcome::NotSwapped) => texts::fails_to(describe::call(call)),
-            (call, _) => texts::asks_to(describe::call(call)),
-        };
-        Bar {
-            who: self.names.client(operation.client).to_owned(),
-            text,
-            look,
-            from: operation.invoked,
-            to: operation.returned.unwrap_or(Time::MAX),
-            place: Some([operation.client.into(); 2]),
-            ..Bar::default()
+        Outcome::Unknown(_) if request.call.kind() == CallKind::Read => {
+            (texts::timed_out(client, kind, took), String::new())
         }
+        Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
+        _ => (texts::was_slow(client, kind, took), String::new()),
+    };
+    let mut bars = vec![bar(run, request, Look::Failed)];
+    let says = match run.obstacle(request) {
+        Some(obstacle) => {
+            let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
+            let until = request.returned.unwrap_or(Time::MAX);
+            let stuck = |(node, what)| Bar { to: until, ..Bar::of_node(run, node, Look::Plain, since, what) };
+            bars.extend(obstacle.stuck.map(stuck));
+            bars.splice(0..0, obstacle.fault.map(Bar::of_fault));
+            texts::not_served_because(obstacle.reason)
+        }
+        None => {
+            bars.splice(0..0, run.faults_during(request).latest().map(Bar::of_fault));
+            let is_first_election = run.is_before_first_leader(request.invoked);
+            let says = if is_first_election { texts::NO_LEADER_YET } else { texts::NO_RESULT_IN_TIME };
+            says.to_owned()
+        }
+    };
+    Some(Explanation {
+        title,
+        bars,
+        says: says + &outcome,
+        terms: texts::ONLY_AVAILABILITY.to_owned(),
+        guarantee: None,
+    })
+}
+
+fn bar(run: &Run, operation: &Operation, look: Look) -> Bar {
+    let (history, key) = (run.session.cluster().history(), run.shown_key(operation.call.key()));
+    let text = match (operation.call, operation.outcome) {
+        (Call::Write { value, .. }, Outcome::Written) => {
+            texts::writes_acknowledged(key, describe::value(value))
+        }
+        (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
+        (_, Outcome::Read(Some(value))) => {
+            texts::reads(key, describe::stored_value(history, operation.call.key(), value))
+        }
+        (_, Outcome::Read(None)) => texts::reads_nothing(key),
+        (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),
+        (call, Outcome::NotSwapped) => texts::fails_to(describe::call(call)),
+        (call, _) => texts::asks_to(describe::call(call)),
+    };
+    Bar {
+        who: run.names.client(operation.client).to_owned(),
+        text,
+        look,
+        from: operation.invoked,
+        to: operation.returned.unwrap_or(Time::MAX),
+        place: Some([operation.client.into(); 2]),
+        ..Bar::default()
     }
 }

@@ -3,9 +3,11 @@
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
 
-use crate::shell::Lab;
+use super::Why;
+use crate::run::side::Side;
 use crate::texts::aftermath as texts;
 use crate::views::replicas::log::{Logs, Page, State};
+use crate::workspace::Workspace;
 use crate::{describe, units};
 
 /// How many entries are shown, from the last one that both logs share.
@@ -27,10 +29,10 @@ pub struct Entry {
     pub is_doomed: bool,
 }
 
-impl Lab {
-    pub fn parting(&mut self) -> Option<Parting> {
-        let run = &mut *self.run;
-        let (leader, now) = (run.leader().filter(|_| !self.clock.rebuilding)?, run.session.now());
+impl Why {
+    pub fn log_divergence(&mut self, workspace: &Workspace, side: Side) -> Option<Parting> {
+        let run = &workspace.runs[side];
+        let (leader, now) = (run.leader().filter(|_| !workspace.clock.rebuilding)?, run.session.now());
         let node = |id: NodeId| &run.frame.nodes[id.index()];
         let logs = |id: NodeId| Logs::of(run, &[node(id), node(leader)]);
         let behind = run.frame.nodes.iter().filter(|other| other.replica.term < node(leader).replica.term);
@@ -39,7 +41,7 @@ impl Lab {
             Some((logs.disputed().1, other.id, logs.part()?))
         };
         let found = behind.take(FEW).filter_map(parts).min_by_key(|(doomed, ..)| std::cmp::Reverse(*doomed));
-        let parted = found.map(|(_, id, index)| (now, id, index)).or(run.parted);
+        let parted = found.map(|(_, id, index)| (now, id, index)).or(self.divergence[side]);
         let (_, other, index) = parted.filter(|(seen, other, _)| *seen <= now && *other != leader)?;
         let (logs, from) = (logs(other), (index as usize).saturating_sub(2));
         let operations = &run.session.cluster().history().operations;
@@ -67,7 +69,7 @@ impl Lab {
                 run.doom(),
             ),
         };
-        run.parted = parted;
+        self.divergence[side] = parted;
         // A snapshot may have taken their place.
         logs.each().all(|log| log.compacted <= from as u64).then_some(Parting { says, logs: rows })
     }

@@ -1,12 +1,12 @@
 //! Acknowledged writes that are lost or overwritten, or will be lost: their number and their list.
 
-use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
 use crate::run::Run;
-use crate::shell::Lab;
-use crate::texts::{aftermath as texts, runs};
+use crate::run::side::Side;
+use crate::texts::aftermath as texts;
+use crate::workspace::Workspace;
 use crate::{describe, units};
 
 /// The most reasons that are listed, the latest, and the most writes for each client and reason.
@@ -27,80 +27,41 @@ pub struct Lost {
     losses: Vec<Loss>,
 }
 
-impl Run {
-    /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other node
-    /// will take its log for its own.
-    pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
-        let leader = self.leader().filter(|_| !self.session.is_sharded())?;
-        let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
-        let others = self.frame.nodes.iter().filter(|node| node.id != leader);
-        if others
-            .map(|node| &node.replica)
-            .any(|other| other.term > Some(term) || other.leads && other.term == Some(term))
-        {
-            return None;
-        }
-        let machine = self.session.cluster();
-        let mut gone: Vec<OpId> = machine.losses().iter().map(|loss| loss.op).collect();
-        gone.put_in_order();
-        let mut writes = machine.lacks(leader);
-        writes.retain(|op| gone.binary_search(op).is_err());
-        (!writes.is_empty()).then_some((leader, writes))
-    }
-
-    /// With automatic failover, the old primary may win a later election, and keep its writes.
-    pub(crate) fn is_doom_certain(&self) -> bool {
-        let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
-        !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
-    }
-
-    pub(crate) fn will_or_may(&self) -> &'static str {
-        if self.is_doom_certain() { texts::WILL } else { texts::MAY }
-    }
-
-    /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
-    pub fn doom(&self) -> &'static str {
-        if self.is_doom_certain() { runs::DOOMED } else { runs::MAYBE_DOOMED }
-    }
+/// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
+pub fn count(run: &mut Run) -> usize {
+    let doomed = run.doomed().map_or(0, |(_, writes)| writes.len());
+    let fates = run.session.lost_writes();
+    Some(fates.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(fates.overwritten.len())
 }
 
-impl Lab {
-    /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
-    pub fn lost_count(&mut self) -> usize {
-        let doomed = self.run.doomed().map_or(0, |(_, writes)| writes.len());
-        let fates = self.run.session.lost_writes();
-        Some(fates.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(fates.overwritten.len())
-    }
-
-    /// The overwritten writes, or else the lost ones.
-    pub fn lost(&mut self, is_overwritten: bool) -> Option<Lost> {
-        let doomed = self.tells_aftermath().then(|| self.run.doomed())?.filter(|_| !is_overwritten);
-        let [thrown_away, overwritten] = self.gone();
-        let gone = if is_overwritten { overwritten } else { thrown_away };
-        let mut losses: Vec<Loss> = gone
-            .into_iter()
-            .map(|one| Loss { at: Some(one.at), why: one.explanation, writes: one.writes })
-            .collect();
-        let gone: usize = losses.iter().map(|loss| loss.writes.len()).sum();
-        let coming = doomed.as_ref().map_or(0, |(_, writes)| writes.len());
-        losses.extend(doomed.map(|(leader, writes)| Loss {
-            at: None,
-            why: texts::leader_lacks(self.run.place_name(leader.into())),
-            writes,
-        }));
-        let writes = |count: usize| {
-            units::count(count as u64, if self.run.has_shops() { texts::SALE } else { texts::WRITE })
-        };
-        let will = self.run.will_or_may();
-        let title = match (gone, coming) {
-            (0, 0) => return None,
-            (0, _) => texts::will_be_lost(writes(coming), will),
-            (_, 0) if is_overwritten => texts::overwritten(writes(gone)),
-            (_, 0) => texts::lost(writes(gone)),
-            _ => texts::lost_and_more(writes(gone), coming, will),
-        };
-        Some(Lost { title, count: gone + coming, losses })
-    }
+/// The overwritten writes, or else the lost ones.
+pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Option<Lost> {
+    let run = workspace.shows_results(side).then(|| &mut workspace.runs[side])?;
+    let doomed = run.doomed().filter(|_| !is_overwritten);
+    let [thrown_away, overwritten] = run.session.loss_groups();
+    let gone = if is_overwritten { overwritten } else { thrown_away };
+    let mut losses: Vec<Loss> = gone
+        .into_iter()
+        .map(|one| Loss { at: Some(one.at), why: one.explanation, writes: one.writes })
+        .collect();
+    let gone: usize = losses.iter().map(|loss| loss.writes.len()).sum();
+    let coming = doomed.as_ref().map_or(0, |(_, writes)| writes.len());
+    losses.extend(doomed.map(|(leader, writes)| Loss {
+        at: None,
+        why: texts::leader_lacks(run.place_name(leader.into())),
+        writes,
+    }));
+    let writes =
+        |count: usize| units::count(count as u64, if run.has_shops() { texts::SALE } else { texts::WRITE });
+    let will = run.will_or_may();
+    let title = match (gone, coming) {
+        (0, 0) => return None,
+        (0, _) => texts::will_be_lost(writes(coming), will),
+        (_, 0) if is_overwritten => texts::overwritten(writes(gone)),
+        (_, 0) => texts::lost(writes(gone)),
+        _ => texts::lost_and_more(writes(gone), coming, will),
+    };
+    Some(Lost { title, count: gone + coming, losses })
 }
 
 impl Lost {

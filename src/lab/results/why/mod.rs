@@ -15,128 +15,125 @@ pub(crate) mod texts;
 
 use netsplit_checkers::{Verdict, Witness};
 use netsplit_scenario::model::Lock;
-use netsplit_sim::ids::OpId;
+use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
-use crate::compare::Side;
 use crate::page::effect::Effect;
-use crate::shell::Lab;
+use crate::run::Run;
+use crate::run::causes::Subject;
+use crate::run::side::{PerSide, Side};
+use crate::workspace::Workspace;
 
-/// The thing that the user asked about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
-    StaleRead(OpId),
-    /// Acknowledged, and later discarded.
-    LostWrite(OpId),
-    /// Acknowledged, and replaced by a concurrent write.
-    OverwrittenWrite(OpId),
-    /// Refused, timed out or still waiting.
-    Unserved(OpId),
-    /// The name of the checker.
-    Violation(&'static str),
+#[derive(Default)]
+pub struct Why {
+    open: Option<Inquiry>,
+    /// When a node's log was seen to diverge from the leader's, and at which entry.
+    divergence: PerSide<Option<(Time, NodeId, u64)>>,
 }
 
-/// The run stands still while the panel is open. Closing the panel returns to where the run was.
+/// The run is paused while the panel is open. Closing the panel returns to where the run was.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Visit {
+pub(crate) struct Inquiry {
+    subject: Subject,
     side: Side,
     /// The position of the playhead during the explanation.
     moment: Time,
-    changes: u64,
+    revision: u64,
     pub(crate) came_from: Time,
     pub(crate) was_playing: bool,
 }
 
-impl Lab {
-    /// Opens the panel, and goes back to the moment when the subject became known.
-    pub fn open_why(&mut self, subject: Subject) {
-        let moment = self.moment_of(subject).filter(|_| !self.is_locked(Lock::Time));
-        self.open_why_at(subject, moment);
-    }
-
-    /// Opens the panel, and leaves the playhead where it is.
-    pub fn open_why_here(&mut self, subject: Subject) {
-        self.open_why_at(subject, None);
-    }
-
-    fn open_why_at(&mut self, subject: Subject, moment: Option<Time>) {
-        if !self.tells_aftermath() {
-            return;
-        }
-        let now = self.run.session.seek_target();
-        let (came_from, was_playing) =
-            self.why_visit.map_or((now, self.clock.playing), |visit| (visit.came_from, visit.was_playing));
-        self.pause();
-        if let Some(moment) = moment.filter(|moment| *moment < now) {
-            self.stand_at(moment);
-        }
-        let (side, moment, changes) = (self.run.meant, self.run.session.seek_target(), self.touched());
-        self.why_visit = Some(Visit { side, moment, changes, came_from, was_playing });
-        self.shown.why = Some(subject);
-        self.effects.push(Effect::Show("why"));
-    }
-
-    pub fn close_why(&mut self) {
-        let Some(visit) = self.drop_why() else { return };
-        if visit.came_from != self.run.session.seek_target() {
-            self.stand_at(visit.came_from);
-        }
-        self.clock.playing = visit.was_playing;
-        self.effects.push(Effect::Show("status"));
-    }
-
-    pub(crate) fn drop_why(&mut self) -> Option<Visit> {
-        self.shown.why = None;
-        self.why_visit.take()
+impl Why {
+    /// The subject of the open panel.
+    pub fn subject(&self) -> Option<Subject> {
+        self.open.map(|open| open.subject)
     }
 
     /// The run that the open panel is about.
-    pub fn why_side(&self) -> Option<Side> {
-        self.why_visit.map(|visit| visit.side)
+    pub fn side(&self) -> Option<Side> {
+        self.open.map(|open| open.side)
+    }
+
+    /// Opens the panel, and goes back to the moment when the subject became known.
+    pub fn open(&mut self, workspace: &mut Workspace, side: Side, subject: Subject) {
+        let run = &mut workspace.runs[side];
+        let moment = moment_of(run, subject).filter(|_| !run.is_locked(Lock::Time));
+        self.open_at(workspace, side, subject, moment);
+    }
+
+    /// Opens the panel, and leaves the playhead where it is.
+    pub fn open_here(&mut self, workspace: &mut Workspace, side: Side, subject: Subject) {
+        self.open_at(workspace, side, subject, None);
+    }
+
+    fn open_at(&mut self, workspace: &mut Workspace, side: Side, subject: Subject, moment: Option<Time>) {
+        if !workspace.shows_results(side) {
+            return;
+        }
+        let now = workspace.runs[side].session.seek_target();
+        let (came_from, was_playing) =
+            self.open.map_or((now, workspace.clock.playing), |open| (open.came_from, open.was_playing));
+        workspace.clock.pause();
+        if let Some(moment) = moment.filter(|moment| *moment < now) {
+            workspace.seek(side, moment);
+        }
+        let (moment, revision) = (workspace.runs[side].session.seek_target(), workspace.runs.edit_revision());
+        self.open = Some(Inquiry { subject, side, moment, revision, came_from, was_playing });
+        workspace.out.push(Effect::Show("why"));
+    }
+
+    pub fn close(&mut self, workspace: &mut Workspace, side: Side) {
+        let Some(open) = self.dismiss() else { return };
+        if open.came_from != workspace.runs[side].session.seek_target() {
+            workspace.seek(side, open.came_from);
+        }
+        workspace.clock.playing = open.was_playing;
+        workspace.out.push(Effect::Show("status"));
+    }
+
+    /// Closes the panel, and leaves the playhead where it is.
+    pub(crate) fn dismiss(&mut self) -> Option<Inquiry> {
+        self.open.take()
+    }
+
+    pub(crate) fn invalidate(&mut self, side: Side) {
+        self.divergence[side] = None;
     }
 
     /// The panel explains one moment of one run, so it closes when the user plays, scrubs or changes anything.
-    pub(crate) fn follow_why(&mut self) {
-        let Some(visit) = self.why_visit else { return };
-        let has_moved = self.clock.playing || self.run.session.seek_target() != visit.moment;
-        let is_gone = visit.side == Side::B && !self.is_comparing();
-        if has_moved || is_gone || self.touched() != visit.changes || !self.tells_aftermath() {
-            self.drop_why();
-        }
+    pub(crate) fn tick(&mut self, workspace: &Workspace) {
+        let runs = &workspace.runs;
+        self.open.take_if(|open| {
+            let has_moved = workspace.clock.playing || runs[Side::A].session.seek_target() != open.moment;
+            let is_gone = !runs.sides().contains(&open.side);
+            has_moved || is_gone || runs.edit_revision() != open.revision || !workspace.shows_results(Side::A)
+        });
     }
+}
 
-    /// `None` while a request is still waiting, or while a write is only at risk.
-    fn moment_of(&mut self, subject: Subject) -> Option<Time> {
-        let returned = |lab: &Self, op: OpId| {
-            lab.run.session.cluster().history().operations.get(op.index()).and_then(|one| one.returned)
-        };
-        match subject {
-            Subject::StaleRead(op) | Subject::Unserved(op) => returned(self, op),
-            Subject::LostWrite(op) => self
-                .run
-                .session
-                .lost_writes()
-                .discarded
-                .iter()
-                .find(|lost| lost.op == op)
-                .map(|lost| lost.certain),
-            Subject::OverwrittenWrite(op) => {
-                let overwrite =
-                    *self.run.session.lost_writes().overwritten.iter().find(|one| one.op == op)?;
-                let acknowledged = returned(self, op).max(returned(self, overwrite.by));
-                acknowledged.max(Some(self.run.time_of(overwrite.event)))
-            }
-            // Its witness is the first loss, but the panel lists all of them.
-            Subject::Violation(name) if name == Promise::NoLostWrites.checker() => None,
-            Subject::Violation(name) => self.witness(name)?.at,
+/// `None` while a request is still waiting, or while a write is only at risk.
+fn moment_of(run: &mut Run, subject: Subject) -> Option<Time> {
+    let returned = |run: &Run, op: OpId| run.operation(op).and_then(|one| one.returned);
+    match subject {
+        Subject::StaleRead(op) | Subject::Unserved(op) => returned(run, op),
+        Subject::LostWrite(op) => {
+            run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).map(|lost| lost.certain)
         }
+        Subject::OverwrittenWrite(op) => {
+            let overwrite = *run.session.lost_writes().overwritten.iter().find(|one| one.op == op)?;
+            let acknowledged = returned(run, op).max(returned(run, overwrite.by));
+            acknowledged.max(Some(run.time_of(overwrite.event)))
+        }
+        // Its witness is the first loss, but the panel lists all of them.
+        Subject::Violation(name) if name == Promise::NoLostWrites.checker() => None,
+        Subject::Violation(name) => witness(run, name)?.at,
     }
+}
 
-    fn witness(&mut self, checker: &str) -> Option<&Witness> {
-        self.run.session.check_results().iter().find_map(|(name, verdict)| match verdict {
-            Verdict::Broken(witness) if *name == checker => Some(witness),
-            _ => None,
-        })
-    }
+fn witness<'a>(run: &'a mut Run, checker: &str) -> Option<&'a Witness> {
+    run.session.check_results().iter().find_map(|(name, verdict)| match verdict {
+        Verdict::Broken(witness) if *name == checker => Some(witness),
+        _ => None,
+    })
 }

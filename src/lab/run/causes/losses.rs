@@ -2,8 +2,9 @@
 
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
 use netsplit_sim::history::Operation;
-use netsplit_sim::ids::NodeId;
+use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::ledger::How;
+use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::results::why::texts;
@@ -61,5 +62,40 @@ impl Run {
             (LossCause::Gone(How::NeverKept), _) => texts::never_stored(node),
             (LossCause::Outdated, _) => texts::kept_older_value(node),
         }
+    }
+
+    /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other node
+    /// will take its log for its own.
+    pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
+        let leader = self.leader().filter(|_| !self.session.is_sharded())?;
+        let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
+        let others = self.frame.nodes.iter().filter(|node| node.id != leader);
+        if others
+            .map(|node| &node.replica)
+            .any(|other| other.term > Some(term) || other.leads && other.term == Some(term))
+        {
+            return None;
+        }
+        let machine = self.session.cluster();
+        let mut gone: Vec<OpId> = machine.losses().iter().map(|loss| loss.op).collect();
+        gone.put_in_order();
+        let mut writes = machine.lacks(leader);
+        writes.retain(|op| gone.binary_search(op).is_err());
+        (!writes.is_empty()).then_some((leader, writes))
+    }
+
+    /// With automatic failover, the old primary may win a later election, and keep its writes.
+    pub(crate) fn is_doom_certain(&self) -> bool {
+        let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
+        !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
+    }
+
+    pub(crate) fn will_or_may(&self) -> &'static str {
+        if self.is_doom_certain() { crate::texts::aftermath::WILL } else { crate::texts::aftermath::MAY }
+    }
+
+    /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
+    pub fn doom(&self) -> &'static str {
+        if self.is_doom_certain() { crate::texts::runs::DOOMED } else { crate::texts::runs::MAYBE_DOOMED }
     }
 }

@@ -8,10 +8,14 @@ mod sharding;
 use netsplit_scenario::Scenario;
 
 use crate::examples;
+use crate::page::Page;
 use crate::page::effect::Effect;
+use crate::page::outbox::Outbox;
+use crate::run::Run;
 use crate::run::replication_modes::{self, Rule};
-use crate::shell::Lab;
+use crate::run::side::Side;
 use crate::texts::headline as texts;
+use crate::workspace::Workspace;
 
 /// The id of the menu entry that gets the focus when a menu opens.
 pub const FOCUSED_CHOICE: &str = "word-choice";
@@ -84,91 +88,104 @@ impl Choice {
     }
 }
 
-impl Lab {
-    pub fn headline(&self) -> [Part; 4] {
-        let run = &self.run;
-        let part = |word, is_menu: bool, text, end| Part { text, word: is_menu.then_some(word), end };
-        // The ticket shops are a fixed story, and other places or sharding would make a task a different task.
-        let is_free = !run.has_shops() && self.task().is_none();
-        [
-            part(Word::Machines, !run.has_shops(), nodes::phrase(run), ""),
-            part(Word::Places, is_free, placement::phrase(run), ","),
-            part(Word::Rule, true, replication::current(run).says, ","),
-            part(Word::Sharding, is_free, sharding::current(run).says, "."),
-        ]
+pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
+    let part = |word, is_menu: bool, text, end| Part { text, word: is_menu.then_some(word), end };
+    // The ticket shops are a fixed story, and other places or sharding would make a task a different task.
+    let is_free = !run.has_shops() && page.assignment().is_none();
+    [
+        part(Word::Machines, !run.has_shops(), nodes::phrase(run), ""),
+        part(Word::Places, is_free, placement::phrase(run), ","),
+        part(Word::Rule, true, replication::current(run).says, ","),
+        part(Word::Sharding, is_free, sharding::current(run).says, "."),
+    ]
+}
+
+pub(crate) fn sentence(run: &Run, page: &Page) -> String {
+    parts(run, page).map(|part| part.text + part.end).join(" ")
+}
+
+/// An example's description goes once the run differs from it, and a hint once something has happened.
+pub fn note(run: &Run) -> &str {
+    let scenario = run.session.scenario();
+    let example = examples::origin(scenario);
+    let is_hint = example.is_some_and(|one| one.id == examples::WELCOME || examples::BEGINNINGS.contains(&one.id));
+    let has_happened = scenario.script.first().is_some_and(|step| step.at <= run.session.seek_target());
+    let is_outdated = example.is_some_and(|one| !one.is_true_of(scenario));
+    if is_outdated || is_hint && has_happened { "" } else { &scenario.note }
+}
+
+/// The entries of a menu. Exactly one of them is chosen.
+pub fn choices(run: &Run, word: Word) -> Vec<Choice> {
+    let (mut choices, current) = match word {
+        Word::Machines => (nodes::choices(run), Choice::custom(nodes::phrase(run), "", "")),
+        Word::Places => (placement::choices(run), Choice::custom(placement::phrase(run), "", "")),
+        Word::Rule => (replication::choices(run), replication::current(run)),
+        Word::Sharding => (sharding::choices(run), sharding::current(run)),
+    };
+    if choices.iter().all(|choice| !choice.is_chosen) {
+        choices.push(current);
+    }
+    choices
+}
+
+/// Keeps the replication phrase true of a changed cluster: “every backup” and “a majority” depend on its size.
+fn keep_rule(run: &Run, scenario: &mut Scenario) {
+    if let Some(rule) = replication_modes::current(&run.session) {
+        rule.apply(scenario);
+    }
+}
+
+/// The menu of the sentence that is open, if any.
+#[derive(Default)]
+pub struct Headline {
+    open: Option<Word>,
+}
+
+impl Headline {
+    pub fn open_menu(&self) -> Option<Word> {
+        self.open
     }
 
-    pub(crate) fn sentence(&self) -> String {
-        self.headline().map(|part| part.text + part.end).join(" ")
-    }
-
-    /// An example's description goes once the run differs from it, and a hint once something has happened.
-    pub fn note(&self) -> &str {
-        let scenario = self.run.session.scenario();
-        let Some(example) = examples::origin(scenario) else { return &scenario.note };
-        let is_hint = example.id == examples::WELCOME || examples::BEGINNINGS.contains(&example.id);
-        let has_happened =
-            scenario.script.first().is_some_and(|step| step.at <= self.run.session.seek_target());
-        let is_outdated = !example.is_true_of(scenario);
-        if is_outdated || is_hint && has_happened { "" } else { &scenario.note }
-    }
-
-    /// The run's name, or else the nearest real system.
-    pub(crate) fn title(&self) -> &str {
-        let title = &self.run.session.scenario().title;
-        if title.is_empty() { replication_modes::words(&self.run.session).1 } else { title }
-    }
-
-    /// The entries of a menu. Exactly one of them is chosen.
-    pub fn choices(&self, word: Word) -> Vec<Choice> {
-        let run = &self.run;
-        let (mut choices, current) = match word {
-            Word::Machines => (nodes::choices(run), Choice::custom(nodes::phrase(run), "", "")),
-            Word::Places => (placement::choices(run), Choice::custom(placement::phrase(run), "", "")),
-            Word::Rule => (replication::choices(run), replication::current(run)),
-            Word::Sharding => (sharding::choices(run), sharding::current(run)),
-        };
-        if choices.iter().all(|choice| !choice.is_chosen) {
-            choices.push(current);
+    /// Returns whether the menu is open now.
+    pub(crate) fn toggle_menu(&mut self, word: Word, out: &mut Outbox) -> bool {
+        if self.open == Some(word) {
+            self.close_menu(out);
+        } else {
+            self.open = Some(word);
+            out.push(Effect::Show(FOCUSED_CHOICE));
         }
-        choices
+        self.open.is_some()
     }
 
-    pub fn open_word(&mut self, word: Word) {
-        if self.shown.word == Some(word) {
-            return self.close_word();
-        }
-        self.drop_menu();
-        self.shown.word = Some(word);
-        self.effects.push(Effect::Show(FOCUSED_CHOICE));
+    /// Closes the menu, and returns the focus to its phrase.
+    pub fn close_menu(&mut self, out: &mut Outbox) {
+        out.extend(self.open.take().map(|word| Effect::Show(word.name())));
     }
 
-    /// The focus goes back to the word.
-    pub fn close_word(&mut self) {
-        self.effects.extend(self.shown.word.take().map(|word| Effect::Show(word.name())));
+    /// Closes the menu, and leaves the focus where it is.
+    pub(crate) fn dismiss_menu(&mut self) {
+        self.open = None;
     }
 
-    pub fn choose_word(&mut self, word: Word, number: usize) {
-        self.close_word();
-        let Some(choice) = self.choices(word).into_iter().nth(number).filter(|choice| !choice.is_chosen)
-        else {
-            return;
-        };
-        self.group += 1;
+    /// Applies an entry of a menu. A replication mode is returned instead, because the caller replays the run under it.
+    pub(crate) fn choose(
+        &mut self,
+        workspace: &mut Workspace,
+        word: Word,
+        number: usize,
+    ) -> Option<&'static Rule> {
+        self.close_menu(&mut workspace.out);
+        let choice =
+            choices(&workspace.runs[Side::A], word).into_iter().nth(number).filter(|one| !one.is_chosen)?;
+        workspace.begin_undo_group();
         match choice.change {
             Change::Nothing => {}
-            Change::Machines(count) => self.resize_cluster(count),
-            Change::Places(cities) => self.move_to(cities),
-            Change::Rule(rule) => self.follow_rule(rule),
-            Change::Sharding(scheme) => self.shard_by(scheme),
+            Change::Machines(count) => nodes::resize_cluster(workspace, Side::A, count),
+            Change::Places(cities) => placement::move_to(workspace, Side::A, cities),
+            Change::Rule(rule) => return Some(rule),
+            Change::Sharding(scheme) => sharding::shard_by(workspace, Side::A, scheme),
         }
-    }
-
-    /// Keeps the replication phrase true of a changed cluster: “every backup” and “a majority” depend on its size.
-    fn keep_rule(&self, scenario: &mut Scenario) {
-        if let Some(rule) = replication_modes::current(&self.run.session) {
-            rule.apply(scenario);
-        }
+        None
     }
 }
 

@@ -5,10 +5,11 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
 
-use super::{Change, Choice};
+use super::{Change, Choice, keep_rule};
 use crate::run::Run;
-use crate::shell::Lab;
+use crate::run::side::Side;
 use crate::texts::headline as texts;
+use crate::workspace::Workspace;
 
 const SIZES: [(usize, &str, &str, &str); 4] = [
     (3, "3", texts::NODES_3_EXPLAINED, texts::NODES_3_SYSTEM),
@@ -40,15 +41,13 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     SIZES.into_iter().filter(|(count, ..)| *count >= sites).map(choice).collect()
 }
 
-impl Lab {
-    /// Replays the run with this many nodes from its start.
-    pub(super) fn resize_cluster(&mut self, count: usize) {
-        let mut scenario = self.run.session.scenario().clone();
-        forget_membership_changes(&mut scenario);
-        scenario.spread_nodes(count);
-        self.keep_rule(&mut scenario);
-        self.edit_from_start(scenario);
-    }
+/// Replays the run with this many nodes from its start.
+pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize) {
+    let mut scenario = workspace.runs[side].session.scenario().clone();
+    forget_membership_changes(&mut scenario);
+    scenario.spread_nodes(count);
+    keep_rule(&workspace.runs[side], &mut scenario);
+    workspace.edit_from_start(side, scenario);
 }
 
 /// Removes joins and leaves, and the nodes and sites that were added for a join.

@@ -6,11 +6,12 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Partitioning};
 use netsplit_sim::ids::SiteId;
 
-use super::{Change, Choice, listed};
+use super::{Change, Choice, keep_rule, listed};
 use crate::run::Run;
-use crate::shell::Lab;
+use crate::run::side::Side;
 use crate::texts::headline as texts;
 use crate::units;
+use crate::workspace::Workspace;
 
 struct Placement {
     id: &'static str,
@@ -117,28 +118,26 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     PLACEMENTS.iter().map(choice).collect()
 }
 
-impl Lab {
-    /// Starts a new run with the same replication and sharding. The browser's Back button leads to the old one.
-    pub(super) fn move_to(&mut self, cities: &[&str]) {
-        let old = self.run.session.scenario();
-        let nodes = self.run.members().len().max(cities.len());
-        let mut new = Scenario {
-            protocol: old.protocol.clone(),
-            locked: old.locked.clone(),
-            ..templates::round_robin(&old.protocol.name, cities, nodes)
-        };
-        if let Some(partitioning) = &old.partitioning {
-            new.keys = old.keys;
-            // Blocks may name nodes that the new cluster doesn't have.
-            new.partitioning = Some(Partitioning { blocks: Vec::new(), ..partitioning.clone() });
-        }
-        new.clamp_counts();
-        self.keep_rule(&mut new);
-        templates::fit_to_distances(&mut new);
-        if self.allows(Lock::Protocol) && self.allows(Lock::Move) && self.load(new) {
-            self.example = None;
-            self.warm_up();
-            self.tell_address();
-        }
+/// Starts a new run with the same replication and sharding. The browser's Back button leads to the old one.
+pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
+    let old = workspace.runs[side].session.scenario();
+    let nodes = workspace.runs[side].members().len().max(cities.len());
+    let mut new = Scenario {
+        protocol: old.protocol.clone(),
+        locked: old.locked.clone(),
+        ..templates::round_robin(&old.protocol.name, cities, nodes)
+    };
+    if let Some(partitioning) = &old.partitioning {
+        new.keys = old.keys;
+        // Blocks may name nodes that the new cluster doesn't have.
+        new.partitioning = Some(Partitioning { blocks: Vec::new(), ..partitioning.clone() });
+    }
+    new.clamp_counts();
+    keep_rule(&workspace.runs[side], &mut new);
+    templates::fit_to_distances(&mut new);
+    if workspace.allows(side, Lock::Protocol) && workspace.allows(side, Lock::Move) && workspace.load(new) {
+        workspace.example = None;
+        workspace.warm_up();
+        workspace.push_address();
     }
 }

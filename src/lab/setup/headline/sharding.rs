@@ -4,13 +4,13 @@ use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue;
 
-use super::{Change, Choice, nodes};
-use crate::run::Run;
+use super::{Change, Choice, keep_rule, nodes};
 use crate::run::key_owners::VIRTUAL_NODES;
-use crate::run::replication_modes;
+use crate::run::side::Side;
+use crate::run::{Run, replication_modes};
 use crate::setup::sharding::change_scheme;
-use crate::shell::Lab;
 use crate::texts::headline as texts;
+use crate::workspace::Workspace;
 
 /// Enough keys to spread over a few nodes, and few enough to count on the map.
 const KEYS: u32 = 24;
@@ -69,39 +69,37 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     choices
 }
 
-impl Lab {
-    /// Replays the run with another sharding scheme, or without sharding.
-    pub(super) fn shard_by(&mut self, scheme: Option<&str>) {
-        let mut scenario = self.run.session.scenario().clone();
-        let was_sharded = scenario.partitioning.is_some();
-        change_scheme(&mut scenario, scheme.and_then(partitioning::find));
+/// Replays the run with another sharding scheme, or without sharding.
+pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&str>) {
+    let mut scenario = workspace.runs[side].session.scenario().clone();
+    let was_sharded = scenario.partitioning.is_some();
+    change_scheme(&mut scenario, scheme.and_then(partitioning::find));
+    if !was_sharded {
+        forget_quorum_placement(&mut scenario, scheme.is_none());
+    }
+    if let Some(chosen) = &mut scenario.partitioning {
+        let mut default = |id: &str, value| {
+            if !chosen.parameters.contains_key(id) {
+                chosen.parameters.insert(id.to_owned(), value);
+            }
+        };
+        if matches!(scheme, Some("ring" | "bounded")) {
+            default("virtual_nodes", ParameterValue::Count(VIRTUAL_NODES));
+        }
         if !was_sharded {
-            forget_quorum_placement(&mut scenario, scheme.is_none());
+            let replicas = replication_modes::current(&workspace.runs[side].session)
+                .map_or(2, |rule| rule.least_replicas);
+            default("replicas", ParameterValue::Count(replicas.into()));
+            default("placement", ParameterValue::Choice("spread".to_owned()));
+            scenario.keys = scenario.keys.max(KEYS);
         }
-        if let Some(chosen) = &mut scenario.partitioning {
-            let mut default = |id: &str, value| {
-                if !chosen.parameters.contains_key(id) {
-                    chosen.parameters.insert(id.to_owned(), value);
-                }
-            };
-            if matches!(scheme, Some("ring" | "bounded")) {
-                default("virtual_nodes", ParameterValue::Count(VIRTUAL_NODES));
-            }
-            if !was_sharded {
-                let replicas =
-                    replication_modes::current(&self.run.session).map_or(2, |rule| rule.least_replicas);
-                default("replicas", ParameterValue::Count(replicas.into()));
-                default("placement", ParameterValue::Choice("spread".to_owned()));
-                scenario.keys = scenario.keys.max(KEYS);
-            }
-        }
-        scenario.clamp_counts();
-        self.keep_rule(&mut scenario);
-        if self.edit_from_start(scenario) {
-            self.example = None;
-            // The map needs room for the count of moved keys.
-            self.fit();
-        }
+    }
+    scenario.clamp_counts();
+    keep_rule(&workspace.runs[side], &mut scenario);
+    if workspace.edit_from_start(side, scenario) {
+        workspace.example = None;
+        // The map needs room for the count of moved keys.
+        workspace.refit(side);
     }
 }
 

@@ -228,12 +228,12 @@ fn a_locked_split_is_refused_whatever_is_tried() {
 #[test]
 fn pointing_lights_the_stage_and_the_panel() {
     let mut lab = open(FIGURE);
-    lab.run.ground.attention.pointed.shard = Some(Key(8));
+    lab.run.pointed.shard = Some(Key(8));
     let lit: Vec<bool> = lab.stage().nodes.iter().map(|node| node.lit).collect();
     assert_eq!(lit, [true, true], "C is on both");
-    lab.run.ground.attention.pointed.shard = Some(Key(0));
+    lab.run.pointed.shard = Some(Key(0));
     assert!(lab.stage().nodes[0].lit && !lab.stage().nodes[1].lit);
-    lab.run.ground.attention.pointed.shard = None;
+    lab.run.pointed.shard = None;
     let at = lab.stage().nodes[1].endpoint.at;
     lab.moved(at);
     let split = split(&lab);

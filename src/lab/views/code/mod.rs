@@ -7,14 +7,26 @@
 pub mod event;
 pub mod highlight;
 
-use netsplit_scenario::session::code_trace::{self, CodeTrace, TracedFunction};
+use netsplit_scenario::model::Lock;
+use netsplit_scenario::session::code_trace::{self, CodeTrace, TracedFunction, handler};
 use netsplit_sim::ids::EventId;
+use netsplit_sim::trace::Event;
 use netsplit_sim::watch::digest;
 
+use crate::page::outbox::Tone;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+use crate::{playback, texts};
 use highlight::{Line, Tint, tint};
 
 /// While the run plays, a longer record is not copied.
 pub const LONG: usize = 150_000;
+
+/// How often the code of the latest event is looked up while the run plays, in milliseconds.
+const EVERY_MS: f64 = 400.0;
+
+/// The most events that the run plays on in search of the node's next one.
+const FAR: usize = 20_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Code {
@@ -25,6 +37,77 @@ pub struct Code {
 }
 
 impl Code {
+    pub(super) fn forget(&mut self) {
+        self.shown = None;
+    }
+
+    pub fn choose_function(&mut self, number: usize) {
+        self.chosen = number;
+    }
+
+    pub fn show_file(&mut self, whole: bool) {
+        self.expanded = whole;
+    }
+
+    /// Looks up which code ran, if another event is shown.
+    pub fn follow(&mut self, workspace: &mut Workspace, side: Side) {
+        let is_late = workspace.runs[side].session.cluster().trace().len() > LONG
+            || workspace.clock.clock_ms < self.looked_ms + EVERY_MS;
+        if workspace.clock.rebuilding || (workspace.clock.playing && is_late) {
+            return;
+        }
+        let asked = event::event(&workspace.runs[side]);
+        let session = &mut workspace.runs[side].session;
+        if self.shown.as_ref().map(|(id, _)| *id) == asked {
+            return;
+        }
+        self.looked_ms = workspace.clock.clock_ms;
+        // While the run plays, the view stays with the same function if that ran again.
+        let before = self.function().filter(|_| workspace.clock.playing).map(|function| function.name);
+        self.shown = asked.map(|id| (id, session.code_trace(id)));
+        let ran = self.shown.as_ref().and_then(|(_, ran)| ran.as_ref());
+        let again =
+            ran.and_then(|ran| ran.functions.iter().position(|function| Some(function.name) == before));
+        self.chosen = again.unwrap_or(0);
+    }
+
+    /// Goes to another event that the same node handled. At the end of the record the run plays on until there is one.
+    pub fn go_to_handled(&self, workspace: &mut Workspace, side: Side, forward: bool) {
+        let Some((id, ran)) = &self.shown else { return };
+        let from = ran.as_ref().map_or(*id, |ran| ran.handled).index();
+        let trace = workspace.runs[side].session.cluster().trace();
+        let Some(node) = trace.get(from).and_then(|event| handler(event.kind)) else { return };
+        if !workspace.allows(side, Lock::Time) {
+            return;
+        }
+        workspace.clock.pause();
+        let trace = workspace.runs[side].session.cluster().trace();
+        let is_its = |(_, event): &(EventId, &Event)| handler(event.kind) == Some(node);
+        let is_next = |one: &(EventId, &Event)| is_its(one) && workspace.runs[side].is_in_sight(one.1);
+        let found =
+            if forward { trace.numbered(from + 1).find(is_next) } else { trace.before(from).find(is_next) };
+        let mut found = found.map(|(id, _)| id);
+        let mut known = trace.len();
+        let end = if forward { known + FAR } else { 0 };
+        while found.is_none() && known < end && workspace.runs[side].session.step() {
+            let trace = workspace.runs[side].session.cluster().trace();
+            found = trace.numbered(known).find(is_its).map(|(id, _)| id);
+            known = trace.len();
+        }
+        match found {
+            Some(event) => playback::go_to(workspace, side, event),
+            None => {
+                let name = workspace.runs[side].names.node(node);
+                let text = if forward {
+                    texts::handles_nothing_more(name)
+                } else {
+                    texts::handled_nothing_before(name)
+                };
+                workspace.out.notify(Tone::Plain, text);
+            }
+        }
+    }
+
     pub fn function(&self) -> Option<&TracedFunction> {
         let functions = &self.shown.as_ref()?.1.as_ref()?.functions;
         functions.get(self.chosen).or(functions.first())

@@ -12,7 +12,10 @@ use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
 use netsplit_sim::trace::{Event, EventKind, Trace};
 
-use crate::describe::{self, Names};
+use crate::describe::Names;
+use crate::run::Run;
+use crate::run::events::event_words;
+use crate::run::selection::Selected;
 use crate::texts::runs as texts;
 use crate::units;
 use crate::views::causality::endpoint_of;
@@ -60,16 +63,6 @@ pub fn endpoints(event: EventKind, history: &History) -> [Option<Endpoint>; 2] {
     }
 }
 
-pub fn event_words(id: EventId, session: &Session, names: &Names) -> String {
-    let machine = session.cluster();
-    if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
-        && let Some(step) = session.step_of(index)
-    {
-        return describe::with_reason(texts::action(session.describe_step(step)), id, machine);
-    }
-    describe::event(id, machine, session.about(), names)
-}
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
     /// Without these kinds.
@@ -107,6 +100,41 @@ pub struct Happened {
 }
 
 impl Happened {
+    pub fn search(&mut self, text: String) {
+        self.filter.search = text;
+    }
+
+    /// Lists only the events of this node or client; an unknown name lists all.
+    pub fn filter_by_endpoint(&mut self, run: &Run, name: &str) {
+        self.filter.endpoint = run.names.find(name);
+    }
+
+    pub fn toggle_kind(&mut self, kind: &'static str) {
+        let hidden = &mut self.filter.hidden;
+        if !hidden.remove(kind) {
+            hidden.insert(kind);
+        }
+    }
+
+    pub fn clear_filter(&mut self) {
+        self.filter = Filter::default();
+    }
+
+    /// Moves the selection down by this many rows. Without a selection, it starts below the list.
+    pub fn move_selection(&self, run: &mut Run, by: isize) {
+        let listed = self.listed();
+        let row = run.selected_event().and_then(|(id, _)| listed.binary_search(&id.0).ok());
+        let to = row.unwrap_or(listed.len()).saturating_add_signed(by).min(listed.len().saturating_sub(1));
+        if let Some(id) = listed.get(to).copied() {
+            run.select(Some(Selected::Event(EventId(id))));
+        }
+    }
+
+    /// Whether some events still have to be searched.
+    pub(crate) fn is_behind(&self, run: &Run) -> bool {
+        self.known < run.session.cluster().trace().len()
+    }
+
     pub(crate) fn forget(&mut self) {
         self.known = 0;
         self.matches.clear();
@@ -123,12 +151,9 @@ impl Happened {
     }
 
     /// Searches new events while there is time. Returns the result of a search once it is complete.
-    pub(crate) fn follow(
-        &mut self,
-        session: &Session,
-        names: &Names,
-        has_time: &mut dyn FnMut() -> bool,
-    ) -> Option<String> {
+    pub(crate) fn follow(&mut self, run: &Run, has_time: &mut dyn FnMut() -> bool) -> Option<String> {
+        let (session, names) = (&run.session, &run.names);
+        self.filter.eyes = run.viewpoint;
         if self.filter != self.done {
             self.done = self.filter.clone();
             self.forget();

@@ -121,7 +121,7 @@ fn another_run_is_another_list() {
 fn nothing_is_listed_that_the_eyes_cannot_see() {
     let mut lab = open(1_000);
     let all = lab.run.views.happened.matches.len();
-    lab.run.ground.attention.eyes = Some(NodeId(0));
+    lab.run.viewpoint = Some(NodeId(0));
     lab.tick(1.0, &mut || true);
     let seen = settle(&mut lab);
     assert!(seen < all && seen > 0);

@@ -4,7 +4,9 @@
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
 
+use super::Operations;
 use crate::run::Run;
+use crate::views::time_window::Window;
 
 pub const ROW: f64 = 22.0;
 const GAP: f64 = 8.0;
@@ -31,24 +33,22 @@ pub struct Bars {
 }
 
 /// The operations in view. Those of broken promises and the selected one are always drawn.
-pub fn bars(run: &Run, selected: Option<OpId>) -> Bars {
-    let window = &run.views.spacetime.window;
+pub fn bars(run: &Run, state: &Operations, window: &Window, selected: Option<OpId>) -> Bars {
     let mut drawn = Bars { axis: GAP / 2.0, ..Bars::default() };
-    for rows in &run.views.operations.lanes {
+    for rows in &state.lanes {
         let top = drawn.axis;
         for (number, row) in rows.iter().enumerate() {
             let mut free_from = f64::MIN;
-            for operation in in_view(run, row) {
+            for operation in in_view(run, window, row) {
                 let op = operation.id;
                 let from = window.x_inside(operation.invoked);
                 let end = operation.returned.unwrap_or(run.session.now());
                 let to = window.x_inside(end).max(from + 3.0).min(window.right());
                 let from = from.min(to - 3.0).max(window.left);
                 let has_room = drawn.bars.len() < BARS && to >= free_from + 1.0;
-                if number < ROWS && (has_room || selected == Some(op) || run.views.operations.is_witness(op))
-                {
+                if number < ROWS && (has_room || selected == Some(op) || state.is_witness(op)) {
                     free_from = to;
-                    let point = point(run, op).map(|x| x.clamp(from, to));
+                    let point = point(run, &state.points, window, op).map(|x| x.clamp(from, to));
                     drawn.bars.push(Bar { op, from, to, y: top + number as f64 * ROW, point });
                 } else {
                     drawn.left_out += 1;
@@ -62,8 +62,12 @@ pub fn bars(run: &Run, selected: Option<OpId>) -> Bars {
     drawn
 }
 
-fn in_view<'a>(run: &'a Run, row: &'a [OpId]) -> impl Iterator<Item = &'a Operation> {
-    let (from, to) = (run.views.spacetime.window.from(), run.views.spacetime.window.to());
+fn in_view<'a>(
+    run: &'a Run,
+    window: &Window,
+    row: &'a [OpId],
+) -> impl Iterator<Item = &'a Operation> + use<'a> {
+    let (from, to) = (window.from(), window.to());
     let find = |op: &OpId| &run.session.cluster().history().operations[op.index()];
     let first = row.partition_point(|op| find(op).invoked < from).saturating_sub(1);
     let called = row[first..].iter().map(find).take_while(move |operation| operation.invoked <= to);
@@ -71,8 +75,7 @@ fn in_view<'a>(run: &'a Run, row: &'a [OpId]) -> impl Iterator<Item = &'a Operat
 }
 
 /// Where an operation may have taken effect, if that is known and in view.
-fn point(run: &Run, op: OpId) -> Option<f64> {
-    let (points, window) = (&run.views.operations.points, &run.views.spacetime.window);
+fn point(run: &Run, points: &[(OpId, u64)], window: &Window, op: OpId) -> Option<f64> {
     let place = points.binary_search_by_key(&op, |(op, _)| *op).ok()?;
     let x = window.x(run.session.cluster().trace().get(points[place].1 as usize)?.at) + 2.0;
     (window.left..=window.right()).contains(&x).then_some(x)

@@ -6,10 +6,13 @@ pub mod bars;
 pub mod card;
 
 use netsplit_checkers::{Verdict, Witness, linearizable};
-use netsplit_scenario::Session;
 use netsplit_sim::history::{History, Operation};
 use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
+
+use crate::page::outbox::Outbox;
+use crate::run::Run;
+use crate::run::selection::Selected;
 
 /// In a longer history the moments of taking effect are not looked up.
 const JUDGED: usize = 20_000;
@@ -46,7 +49,22 @@ impl Operations {
         }
     }
 
-    pub(crate) fn follow(&mut self, session: &mut Session, clients: usize) {
+    /// Selects the next operation to the right or below, or to the left or above. Without a selection, the latest.
+    pub fn move_selection(&mut self, run: &mut Run, on: isize, down: isize, out: &mut Outbox) {
+        self.follow(run);
+        let history = run.session.cluster().history();
+        let next = match run.selected_operation() {
+            None => history.operations.last().map(|operation| operation.id),
+            Some(from) => self.beside(from, on, down, history),
+        };
+        if let Some(op) = next {
+            select(run, op, out);
+        }
+    }
+
+    /// Lays out new operations, and looks up the checkers' results.
+    pub(super) fn follow(&mut self, run: &mut Run) {
+        let (session, clients) = (&mut run.session, run.names.clients.len());
         self.stack(session.cluster().history(), clients);
         self.broken.clear();
         self.linearizable = None;
@@ -104,6 +122,14 @@ impl Operations {
         let is_next = |other: &&Operation| other.client == from.client && is_bar(other, history);
         let next = if on < 0 { before.iter().rfind(is_next) } else { after.iter().skip(1).find(is_next) };
         next.map(|operation| operation.id)
+    }
+}
+
+/// Selects an operation, and announces its explanation.
+pub fn select(run: &mut Run, op: OpId, out: &mut Outbox) {
+    run.selected = Some(Selected::Operation(op));
+    if let Some(operation) = run.selected_operation() {
+        out.announce(card::explained(run, operation).0.join(" "));
     }
 }
 

@@ -13,5 +13,24 @@ pub struct Data {
     pub log_from: Option<usize>,
 }
 
+impl Data {
+    pub fn show_logs(&mut self, logs: bool) {
+        self.logs = logs;
+    }
+
+    /// Switches between all keys and those on which the replicas differ.
+    pub fn toggle_differing(&mut self) {
+        (self.differing, self.from) = (!self.differing, 0);
+    }
+
+    pub fn show_keys_from(&mut self, from: usize) {
+        self.from = from;
+    }
+
+    pub fn show_logs_from(&mut self, from: Option<usize>) {
+        self.log_from = from;
+    }
+}
+
 #[cfg(test)]
 mod tests;

@@ -16,16 +16,19 @@ pub(crate) mod select;
 
 mod bands;
 mod index;
+mod input;
 
 use std::collections::BTreeSet;
 
 use netsplit_scenario::Session;
 use netsplit_sim::frame::Frame;
-use netsplit_sim::ids::{EventId, NodeId};
+use netsplit_sim::ids::EventId;
+use netsplit_sim::trace::Trace;
 
 use self::bands::EndpointTrouble;
 use self::index::Index;
 use crate::geometry::Size;
+use crate::run::Run;
 use crate::run::large_cluster::longest_way;
 use crate::run::selection::{Selected, Target};
 use crate::views::causality::Causality;
@@ -54,19 +57,19 @@ pub struct SpaceTime {
 }
 
 impl SpaceTime {
+    pub(crate) fn truncate(&mut self, trace: &Trace) {
+        self.index.saw(trace.len());
+    }
+
     pub(crate) fn forget(&mut self) {
         self.index = Index::default();
         self.causality.clear();
         self.troubles_of = None;
     }
 
-    pub(crate) fn follow(
-        &mut self,
-        session: &Session,
-        frame: &Frame,
-        selected: Option<Selected>,
-        eyes: Option<NodeId>,
-    ) {
+    fn follow(&mut self, run: &Run) {
+        let Run { session, frame, selected, viewpoint, .. } = run;
+        let selected = *selected;
         let (scenario, trace, history) =
             (session.scenario(), session.cluster().trace(), session.cluster().history());
         if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
@@ -79,7 +82,7 @@ impl SpaceTime {
         self.follow_window(session, frame, selected);
 
         let mut anchors: Vec<EventId> = match selected {
-            _ if eyes.is_some() => Vec::new(),
+            _ if viewpoint.is_some() => Vec::new(),
             Some(Selected::Event(event)) => vec![event],
             Some(Selected::Message(message) | Selected::Target(Target::Message(message))) => {
                 self.index.sent(message).into_iter().collect()
@@ -99,7 +102,7 @@ impl SpaceTime {
     }
 
     /// Updates only the window, which the timeline of the operations shares.
-    pub(crate) fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
+    fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
         let longest = longest_way(session, frame).0 as f64;
         self.window.lay_out(NAMES, self.size.unwrap_or(USUAL).width - NAMES - MARGIN);
         self.window.suit((longest * SUITS).clamp(20e6, 4e9));
@@ -119,6 +122,13 @@ impl SpaceTime {
         if let Some(at) = at {
             self.window.reveal(at);
         }
+    }
+
+    /// Lays out the time window for the timeline of the operations, which shares it.
+    pub(super) fn lay_out_window(&mut self, run: &Run, width: f64) {
+        self.follow_window(&run.session, &run.frame, run.selected);
+        self.window.lay_out(NAMES, width - NAMES - MARGIN);
+        self.window.place(run.session.now());
     }
 }
 

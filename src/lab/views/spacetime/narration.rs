@@ -3,6 +3,7 @@
 use netsplit_sim::ids::EventId;
 use netsplit_sim::sorting::InOrder;
 
+use super::SpaceTime;
 use super::picture::{Picture, Role, Shape};
 use crate::describe;
 use crate::run::Run;
@@ -13,20 +14,21 @@ use crate::units::{count, grouped, playhead};
 /// The most events that are put into words: the latest in view, or those around the selected one.
 const TOLD: usize = 24;
 
-pub fn whole(run: &Run, picture: &Picture) -> String {
-    [summary(run, picture), selected(run), causes(run, picture), note(run, picture)].join(" ")
+pub fn whole(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
+    [summary(state, picture), selected(run, state), causes(run, state, picture), note(run, state, picture)]
+        .join(" ")
 }
 
-pub fn summary(run: &Run, picture: &Picture) -> String {
+pub fn summary(state: &SpaceTime, picture: &Picture) -> String {
     let lines = count(picture.lines.len() as u64, texts::LINE);
     let messages = count(picture.arrows.len() as u64, texts::MESSAGE);
     let events = count(picture.dots.len() as u64, texts::EVENT);
-    texts::drawn(run.views.spacetime.window.words(), &lines, &events, &messages)
+    texts::drawn(state.window.words(), &lines, &events, &messages)
 }
 
 /// What is left out, or out of sight for a node; empty if nothing is.
-pub fn note(run: &Run, picture: &Picture) -> String {
-    if let Some(eyes) = run.ground.attention.eyes {
+pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
+    if let Some(eyes) = run.viewpoint {
         let node = run.names.node(eyes);
         return texts::through_the_eyes(node);
     }
@@ -37,11 +39,11 @@ pub fn note(run: &Run, picture: &Picture) -> String {
         let messages = count(picture.left_out as u64, texts::MORE_MESSAGE);
         return texts::not_drawn(&messages);
     }
-    run.cleared(run.views.spacetime.window.from()).unwrap_or_default()
+    run.cleared(state.window.from()).unwrap_or_default()
 }
 
 /// The selected event, message or operation; empty if there is none.
-pub fn selected(run: &Run) -> String {
+pub fn selected(run: &Run, state: &SpaceTime) -> String {
     let machine = run.session.cluster();
     let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_in_sight(event));
     let told = match run.selected {
@@ -50,14 +52,14 @@ pub fn selected(run: &Run) -> String {
         }
         Some(Selected::Event(id)) => seen(id).map(|_| event(run, id)),
         Some(Selected::Message(message) | Selected::Target(Target::Message(message))) => {
-            let index = &run.views.spacetime.index;
+            let index = &state.index;
             index.sent(message).filter(|sent| seen(*sent).is_some()).map(|sent| {
                 let last = index.ends(message).last().map(|end| event(run, EventId(end)));
                 let last = last.unwrap_or_else(|| texts::NOT_HANDLED_YET.to_owned());
                 format!("{} {last}", event(run, sent))
             })
         }
-        Some(Selected::Operation(op)) if run.ground.attention.eyes.is_none() => {
+        Some(Selected::Operation(op)) if run.viewpoint.is_none() => {
             machine.history().operations.get(op.index()).map(|operation| {
                 let words = describe::outcome(operation, machine.history(), &run.names);
                 texts::at(playhead(operation.invoked), &words)
@@ -76,8 +78,8 @@ fn event(run: &Run, id: EventId) -> String {
 
 /// What could have influenced the selected event, what may depend on it, and what is concurrent. For an operation, what
 /// lies between its call and its answer.
-pub fn causes(run: &Run, picture: &Picture) -> String {
-    match run.views.spacetime.causality.as_slice() {
+pub fn causes(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
+    match state.causality.as_slice() {
         [] => String::new(),
         [_] if matches!(run.selected, Some(Selected::Operation(_))) => texts::NO_ANSWER_YET.to_owned(),
         [one] => texts::causes(

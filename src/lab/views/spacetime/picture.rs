@@ -9,11 +9,11 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
 
-use super::USUAL;
 use super::index::{Index, NONE};
+use super::{SpaceTime, USUAL};
 use crate::geometry::{Point, Size};
-use crate::map::flights::outline;
 use crate::run::Run;
+use crate::run::messages::outline;
 use crate::run::selection::{Selected, Target};
 use crate::views::causality::{Causality, NOWHERE, Relation};
 use crate::views::time_window::Window;
@@ -112,20 +112,18 @@ pub struct Dot {
     pub role: Role,
 }
 
-pub fn picture(run: &mut Run) -> Picture {
-    run.views.spacetime.follow(&run.session, &run.frame, run.selected, run.ground.attention.eyes);
-    let (trace, state) = (run.session.cluster().trace(), &run.views.spacetime);
+pub(super) fn picture(run: &Run, state: &SpaceTime) -> Picture {
+    let trace = run.session.cluster().trace();
     let (index, window, now) = (&state.index, &state.window, run.session.now());
     let count = index.of_line.len();
     let size = state.size.unwrap_or(USUAL);
     let pitch = ((size.height - AXIS) / count.max(1) as f64).clamp(PITCH.0, PITCH.1);
     let first = trace.partition_point(|event| event.at < window.from()) as u32;
     let end = trace.partition_point(|event| event.at <= window.to()) as u32;
-    let plan = Plan { run, trace, index, window, now, pitch, events: first..end };
+    let plan = Plan { run, state, trace, index, window, now, pitch, events: first..end };
     let names = run.names.nodes.iter().chain(&run.names.clients).enumerate();
     let selected = run.selected_endpoint().map(|endpoint| usize::from(index.line(endpoint)));
-    let (arrows, left_out) =
-        if run.ground.attention.eyes.is_none() { plan.arrows() } else { (Vec::new(), 0) };
+    let (arrows, left_out) = if run.viewpoint.is_none() { plan.arrows() } else { (Vec::new(), 0) };
     let playhead = window.x(now);
     let axis = pitch * count as f64;
     Picture {
@@ -150,8 +148,7 @@ pub fn picture(run: &mut Run) -> Picture {
 }
 
 /// Whether an event is not drawn: it is routine, of a hidden kind, or out of sight.
-pub(super) fn is_hidden(run: &Run, event: u32) -> bool {
-    let state = &run.views.spacetime;
+pub(super) fn is_hidden(run: &Run, state: &SpaceTime, event: u32) -> bool {
     let Some(of) = run.session.cluster().trace().get(event as usize) else { return true };
     let is_unwanted = match of.kind {
         EventKind::Sent { label, .. } | EventKind::Delivered { label, .. } => state.hidden.contains(&label),
@@ -162,6 +159,7 @@ pub(super) fn is_hidden(run: &Run, event: u32) -> bool {
 
 struct Plan<'a> {
     run: &'a Run,
+    state: &'a SpaceTime,
     trace: &'a Trace,
     index: &'a Index,
     window: &'a Window,
@@ -176,10 +174,10 @@ impl Plan<'_> {
     }
 
     fn bands(&self) -> Vec<Band> {
-        if self.run.ground.attention.eyes.is_some() {
+        if self.run.viewpoint.is_some() {
             return Vec::new();
         }
-        let bands = self.run.views.spacetime.troubles.iter().map(|trouble| Band {
+        let bands = self.state.troubles.iter().map(|trouble| Band {
             from: self.window.x_inside(trouble.from),
             to: self.window.x_inside(trouble.to.min(self.now)),
             y: self.y(trouble.line),
@@ -216,7 +214,7 @@ impl Plan<'_> {
         let mut shown: Vec<(u32, Option<f64>)> = ended.chain(flights).chain(waiting).collect();
         shown.retain(|(message, _)| {
             let sent = self.index.sent(MessageId(*message)).map_or(NONE, |sent| sent.0);
-            is_one_of(*message, stride) && sent < self.events.end && !is_hidden(self.run, sent)
+            is_one_of(*message, stride) && sent < self.events.end && !is_hidden(self.run, self.state, sent)
         });
         let all = shown.len() * stride;
         let one_of = shown.len().div_ceil(ARROWS).max(1).next_power_of_two() * stride;
@@ -287,16 +285,14 @@ impl Plan<'_> {
             // Both ends have to belong to the past: nobody heard of a lost message.
             (Role::Past, Role::Past | Role::Selected) => Role::Past,
             (Role::Selected | Role::Between, Role::Between | Role::Selected) => Role::Between,
-            (Role::Selected | Role::Future, _) if self.run.views.spacetime.causality.len() == 1 => {
-                Role::Future
-            }
+            (Role::Selected | Role::Future, _) if self.state.causality.len() == 1 => Role::Future,
             _ => Role::Concurrent,
         }
     }
 
     fn role(&self, event: u32) -> Role {
         let of = |causality: &Causality| causality.relation(EventId(event), self.index.line_of(event));
-        match self.run.views.spacetime.causality.as_slice() {
+        match self.state.causality.as_slice() {
             [] => Role::Plain,
             [one] => match of(one) {
                 Relation::Same => Role::Selected,
@@ -329,7 +325,7 @@ impl Plan<'_> {
                     && at(event) <= until
                 {
                     length += 1;
-                    if !is_hidden(self.run, *event)
+                    if !is_hidden(self.run, self.state, *event)
                         && let Some(dot) = self.dot(*event)
                         && best.is_none_or(|best| weight(best) <= weight(dot))
                     {

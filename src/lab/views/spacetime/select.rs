@@ -2,6 +2,7 @@
 
 use netsplit_sim::ids::EventId;
 
+use super::SpaceTime;
 use super::picture::{Arrow, Dot, Picture, Shape, is_hidden};
 use crate::describe::Names;
 use crate::geometry::Point;
@@ -33,15 +34,13 @@ pub(crate) fn pressed(picture: &Picture, names: &Names, at: Point, by_finger: bo
 
 /// The event that a key leads to: an arrow key, Home or End, by its name in browsers. Only events that are drawn count.
 /// Without a selection, the last of all.
-pub(crate) fn next(run: &mut Run, key: &str) -> Option<EventId> {
-    run.views.spacetime.follow(&run.session, &run.frame, run.selected, run.ground.attention.eyes);
-    let run = &*run;
-    let index = &run.views.spacetime.index;
+pub(crate) fn next(run: &Run, state: &SpaceTime, key: &str) -> Option<EventId> {
+    let index = &state.index;
     let trace = run.session.cluster().trace();
-    let shown = |event: &&u32| !is_hidden(run, **event);
+    let shown = |event: &&u32| !is_hidden(run, state, **event);
     let selected = match run.selected {
         Some(Selected::Event(event)) if trace.get(event.index()).is_some() => Some(event.0),
-        _ => run.views.spacetime.causality.first().map(|causality| causality.anchor.0),
+        _ => state.causality.first().map(|causality| causality.anchor.0),
     };
     let Some(event) = selected.filter(|event| index.line_of(*event) != NOWHERE) else {
         let lasts = index.of_line.iter().filter_map(|events| events.iter().rev().find(shown));

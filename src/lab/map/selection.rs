@@ -1,15 +1,11 @@
-//! Selects something in all views at once, and says what it is.
+//! Names the current selection. A link is named as the map draws it.
 
-use netsplit_sim::ids::EventId;
-use netsplit_sim::trace::Event;
-
-use crate::describe;
+use super::Map;
 use crate::run::selection::{Selected, Target};
-use crate::shell::Lab;
 use crate::texts::runs as texts;
-use crate::units;
+use crate::{describe, units};
 
-impl Lab {
+impl Map<'_> {
     /// A short name of what is selected, for the button that shows it.
     pub fn selected_words(&self) -> Option<String> {
         let machine = self.run.session.cluster();
@@ -17,8 +13,8 @@ impl Lab {
             Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),
             Selected::Target(Target::Site(site)) => self.run.names.site(site).to_owned(),
             Selected::Target(Target::Link(a, b)) => {
-                if self.run.is_cable(a, b) {
-                    self.run.end_names(a, b).join("–")
+                if self.is_cable(a, b) {
+                    self.end_names(a, b).join("–")
                 } else {
                     texts::link(self.run.names.link(a, b))
                 }
@@ -29,18 +25,9 @@ impl Lab {
                 texts::operation(self.run.names.client(operation.client), describe::call(operation.call))
             }
             Selected::Event(_) => {
-                let (id, event) = self.selected_event()?;
+                let (id, event) = self.run.selected_event()?;
                 texts::event(id.0 + 1, units::playhead(event.at))
             }
         })
-    }
-
-    pub fn select(&mut self, selected: Option<Selected>) {
-        self.run.selected = selected;
-    }
-
-    pub fn selected_event(&self) -> Option<(EventId, Event)> {
-        let Some(Selected::Event(id)) = self.run.selected else { return None };
-        self.run.session.cluster().trace().get(id.index()).map(|event| (id, *event))
     }
 }

@@ -1,0 +1,66 @@
+//! A short title for each run of a comparison, such as `A: Quorum, R = 1`.
+
+use netsplit_sim::ids::NodeId;
+use netsplit_sim::protocol::About;
+
+use super::differences::{Difference, differences};
+use super::presets::{in_words, speaks_of_rules};
+use crate::run::side::Side;
+use crate::run::{Run, replication_modes};
+use crate::texts;
+use crate::workspace::Workspace;
+
+/// Cached, because the page asks for them at every frame.
+#[derive(Default)]
+pub struct Titles {
+    titles: [String; 2],
+    /// Each run's edit revision and parameters when the titles were made.
+    key: Option<[(u64, Vec<u64>); 2]>,
+}
+
+impl Titles {
+    /// `None` without a comparison.
+    pub(crate) fn get(&mut self, workspace: &Workspace) -> Option<[String; 2]> {
+        let runs = workspace.runs.both()?;
+        // In a presentation, runs that have their own titles use those.
+        let [a, b] = runs.map(|run| &run.session.scenario().title);
+        if workspace.page.mode.is_presenting && a != b && !a.is_empty() && !b.is_empty() {
+            return Some([format!("A: {a}"), format!("B: {b}")]);
+        }
+        let key = Some(runs.map(|run| (run.session.edit_revision(), run.session.parameters(NodeId(0)))));
+        if self.key != key {
+            (self.titles, self.key) = (titles(runs), key);
+        }
+        Some(self.titles.clone())
+    }
+}
+
+/// The protocol, and the parameters that differ. If only the sharding or another setting differs, that is the title.
+fn titles(runs: [&Run; 2]) -> [String; 2] {
+    let differences = differences(runs);
+    let [one, other] = runs.map(|run| replication_modes::words(&run.session).1);
+    if speaks_of_rules(runs[0]) && (one != other || differences.is_empty()) {
+        return [format!("A: {one}"), format!("B: {other}")];
+    }
+    let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));
+    let schemes = runs.map(|run| run.scheme().map_or(texts::NOT_SHARDED, |about| about.title));
+    if (a.0.id, &a.1) == (b.0.id, &b.1) && schemes[0] != schemes[1] {
+        return [format!("A: {}", schemes[0]), format!("B: {}", schemes[1])];
+    }
+    if let Some(Difference { what, a, b }) = differences.first().filter(|_| (a.0.id, &a.1) == (b.0.id, &b.1))
+    {
+        return [format!("A: {what} = {a}"), format!("B: {what} = {b}")];
+    }
+    let title = |side: Side, (about, values): &(About, Vec<u64>), others: &[u64]| {
+        let mut text = format!("{}: {}", side.letter(), about.title);
+        if a.0.id == b.0.id {
+            let settings = about.parameters.iter().zip(values).zip(others);
+            for ((parameter, &value), _) in settings.filter(|((_, here), there)| here != there).take(2) {
+                let name = parameter.symbol.unwrap_or(parameter.title);
+                text.push_str(&format!(", {name} = {}", in_words(parameter, value)));
+            }
+        }
+        text
+    };
+    [title(Side::A, &a, &b.1), title(Side::B, &b, &a.1)]
+}

@@ -1,0 +1,164 @@
+//! Starts and stops a fault search, and collects the results of its workers.
+
+use netsplit_checkers::Verdict;
+use netsplit_experiments::hunt::{Tally, is_blow};
+use netsplit_experiments::work::{Report, Task};
+use netsplit_scenario::model::Lock;
+
+use super::FaultSearch;
+use crate::fault_search::{Chase, Stage};
+use crate::page::Page;
+use crate::page::effect::Effect;
+use crate::page::job_queue::{Desk, WORKERS};
+use crate::page::outbox::Outbox;
+use crate::page::panels::Panel;
+use crate::page::route::Route;
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::texts::hunt as texts;
+use crate::units;
+use crate::workspace::Workspace;
+
+impl FaultSearch {
+    pub fn choose_guarantee(&mut self, out: &mut Outbox, promise: String) {
+        self.cancel(out);
+        self.promise = promise;
+    }
+
+    pub fn choose_faults(&mut self, out: &mut Outbox, means: String) {
+        self.cancel(out);
+        self.means = means;
+    }
+
+    /// The faults, repairs and commands up to now, and whether the promise is broken.
+    pub fn steps_by_hand(&self, run: &mut Run) -> (usize, bool) {
+        let session = &mut run.session;
+        let steps = session
+            .scenario()
+            .script
+            .iter()
+            .filter(|step| step.at <= session.now() && is_blow(&step.action))
+            .count();
+        let is_it = |(name, verdict): &(&str, Verdict)| {
+            *name == self.promise && matches!(verdict, Verdict::Broken(_))
+        };
+        (steps, session.check_results().iter().any(is_it))
+    }
+
+    pub fn describe_attempt(&self, run: &mut Run) -> String {
+        let steps = |count: usize| units::count(count as u64, crate::texts::STEP);
+        match self.steps_by_hand(run) {
+            (0, false) => texts::TRY_IT.to_owned(),
+            (0, true) => texts::BROKEN_ANYWAY.to_owned(),
+            (count, false) => texts::holds_after(steps(count)),
+            (count, true) => texts::broken_in(steps(count)),
+        }
+    }
+
+    pub fn start(&mut self, workspace: &mut Workspace, side: Side, cores: u8) {
+        let was_shown = self.shows_failure(&workspace.runs[side]);
+        self.cancel(&mut workspace.out);
+        if !workspace.allows(side, Lock::Faults) {
+            return;
+        }
+        let (run, out) = (&mut workspace.runs[side], &mut workspace.out);
+        let link = match run.session.link() {
+            Ok(link) => link,
+            Err(problem) => return out.report(&[problem]),
+        };
+        let quarry = self.quarry();
+        let workers = cores.clamp(1, WORKERS);
+        for first in 0..workers {
+            let task = Task::Hunt {
+                link: link.clone(),
+                quarry: quarry.clone(),
+                first: first.into(),
+                of: workers.into(),
+            };
+            out.push(Effect::Work(Desk::Hunt(first), task));
+        }
+        let (steps, is_broken) = self.steps_by_hand(run);
+        let (title, by_hand) =
+            (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_broken && !was_shown));
+        self.chase =
+            Some(Chase { link, quarry, tally: Tally::default(), title, by_hand, stage: Stage::Searching });
+        // The workers need the cores.
+        workspace.clock.pause();
+    }
+
+    /// While it searches, the runs so far are its answer.
+    pub fn stop(&mut self, out: &mut Outbox) {
+        match &self.chase {
+            Some(Chase { stage: Stage::Searching, tally, .. }) if tally.counted() > 0 => {
+                self.request_answer(out);
+            }
+            _ => self.cancel(out),
+        }
+    }
+
+    fn cancel(&mut self, out: &mut Outbox) {
+        self.problem.clear();
+        if self.chase.take().is_some() {
+            out.extend((0..WORKERS).map(|worker| Effect::Stop(Desk::Hunt(worker))));
+        }
+    }
+
+    /// The first worker stays, with its module warm.
+    fn request_answer(&mut self, out: &mut Outbox) {
+        let Some(chase) = &mut self.chase else { return };
+        chase.stage = Stage::Answering;
+        let task = Task::Answer {
+            link: chase.link.clone(),
+            quarry: chase.quarry.clone(),
+            tally: chase.tally.clone(),
+        };
+        out.extend((1..WORKERS).map(|worker| Effect::Stop(Desk::Hunt(worker))));
+        out.push(Effect::Work(Desk::Hunt(0), task));
+    }
+
+    pub(crate) fn on_report(&mut self, out: &mut Outbox, page: &Page, report: Report) {
+        let Some(chase) = &mut self.chase else { return };
+        match (report, &chase.stage) {
+            (Report::Hunted { run, outcome }, Stage::Searching) => {
+                chase.tally.add(run, outcome);
+                if chase.tally.catch().is_some() || chase.tally.counted() == chase.quarry.runs {
+                    self.request_answer(out);
+                }
+            }
+            (Report::Answered(answer), Stage::Answering) => {
+                let says = answer.says.clone();
+                chase.stage = Stage::Done(answer);
+                out.announce(says);
+                out.extend((page.panel == Panel::HUNT).then_some(Effect::Show("catch")));
+            }
+            (Report::Failed(why), _) => {
+                self.cancel(out);
+                self.problem = why;
+            }
+            _ => {}
+        }
+    }
+
+    fn failure_route(&self) -> Option<Route> {
+        Some(Route::Run(self.chase.as_ref()?.answer()?.found.as_ref()?.link.clone()))
+    }
+
+    pub fn shows_failure(&self, run: &Run) -> bool {
+        let answer = self.chase.as_ref().and_then(Chase::answer);
+        answer.is_some_and(|answer| answer.says == run.session.scenario().note)
+    }
+
+    /// At the moment when it breaks. The browser's Back button leads to the run before.
+    pub fn open_failure(&self, workspace: &mut Workspace) {
+        if let Some(Route::Run(link)) = self.failure_route() {
+            workspace.open_link(&link, true);
+            workspace.push_address();
+            workspace.out.push(Effect::Show("stage"));
+        }
+    }
+
+    pub fn copy_failure(&self, page: &Page, out: &mut Outbox) {
+        let address = self.failure_route().map(|route| page.address(&route));
+        out.extend(address.map(Effect::Copy));
+    }
+}

@@ -1,0 +1,143 @@
+//! Keyboard input on the map: moving the focus, cutting links, and moving nodes and clients.
+
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::setup::Position;
+
+use super::state::Hold;
+use crate::geometry::{Point, WORLD_KM};
+use crate::map::messages::LISTED;
+use crate::map::picture::shown_links;
+use crate::map::{Map, MapState};
+use crate::page::effect::Effect;
+use crate::page::keystroke::StageKey;
+use crate::run::selection::{Selected, Target};
+use crate::workspace::Workspace;
+use crate::{texts, units};
+
+const KEY_STEP: f64 = 10.0;
+
+impl MapState {
+    pub fn focus(&mut self, workspace: &mut Workspace, target: Target) {
+        match target {
+            Target::Endpoint(endpoint) => {
+                if self.moving.is_some_and(|(moving, _)| moving != endpoint) {
+                    self.finish_drag(workspace);
+                }
+                self.endpoint_stop = Some(endpoint);
+                let run = &mut workspace.runs[self.side];
+                run.pointed.node = endpoint.node().filter(|_| run.shows_shards());
+            }
+            Target::Link(a, b) => self.link_stop = Some((a, b)),
+            Target::Site(_) | Target::Message(_) => {}
+        }
+    }
+
+    /// Handles a key on the focused target. `fine` asks for smaller steps.
+    pub fn press_key(&mut self, workspace: &mut Workspace, on: Target, key: StageKey, fine: bool) {
+        match (key, on) {
+            (StageKey::Menu, _) | (StageKey::Enter, Target::Site(_) | Target::Message(_)) => {
+                self.open_menu(workspace, on)
+            }
+            (StageKey::Escape, _) => self.escape(workspace),
+            (StageKey::Enter, Target::Link(a, b)) => self.toggle_link(workspace, a, b),
+            (StageKey::Enter, Target::Endpoint(endpoint)) => self.grab_or_drop(workspace, endpoint),
+            (_, Target::Endpoint(endpoint)) if self.grabbed => {
+                self.move_by_key(workspace, endpoint, key, fine)
+            }
+            _ => self.move_focus(workspace, on, key),
+        }
+    }
+
+    fn escape(&mut self, workspace: &mut Workspace) {
+        if self.menu.is_some() {
+            self.close_menu(workspace);
+        } else if self.grabbed {
+            let names = &workspace.runs[self.side].names;
+            let text = texts::put_back(self.moving.map_or("", |(endpoint, _)| names.endpoint(endpoint)));
+            self.revert_drag(workspace);
+            workspace.out.announce(text);
+        } else {
+            workspace.runs[self.side].selected = None;
+        }
+    }
+
+    fn grab_or_drop(&mut self, workspace: &mut Workspace, endpoint: Endpoint) {
+        let name = workspace.runs[self.side].names.endpoint(endpoint).to_owned();
+        if self.grabbed {
+            self.finish_drag(workspace);
+            return workspace.out.announce(texts::dropped(&name, self.read(workspace).distances(endpoint)));
+        }
+        let with_site = self.read(workspace).is_on_the_map();
+        self.start_drag(workspace, endpoint, Point::default(), with_site);
+        if self.hold != Hold::Nothing {
+            self.grabbed = true;
+            workspace.runs[self.side].selected = Some(Selected::Target(Target::Endpoint(endpoint)));
+            workspace.out.announce(texts::grabbed(&name));
+        }
+    }
+
+    fn move_by_key(&mut self, workspace: &mut Workspace, endpoint: Endpoint, key: StageKey, fine: bool) {
+        let step = if fine { 1.0 } else { KEY_STEP } / self.view.scale;
+        let km = (libm::round(step) as i32).max(1);
+        let (dx, dy) = match key {
+            StageKey::Left => (-km, 0),
+            StageKey::Right => (km, 0),
+            StageKey::Up => (0, -km),
+            StageKey::Down => (0, km),
+            _ => return,
+        };
+        let old = self.read(workspace).shown_at(endpoint);
+        let within = |km: i32| km.clamp(-WORLD_KM, WORLD_KM);
+        self.moving = Some((endpoint, Position { x_km: within(old.x_km + dx), y_km: within(old.y_km + dy) }));
+        let distances = self.read(workspace).distances(endpoint);
+        workspace.out.announce(distances);
+    }
+
+    fn move_focus(&mut self, workspace: &mut Workspace, on: Target, key: StageKey) {
+        let targets = self.read(workspace).focus_group(on);
+        let here = targets.iter().position(|target| *target == on).unwrap_or(0);
+        let last = targets.len().saturating_sub(1);
+        let next = match key {
+            StageKey::Left | StageKey::Up => here.checked_sub(1).unwrap_or(last),
+            StageKey::Right | StageKey::Down if here == last => 0,
+            StageKey::Right | StageKey::Down => here + 1,
+            StageKey::First => 0,
+            StageKey::Last => last,
+            StageKey::Enter | StageKey::Escape | StageKey::Menu => return,
+        };
+        if let Some(target) = targets.get(next) {
+            self.focus(workspace, *target);
+            workspace.out.push(Effect::Focus(self.side, *target));
+        }
+    }
+}
+
+impl Map<'_> {
+    /// The targets that the arrow keys cycle through from this one.
+    fn focus_group(&self, on: Target) -> Vec<Target> {
+        match on {
+            Target::Endpoint(_) | Target::Site(_) => {
+                let (layout, all) = (self.layout(), self.run.names.endpoints());
+                let drawn = all.into_iter().filter(|one| self.is_drawn(*one)).map(Target::Endpoint);
+                drawn.chain(layout.plates.iter().map(|plate| Target::Site(plate.site))).collect()
+            }
+            Target::Link(..) => shown_links(*self).iter().map(|link| Target::Link(link.a, link.b)).collect(),
+            Target::Message(_) => {
+                let listed = self.run.messages_of(self.run.inspected).into_iter().take(LISTED);
+                listed.map(|flight| Target::Message(flight.message)).collect()
+            }
+        }
+    }
+
+    /// The distances to the first few neighbours, for screen readers.
+    fn distances(&self, endpoint: Endpoint) -> String {
+        let to_nodes = shown_links(*self).into_iter().filter(|link| self.is_end(endpoint, link)).take(4);
+        let words = to_nodes.map(|link| {
+            let other = self.end_names(link.a, link.b)[usize::from(self.is_with(link.a, endpoint))];
+            let km = self.km(&link);
+            let delay = units::span(link.quality.floor(km));
+            texts::away_from(units::km(km), &delay, other)
+        });
+        words.collect::<Vec<_>>().join("; ")
+    }
+}

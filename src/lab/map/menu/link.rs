@@ -1,0 +1,96 @@
+//! The menus of a link, and of a message in flight.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::LinkFrame;
+use netsplit_sim::ids::{Endpoint, MessageId};
+
+use super::model::{Does, Menu};
+use crate::map::Map;
+use crate::map::picture::Cut;
+use crate::setup::controls::{self, Takes, list};
+use crate::texts::menus as texts;
+use crate::{describe, units};
+
+/// The most links of a cable that are listed: those between two sites of 16 machines.
+const STRANDS: usize = 256;
+
+impl Map<'_> {
+    pub(super) fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
+        let ([from, to], link) = (self.end_names(a, b), self.cable(a, b));
+        let is_cable = self.is_cable(a, b);
+        let mut menu = Menu::new(if is_cable { texts::cable(from, to) } else { texts::link(from, to) });
+        let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Does::All(self.for_cable(a, b, what));
+        let cut = link.map_or(Cut::No, |link| Cut::of(*self, &link));
+        if cut != Cut::No {
+            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Does::All(self.to_cut(a, b, false)));
+        }
+        if cut != Cut::Both {
+            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Does::All(self.to_cut(a, b, true)));
+        }
+        if is_cable && (2..=STRANDS).contains(&self.strands(a, b)) {
+            self.single_links(a, b, &mut menu);
+        }
+        if cut == Cut::No {
+            let hint = texts::CUT_ONE_WAY_HINT;
+            menu.item("cut-forward", texts::cut_one_way(from, to), hint, each(&Action::CutOneWay));
+            menu.item("cut-back", texts::cut_one_way(to, from), hint, each(&|a, b| Action::CutOneWay(b, a)));
+        }
+        if self.run.cut_links().next().is_some() {
+            menu.item("heal-all", texts::HEAL_ALL, texts::HEAL_ALL_HINT, Action::HealAll);
+        }
+        if let Some(link) = link {
+            menu.fact(texts::DISTANCE, units::km(link.distance_km));
+            menu.fact(texts::AT_LEAST, texts::one_way(units::span(link.floor)));
+            menu.fact(texts::LOST, units::percent(link.quality.loss));
+            let fields = list(Takes::Now, |form| controls::network(&mut link.quality.clone(), form));
+            let (quality, network) =
+                (menu.group("quality", texts::QUALITY, fields), self.run.scenario_now().network);
+            if link.quality != network {
+                quality.now = texts::ITS_OWN.to_owned();
+                let reset = each(&|a, b| Action::SetLink(a, b, network));
+                quality.item("as-network", texts::AS_NETWORK, texts::AS_NETWORK_HINT, reset);
+            }
+        }
+        menu
+    }
+
+    /// The single links of a cable, each to cut or to heal.
+    fn single_links(&self, a: Endpoint, b: Endpoint, menu: &mut Menu) {
+        let (mut whole, mut cut) = (Vec::new(), Vec::new());
+        let links = self.in_cable(a, b).into_iter().filter_map(|(a, b)| self.run.link(a, b));
+        for LinkFrame { a, b, cut_forward, cut_back, .. } in links.filter(|link| link.b.node().is_some()) {
+            let name = format!("{}–{}", self.run.names.endpoint(a), self.run.names.endpoint(b));
+            if cut_forward || cut_back {
+                cut.push((name, Action::Heal(a, b)));
+            } else {
+                whole.push((name, Action::Cut(a, b)));
+            }
+        }
+        menu.item("cut-one", texts::CUT_ONE, "", Does::OneOf(whole));
+        menu.item("heal-one", texts::HEAL_ONE, "", Does::OneOf(cut));
+    }
+
+    pub(super) fn message_menu(&self, id: MessageId) -> Option<Menu> {
+        let (flight, about) = (self.run.flight(id)?, self.run.session.about());
+        let mut menu = Menu::new(texts::message(describe::message_kind(flight.label, about)));
+        if flight.held.is_some() {
+            menu.item("release", texts::RELEASE, texts::RELEASE_HINT, Action::ReleaseMessage(id));
+        } else {
+            menu.item("hold", texts::HOLD, texts::HOLD_HINT, Action::HoldMessage(id));
+        }
+        menu.item("drop", texts::DROP, texts::DROP_HINT, Action::DropMessage(id));
+        menu.item("duplicate", texts::DUPLICATE, texts::DUPLICATE_HINT, Action::DuplicateMessage(id));
+        let names = &self.run.names;
+        menu.fact(texts::WAY, texts::from_to(names.endpoint(flight.from), names.endpoint(flight.to)));
+        let carried = self.run.carried(flight);
+        if !carried.is_empty() {
+            menu.fact(texts::CARRIES, carried);
+        }
+        menu.fact(texts::SENT, texts::ago(units::span(self.run.frame.now.since(flight.sent))));
+        menu.fact(texts::STATE, self.run.arrival(flight));
+        if let Some(kind) = about.messages.get(usize::from(flight.label)) {
+            menu.fact(texts::MEANS, kind.summary);
+        }
+        Some(menu)
+    }
+}

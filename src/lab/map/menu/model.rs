@@ -1,0 +1,106 @@
+//! A menu as plain data: facts, actions and settings.
+
+use netsplit_scenario::model::Lock;
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::{EventId, NodeId, SiteId};
+
+use crate::setup::controls::Control;
+use crate::workspace::locks::lock_of;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Item {
+    pub name: &'static str,
+    pub text: String,
+    pub hint: String,
+    pub does: Does,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Does {
+    One(Action),
+    OneOf(Vec<(String, Action)>),
+    /// All of these, undone together.
+    All(Vec<Action>),
+    LookInto(NodeId),
+    GoInside(SiteId),
+    AddNode(SiteId),
+    /// Moves the playhead to just after this event.
+    GoTo(EventId),
+}
+
+impl Does {
+    pub fn lock(&self) -> Option<Lock> {
+        match self {
+            Self::One(action) => Some(lock_of(action)),
+            Self::OneOf(choices) => choices.first().map(|(_, action)| lock_of(action)),
+            Self::All(actions) => actions.first().map(lock_of),
+            Self::LookInto(_) | Self::GoInside(_) => None,
+            Self::AddNode(_) => Some(Lock::Protocol),
+            Self::GoTo(_) => Some(Lock::Time),
+        }
+    }
+}
+
+impl From<Action> for Does {
+    fn from(action: Action) -> Self {
+        Self::One(action)
+    }
+}
+
+impl Item {
+    pub(crate) fn new(
+        name: &'static str,
+        text: impl Into<String>,
+        hint: impl Into<String>,
+        does: impl Into<Does>,
+    ) -> Self {
+        Self { name, text: text.into(), hint: hint.into(), does: does.into() }
+    }
+}
+
+/// The state of something, and what can be done to it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Menu {
+    pub title: String,
+    /// The stable name of a group, such as `clock`.
+    pub name: &'static str,
+    /// Its state, if that is worth a word beside the heading.
+    pub now: String,
+    pub facts: Vec<(String, String)>,
+    /// How many of the facts are shown above the items.
+    pub leading_facts: usize,
+    pub items: Vec<Item>,
+    pub fields: Vec<Control>,
+    /// Rare actions, folded.
+    pub groups: Vec<Self>,
+}
+
+impl Menu {
+    pub fn new(title: impl Into<String>) -> Self {
+        Self { title: title.into(), ..Self::default() }
+    }
+
+    pub fn fact(&mut self, name: &str, value: impl Into<String>) {
+        self.facts.push((name.to_owned(), value.into()));
+    }
+
+    /// Adds an item, unless there is nothing to choose from.
+    pub fn item(
+        &mut self,
+        name: &'static str,
+        text: impl Into<String>,
+        hint: impl Into<String>,
+        does: impl Into<Does>,
+    ) {
+        let item = Item::new(name, text, hint, does);
+        if !matches!(&item.does, Does::OneOf(none) if none.is_empty()) {
+            self.items.push(item);
+        }
+    }
+
+    pub(crate) fn group(&mut self, name: &'static str, title: &str, fields: Vec<Control>) -> &mut Self {
+        self.groups.push(Self { name, fields, ..Self::new(title) });
+        let last = self.groups.len() - 1;
+        &mut self.groups[last]
+    }
+}

@@ -1,0 +1,167 @@
+//! The menu of a node.
+
+use netsplit_sim::action::{Action, Lie};
+use netsplit_sim::frame::{NodeFrame, Status};
+use netsplit_sim::ids::NodeId;
+
+use super::model::{Does, Item, Menu};
+use crate::map::Map;
+use crate::setup::controls::{self, Form, Takes, list};
+use crate::texts::menus as texts;
+use crate::{describe, units};
+
+impl Map<'_> {
+    pub(super) fn node_menu(&self, id: NodeId) -> Option<Menu> {
+        let node = self.run.frame.nodes.get(id.index())?;
+        let mut menu = Menu::new(texts::node(self.run.names.node(id)));
+        menu.items.extend(self.failover_item(node));
+        if node.status == Status::Paused {
+            menu.item("resume", texts::RESUME, texts::RESUME_HINT, Action::Resume(id));
+        }
+        if node.status == Status::Down {
+            menu.item("restart", texts::RESTART, texts::RESTART_HINT, Action::Restart(id));
+        } else {
+            menu.item("crash", texts::CRASH, texts::CRASH_HINT, Action::Crash(id));
+        }
+        if node.status == Status::Up {
+            menu.item("pause", texts::PAUSE, texts::PAUSE_HINT, Action::Pause(id));
+        }
+        menu.items.extend(self.membership(id));
+        self.isolation(id.into(), &mut menu);
+        menu.item("look", texts::LOOK, texts::LOOK_HINT, Does::LookInto(id));
+        self.add_replica_facts(id, &mut menu);
+        menu.fact(texts::ROLE, node.replica.role);
+        if let Some(term) = node.replica.term {
+            menu.fact(self.run.term_word(), term.to_string());
+        }
+        menu.fact(texts::AT_WORK, units::percent(node.utilisation));
+        menu.fact(texts::WAITING, units::count(node.queue as u64, texts::MESSAGE));
+        let holds = self.run.session.scenario().nodes.get(id.index()).map_or(0, |node| node.holds);
+        if holds > 0 {
+            menu.fact(texts::HOLDS, texts::of_keys(node.replica.count_keys(), holds));
+        }
+        self.node_groups(node, &mut menu);
+        Some(menu)
+    }
+
+    /// A backup that can't reach any primary offers its promotion first, because that is the usual next step.
+    fn failover_item(&self, node: &NodeFrame) -> Option<Item> {
+        let run = self.run;
+        let is_its_primary = |other: &NodeFrame| {
+            other.replica.leads
+                && other.status == Status::Up
+                && run.sides.of_node(other.id) == run.sides.of_node(node.id)
+        };
+        if node.status != Status::Up
+            || run.session.is_sharded()
+            || run.viewpoint.is_some()
+            || run.frame.nodes.iter().any(is_its_primary)
+        {
+            return None;
+        }
+        let (index, force) =
+            (0..).zip(&run.session.about().commands).find(|(_, command)| command.id == "force")?;
+        Some(Item::new(
+            "fail-over",
+            texts::MAKE_PRIMARY,
+            force.summary,
+            Action::Command(node.id, index, None),
+        ))
+    }
+
+    fn node_groups(&self, node: &NodeFrame, menu: &mut Menu) {
+        let (id, scenario) = (node.id, self.run.session.scenario());
+        let now = |settings: &dyn Fn(&mut Form<'_>)| list(Takes::Now, settings);
+        if node.status != Status::Down {
+            self.commands(id, menu.group("commands", texts::COMMANDS, Vec::new()));
+        }
+        let lose = menu.group("lose", texts::LOSE, Vec::new());
+        let unsynced = texts::CRASH_UNSYNCED_HINT;
+        lose.item("crash-unsynced", texts::CRASH_UNSYNCED, unsynced, Action::CrashUnsynced(id));
+        lose.item("wipe", texts::WIPE, texts::WIPE_HINT, Action::Wipe(id));
+
+        let speed = now(&|form| controls::speed(&mut node.slow.clone(), form));
+        let speed = menu.group("slow", texts::SLOW_GROUP, speed);
+        if node.slow > 1 {
+            speed.now = texts::times(node.slow);
+            speed.item("normal-speed", texts::NORMAL_SPEED, texts::NORMAL_SPEED_HINT, Action::Slow(id, 1));
+        } else {
+            speed.item("slow", texts::SLOW, texts::SLOW_HINT, Action::Slow(id, 10));
+        }
+        let (ahead_ns, drift_ppm) = (node.clock_ahead_ns, node.clock_drift_ppm);
+        let clock = now(&|form| controls::clock(&mut ahead_ns.clone(), &mut drift_ppm.clone(), form));
+        let clock = menu.group("clock", texts::CLOCK, clock);
+        if (ahead_ns, drift_ppm) != (0, 0) {
+            clock.now = describe::clock(ahead_ns, drift_ppm);
+            clock.item(
+                "clock-right",
+                texts::CLOCK_RIGHT,
+                texts::CLOCK_RIGHT_HINT,
+                Action::SetClock(id, 0, 0),
+            );
+        }
+        let lies = menu.group("lie", texts::LIE, Vec::new());
+        if let Some(lie) = node.lie {
+            lies.now = lie_title(lie).to_lowercase();
+            lies.item("honest", texts::HONEST, texts::HONEST_HINT, Action::Lie(id, None));
+        }
+        for lie in Lie::ALL.into_iter().filter(|lie| node.lie != Some(*lie)) {
+            lies.item(lie.id(), lie_title(lie), lie.summary(), Action::Lie(id, Some(lie)));
+        }
+        let (about, values, nodes) = (self.run.session.about(), &node.parameters, scenario.group_size());
+        let own = now(&|form| controls::parameters(about, &mut values.clone(), nodes, form));
+        menu.group("settings", texts::SETTINGS, own);
+        if let Some(node) = scenario.nodes.get(id.index()) {
+            let may_wait = controls::may_wait(scenario, id);
+            let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
+            let machine = menu.group("machine", texts::MACHINE, list(Takes::FromStart, own));
+            self.region(node.region, machine);
+        }
+        menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());
+    }
+
+    /// What happens to a whole region, if there are several.
+    fn region(&self, region: u16, menu: &mut Menu) {
+        let nodes = &self.run.session.scenario().nodes;
+        if self.run.has_sites() || nodes.iter().all(|node| node.region == region) {
+            return;
+        }
+        let here = self.run.frame.nodes.iter().zip(nodes).filter(|(_, node)| node.region == region);
+        let (down, up): (Vec<_>, Vec<_>) =
+            here.map(|(node, _)| node).partition(|node| node.status == Status::Down);
+        let count = |nodes: &[&NodeFrame]| units::count(nodes.len() as u64, texts::NODE);
+        let all = |nodes: &[&NodeFrame], action: fn(NodeId) -> Action| {
+            Does::All(nodes.iter().map(|node| action(node.id)).collect())
+        };
+        if !up.is_empty() {
+            let hint = texts::crash_region_hint(count(&up));
+            menu.item("crash-region", texts::CRASH_REGION, hint, all(&up, Action::Crash));
+        }
+        if !down.is_empty() {
+            let hint = texts::restart_region_hint(count(&down));
+            menu.item("restart-region", texts::RESTART_REGION, hint, all(&down, Action::Restart));
+        }
+    }
+
+    fn commands(&self, id: NodeId, menu: &mut Menu) {
+        for (index, command) in self.run.session.about().commands.iter().enumerate() {
+            let tell = |target| Action::Command(id, index as u8, target);
+            let others = self.run.frame.nodes.iter().map(|node| node.id).filter(|other| *other != id);
+            let does = if command.target {
+                let to = |node: NodeId| (self.run.names.node(node).to_owned(), tell(Some(node)));
+                Does::OneOf(others.map(to).collect())
+            } else {
+                Does::One(tell(None))
+            };
+            menu.item(command.id, command.title, command.summary, does);
+        }
+    }
+}
+
+fn lie_title(lie: Lie) -> &'static str {
+    match lie {
+        Lie::WrongValues => texts::WRONG_VALUES,
+        Lie::TwoFaced => texts::TWO_FACED,
+        Lie::EmptyPromises => texts::EMPTY_PROMISES,
+    }
+}

@@ -1,0 +1,100 @@
+//! The menu of a site, and the controls that move or rename something.
+
+use netsplit_scenario::model::cities::{CITIES, TYPICAL_STRETCH};
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::{LinkFrame, Status};
+use netsplit_sim::ids::{NodeId, SiteId};
+use netsplit_sim::setup::LinkQuality;
+use netsplit_sim::sites::Together;
+use netsplit_sim::sorting::InOrder;
+
+use super::model::{Does, Item, Menu};
+use crate::map::Map;
+use crate::run::selection::Target;
+use crate::texts::menus as texts;
+use crate::units;
+
+impl Map<'_> {
+    pub(super) fn site_menu(&self, site: SiteId) -> Menu {
+        let scenario = self.run.session.scenario();
+        let (name, does) = (self.run.names.site(site), |what| Action::Site(site, what));
+        let mut menu = Menu::new(texts::site(name));
+        let mut links: Vec<LinkFrame> =
+            scenario.members(site).into_iter().flat_map(|one| self.run.links_of(one)).collect();
+        links.retain(|link| self.run.site_of(link.a) != self.run.site_of(link.b));
+        if links.iter().any(|link| !(link.cut_forward && link.cut_back)) {
+            let hint = texts::CUT_SITE_OFF_HINT;
+            menu.item("cut-site-off", texts::cut_site_off(name), hint, does(Together::CutOff));
+        }
+        if links.iter().any(|link| link.cut_forward || link.cut_back) {
+            menu.item(
+                "rejoin-site",
+                texts::rejoin_site(name),
+                texts::REJOIN_SITE_HINT,
+                does(Together::Rejoin),
+            );
+        }
+        let here = scenario.nodes_at(site);
+        let (down, up): (Vec<NodeId>, Vec<NodeId>) =
+            here.partition(|node| self.run.frame.nodes[node.index()].status == Status::Down);
+        let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
+        if !up.is_empty() {
+            let hint = texts::crash_region_hint(count(&up));
+            menu.item("lose-site", texts::lose_site(name), hint, does(Together::Lose));
+        }
+        if !down.is_empty() {
+            let hint = texts::restart_region_hint(count(&down));
+            menu.item("bring-site-back", texts::bring_site_back(name), hint, does(Together::BringBack));
+        }
+        menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Does::AddNode(site));
+        menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Does::GoInside(site));
+        menu
+    }
+
+    /// Where a machine, a client or a site can be put, each with its name for [`topology::move_to`](crate::setup::topology::move_to): the other sites, then the regions of
+    /// the big clouds.
+    pub fn places_for(&self, target: Target) -> Vec<(String, String)> {
+        let names = &self.run.names;
+        let own = match target {
+            Target::Endpoint(endpoint) if self.run.has_sites() => self.run.site_of(endpoint),
+            Target::Site(_) => None,
+            _ => return Vec::new(),
+        };
+        let others = names.sites.iter().filter(|name| own.is_some_and(|own| names.site(own) != *name));
+        let cities = CITIES.iter().filter(|city| names.find_site(&city.site_name()).is_none());
+        // A list finds what is typed by its first letters, so regions are listed too.
+        let mut all = Vec::new();
+        for city in cities {
+            all.push((city.site_name(), city.name.to_owned()));
+            all.extend(
+                city.regions.iter().map(|region| ((*region).to_owned(), format!("{region} · {}", city.name))),
+            );
+        }
+        all.put_in_order();
+        others.map(|name| (name.clone(), name.clone())).chain(all).collect()
+    }
+
+    /// Switches between straight cables and realistic ones. It is offered beside the cloud regions, because people who
+    /// pick a region by name expect that region's real delays.
+    pub fn cable_lengths(&self) -> Item {
+        let network = self.run.scenario_now().network;
+        let set = |stretch| Action::SetNetwork(LinkQuality { stretch, ..network });
+        if network.stretch > 1.0 {
+            let hint = texts::straight_cables_hint(network.stretch);
+            Item::new("straight-cables", texts::STRAIGHT_CABLES, hint, set(1.0))
+        } else {
+            let hint = texts::realistic_cables_hint(TYPICAL_STRETCH);
+            Item::new("realistic-cables", texts::REALISTIC_CABLES, hint, set(TYPICAL_STRETCH))
+        }
+    }
+
+    /// The name of something that can be renamed. Guided runs speak of theirs, so these stay.
+    pub fn name_of(&self, target: Target) -> Option<&str> {
+        match target {
+            _ if !self.workspace.page.route.is_lab() => None,
+            Target::Endpoint(endpoint) => Some(self.run.names.endpoint(endpoint)),
+            Target::Site(site) => Some(self.run.names.site(site)),
+            Target::Link(..) | Target::Message(_) => None,
+        }
+    }
+}

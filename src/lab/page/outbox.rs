@@ -1,0 +1,90 @@
+//! Collects the output of an action: effects for the page to perform, and notices for the user.
+
+use netsplit_scenario::Problem;
+
+use super::effect::Effect;
+use crate::texts;
+
+/// The most notices that are shown at the same time.
+const NOTICES: usize = 3;
+
+/// A message for the user that stays until it is dismissed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Notice {
+    pub number: usize,
+    pub tone: Tone,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Good,
+    Plain,
+    Bad,
+    /// Something failed and can be retried.
+    Retry,
+}
+
+#[derive(Default)]
+pub struct Outbox {
+    effects: Vec<Effect>,
+    notices: Vec<Notice>,
+    last_number: usize,
+}
+
+impl Outbox {
+    pub fn push(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    pub(crate) fn extend(&mut self, effects: impl IntoIterator<Item = Effect>) {
+        self.effects.extend(effects);
+    }
+
+    pub fn take_effects(&mut self) -> Vec<Effect> {
+        std::mem::take(&mut self.effects)
+    }
+
+    #[cfg(test)]
+    pub(crate) fn effects(&self) -> &[Effect] {
+ &self.effects
+ }
+
+ pub fn notices(&self) -> &[Notice] {
+        &self.notices
+    }
+
+    /// Sends a sentence to screen readers.
+    pub fn announce(&mut self, text: impl Into<String>) {
+        self.push(Effect::Announce(text.into()));
+    }
+
+    /// Shows a notice, and announces it.
+    pub fn notify(&mut self, tone: Tone, text: impl Into<String>) {
+        let text = text.into();
+        self.announce(text.clone());
+        self.notices.retain(|notice| notice.text != text);
+        if self.notices.len() >= NOTICES {
+            self.notices.remove(0);
+        }
+        self.last_number += 1;
+        self.notices.push(Notice { number: self.last_number, tone, text });
+    }
+
+    /// Shows the first problem, and the number of the others.
+    pub(crate) fn report(&mut self, problems: &[Problem]) {
+        let mut text = problems.first().map_or_else(|| texts::IMPOSSIBLE.to_owned(), ToString::to_string);
+        if problems.len() > 1 {
+            text.push_str(&texts::and_more_problems(problems.len() - 1));
+        }
+        self.notify(Tone::Bad, text);
+    }
+
+    pub(crate) fn dismiss(&mut self, is_dismissed: &dyn Fn(&Notice) -> bool) {
+        self.notices.retain(|notice| !is_dismissed(notice));
+    }
+
+    pub(crate) fn dismiss_all(&mut self) {
+        self.notices.clear();
+    }
+}

@@ -1,0 +1,75 @@
+//! The line under the map that describes the latest event, the bookmark at the playhead, or the progress of a replay.
+
+use netsplit_sim::history::CallKind;
+use netsplit_sim::ids::MessageId;
+use netsplit_sim::trace::EventKind;
+
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::texts;
+use crate::units::{self, SPEEDS};
+use crate::workspace::Workspace;
+use crate::workspace::runs::Runs;
+
+/// The fastest speed, in virtual milliseconds per second, at which single events are put into words.
+const WORDS_UP_TO_MS: u64 = 50;
+
+/// `pointed` is the message under the pointer, or the one whose menu is open.
+pub fn is_shown(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> bool {
+    let run = &workspace.runs[side];
+    let asks = workspace.page.steps || workspace.page.dock.is_some() || pointed.is_some();
+    let has_news = workspace.clock.rebuilding || run.bookmark_here().is_some();
+    !workspace.page.mode.is_presenting
+        && (!workspace.page.is_simple() || !workspace.clock.playing && (asks || has_news))
+}
+
+pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> String {
+    let run = &workspace.runs[side];
+    if workspace.clock.rebuilding {
+        return texts::replaying(units::percent(
+            libm::floor(replayed_fraction(&workspace.runs) * 100.0) / 100.0,
+        ));
+    }
+    if let Some(caption) = run.bookmark_here().filter(|_| !workspace.clock.playing) {
+        return caption.to_owned();
+    }
+    if let Some(flight) = pointed.and_then(|message| run.flight(message)) {
+        let carried = match run.carried(flight) {
+            carried if carried.is_empty() => String::new(),
+            carried => texts::runs::carrying(&carried),
+        };
+        return texts::runs::message(run.message_words(flight), &carried, run.arrival(flight));
+    }
+    let machine = run.session.cluster();
+    if workspace.clock.playing && SPEEDS[workspace.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
+        let succeeded =
+            machine.history().operations.iter().filter(|operation| operation.outcome.is_success());
+        let reads = succeeded.clone().filter(|operation| operation.call.kind() == CallKind::Read).count();
+        let writes = units::count((succeeded.count() - reads) as u64, texts::runs::WRITE);
+        return texts::runs::answered_so_far(units::count(reads as u64, texts::runs::READ), writes);
+    }
+    let playing = workspace.clock.playing;
+    let is_notable = |kind: EventKind| {
+        !playing
+            || matches!(kind, EventKind::Returned { .. } | EventKind::Acted { .. } | EventKind::Noted { .. })
+    };
+    let event = machine
+        .trace()
+        .numbered(0)
+        .rev()
+        .take(2_000)
+        .find(|(_, event)| is_notable(event.kind) && run.is_in_sight(event));
+    let Some((id, event)) = event else { return texts::runs::NOTHING_YET.to_owned() };
+    let mut text = run.event_words(id);
+    // Other events start with the name of a node or client, which keeps its case.
+    if let (EventKind::Acted { .. }, Some(first)) = (event.kind, text.get_mut(..1)) {
+        first.make_ascii_uppercase();
+    }
+    text + "."
+}
+
+/// How much of a replay the slower run has done, from 0 to 1.
+fn replayed_fraction(runs: &Runs) -> f64 {
+    let fraction = |run: &Run| run.session.now().0 as f64 / run.session.seek_target().0.max(1) as f64;
+    runs.all().map(fraction).fold(1.0, f64::min)
+}

@@ -1,0 +1,130 @@
+//! Prepares the list for a presentation.
+
+use super::list::{self, RUNS, Slide};
+use super::{Present, STORED};
+use crate::guided::Guided;
+use crate::page::effect::Effect;
+use crate::page::outbox::{Outbox, Tone};
+use crate::page::route::Route;
+use crate::workspace::Workspace;
+use crate::{texts, units};
+
+impl Present {
+    pub fn toggle_preparing(&mut self) {
+        self.preparing = !self.preparing;
+    }
+
+    fn change_list(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Vec<Slide>)) {
+        // A list from a link becomes one's own with its first change, and what was stored follows it.
+        let mut own = if self.lent { list::read(&self.stored).0 } else { Vec::new() };
+        own.retain(|slide| !self.list.contains(slide));
+        if own.len() + self.list.len() > RUNS {
+            return out.notify(Tone::Bad, texts::list_is_full(RUNS));
+        }
+        change(&mut self.list);
+        self.list.extend(own);
+        self.lent = false;
+        self.stored = list::write(&self.list);
+        out.push(Effect::Store(STORED, self.stored.clone()));
+    }
+
+    /// Puts a list that came with a link behind the stored one.
+    pub fn keep_linked_list(&mut self, out: &mut Outbox) {
+        let lent = self.list.len();
+        self.change_list(out, |_| {});
+        if !self.lent {
+            self.change_list(out, |list| list.rotate_left(lent));
+        }
+    }
+
+    /// Changes an entry. Another tab may have removed it meanwhile.
+    pub fn change_entry(&mut self, out: &mut Outbox, index: usize, change: impl FnOnce(&mut Slide)) {
+        self.change_list(out, |list| list.get_mut(index).map_or((), change));
+    }
+
+    pub fn add_address(&mut self, out: &mut Outbox, address: Result<String, String>) {
+        self.add_slide(out, address.and_then(|address| list::entry(&address, String::new(), String::new())));
+    }
+
+    pub fn add_slide(&mut self, out: &mut Outbox, slide: Result<Slide, String>) {
+        let runs = self.list.len();
+        if runs >= RUNS {
+            return out.notify(Tone::Bad, texts::list_is_full(RUNS));
+        }
+        match slide {
+            Ok(mut entry) => {
+                let title = if entry.title.is_empty() { texts::untitled_run(runs + 1) } else { entry.title };
+                entry.title = list::shortened(&title);
+                out.announce(texts::is_listed(&entry.title));
+                self.change_list(out, |list| list.push(entry));
+            }
+            Err(problem) => out.notify(Tone::Bad, texts::cant_be_listed(&problem)),
+        }
+    }
+
+    /// Adds the run, or both runs of a comparison, as they are now; or the open guided run.
+    pub fn add_open_run(&mut self, workspace: &mut Workspace, guided: &Guided) {
+        if let Some((scene, _)) = guided.shown(workspace) {
+            let address = Route::Chapter { number: 1, slug: Some(scene.slug.clone()) }.print();
+            let slide = list::entry(&address, scene.title.clone(), String::new());
+            return self.add_slide(&mut workspace.out, slide);
+        }
+        let address = workspace
+            .own_route()
+            .map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() });
+        // The question that was asked about it goes with it.
+        let question = std::mem::take(&mut self.question);
+        self.add_slide(
+            &mut workspace.out,
+            address.and_then(|address| list::entry(&address, String::new(), question)),
+        );
+    }
+
+    pub fn swap(&mut self, out: &mut Outbox, index: usize) {
+        self.change_list(out, |list| {
+            if index + 1 < list.len() {
+                list.swap(index, index + 1);
+            }
+        });
+    }
+
+    pub fn remove(&mut self, out: &mut Outbox, index: usize) {
+        if let Some(entry) = self.list.get(index) {
+            out.announce(texts::is_unlisted(entry.title.clone()));
+            self.change_list(out, |list| drop(list.remove(index)));
+        }
+    }
+
+    pub fn set_title(&mut self, out: &mut Outbox, index: usize, title: &str) {
+        self.change_entry(out, index, |entry| entry.title = list::shortened(title));
+    }
+
+    /// Sets the question about a run of the list, or about one that is on no list.
+    pub fn set_question(&mut self, out: &mut Outbox, at: Option<usize>, question: &str) {
+        let question = list::shortened(question);
+        match at {
+            Some(at) => self.change_entry(out, at, |entry| entry.question = question),
+            None => self.question = question,
+        }
+        self.store_screen(out);
+    }
+
+    /// Opens a list from a link. The stored list stays until this one is changed.
+    pub(crate) fn open_list(&mut self, workspace: &mut Workspace, text: &str) {
+        let (list, problems) = list::read(text);
+        if let Some(first) = problems.first() {
+            let more = if problems.len() > 1 { texts::MORE_PROBLEMS } else { "" };
+            workspace.out.notify(Tone::Bad, texts::list_incomplete(first, more));
+        }
+        if list.is_empty() {
+            return;
+        }
+        workspace.out.notify(Tone::Plain, texts::list_from_link(units::count(list.len() as u64, texts::RUN)));
+        (self.list, self.lent, self.preparing) = (list, true, true);
+        workspace.clock.playing = false;
+    }
+
+    pub(crate) fn set_preparing(&mut self, preparing: bool) {
+        self.preparing = preparing;
+    }
+}

@@ -1,0 +1,37 @@
+//! Starts a run again without its faults.
+
+use netsplit_scenario::model::{Step, StepAction};
+use netsplit_sim::action::Action;
+
+use super::replay::texts;
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+
+pub fn can_reset(workspace: &Workspace) -> bool {
+    let is_free = workspace.runs[Side::A].locks().is_empty() && workspace.page.assignment().is_none();
+    let is_own =
+        workspace.page.route.is_lab() && !workspace.page.mode.is_presenting && !workspace.runs.is_comparing();
+    let (now, mut steps) =
+        (workspace.runs[Side::A].session.now(), workspace.runs[Side::A].session.scenario().script.iter());
+    is_free && is_own && steps.any(|step| step.at <= now && is_reset(&workspace.runs[Side::A], step))
+}
+
+/// Starts the run again without its faults. The browser's Back button leads to the old run.
+pub fn reset(workspace: &mut Workspace) {
+    let (mut scenario, speed) = (workspace.runs[Side::A].session.scenario().clone(), workspace.clock.speed);
+    scenario.script.retain(|step| !is_reset(&workspace.runs[Side::A], step));
+    scenario.bookmarks.clear();
+    if workspace.load(scenario) {
+        workspace.clock.speed = speed;
+        workspace.warm_up();
+        workspace.push_address();
+        workspace.out.announce(texts::WAS_RESET);
+    }
+}
+
+/// Scripted requests are the workload, so they stay. In the ticket shops, they are what the user did.
+fn is_reset(run: &Run, step: &Step) -> bool {
+    run.has_shops()
+        || !matches!(step.action, StepAction::Do(Action::Operate(..) | Action::Ask(..) | Action::SetPace(..)))
+}

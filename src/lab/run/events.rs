@@ -1,0 +1,68 @@
+//! Describes the events of a run.
+
+use netsplit_scenario::Session;
+use netsplit_scenario::claims::measure::is_visible_to;
+use netsplit_scenario::describe::fault_spans::{FaultSpan, StepMarker, fault_spans};
+use netsplit_scenario::model::names::Names;
+use netsplit_sim::ids::EventId;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::{Event, EventKind};
+
+use super::{Run, markers};
+use crate::describe;
+use crate::texts::runs as texts;
+
+impl Run {
+    pub fn event_words(&self, id: EventId) -> String {
+        event_words(id, &self.session, &self.names)
+    }
+
+    /// Whether an event may be shown. Through the eyes of a node, only what that node notices.
+    pub fn is_in_sight(&self, event: &Event) -> bool {
+        self.viewpoint.is_none_or(|eyes| is_visible_to(event, eyes))
+    }
+
+    pub fn marks(&self) -> Vec<StepMarker> {
+        self.of_script(Session::marks)
+    }
+
+    pub fn bands(&self) -> Vec<FaultSpan> {
+        self.of_script(|session| fault_spans(session.scenario()))
+    }
+
+    /// Empty through the eyes of a node.
+    fn of_script<T>(&self, read: fn(&Session) -> Vec<T>) -> Vec<T> {
+        if self.viewpoint.is_some() { Vec::new() } else { read(&self.session) }
+    }
+
+    pub fn noted(&self) -> Vec<StepMarker> {
+        let machine = self.session.cluster();
+        let latest = self.moments.latest(machine.trace()).filter(|(_, event)| self.is_in_sight(event));
+        let mark = |(id, event): (EventId, &Event)| StepMarker {
+            at: event.at,
+            text: match event.kind {
+                // Without their sending, which would take too long to find for every mark.
+                EventKind::Held { .. } => texts::MESSAGE_HELD.to_owned(),
+                EventKind::Released { .. } => texts::MESSAGE_RELEASED.to_owned(),
+                _ => describe::event(id, machine, self.session.about(), &self.names),
+            },
+        };
+        latest.take(markers::NOTES).map(mark).collect()
+    }
+
+    /// What a view of messages says if it reaches back to `from`, and the record is thinned there.
+    pub fn cleared(&self, from: Time) -> Option<String> {
+        let until = self.session.thinned_until().filter(|until| from <= *until)?;
+        Some(texts::messages_cleared(crate::units::playhead(until)))
+    }
+}
+
+pub(crate) fn event_words(id: EventId, session: &Session, names: &Names) -> String {
+    let machine = session.cluster();
+    if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
+        && let Some(step) = session.step_of(index)
+    {
+        return describe::with_reason(texts::action(session.describe_step(step)), id, machine);
+    }
+    describe::event(id, machine, session.about(), names)
+}

@@ -1,0 +1,70 @@
+//! The messages that are in flight: finding them, and describing them.
+
+use netsplit_sim::frame::FlightFrame;
+use netsplit_sim::ids::{MessageId, NodeId};
+use netsplit_sim::sorting::InOrder;
+use netsplit_sim::trace::{REQUEST, RESPONSE};
+
+use super::Run;
+use crate::texts::runs as texts;
+use crate::{describe, units};
+
+impl Run {
+    pub(crate) fn flight(&self, message: MessageId) -> Option<&FlightFrame> {
+        self.frame.flights.iter().find(|flight| flight.message == message)
+    }
+
+    /// Such as `Append from n1 to n2`.
+    pub fn message_words(&self, flight: &FlightFrame) -> String {
+        let kind = describe::message_kind(flight.label, self.session.about());
+        texts::message_from_to(kind, self.names.endpoint(flight.from), self.names.endpoint(flight.to))
+    }
+
+    pub fn carried(&self, flight: &FlightFrame) -> String {
+        let history = self.session.cluster().history();
+        let operation = flight.op.and_then(|op| history.operations.get(op.index()));
+        match (operation, flight.version) {
+            (Some(op), _) => texts::operation(self.names.client(op.client), describe::call(op.call)),
+            (None, Some((key, _))) => texts::value_of(describe::key(key)),
+            (None, None) => String::new(),
+        }
+    }
+
+    pub fn arrival(&self, flight: &FlightFrame) -> String {
+        match flight.held {
+            Some(_) => texts::HELD.to_owned(),
+            None => texts::arrives_in(units::span(flight.arrives.since(self.frame.now))),
+        }
+    }
+
+    /// The messages on their way, the next to arrive first: those of a node, or all. None through the eyes of a node.
+    pub fn messages_of(&self, node: Option<NodeId>) -> Vec<&FlightFrame> {
+        if self.viewpoint.is_some() {
+            return Vec::new();
+        }
+        let mine = |flight: &&FlightFrame| {
+            node.is_none_or(|node| flight.from == node.into() || flight.to == node.into())
+        };
+        let mut flights: Vec<&FlightFrame> = self.frame.flights.iter().filter(mine).collect();
+        // Held messages first, because a person waits with them.
+        flights.put_in_order_by_key(|flight| (flight.held.is_none(), flight.arrives, flight.message));
+        flights
+    }
+
+    pub(crate) fn is_under_way(&self, message: MessageId) -> bool {
+        self.frame.flights.iter().any(|flight| flight.message == message)
+    }
+}
+
+/// How many colours the space-time diagram has for the kinds of a protocol's messages.
+const OUTLINES: u8 = 5;
+
+/// The colour of a kind in the space-time diagram: 0 for requests, 1 for responses, then the protocol's own. The style
+/// sheet names them `--kind-0` and so on.
+pub fn outline(label: u8) -> u8 {
+    match label {
+        REQUEST => 0,
+        RESPONSE => 1,
+        kind => 2 + (kind % OUTLINES + kind / OUTLINES) % OUTLINES,
+    }
+}

@@ -1,0 +1,102 @@
+//! Queries about the nodes and links of the current frame: who stores a key, and who can reach whom.
+
+use netsplit_protocols::quorum::Quorum;
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::frame::{LinkFrame, NodeFrame, Status};
+use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, Version};
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::setup::Pace;
+
+use super::Run;
+use super::large_cluster::links_of;
+use super::value_colours::HUES;
+
+/// A proxy only forwards requests, and a spare is not yet a member of the Raft cluster.
+pub(crate) fn stores_data(node: &NodeFrame) -> bool {
+    !matches!(node.replica.role, "proxy" | "spare")
+}
+
+pub(crate) fn held_version(node: &NodeFrame, key: Key) -> Option<Version> {
+    let keys = &node.replica.keys;
+    let last = keys[..keys.partition_point(|held| held.key <= key)].last();
+    last.filter(|held| held.key == key).map(|held| held.version)
+}
+
+impl Run {
+    /// Whether a node is supposed to store a key.
+    pub(crate) fn is_replica_of(&self, node: &NodeFrame, key: Key) -> bool {
+        let replica = &node.replica;
+        if let Some(sharding) = &replica.sharding {
+            let Some(shard) = sharding.map.owner(key).filter(|shard| shard.members.contains(&node.id)) else {
+                return false;
+            };
+            // With N below the size of the shard, only some of its members get each key.
+            let is_everywhere =
+                self.parameter(node.id, "n").is_none_or(|n| n as usize >= shard.members.len());
+            let is_proxy = sharding.copies.iter().any(|copy| copy.id == shard.id && copy.role == "proxy");
+            return is_everywhere && !is_proxy || held_version(node, key).is_some();
+        }
+        let is_quorum = self.session.about().id == "quorum" && !self.session.is_sharded();
+        let quorum = is_quorum.then(|| self.session.cluster().replica::<Quorum>(node.id)).flatten();
+        stores_data(node)
+            && replica.part.is_none_or(|part| part.has(key))
+            && quorum.is_none_or(|replica| replica.keeps_key(key))
+    }
+
+    /// The value that a node has for one of the protocol's parameters.
+    pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
+        let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;
+        self.session.parameters(node).get(place).copied()
+    }
+
+    pub(crate) fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.link(from, to).is_none_or(|link| !if link.a == from { link.cut_forward } else { link.cut_back })
+    }
+
+    /// Whether a request can get from one endpoint to the other, and its response back.
+    pub(crate) fn is_connected(&self, a: Endpoint, b: Endpoint) -> bool {
+        self.link(a, b).is_none_or(|link| !link.cut_forward && !link.cut_back)
+    }
+
+    pub(crate) fn cut_links(&self) -> impl Iterator<Item = &LinkFrame> {
+        self.frame.links.iter().filter(|link| link.cut_forward || link.cut_back)
+    }
+
+    /// The link between two endpoints, whether it is drawn or not.
+    pub(crate) fn link(&self, a: Endpoint, b: Endpoint) -> Option<LinkFrame> {
+        self.session.cluster().link(a, b)
+    }
+
+    /// All links of an endpoint.
+    pub(crate) fn links_of(&self, endpoint: Endpoint) -> Vec<LinkFrame> {
+        links_of(&self.session, endpoint)
+    }
+
+    /// Of the running nodes that believe that they lead, the one with the newest term.
+    pub(crate) fn leader(&self) -> Option<NodeId> {
+        let leaders =
+            self.frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
+        leaders.rev().max_by_key(|node| node.replica.term).map(|node| node.id)
+    }
+
+    /// The side of a partition that an endpoint is on. Guided runs don't tint the sides.
+    pub(crate) fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
+        let node = match endpoint.kind() {
+            EndpointKind::Node(node) => node,
+            EndpointKind::Client(client) => {
+                let near =
+                    self.site_of(endpoint).and_then(|site| self.session.scenario().nodes_at(site).next());
+                near.unwrap_or(self.frame.clients.get(client.index())?.home)
+            }
+        };
+        self.sides.of_node(node).filter(|_| !self.is_guided).map(|side| side % HUES)
+    }
+
+    /// Whether clients send only the requests that the user or the script tells them to.
+    pub(crate) fn is_by_hand(&self) -> bool {
+        let scenario = self.session.scenario();
+        scenario.clients.iter().all(|client| client.pace == Pace::Silent)
+            && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(..))))
+    }
+}

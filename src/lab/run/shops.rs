@@ -1,0 +1,78 @@
+//! Runs that come from a scene about ticket shops. Nodes are shops, clients are the scene's characters, and a key is a seat.
+
+use netsplit_scenes::theatre::recorder::OTHERS;
+use netsplit_sim::frame::ClientFrame;
+use netsplit_sim::ids::{ClientId, Key, OpId};
+
+use super::Run;
+use super::value_colours::Seen;
+use crate::texts::runs as texts;
+use crate::{describe, units};
+
+/// The hues of the cast, as the theatre's style sheet has them.
+const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
+
+/// The most shops with signs.
+const SHOPS: usize = 6;
+
+/// A person nearer than this to a shop stands at it.
+const COUNTER_KM: f64 = 50.0;
+
+impl Run {
+    pub fn is_theatre(&self) -> bool {
+        self.session.scenario().seat.is_some()
+    }
+
+    /// Whether nodes have signs, as far as there is room for them.
+    pub(crate) fn has_shops(&self) -> bool {
+        self.is_theatre() && self.frame.nodes.len() <= SHOPS
+    }
+
+    /// The key that the stage shows first.
+    pub(crate) fn first_key(&self) -> Key {
+        self.session.scenario().seat.unwrap_or(Key(0))
+    }
+
+    /// The client that owns all seats sold in advance is nobody that people know.
+    pub fn is_on_stage(&self, client: ClientId) -> bool {
+        !self.is_theatre() || self.names.client(client) != OTHERS
+    }
+
+    /// The hue of each client; empty for any other run.
+    pub(crate) fn cast(&self) -> Vec<u8> {
+        let of = |name: &String| CAST.iter().find(|(known, _)| known == name).map_or(3, |(_, hue)| *hue);
+        if self.is_theatre() { self.names.clients.iter().map(of).collect() } else { Vec::new() }
+    }
+
+    /// Who has a seat that this write sold.
+    pub(crate) fn holder(&self, op: Option<OpId>) -> String {
+        let client = op.map(|op| self.session.cluster().history().operations[op.index()].client);
+        match client {
+            // Where the data is split, another machine has the seat.
+            None if self.session.is_sharded() => units::NO_SAMPLE.to_owned(),
+            None => texts::FREE.to_owned(),
+            Some(client) if self.is_on_stage(client) => self.names.client(client).to_owned(),
+            Some(_) => texts::SOLD.to_owned(),
+        }
+    }
+
+    /// Whether somebody has a place of their own on the map, and doesn’t just stand at a shop.
+    pub(crate) fn is_placed(&self, client: &ClientFrame) -> bool {
+        let shop = self.place_of(client.home.into());
+        !self.is_theatre() || client.position.distance_km(shop) > COUNTER_KM
+    }
+
+    /// Such as “seat 7”.
+    pub(crate) fn shown_key(&self, key: Key) -> String {
+        if self.has_shops() { texts::seat(key.0 + 1) } else { describe::key(key) }
+    }
+
+    /// What somebody was told about the seat.
+    pub(crate) fn told(&self, seen: Seen) -> &'static str {
+        match seen {
+            Seen::Wrote(_) => texts::BOUGHT_IT,
+            Seen::Read(_) => texts::SAW_IT_SOLD,
+            _ => texts::SAW_IT_FREE,
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Switches a run to another protocol, on the same cluster and with the same faults.
+
+use netsplit_scenario::model::Step;
+use netsplit_scenario::model::names::Names;
+use netsplit_sim::protocol::About;
+
+use crate::page::outbox::Tone;
+use crate::run::replication_modes::Rule;
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+use crate::{describe, examples, texts};
+
+/// Returns whether the protocol was changed.
+pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
+    let session = &workspace.runs[side].session;
+    let (before, (mut scenario, dropped)) = (session.about().clone(), session.scenario().with_protocol(id));
+    // An example's note is wrong for another protocol.
+    let about = netsplit_protocols::find(id).map(|entry| (entry.about)());
+    if let Some(about) = about.filter(|_| examples::origin(&scenario).is_some()) {
+        (scenario.title, scenario.note) = (about.title.to_owned(), about.summary.to_owned());
+    }
+    workspace.begin_undo_group();
+    workspace.edit(side, scenario).then(|| report_switch(workspace, side, &before, &dropped)).is_some()
+}
+
+/// Like [`choose`], for a protocol with the settings that people know it by.
+pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, rule: &Rule) -> bool {
+    let session = &workspace.runs[side].session;
+    let (before, (mut scenario, dropped)) = (session.about().clone(), rule.over(session.scenario()));
+    // An example's description is no longer true. A description that the user wrote stays.
+    if let Some(example) = examples::origin(&scenario) {
+        scenario.note.clear();
+        if scenario.title == example.title {
+            scenario.title.clear();
+        }
+    }
+    workspace.begin_undo_group();
+    workspace
+        .edit_from_start(side, scenario)
+        .then(|| report_switch(workspace, side, &before, &dropped))
+        .is_some()
+}
+
+/// `dropped` are the steps that only the old protocol had.
+fn report_switch(workspace: &mut Workspace, side: Side, before: &About, dropped: &[Step]) {
+    workspace.example = None;
+    let title = workspace.runs[side].session.about().title;
+    if dropped.is_empty() {
+        workspace.out.announce(texts::protocol_changed(title));
+    } else {
+        let steps = left_out(&workspace.runs[side].names, before, dropped);
+        workspace.out.notify(Tone::Plain, texts::protocol_changed_without(title, steps));
+    }
+}
+
+fn left_out(names: &Names, about: &About, dropped: &[Step]) -> String {
+    const NAMED: usize = 3;
+    let mut words: Vec<String> =
+        dropped.iter().take(NAMED).map(|step| describe::step(names, about, &step.action, describe::Phrasing::Past)).collect();
+    if let (Some(last), Some(more @ 1..)) = (words.last_mut(), dropped.len().checked_sub(NAMED)) {
+        last.push_str(&texts::and_more(more));
+    }
+    words.join("; ")
+}

@@ -1,0 +1,160 @@
+//! The user's actions that involve more than one feature.
+
+use netsplit_sim::action::Action;
+use netsplit_sim::ids::NodeId;
+
+use super::Lab;
+use crate::geometry::Point;
+use crate::map::menu::model::Does;
+use crate::page::effect::Effect;
+use crate::page::panels::Panel;
+use crate::results::meters::with_meters;
+use crate::run::replication_modes::Rule;
+use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::setup::controls::Entry;
+use crate::setup::headline::Word;
+use crate::setup::{protocol, settings, topology};
+use crate::share::handout::{self, Handout};
+use crate::share::pictures::{self, DrawMap};
+use crate::workspace::Workspace;
+use crate::workspace::runs::Sides;
+use crate::{compare, playback};
+
+impl Lab {
+    /// A pointer went down on a map.
+    pub fn press_map(&mut self, side: Side, on: Option<Target>, at: Point, touch: bool) {
+        self.headline.dismiss_menu();
+        self.maps[side].press(&mut self.workspace, on, at, touch);
+    }
+
+    /// Performs the command of a menu item. For an item with several choices, the page passes the chosen one.
+    pub fn run_command(&mut self, side: Side, command: &Does) {
+        let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
+        if let Does::One(_) | Does::All(_) = command {
+            map.close_menu(workspace);
+        }
+        match command {
+            Does::One(Action::Reshape(change)) => self.sharding.reshape(workspace, side, change.clone()),
+            Does::One(action) => _ = workspace.act(side, action.clone()),
+            Does::All(actions) => workspace.act_all(side, actions.clone()),
+            Does::LookInto(node) => self.inspect_node(side, Some(*node)),
+            Does::GoInside(site) => map.go_inside(workspace, Some(*site)),
+            Does::AddNode(site) => topology::change(workspace, side, &|scenario| scenario.add_node_at(*site)),
+            Does::GoTo(event) => playback::go_to(workspace, side, *event),
+            Does::OneOf(_) => {}
+        }
+    }
+
+    /// Shows a node, or the whole cluster, in the node state panel.
+    pub fn inspect_node(&mut self, side: Side, node: Option<NodeId>) {
+        let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
+        if map.menu().is_some() {
+            compare::show_side(workspace, side);
+        }
+        map.dismiss_menu(&mut workspace.clock);
+        if workspace.page.panel != Panel::INSIDE {
+            workspace.page.open_panel(Panel::INSIDE, &mut workspace.out);
+        }
+        workspace.runs[side].inspected = node;
+    }
+
+    /// Sets a control in the menu of a node or a link.
+    pub fn enter_in_menu(&mut self, side: Side, on: Target, name: &str, entry: &Entry) {
+        let links = if let Target::Link(a, b) = on { self.map(side).in_cable(a, b) } else { Vec::new() };
+        settings::enter_on(&mut self.workspace, side, on, links, name, entry);
+    }
+
+    /// Moves the target of a menu to a site or a city.
+    pub fn move_to(&mut self, side: Side, target: Target, place: &str) {
+        self.maps[side].close_menu(&mut self.workspace);
+        topology::move_to(&mut self.workspace, side, target, place);
+    }
+
+    /// Opens or closes the menu of a phrase of the sentence.
+    pub fn toggle_phrase(&mut self, word: Word) {
+        if self.headline.toggle_menu(word, &mut self.workspace.out) {
+            self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
+        }
+    }
+
+    pub fn choose_phrase(&mut self, word: Word, number: usize) {
+        if let Some(rule) = self.headline.choose(&mut self.workspace, word, number) {
+            self.replay_under(rule);
+        }
+    }
+
+    pub(crate) fn replay_under(&mut self, rule: &Rule) {
+        let switch = |workspace: &mut Workspace| protocol::choose_mode(workspace, Side::A, rule);
+        self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
+    }
+
+    /// Replays the run under the protocol that the “Why?” panel offers.
+    pub fn accept_offer(&mut self, side: Side) {
+        if let Some(offer) = self.why.offer(&mut self.workspace, side) {
+            self.replay_under(offer.rule);
+            self.workspace.out.push(Effect::Show("status"));
+        }
+    }
+
+    /// Chooses a protocol from the list in the settings.
+    pub fn choose_protocol(&mut self, side: Side, id: &str) {
+        self.setup.list_protocols(false);
+        self.workspace.out.push(Effect::Show("protocol"));
+        if self.run(side).session.about().id != id {
+            let switch = |workspace: &mut Workspace| protocol::choose(workspace, side, id);
+            self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
+        }
+    }
+
+    /// Chooses the runs that the controls change.
+    pub fn choose_sides(&mut self, sides: Sides) {
+        self.workspace.runs.choose(sides);
+        self.setup.drop_draft(Side::A);
+    }
+
+    /// Adds a class's most different solutions to the presentation.
+    pub fn present_solutions(&mut self) {
+        self.present.add_slide(&mut self.workspace.out, self.assignments.solutions_slide());
+        self.present.set_preparing(true);
+    }
+
+    /// The browser reports whether it has copied this text.
+    pub fn report_copy(&mut self, text: &str, has_copied: bool) {
+        let is_snippet = self.snippet(Side::A).is_some_and(|snippet| snippet == text);
+        self.share.report_copy(&mut self.workspace, is_snippet, has_copied);
+    }
+
+    /// Saves the map with its meters. `format` is `svg` or `png`.
+    pub fn save_map(&mut self, side: Side, format: &str, draw: DrawMap) {
+        let (picture, mut flights) = (self.picture(side), Vec::new());
+        self.map(side).flights(&mut flights);
+        let map = draw(&picture, &flights);
+        let (svg, size) = if self.shows_meters() {
+            with_meters(&map, picture.size, &self.meters_view())
+        } else {
+            (map, picture.size)
+        };
+        pictures::save(&mut self.workspace, side, &format!(".{format}"), &svg, size);
+    }
+
+    /// `key` has each mark on the map, and its meaning.
+    pub fn save_handout(&mut self, side: Side, draw: DrawMap, key: &[(&str, &str)]) {
+        let (picture, workspace) = (self.picture(side), &self.workspace);
+        let (run, page) = (&workspace.runs[side], &workspace.page);
+        let effect = if let Some(assignment) = self.assignments.current(page) {
+            let (lines, address) =
+                (self.assignments.handout_lines(), page.address(&self.assignments.route(None)));
+            Handout { lines, address, draw, key }.of_assignment(
+                &assignment.start,
+                &self.maps[side],
+                workspace,
+            )
+        } else {
+            let (lines, address) =
+                (handout::describe_run(run, page), workspace.address().unwrap_or_default());
+            Some(Handout { lines, address, draw, key }.of_run(run, &picture, &mut self.views[side].spacetime))
+        };
+        self.workspace.out.extend(effect);
+    }
+}

@@ -1,0 +1,100 @@
+//! Shortcuts for reading the lab, and the content that is put together from more than one feature.
+
+use netsplit_experiments::assignment::Assignment;
+
+use super::Lab;
+use crate::map::Map;
+use crate::map::picture::Stage;
+use crate::page::Page;
+use crate::playback::caption;
+use crate::results::meters::MetersView;
+use crate::results::status::{self, Status};
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::views::Views;
+use crate::workspace::clock::Clock;
+
+impl Lab {
+    pub fn page(&self) -> &Page {
+        &self.workspace.page
+    }
+
+    pub fn clock(&self) -> &Clock {
+        &self.workspace.clock
+    }
+
+    pub fn is_comparing(&self) -> bool {
+        self.workspace.runs.is_comparing()
+    }
+
+    pub fn run(&self, side: Side) -> &Run {
+        &self.workspace.runs[side]
+    }
+
+    pub fn run_mut(&mut self, side: Side) -> &mut Run {
+        &mut self.workspace.runs[side]
+    }
+
+    /// The side that the panels show.
+    pub fn shown_side(&self) -> Side {
+        self.workspace.runs.shown_side()
+    }
+
+    pub fn shown_run(&self) -> &Run {
+        self.run(self.shown_side())
+    }
+
+    pub fn shown_views(&self) -> &Views {
+        &self.views[self.shown_side()]
+    }
+
+    pub fn map(&self, side: Side) -> Map<'_> {
+        self.maps[side].read(&self.workspace)
+    }
+
+    pub fn assignment(&self) -> Option<&Assignment> {
+        self.assignments.current(self.page())
+    }
+
+    /// The map as the page draws it.
+    pub fn picture(&self, side: Side) -> Stage {
+        self.map(side).picture(self.meters.latencies_ms(side))
+    }
+
+    pub fn has_caption(&self, side: Side) -> bool {
+        caption::is_shown(&self.workspace, side, self.maps[side].pointed_message())
+    }
+
+    pub fn caption(&self, side: Side) -> String {
+        caption::caption(&self.workspace, side, self.maps[side].pointed_message())
+    }
+
+    pub fn status(&mut self, side: Side) -> Option<Status> {
+        status::status(&mut self.workspace, side, &self.maps[side], &self.replay)
+    }
+
+    /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
+    pub fn shows_meters(&self) -> bool {
+        let is_other_view = self.present.has_other_view() && !self.present.tells_outcome();
+        self.workspace.shows_results(self.shown_side()) && !self.page().route.is_page() && !is_other_view
+    }
+
+    pub fn meters_view(&mut self) -> MetersView {
+        let estimate_ms = self.map(Side::A).estimated_write_ms();
+        self.meters.view(&mut self.workspace.runs, &self.workspace.clock, estimate_ms)
+    }
+
+    /// A title for each run of a comparison. A guided scene has its own. `None` without a comparison.
+    pub fn side_titles(&mut self) -> Option<[String; 2]> {
+        match self.guided.current(&self.workspace).map(|(scene, _)| scene.sides.as_slice()) {
+            Some([a, b]) if self.is_comparing() => Some([a.clone(), b.clone()]),
+            _ => self.titles.get(&self.workspace),
+        }
+    }
+
+    /// The HTML that embeds the run or the guided scene in another page, while the share card is open.
+    pub fn snippet(&self, side: Side) -> Option<String> {
+        let scene = self.guided.shown(&self.workspace).map(|(scene, _)| &**scene);
+        self.share.snippet(self.run(side), self.page(), scene)
+    }
+}

@@ -1,0 +1,94 @@
+//! One animation frame: time passes, and every feature that depends on time catches up.
+
+use netsplit_sim::time::Time;
+
+use super::Lab;
+use crate::page::effect::Effect;
+use crate::page::job_queue::Desk;
+use crate::page::panels::Panel;
+use crate::playback::{self, Limits};
+use crate::run::side::Side;
+use crate::workspace::Workspace;
+
+/// The most real time that one frame counts for. After the tab was hidden, the run continues instead of jumping ahead.
+const LONGEST_FRAME_MS: f64 = 100.0;
+
+impl Lab {
+    /// `real_ms` have passed since the last frame. `has_time` returns whether this frame may do more work.
+    pub fn tick(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) -> Vec<Effect> {
+        let real_ms = real_ms.clamp(0.0, LONGEST_FRAME_MS);
+        self.workspace.clock.clock_ms += real_ms;
+        self.advance_playhead(real_ms, has_time);
+        self.deliver_events();
+
+        let workspace = &mut self.workspace;
+        self.maps[Side::A].tick(workspace);
+        self.why.tick(workspace);
+        self.replay.tick(workspace, real_ms);
+        let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
+        let news =
+            self.announcer.follow(&mut run.session, &run.names, run.viewpoint, clock.playing, clock.clock_ms);
+        workspace.out.extend(news.map(Effect::Announce));
+        if !self.is_holding() {
+            self.assignments.tick(&mut self.workspace);
+        }
+        self.present.tick(&mut self.workspace);
+        self.sharding.tick(&mut self.workspace, Side::A);
+        self.deliver_events();
+        self.guided.measure(&mut self.workspace);
+        self.tick_panels(has_time);
+
+        if self.is_comparing() {
+            let workspace = &mut self.workspace;
+            self.maps[Side::B].tick(workspace);
+            self.sharding.tick(workspace, Side::B);
+            workspace.synchronize(Side::A);
+            workspace.refresh(Side::B);
+            workspace.runs.record_undo_step();
+            workspace.verify_pair();
+        }
+        self.deliver_events();
+        self.workspace.out.take_effects()
+    }
+
+    fn advance_playhead(&mut self, real_ms: f64, has_time: &mut dyn FnMut() -> bool) {
+        if self.workspace.clock.rebuilding {
+            playback::rebuild(&mut self.workspace, has_time);
+        } else if self.workspace.clock.playing {
+            let (least_speed, replay_end) = self.replay.pace();
+            let now = self.run(Side::A).session.now();
+            let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
+            let until = replay_end.min(self.guided.play_limit(&self.workspace)).min(bookmark);
+            playback::play(&mut self.workspace, real_ms, &Limits { least_speed, until }, has_time);
+        }
+    }
+
+    /// Only open panels do their work.
+    fn tick_panels(&mut self, has_time: &mut dyn FnMut() -> bool) {
+        let Workspace { runs, clock, page, out, .. } = &mut self.workspace;
+        let side = runs.shown_side();
+        if page.panel == Panel::MODELS && !page.route.is_page() && !clock.rebuilding {
+            out.extend(
+                self.models.next_task(&runs[side].session).map(|task| Effect::Work(Desk::Models, task)),
+            );
+        }
+        if page.is_docked(Panel::EVENTS) {
+            out.extend(self.views[side].events.follow(&runs[side], has_time).map(Effect::Announce));
+        }
+    }
+
+    /// Whether anything would change in the next frame without any input.
+    pub fn is_animating(&self) -> bool {
+        let Workspace { runs, clock, page, .. } = &self.workspace;
+        let side = runs.shown_side();
+        clock.playing
+            || clock.rebuilding
+            || page.is_docked(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
+    }
+
+    /// Whether the user is in the middle of a gesture.
+    pub fn is_holding(&self) -> bool {
+        let is_held = |side: &Side| self.maps[*side].is_held() || self.sharding.drag(*side).is_some();
+        self.present.is_guarded() || self.workspace.runs.sides().iter().any(is_held)
+    }
+}
