@@ -1,15 +1,14 @@
 //! The page that judges histories, and the worker that reads them.
 
-use netsplit_lab::Lab;
-use netsplit_lab::compare::To;
 use netsplit_lab::history::FILE_BYTES;
+use netsplit_lab::shell::To;
 
 use crate::shell::tests::{TestWorkers, page, picture, values};
 
 #[test]
 fn a_history_is_read_judged_and_drawn() {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
-    workers.take(lab.does(To::Page, &Lab::show_example));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
     let (mut lab, html) = picture(lab, "history");
     assert!(html.contains("Reading and checking example.jsonl"));
     workers.all(&mut lab);
@@ -32,11 +31,13 @@ fn a_history_is_read_judged_and_drawn() {
     }
     assert!(html.contains(">x: old</text>"), "a short bar has a short text");
     assert!(html.contains("<option value=\"x\">") && html.contains("<option value=\"y\">"));
-    lab.choose_history_key("y".to_owned());
+    lab.history.choose_key("y".to_owned());
     let (mut lab, html) = picture(lab, "history");
     assert_eq!(values(&html, "data-lit").len(), 2);
     // A bad file is explained, and what was open stays.
-    workers.take(lab.does(To::Page, &|lab| lab.take_history("wrong.txt", Ok("hello".to_owned()))));
+    workers.take(lab.dispatch(To::A, &|lab, _| {
+        lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()))
+    }));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert!(html.contains("wrong.txt: line 1: expected a history"));
@@ -47,7 +48,9 @@ fn a_history_is_read_judged_and_drawn() {
 fn a_table_with_unknown_columns_asks_which_is_which() {
     let table = "who,from,until,op,key,value\nada,1,2,write,x,3\nbo,3,4,read,x,4\n";
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
-    workers.take(lab.does(To::Page, &|lab| lab.take_history("shop.csv", Ok(table.to_owned()))));
+    workers.take(lab.dispatch(To::A, &|lab, _| {
+        lab.history.open_file(&mut lab.workspace.out, "shop.csv", Ok(table.to_owned()))
+    }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
     assert!(
@@ -64,15 +67,15 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     assert_eq!(chosen(&html, "op"), "op");
     assert_eq!(chosen(&html, "client"), "choose a column");
     assert_eq!(chosen(&html, "found"), "no column");
-    let asked = lab.work().histories.unclear.as_ref().expect("it is asked");
+    let asked = lab.history.unclear.as_ref().expect("it is asked");
     assert_eq!(asked.chosen(), None);
     let places = [("client", 0), ("start", 1), ("end", 2)].map(|(name, column)| {
         (asked.sought.iter().position(|sought| sought.name == name).expect("it is sought"), column)
     });
     for (place, column) in places {
-        lab.choose_column(place, Some(column));
+        lab.history.choose_column(place, Some(column));
     }
-    workers.take(lab.does(To::Page, &Lab::judge_table));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.check_table(&mut lab.workspace.out)));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert_eq!(values(&html, "data-state")[0], "broken");
@@ -82,15 +85,19 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
 #[test]
 fn a_file_that_is_too_large_is_sent_to_the_command_line() {
     let mut lab = page("#/history");
-    assert!(lab.takes_history("small.edn", FILE_BYTES as f64));
-    assert!(!lab.takes_history("long.edn", FILE_BYTES as f64 + 1.0));
+    assert!(lab.history.accepts_file("small.edn", FILE_BYTES as f64));
+    assert!(!lab.history.accepts_file("long.edn", FILE_BYTES as f64 + 1.0));
     let html = picture(lab, "history").1;
     assert!(html.contains("Use the command line: netsplit check long.edn"), "{html}");
 }
 
 fn dropped(name: &str, text: &str) -> String {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
-    workers.take(lab.does(To::Page, &|lab| lab.take_history(name, Ok(text.to_owned()))));
+    workers.take(
+        lab.dispatch(To::A, &|lab, _| {
+            lab.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()))
+        }),
+    );
     workers.all(&mut lab);
     picture(lab, "history").1
 }

@@ -27,7 +27,7 @@ pub(crate) struct Moving {
 
 impl Moving {
     pub(crate) fn show(&self, lab: &Lab) {
-        let session = &lab.shown_run().session;
+        let session = &lab.run(Side::A).session;
         // During a replay, the thumb is already where the replay will end.
         let shown = if lab.clock().rebuilding { session.seek_target() } else { session.now() };
         let end = session.horizon().max(shown).max(Time(1_000_000));

@@ -1,9 +1,10 @@
 //! A presentation as it is drawn.
 
+use netsplit_lab::Lab;
 use netsplit_scenario::{Scenario, Session};
 
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{keep, page, picture};
-use netsplit_lab::Lab;
 
 fn link(seed: u64) -> String {
     let scenario = Scenario { seed, ..Scenario::default() };
@@ -15,7 +16,7 @@ fn link(seed: u64) -> String {
 #[test]
 fn the_panel_and_the_wall_are_drawn_at_every_step() {
     let mut lab = page("");
-    lab.toggle_preparing();
+    lab.present.toggle_preparing();
     let draw = |lab: &mut Lab, of: &'static str, run: &str, has: &str| {
         let (drawn, html) = picture(std::mem::replace(lab, page("")), of);
         *lab = drawn;
@@ -23,23 +24,23 @@ fn the_panel_and_the_wall_are_drawn_at_every_step() {
         assert!(html.contains(has), "{of} {run}: {html}");
     };
     draw(&mut lab, "present", "panel", crate::texts::LIST_EMPTY);
-    lab.list_run(Ok(link(11)));
-    lab.list_run(Ok(link(12)));
-    lab.title_listed(0, "First");
-    lab.ask_class(Some(0), "What will happen?");
+    lab.present.add_address(&mut lab.workspace.out, Ok(link(11)));
+    lab.present.add_address(&mut lab.workspace.out, Ok(link(12)));
+    lab.present.set_title(&mut lab.workspace.out, 0, "First");
+    lab.present.set_question(&mut lab.workspace.out, Some(0), "What will happen?");
     draw(&mut lab, "present", "list", "Question 2");
-    lab.present_list();
+    lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "hidden", "1 of 2");
     draw(&mut lab, "hidden", "hidden", "What the clients saw is hidden.");
-    lab.tell_on();
+    lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "asked", "Reveal");
     draw(&mut lab, "hidden", "asked", "What will happen?");
-    lab.tell_on();
+    lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "revealed", ">Next<");
-    lab.toggle_black();
+    lab.present.toggle_black(&mut lab.workspace);
     draw(&mut lab, "present", "blank", "present-black");
     for _ in 0..3 {
-        lab.tell_on();
+        lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
     }
     draw(&mut lab, "present", "end", "The end");
 }

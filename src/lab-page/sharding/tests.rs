@@ -1,20 +1,24 @@
 //! The split of the data, driven like a page.
 
+use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::{Entry, Field};
-use netsplit_lab::setup::settings::Settings;
+use netsplit_lab::setup::settings::{self, Settings};
+use netsplit_lab::setup::sharding::scheme_control;
+use netsplit_lab::sharding::actions::toggle_shard_card;
+use netsplit_lab::workspace::editing::Reach;
 use netsplit_lab::{Lab, examples};
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
-use netsplit_sim::ids::ClientId;
-use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::in_words;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, keep, picture, play};
 
 fn open(title: &str) -> Lab {
     let mut lab = fresh();
     let number = examples::ALL.iter().position(|example| example.title == title);
-    lab.choose_example(number.expect("there is such an example"));
+    lab.open_example(number.expect("there is such an example"));
     lab.choose_speed(15);
     play(&mut lab, 10);
     lab
@@ -38,23 +42,27 @@ fn it_is_drawn_in_every_state() {
     for title in [FIGURE, RING, MODULO, RANGES] {
         let name = |what: &str| format!("{title}, {what}");
         let mut lab = open(title);
-        lab.choose_shard(Key(8));
-        lab.point_at_shard(Some(Key(0)));
-        lab.choose_copying(true);
+        toggle_shard_card(lab.run_mut(Side::A), Key(8));
+        lab.run_mut(Side::A).pointed.shard = Some(Key(0));
+        lab.sharding.set_copying(true);
         shoot(&mut lab, &name("chosen"));
-        lab.point_at_shard(None);
-        lab.point_at_node(Some(NodeId(1)));
-        lab.nudge_split(Key(50), 3);
+        lab.run_mut(Side::A).pointed.shard = None;
+        lab.run_mut(Side::A).pointed.node = Some(NodeId(1));
+        lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(50), 3));
         lab.act_by_menu(Action::Ask(ClientId(0), Many::All));
         shoot(&mut lab, &name("nudged"));
-        lab.drop_split();
+        lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
         lab.choose_speed(10);
-        lab.put_shard(Key(1), Some(NodeId(0)), NodeId(1), true);
+        lab.apply(|lab| {
+            lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true)
+        });
         for number in 0..6 {
             play(&mut lab, 4);
             shoot(&mut lab, &name(&format!("moving {number}")));
         }
-        lab.put_node(NodeId(4), true);
+        lab.apply(|lab| {
+            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+        });
         for number in 0..6 {
             play(&mut lab, 6);
             shoot(&mut lab, &name(&format!("joining {number}")));
@@ -62,23 +70,29 @@ fn it_is_drawn_in_every_state() {
         lab.act_by_menu(Action::Crash(NodeId(1)));
         play(&mut lab, 6);
         shoot(&mut lab, &name("crashed"));
-        lab.put_node(NodeId(1), false);
+        lab.apply(|lab| {
+            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(1), false)
+        });
         lab.act_by_menu(Action::Reshape(Reshape::Merge(Key(1))));
         play(&mut lab, 20);
         shoot(&mut lab, &name("refused"));
     }
     let mut lab = fresh();
-    let Field::Choice { of, .. } = &lab.scheme_control()[0].field else { panic!("it is a choice") };
+    let Field::Choice { of, .. } = &scheme_control(lab.run(Side::A))[0].field else {
+        panic!("it is a choice")
+    };
     for (id, _) in &of.clone()[1..] {
-        lab.enter("scheme", &Entry::Choice(id.clone()), true);
+        lab.apply(|lab| {
+            lab.setup.enter(&mut lab.workspace, Side::A, "scheme", &Entry::Choice(id.clone()), true)
+        });
         play(&mut lab, 60);
         shoot(&mut lab, id);
-        for control in lab.controls(Settings::Split) {
+        for control in settings::controls(lab.run(Side::A), Settings::Split) {
             let entry = match &control.field {
                 Field::Number { most, .. } => Entry::Number(*most),
                 Field::Choice { of, .. } => Entry::Choice(of[of.len() - 1].0.clone()),
             };
-            lab.enter(&control.name, &entry, true);
+            lab.apply(|lab| lab.setup.enter(&mut lab.workspace, Side::A, &control.name, &entry, true));
             play(&mut lab, 30);
             shoot(&mut lab, &format!("{id}, {}", control.name));
         }
@@ -105,7 +119,7 @@ fn the_shards_say_who_has_them_and_who_runs() {
 #[test]
 fn a_shards_card_does_by_buttons_what_dragging_does() {
     let mut lab = open(RANGES);
-    lab.choose_shard(Key(0));
+    toggle_shard_card(lab.run_mut(Side::A), Key(0));
     let (mut lab, html) = picture(lab, "split");
     let items = html.split(r#"class="chosen-shard""#).nth(1).and_then(|card| card.split("</section>").next());
     let items = items.expect("its card is open");
@@ -118,14 +132,16 @@ fn a_shards_card_does_by_buttons_what_dragging_does() {
     ] {
         assert_eq!(items.contains(&format!(r#"data-action="{item}""#)), there, "{item}");
     }
-    lab.choose_shard(Key(1));
+    toggle_shard_card(lab.run_mut(Side::A), Key(1));
     assert!(!picture(lab, "split").1.contains("chosen-shard"), "a second press closes it");
 }
 
 #[test]
 fn what_moves_says_from_whom_to_whom_and_how_far_it_is() {
     let mut lab = open(RING);
-    lab.put_node(NodeId(4), true);
+    lab.apply(|lab| {
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+    });
     lab.choose_speed(10);
     let moving = (0..100).find_map(|_| {
         play(&mut lab, 2);

@@ -87,7 +87,10 @@ fn write(node: &VNode, out: &mut String) {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_lab::run::side::Side;
+
     use super::*;
+    use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{fresh, play};
 
     #[test]
@@ -108,9 +111,9 @@ mod tests {
     fn the_picture_holds_what_the_stage_shows_and_nothing_from_elsewhere() {
         let mut lab = fresh();
         play(&mut lab, 100);
-        let mut stage = lab.stage();
+        let mut stage = lab.picture(Side::A);
         let mut flights = Vec::new();
-        lab.flights(&mut flights);
+        lab.map(Side::A).flights(&mut flights);
         stage.nodes[0].endpoint.name = "a<b>&\"c\"".to_owned();
         let svg = svg(&stage, &flights);
         assert!(svg.contains("a&lt;b&gt;&amp;&quot;c&quot;") && !svg.contains("a<b"));
@@ -129,9 +132,9 @@ mod tests {
     #[test]
     fn the_picture_of_a_sharded_cluster_has_its_keys_and_its_ring() {
         let mut lab = fresh();
-        lab.choose_example(netsplit_lab::examples::place_of("fifth-node-ring"));
+        lab.open_example(netsplit_lab::examples::place_of("fifth-node-ring"));
         lab.resize(Size { width: 800.0, height: 540.0 });
-        let svg = svg(&lab.stage(), &[]);
+        let svg = svg(&lab.picture(Side::A), &[]);
         // Each key is on its node and on the ring.
         assert_eq!(svg.matches("class=\"key-dot\"").count(), 2 * 60);
         assert!(svg.contains(">60 keys</text>") && svg.contains(".ring-arc{") && !svg.contains("var("));

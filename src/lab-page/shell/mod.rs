@@ -5,8 +5,7 @@ pub(crate) mod announcer;
 pub(crate) mod dialogs;
 pub(crate) mod events;
 pub(crate) mod frame_rate;
-#[cfg(test)]
-mod hook_tests;
+
 pub(crate) mod layout;
 pub(crate) mod overview;
 pub(crate) mod panels;

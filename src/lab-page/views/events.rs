@@ -214,13 +214,14 @@ fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{fresh, picture, play};
 
     fn opened() -> Lab {
         let mut lab = fresh();
         lab.choose_speed(12);
         play(&mut lab, 40);
-        lab.show_view(Some(Panel::EVENTS));
+        lab.workspace.page.show_view(Some(Panel::EVENTS), &mut lab.workspace.out);
         lab.tick(1.0, &mut || true);
         lab
     }
@@ -228,7 +229,7 @@ mod tests {
     #[test]
     fn only_a_few_rows_are_drawn_and_the_newest_is_the_last() {
         let lab = opened();
-        let length = lab.run().views.happened.matches.len();
+        let length = lab.views[Side::A].events.matches.len();
         assert!(length > 100);
         let (_, html) = picture(lab, "events");
         assert!(html.matches("role=\"option\"").count() < 40);

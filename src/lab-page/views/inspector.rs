@@ -138,22 +138,24 @@ mod tests {
         let mut lab = fresh();
         play(&mut lab, 75);
         assert_eq!(inspected(&lab), None);
-        for (index, event) in lab.run().session.cluster().trace().kept().to_vec().into_iter().enumerate() {
-            lab.select(Some(Selected::Event(EventId(index as u32))));
+        for (index, event) in
+            lab.run(Side::A).session.cluster().trace().kept().to_vec().into_iter().enumerate()
+        {
+            lab.run_mut(Side::A).select(Some(Selected::Event(EventId(index as u32))));
             let shown = inspected(&lab).expect("every event can be inspected");
             assert!(!shown.title.is_empty() && !shown.facts.is_empty());
             if let EventKind::Sent { message, .. } = event.kind {
-                lab.select(Some(Selected::Message(message)));
+                lab.run_mut(Side::A).select(Some(Selected::Message(message)));
                 assert!(inspected(&lab).is_some(), "a message on its way, or long gone");
             }
         }
-        let operations = lab.run().session.cluster().history().operations.clone();
+        let operations = lab.run(Side::A).session.cluster().history().operations.clone();
         let returned = operations.iter().find(|operation| operation.returned.is_some()).expect("one ended");
-        lab.select(Some(Selected::Operation(returned.id)));
+        lab.run_mut(Side::A).select(Some(Selected::Operation(returned.id)));
         let shown = inspected(&lab).expect("an operation");
         assert!(shown.facts.iter().any(|(name, _)| name == "took"), "{shown:?}");
         let answer = shown.items.iter().find(|item| item.name == "go-return").expect("it can be gone to");
-        lab.carry_out(&answer.does);
-        assert_eq!(Some(lab.run().session.now()), returned.returned);
+        lab.run_command(Side::A, &answer.does);
+        assert_eq!(Some(lab.run(Side::A).session.now()), returned.returned);
     }
 }

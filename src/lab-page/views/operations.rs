@@ -298,12 +298,13 @@ mod tests {
     use netsplit_sim::ids::NodeId;
 
     use super::*;
+    use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{fresh, picture, play};
 
     #[test]
     fn a_press_selects_an_operation_and_says_why_it_got_what_it_got() {
         let mut lab = fresh();
-        lab.choose_example(1);
+        lab.open_example(1);
         lab.choose_speed(12);
         play(&mut lab, 60);
         lab.act_by_menu(Action::Crash(NodeId(0)));
@@ -311,16 +312,16 @@ mod tests {
         let (mut lab, html) = picture(lab, "operations");
         assert!(html.contains("Not linearizable") && html.contains("op-band down"));
         assert!(html.contains("data-witness=\"true\"") && !html.contains("op-card"));
-        let witness = lab.run().views.operations.broken[0].1.operations[0];
-        lab.choose_operation(witness);
-        let said = lab.does(netsplit_lab::compare::To::Page, &|_| ());
+        let witness = lab.views[Side::A].operations.broken[0].1.operations[0];
+        operations::select(&mut lab.workspace.runs[Side::A], witness, &mut lab.workspace.out);
+        let said = lab.dispatch(To::A, &|_, _| ());
         assert!(format!("{said:?}").contains("Called at"), "{said:?}");
         let (mut lab, html) = picture(lab, "operations");
         assert!(html.contains("op-card") && html.contains(": broken. "), "{html}");
-        lab.select(None);
+        lab.run_mut(Side::A).select(None);
         let mut press = |sign| {
-            means(sign, false, None).expect("a key of the timeline")(&mut lab);
-            lab.selected_operation().map(|operation| operation.id)
+            means(sign, false, None).expect("a key of the timeline")(&mut lab, Side::A);
+            lab.run(Side::A).selected_operation().map(|operation| operation.id)
         };
         let latest = press("ArrowRight");
         assert!(press("ArrowLeft") < latest && press("ArrowRight") == latest);

@@ -298,11 +298,12 @@ fn log_cell(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shell::tests::driver::Driver;
     use crate::shell::tests::{fresh, picture, play};
 
     fn raft() -> Lab {
         let mut lab = fresh();
-        lab.choose_example(4);
+        lab.open_example(4);
         lab.choose_speed(12);
         play(&mut lab, 160);
         lab
@@ -311,11 +312,11 @@ mod tests {
     #[test]
     fn a_value_is_marked_in_every_copy_and_in_every_log() {
         let mut lab = raft();
-        let op = lab.run().frame.nodes[0].replica.keys[0].op;
-        lab.select(Some(Selected::Operation(op)));
+        let op = lab.run(Side::A).frame.nodes[0].replica.keys[0].op;
+        lab.run_mut(Side::A).select(Some(Selected::Operation(op)));
         let own = format!("aria-current=\"true\" data-operation=\"{}\"", op.0);
         for logs in [false, true] {
-            lab.show_logs(logs);
+            lab.views[Side::A].replicas.show_logs(logs);
             let html;
             (lab, html) = picture(lab, "data");
             assert!(html.matches(&own).count() >= 2, "most nodes have it: {html}");
@@ -327,9 +328,9 @@ mod tests {
     #[test]
     fn through_the_eyes_of_a_node_there_is_only_its_column() {
         let mut lab = raft();
-        lab.see_through(Some(NodeId(2)));
+        lab.run_mut(Side::A).viewpoint = Some(NodeId(2));
         for logs in [false, true] {
-            lab.show_logs(logs);
+            lab.views[Side::A].replicas.show_logs(logs);
             let html;
             (lab, html) = picture(lab, "data");
             assert_eq!(html.matches("data-column").count(), 1);

@@ -154,7 +154,7 @@ pub fn latency(run: &Run, lit: &[OpId]) -> Figure {
     figure("latency", plot, places(points, &run.names).collect(), table)
 }
 
-fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -> Figure {
+pub(crate) fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -> Figure {
     let failed = places.iter().filter(|place| place.y == Some(f64::INFINITY)).count();
     let count = places.len();
     Figure {

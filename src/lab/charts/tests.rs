@@ -8,20 +8,22 @@ use netsplit_sim::setup::{Mix, Pace, Position};
 use super::*;
 use crate::charts::chart::drawing::{Drawing, Shape};
 use crate::page::effect::Effect;
+use crate::run::side::Side;
 use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::lab as page;
 
 fn play_to(lab: &mut Lab, ms: u64) {
-    while lab.run.session.now() < Time(ms * 1_000_000) {
-        let to = lab.run.session.now() + Span::from_ms(10);
-        lab.run.session.advance(to.min(Time(ms * 1_000_000)), u64::MAX);
+    while lab.run(Side::A).session.now() < Time(ms * 1_000_000) {
+        let to = lab.run(Side::A).session.now() + Span::from_ms(10);
+        lab.run_mut(Side::A).session.advance(to.min(Time(ms * 1_000_000)), u64::MAX);
     }
-    lab.refresh();
+    lab.apply(|lab| lab.workspace.refresh(Side::A));
 }
 
 fn show(lab: &mut Lab, chart: Chart) -> Figure {
-    lab.run.views.charts.chart = chart;
-    figure(&mut lab.run, "read")
+    lab.views[Side::A].charts.chart = chart;
+    lab.views[Side::A].charts.figure(&mut lab.workspace.runs[Side::A], "read")
 }
 
 fn column(figure: &Figure, title: &str) -> Vec<Option<f64>> {
@@ -40,7 +42,7 @@ fn sum(figure: &Figure, title: &str) -> f64 {
 #[test]
 fn every_chart_is_sound_at_any_width() {
     let mut lab = page();
-    lab.choose_example(1);
+    lab.open_example(1);
     for ms in [0, 1, 700] {
         play_to(&mut lab, ms);
         for (chart, ..) in Chart::ALL {
@@ -85,18 +87,19 @@ fn the_windows_add_up_to_the_run() {
     let mut lab = page();
     play_to(&mut lab, 800);
     let figure = show(&mut lab, Chart::Latency);
-    let points = lab.run.session.metrics().points();
+    let points = lab.run_mut(Side::A).session.metrics().points();
     assert_eq!(sum(&figure, "operations"), points.len() as f64);
     let most = column(&figure, "p99").into_iter().flatten().fold(0.0, f64::max);
     let exact =
         points.iter().filter(|point| point.outcome == netsplit_scenario::metrics::PointOutcome::Success);
     assert!((most - exact.map(|point| point.latency_ms).fold(0.0, f64::max)).abs() < 1e-6);
     let figure = show(&mut lab, Chart::Traffic);
-    let totals = lab.run.session.cluster().totals();
+    let totals = lab.run(Side::A).session.cluster().totals();
     // A rate and a count have the same name.
     let count = |row: &Row| if let Cell::Number(Some(count)) = row.cells[2] { count } else { 0.0 };
     assert_eq!(figure.table.rows.iter().map(count).sum::<f64>(), totals.messages as f64);
-    let all = lab.run.session.metrics().traffic(Time::ZERO, Time::MAX).expect("nothing is thinned");
+    let all =
+        lab.run_mut(Side::A).session.metrics().traffic(Time::ZERO, Time::MAX).expect("nothing is thinned");
     assert_eq!((all.messages, all.bytes), (totals.messages, totals.bytes));
     // The whole window counts, even if nothing was sent in part of it.
     let seconds = column(&figure, "to")[0].expect("an end") / 1_000.0;
@@ -107,13 +110,13 @@ fn the_windows_add_up_to_the_run() {
 #[test]
 fn what_is_over_is_measured_once_and_another_past_anew() {
     let mut lab = page();
-    lab.run.views.charts.reach = Some(Span::from_s(1));
+    lab.views[Side::A].charts.reach = Some(Span::from_s(1));
     play_to(&mut lab, 1_500);
     let before = show(&mut lab, Chart::Latency);
-    let measured = lab.run.views.charts.windows.measured;
+    let measured = lab.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 1_510);
     let after = show(&mut lab, Chart::Latency);
-    let more = lab.run.views.charts.windows.measured - measured;
+    let more = lab.views[Side::A].charts.windows.measured - measured;
     assert!(more <= 3, "{more} windows were measured anew");
     let kept = after.table.rows.iter().filter(|row| before.table.rows.contains(row)).count();
     assert!(kept > 30, "the windows that are over stay what they were");
@@ -122,7 +125,7 @@ fn what_is_over_is_measured_once_and_another_past_anew() {
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play_to(&mut lab, 1_510);
     let crashed = show(&mut lab, Chart::Latency);
-    lab.run.views.charts.windows.forget();
+    lab.views[Side::A].charts.windows.forget();
     assert_eq!(show(&mut lab, Chart::Latency), crashed, "as measured from scratch");
     let told = |row: &Row| row.cells.last() == Some(&Cell::Text("n1 down".to_owned()));
     assert!(crashed.table.rows.iter().any(told));
@@ -165,7 +168,7 @@ fn a_dot_is_read_and_names_its_operation() {
     let window = figure.step(Some(steps + 3), 0).expect("a window");
     assert!(window < steps);
     let slowest = figure.places[window].op.expect("an operation succeeded");
-    lab.select(Some(Selected::Operation(slowest)));
+    lab.run_mut(Side::A).select(Some(Selected::Operation(slowest)));
     let figure = show(&mut lab, Chart::Latency);
     let lit: Vec<&Series> = figure.plots[0].series.iter().filter(|series| series.ink == "lit").collect();
     assert_eq!((lit.len(), lit[0].points.len()), (1, 1));
@@ -222,7 +225,7 @@ fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
 #[test]
 fn a_picture_needs_nothing_beside_itself() {
     let mut lab = page();
-    lab.choose_example(1);
+    lab.open_example(1);
     play_to(&mut lab, 500);
     lab.act_by_menu(Action::Crash(NodeId(1)));
     play_to(&mut lab, 700);
@@ -247,9 +250,9 @@ fn a_picture_needs_nothing_beside_itself() {
 fn through_the_eyes_of_a_node_only_its_own_work_is_seen() {
     let mut lab = page();
     play_to(&mut lab, 300);
-    lab.run.viewpoint = Some(NodeId(1));
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
     let figure = show(&mut lab, Chart::Latency);
-    assert_eq!((shown(&lab.run).0, figure.plots.len()), (Chart::Queue, 1));
+    assert_eq!((lab.views[Side::A].charts.shown(lab.run(Side::A)).0, figure.plots.len()), (Chart::Queue, 1));
     assert_eq!(figure.plots[0].title, "n2");
     let titles: Vec<&str> = figure.table.columns.iter().map(|(title, _)| title.as_str()).collect();
     assert_eq!(titles, ["from", "to", "n2 mean", "n2 most", "meanwhile"]);
@@ -263,25 +266,27 @@ fn a_long_run_costs_its_last_window() {
     scenario.clients[0].pace = Pace::Open { per_second: 2_000.0 };
     assert!(lab.load(scenario));
     play_to(&mut lab, 20_000);
-    assert!(lab.run.session.metrics().points().len() > 35_000);
+    assert!(lab.run_mut(Side::A).session.metrics().points().len() > 35_000);
     let figure = show(&mut lab, Chart::Latency);
     let dots = figure.places.len() - figure.steps();
     assert!(dots <= 26 * figure.table.rows.len(), "{dots} dots");
     assert!(figure.about.contains("have a dot"), "{}", figure.about);
-    let measured = lab.run.views.charts.windows.measured;
+    let measured = lab.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 20_100);
     show(&mut lab, Chart::Latency);
-    assert!(lab.run.views.charts.windows.measured <= measured + 2);
+    assert!(lab.views[Side::A].charts.windows.measured <= measured + 2);
 }
 
 #[test]
 fn what_clients_measured_is_no_file_through_the_eyes_of_a_node() {
     let mut lab = page();
     play_to(&mut lab, 500);
-    lab.save_operations();
-    let [Effect::Save { name, text }] = lab.effects.as_slice() else { panic!("{:?}", lab.effects) };
+    lab.views[Side::A].charts.save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
+    let [Effect::Save { name, text }] = lab.workspace.out.effects() else {
+        panic!("{:?}", lab.workspace.out.effects())
+    };
     assert!(name == "netsplit-operations.csv" && text.starts_with("op"));
-    lab.run.viewpoint = Some(NodeId(1));
-    lab.save_operations();
-    assert_eq!(lab.effects.len(), 1);
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
+    lab.views[Side::A].charts.save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);
+    assert_eq!(lab.workspace.out.effects().len(), 1);
 }

@@ -6,58 +6,64 @@ use netsplit_sim::ids::{ClientId, Endpoint, EventId, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::Time;
 
-use super::{CompareTable, Side, Sides, To};
+use super::{CompareTable, Side, Sides};
 use crate::charts::chart::Figure;
+use crate::map::menu::model::Does;
+use crate::page::outbox::Tone;
+use crate::playback::{self, branches};
 use crate::results::checks::Trend;
 use crate::setup::controls::Entry;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{BASE, page, settle};
-use crate::shell::{Lab, Tone};
+use crate::shell::{Lab, To};
+use crate::{compare, setup};
 
 fn frames(lab: &mut Lab, wall_ms: u32) {
     for _ in 0..wall_ms / 20 {
         lab.tick(20.0, &mut || true);
-        assert!(lab.clock.rebuilding || is_level(lab), "both are at the same time at every frame");
+        assert!(lab.workspace.clock.rebuilding || is_level(lab), "both are at the same time at every frame");
     }
 }
 
 fn play(lab: &mut Lab, wall_ms: u32) {
     settle(lab);
-    lab.does(To::Page, &|lab| lab.toggle_play());
+    lab.dispatch(To::A, &|lab, _| lab.workspace.clock.toggle_play());
     frames(lab, wall_ms);
-    lab.does(To::Page, &|lab| lab.toggle_play());
+    lab.dispatch(To::A, &|lab, _| lab.workspace.clock.toggle_play());
 }
 
 fn does(lab: &mut Lab, what: impl Fn(&mut Lab)) {
-    lab.does(To::Page, &what);
+    lab.dispatch(To::A, &|lab, _| what(lab));
     settle(lab);
 }
 
 /// A comparison that plays fast enough for something to happen.
 fn comparing() -> Lab {
     let mut lab = page("#/lab");
-    lab.does(To::Page, &|lab| lab.choose_speed(12));
+    lab.dispatch(To::A, &|lab, _| lab.workspace.clock.choose_speed(12));
     play(&mut lab, 1_000);
-    does(&mut lab, Lab::begin_comparison);
+    does(&mut lab, |lab| lab.start_comparison());
     lab
 }
 
 fn hashes(lab: &mut Lab) -> [u64; 2] {
-    Side::BOTH.map(|side| lab.on_side(side, |lab| lab.run.session.hash()))
+    Side::BOTH.map(|side| lab.run(side).session.hash())
 }
 
 fn is_level(lab: &mut Lab) -> bool {
-    let [a, b] = Side::BOTH.map(|side| {
-        lab.on_side(side, |lab| (lab.run.session.now(), lab.run.frame.now, lab.run.session.is_mid_instant()))
+    let [a, b] = [To::A, To::B].map(|to| {
+        let run = lab.run(to.side(lab));
+        (run.session.now(), run.frame.now, run.session.is_mid_instant())
     });
     a == b && !a.2
 }
 
 fn steps(lab: &mut Lab) -> [usize; 2] {
-    Side::BOTH.map(|side| lab.on_side(side, |lab| lab.run.session.scenario().script.len()))
+    Side::BOTH.map(|side| lab.run(side).session.scenario().script.len())
 }
 
 fn table(lab: &mut Lab) -> CompareTable {
-    lab.compare_table()
+    compare::table(&mut lab.workspace.runs, lab.percentiles.quantity())
 }
 
 fn endpoint(number: u16) -> Endpoint {
@@ -67,19 +73,21 @@ fn endpoint(number: u16) -> Endpoint {
 fn make_b_differ(lab: &mut Lab) {
     let presets = table(lab).presets;
     assert!(presets.len() >= 2, "{presets:?}");
-    does(lab, |lab| lab.make_preset(0));
+    does(lab, |lab| lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0)));
 }
 
 #[test]
 fn a_run_compared_with_itself_shows_no_difference() {
     let mut lab = comparing();
     play(&mut lab, 500);
-    lab.does(To::Shown, &|lab| lab.act_by_menu(Action::Cut(endpoint(1), endpoint(2))));
+    lab.dispatch(To::Shown, &|lab, side| {
+        lab.run_command(side, &Does::One(Action::Cut(endpoint(1), endpoint(2))))
+    });
     play(&mut lab, 1_000);
-    lab.does(To::Page, &|lab| lab.step());
-    lab.does(To::Page, &|lab| lab.step());
-    assert!(lab.is_same_run());
-    let titles = lab.side_titles();
+    lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
+    lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
+    assert!(compare::is_same_run(&lab.workspace.runs));
+    let titles = lab.side_titles().expect("two runs");
     assert_eq!(titles[0].replacen('A', "B", 1), titles[1]);
     let table = table(&mut lab);
     assert_eq!(table.differs, []);
@@ -97,22 +105,28 @@ fn a_run_compared_with_itself_shows_no_difference() {
 fn two_ways_to_split_the_data_are_called_by_their_names() {
     let mut lab = page("#/lab");
     does(&mut lab, |lab| lab.enter("scheme", &Entry::Choice("ring".to_owned()), true));
-    does(&mut lab, Lab::begin_comparison);
-    lab.does(To::B, &|lab| lab.enter("scheme", &Entry::Choice("modulo".to_owned()), true));
+    does(&mut lab, |lab| lab.start_comparison());
+    lab.dispatch(To::B, &|lab, side| {
+        lab.setup.enter(&mut lab.workspace, side, "scheme", &Entry::Choice("modulo".to_owned()), true)
+    });
     settle(&mut lab);
-    assert_eq!(lab.side_titles(), ["A: Consistent hashing", "B: Hash modulo n"]);
+    assert_eq!(lab.side_titles().expect("two runs"), ["A: Consistent hashing", "B: Hash modulo n"]);
 }
 
 #[test]
 fn a_side_is_called_by_its_protocol_and_what_differs() {
     let mut lab = page("#/lab");
-    does(&mut lab, |lab| lab.choose_protocol("quorum"));
-    does(&mut lab, Lab::begin_comparison);
-    lab.does(To::B, &|lab| lab.enter("r", &Entry::Number(1.0), true));
-    lab.does(To::B, &|lab| lab.enter("repair", &Entry::Choice("off".to_owned()), true));
+    does(&mut lab, |lab| lab.switch_protocol("quorum"));
+    does(&mut lab, |lab| lab.start_comparison());
+    lab.dispatch(To::B, &|lab, side| {
+        lab.setup.enter(&mut lab.workspace, side, "r", &Entry::Number(1.0), true)
+    });
+    lab.dispatch(To::B, &|lab, side| {
+        lab.setup.enter(&mut lab.workspace, side, "repair", &Entry::Choice("off".to_owned()), true)
+    });
     settle(&mut lab);
     assert_eq!(
-        lab.side_titles(),
+        lab.side_titles().expect("two runs"),
         ["A: Leaderless quorums, R = 2, Read repair = on", "B: Leaderless quorums, R = 1, Read repair = off"]
     );
 }
@@ -122,8 +136,8 @@ fn what_differs_is_told_in_words_and_numbers() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 2_000);
-    let titles = lab.side_titles();
-    assert!(!lab.is_same_run() && titles[0][1..] != titles[1][1..], "{titles:?}");
+    let titles = lab.side_titles().expect("two runs");
+    assert!(!compare::is_same_run(&lab.workspace.runs) && titles[0][1..] != titles[1][1..], "{titles:?}");
     let table = table(&mut lab);
     assert_eq!(table.differs.len(), 1, "{:?}", table.differs);
     let worse =
@@ -138,9 +152,11 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 700);
-    lab.does(To::Shown, &|lab| lab.act_by_menu(Action::Cut(endpoint(1), endpoint(2))));
+    lab.dispatch(To::Shown, &|lab, side| {
+        lab.run_command(side, &Does::One(Action::Cut(endpoint(1), endpoint(2))))
+    });
     play(&mut lab, 700);
-    lab.does(To::B, &|lab| lab.act_by_menu(Action::Crash(NodeId(2))));
+    lab.dispatch(To::B, &|lab, side| lab.run_command(side, &Does::One(Action::Crash(NodeId(2)))));
     play(&mut lab, 700);
     does(&mut lab, |lab| lab.undo());
     does(&mut lab, |lab| lab.scrub(Time(20_000_000)));
@@ -148,11 +164,11 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
     let expected = hashes(&mut lab);
     assert_ne!(expected[0], expected[1]);
     for (side, hash) in Side::BOTH.into_iter().zip(expected) {
-        let code = lab.on_side(side, |lab| lab.run.session.link()).expect("it fits");
+        let code = lab.run(side).session.link().expect("it fits");
         let mut alone = page(&format!("#/lab/{code}"));
         settle(&mut alone);
-        assert_eq!(alone.run.session.hash(), hash, "{side:?}");
-        assert_eq!(alone.page.notices, []);
+        assert_eq!(alone.run(Side::A).session.hash(), hash, "{side:?}");
+        assert_eq!(alone.workspace.out.notices(), []);
     }
 }
 
@@ -162,16 +178,18 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
     make_b_differ(&mut lab);
     let before = hashes(&mut lab);
     let start = steps(&mut lab);
-    lab.does(To::Shown, &|lab| {
-        lab.act_by_menu(Action::Move(endpoint(3), Position { x_km: 900, y_km: 900 }));
+    lab.dispatch(To::Shown, &|lab, side| {
+        lab.run_command(side, &Does::One(Action::Move(endpoint(3), Position { x_km: 900, y_km: 900 })));
     });
-    lab.does(To::B, &|lab| lab.act_by_menu(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })));
+    lab.dispatch(To::B, &|lab, side| {
+        lab.run_command(side, &Does::One(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })))
+    });
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 2));
     for side in Side::BOTH {
-        let at = lab.on_side(side, |lab| lab.run.place_of(endpoint(2)));
+        let at = lab.run(side).place_of(endpoint(2));
         assert_eq!(at, Position { x_km: 90, y_km: 90 }, "{side:?}");
     }
-    assert!(lab.can_undo());
+    assert!(lab.workspace.runs.can_undo());
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
     does(&mut lab, |lab| lab.undo());
@@ -180,9 +198,9 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
     does(&mut lab, |lab| lab.redo());
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
     // And the preset, which changed only B.
-    lab.does(To::Page, &|lab| lab.undo());
+    lab.dispatch(To::A, &|lab, _| lab.workspace.undo());
     does(&mut lab, |lab| lab.undo());
-    assert!(!lab.can_undo());
+    assert!(!lab.workspace.runs.can_undo());
     let [a, b] = hashes(&mut lab);
     assert_eq!(a, b);
 }
@@ -190,25 +208,29 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
 #[test]
 fn a_drag_is_one_undo_on_both() {
     let mut lab = comparing();
-    let stage = lab.on_side(Side::B, |lab| lab.stage());
+    let stage = lab.picture(Side::B);
     let (from, start) = (stage.nodes[2].endpoint.at, steps(&mut lab));
-    let on = Some(crate::map::picture::Target::Endpoint(endpoint(3)));
-    lab.does(To::B, &|lab| lab.press(on, from, false));
+    let on = Some(crate::run::selection::Target::Endpoint(endpoint(3)));
+    lab.dispatch(To::B, &|lab, side| lab.press_map(side, on, from, false));
     for step in 1..=10 {
         let to = crate::geometry::Point::new(from.x + 4.0 * f64::from(step), from.y);
-        lab.does(To::B, &|lab| lab.moved(to));
+        lab.dispatch(To::B, &|lab, side| lab.maps[side].move_pointer(&mut lab.workspace, to));
     }
-    lab.does(To::B, &|lab| lab.release(crate::geometry::Point::new(from.x + 40.0, from.y)));
+    lab.dispatch(To::B, &|lab, side| {
+        lab.maps[side].release(&mut lab.workspace, crate::geometry::Point::new(from.x + 40.0, from.y))
+    });
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
     assert!(is_level(&mut lab));
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start);
-    assert!(!lab.can_undo());
+    assert!(!lab.workspace.runs.can_undo());
 }
 
 fn enter(lab: &mut Lab, control: &str, number: f64) {
     let to = if control == "seed" { To::Each } else { To::Chosen };
-    lab.does(to, &|lab| lab.enter(control, &Entry::Number(number), true));
+    lab.dispatch(to, &|lab, side| {
+        lab.setup.enter(&mut lab.workspace, side, control, &Entry::Number(number), true)
+    });
     settle(lab);
 }
 
@@ -216,9 +238,11 @@ fn enter(lab: &mut Lab, control: &str, number: f64) {
 fn controls_change_the_side_that_is_chosen_and_the_seed_both() {
     let mut lab = comparing();
     let both = |lab: &mut Lab, control: &str| {
-        Side::BOTH.map(|side| match lab.on_side(side, |lab| lab.control(control)?.value().into()) {
-            Some(Entry::Number(number)) => number,
-            other => panic!("{control}: {other:?}"),
+        Side::BOTH.map(|side| {
+            match lab.setup.control(side, lab.run(side), control).map(|control| control.value()) {
+                Some(Entry::Number(number)) => number,
+                other => panic!("{control}: {other:?}"),
+            }
         })
     };
     enter(&mut lab, "base_ms", 7.0);
@@ -241,14 +265,14 @@ fn the_same_faults_are_added_to_both() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     let start = steps(&mut lab);
-    lab.does(To::Each, &Lab::add_faults);
-    lab.does(To::Each, &Lab::add_wear);
+    lab.dispatch(To::Each, &|lab, _| lab.setup.add_faults(&mut lab.workspace));
+    lab.dispatch(To::Each, &|lab, _| lab.setup.add_wear(&mut lab.workspace));
     settle(&mut lab);
     let [a, b] = steps(&mut lab);
     assert!(a > start[0] + 3);
     assert_eq!(a - start[0], b - start[1]);
     assert_eq!(table(&mut lab).differs.len(), 1, "{:?}", table(&mut lab).differs);
-    lab.does(To::Page, &|lab| lab.undo());
+    lab.dispatch(To::A, &|lab, _| lab.workspace.undo());
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start);
 }
@@ -261,21 +285,21 @@ fn what_only_one_side_can_do_is_done_there_and_said() {
     enter(&mut lab, "nodes", 2.0);
     let start = steps(&mut lab);
     does(&mut lab, |lab| lab.choose_sides(Sides::A));
-    lab.does(To::Shown, &|lab| lab.act_by_menu(Action::Crash(NodeId(2))));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::Crash(NodeId(2)))));
     assert_eq!(steps(&mut lab), [start[0] + 1, start[1]]);
-    let notice = lab.page.notices.last().expect("it is said").text.clone();
+    let notice = lab.workspace.out.notices().last().expect("it is said").text.clone();
     assert!(notice.starts_with("This worked only in A. It failed in B:"), "{notice}");
     // Each run has its own messages.
     settle(&mut lab);
     for _ in 0..200 {
-        if !lab.run.frame.flights.is_empty() {
+        if !lab.run(Side::A).frame.flights.is_empty() {
             break;
         }
-        lab.does(To::Page, &|lab| lab.step());
+        lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
     }
-    let message = lab.run.frame.flights[0].message;
+    let message = lab.run(Side::A).frame.flights[0].message;
     let start = steps(&mut lab);
-    lab.does(To::Shown, &|lab| lab.act_by_menu(Action::HoldMessage(message)));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::HoldMessage(message))));
     assert_eq!(steps(&mut lab), [start[0] + 1, start[1]]);
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start);
@@ -286,16 +310,16 @@ fn a_comparison_is_a_link() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 600);
-    lab.does(To::Shown, &|lab| lab.act_by_menu(Action::Isolate(endpoint(1))));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::Isolate(endpoint(1)))));
     play(&mut lab, 600);
-    lab.does(To::Page, &|lab| lab.make_share());
-    let address = lab.share.as_ref().expect("a link").address.clone();
+    lab.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
+    let address = lab.share.card().expect("a link").address.clone();
     let hash = address.strip_prefix(BASE).expect("of this page").to_owned();
     assert!(hash.starts_with("#/compare/"), "{hash}");
     let mut opened = page(&hash);
     settle(&mut opened);
     assert_eq!(hashes(&mut opened), hashes(&mut lab));
-    assert_eq!(opened.page.notices, []);
+    assert_eq!(opened.workspace.out.notices(), []);
     assert_eq!(table(&mut opened).differs, table(&mut lab).differs);
 
     // The error says whose link it is, and nothing is changed.
@@ -306,7 +330,7 @@ fn a_comparison_is_a_link() {
         let mut broken = page(&parts.join("/"));
         settle(&mut broken);
         assert!(!broken.is_comparing());
-        let text = &broken.page.notices.last().expect("it is said").text;
+        let text = &broken.workspace.out.notices().last().expect("it is said").text;
         assert!(text.contains(&format!("the link for {letter} ")), "{text}");
         parts[place] = whole;
     }
@@ -316,7 +340,7 @@ fn a_comparison_is_a_link() {
     let other = link::encode(&shared).expect("it fits");
     let mut differs = page(&format!("#/compare/{}/{other}", parts[2]));
     settle(&mut differs);
-    let notice = differs.page.notices.last().expect("it is said");
+    let notice = differs.workspace.out.notices().last().expect("it is said");
     assert_eq!(notice.tone, Tone::Bad);
     assert!(
         notice.text.contains("B has the hash") && notice.text.contains("Verified: A "),
@@ -324,7 +348,7 @@ fn a_comparison_is_a_link() {
         notice.text
     );
     // Opening another run ends the comparison.
-    opened.does(To::Page, &|lab| lab.choose_example(0));
+    opened.dispatch(To::A, &|lab, _| setup::examples::open(&mut lab.workspace, 0));
     assert!(!opened.is_comparing());
 }
 
@@ -335,9 +359,9 @@ fn either_side_can_stay() {
         make_b_differ(&mut lab);
         play(&mut lab, 500);
         let expected = hashes(&mut lab)[usize::from(keep == Side::B)];
-        does(&mut lab, |lab| lab.end_comparison(keep));
+        does(&mut lab, |lab| lab.apply(|lab| lab.workspace.end_comparison(keep)));
         assert!(!lab.is_comparing());
-        assert_eq!(lab.run.session.hash(), expected);
+        assert_eq!(lab.run(Side::A).session.hash(), expected);
         play(&mut lab, 200);
     }
 }
@@ -349,9 +373,9 @@ fn a_stays_when_the_comparison_ends_in_the_middle_of_something_on_b() {
     play(&mut lab, 300);
     let [a, b] = hashes(&mut lab);
     assert_ne!(a, b);
-    lab.on_side(Side::B, Lab::drop_comparison);
+    lab.dispatch(To::B, &|lab, _| lab.workspace.end_comparison(Side::A));
     assert!(!lab.is_comparing());
-    assert_eq!(lab.run.session.hash(), a);
+    assert_eq!(lab.run(Side::A).session.hash(), a);
 }
 
 #[test]
@@ -368,43 +392,51 @@ fn whatever_is_done_both_stay_together() {
         let wish = draw(18);
         let (far, by) = (draw(300), draw(20) as i32 - 10);
         let place = Position { x_km: draw(900) as i32, y_km: draw(900) as i32 };
-        let act = |lab: &mut Lab, action: Action| lab.does(To::Shown, &|lab| lab.act_by_menu(action.clone()));
+        let act = |lab: &mut Lab, action: Action| {
+            lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(action.clone())))
+        };
         match wish {
-            0 => lab.does(To::Page, &Lab::step),
-            1 => lab.does(To::Page, &|lab| lab.scrub(Time(far * 1_000_000))),
-            2 => lab.does(To::Page, &|lab| lab.nudge(by)),
-            3 => lab.does(To::Page, &Lab::undo),
-            4 => lab.does(To::Page, &Lab::redo),
-            5 => lab.does(To::Each, &Lab::fork),
-            6 => lab.does(To::Shown, &|lab| lab.go_to(EventId(far as u32))),
+            0 => lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace)),
+            1 => lab.dispatch(To::A, &|lab, side| {
+                playback::scrub(&mut lab.workspace, side, Time(far * 1_000_000))
+            }),
+            2 => lab.dispatch(To::A, &|lab, side| playback::nudge(&mut lab.workspace, side, by)),
+            3 => lab.dispatch(To::A, &|lab, _| lab.workspace.undo()),
+            4 => lab.dispatch(To::A, &|lab, _| lab.workspace.redo()),
+            5 => lab.dispatch(To::Each, &|lab, side| branches::fork(&mut lab.workspace, side)),
+            6 => lab.dispatch(To::Shown, &|lab, side| {
+                playback::go_to(&mut lab.workspace, side, EventId(far as u32))
+            }),
             7 => act(&mut lab, Action::Crash(node)),
             8 => act(&mut lab, Action::Restart(node)),
             9 => act(&mut lab, Action::Cut(endpoint(1), node.into())),
             10 => act(&mut lab, Action::HealAll),
-            11 => lab.does(To::Page, &Lab::toggle_play),
+            11 => lab.dispatch(To::A, &|lab, _| lab.workspace.clock.toggle_play()),
             12 => {
                 let sides = Sides::ALL[draw(3) as usize].0;
-                lab.does(To::Page, &|lab| lab.choose_sides(sides))
+                lab.dispatch(To::A, &|lab, _| lab.choose_sides(sides))
             }
             13 => {
                 let preset = draw(5) as usize;
-                lab.does(To::Page, &|lab| lab.make_preset(preset))
+                lab.dispatch(To::A, &|lab, _| compare::apply_preset(&mut lab.workspace, preset))
             }
             14 => {
                 let id = ["quorum", "raft", "gossip", "primary-backup"][draw(4) as usize];
-                lab.does(To::Chosen, &|lab| lab.choose_protocol(id))
+                lab.dispatch(To::Chosen, &|lab, side| lab.choose_protocol(side, id))
             }
             15 => {
                 let client = Some(ClientId(draw(2) as u16));
-                lab.does(To::Each, &|lab| lab.run.workload_of = client)
+                lab.dispatch(To::Each, &|lab, side| lab.setup.choose_client(side, client))
             }
             16 => {
                 let name = ["base_ms", "nodes", "clients", "think_ms", "seed"][draw(5) as usize];
                 let (entry, done) = (Entry::Number(2.0 + draw(4) as f64), draw(2) == 0);
                 let to = if name == "seed" { To::Each } else { To::Chosen };
-                lab.does(to, &|lab| lab.enter(name, &entry, done))
+                lab.dispatch(to, &|lab, side| lab.setup.enter(&mut lab.workspace, side, name, &entry, done))
             }
-            _ => lab.does(To::B, &|lab| lab.act_by_menu(Action::Move(node.into(), place))),
+            _ => lab.dispatch(To::B, &|lab, side| {
+                lab.run_command(side, &Does::One(Action::Move(node.into(), place)))
+            }),
         };
         for _ in 0..draw(4) {
             let mut looks = draw(3);
@@ -413,16 +445,16 @@ fn whatever_is_done_both_stay_together() {
                 looks > 0
             });
         }
-        assert!(lab.clock.rebuilding || is_level(&mut lab), "{wish}");
-        assert_eq!(lab.run.meant, Side::A);
-        let _ = lab.compare_table();
+        assert!(lab.workspace.clock.rebuilding || is_level(&mut lab), "{wish}");
+
+        let _ = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     }
-    does(&mut lab, |lab| lab.pause());
+    does(&mut lab, |lab| lab.workspace.clock.pause());
     let expected = hashes(&mut lab);
     for (side, hash) in Side::BOTH.into_iter().zip(expected) {
-        let code = lab.on_side(side, |lab| lab.run.session.link()).expect("it fits");
+        let code = lab.run(side).session.link().expect("it fits");
         let mut alone = page(&format!("#/lab/{code}"));
         settle(&mut alone);
-        assert_eq!(alone.run.session.hash(), hash, "{side:?}");
+        assert_eq!(alone.run(Side::A).session.hash(), hash, "{side:?}");
     }
 }

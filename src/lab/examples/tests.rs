@@ -14,6 +14,8 @@ use netsplit_sim::trace::EventKind;
 
 use super::{ALL, BEGINNINGS, WELCOME, origin, place_of};
 use crate::geometry::Size;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::{Lab, Preferences};
 
 fn scenario(id: &str) -> Scenario {
@@ -56,12 +58,12 @@ fn on_a_phone_nothing_covers_anything() {
     lab.resize(Size { width: 390.0, height: 359.0 });
     let mut covered = Vec::new();
     for (number, example) in ALL.iter().enumerate() {
-        lab.choose_example(number);
-        lab.fit();
-        let (run, endpoints) = (&lab.run, lab.run.names.endpoints());
+        lab.open_example(number);
+        lab.maps[Side::A].fit(&lab.workspace);
+        let (run, map, endpoints) = (lab.run(Side::A), lab.map(Side::A), lab.run(Side::A).names.endpoints());
         for (place, one) in endpoints.iter().enumerate() {
             for other in &endpoints[..place] {
-                if run.footprint(*one).overlap(&run.footprint(*other)) > 1.0 {
+                if map.footprint(*one).overlap(&map.footprint(*other)) > 1.0 {
                     let [one, other] = [one, other].map(|endpoint| run.names.endpoint(*endpoint));
                     covered.push(format!("{}: {other} covers {one}", example.title));
                 }

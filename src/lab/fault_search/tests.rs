@@ -8,10 +8,15 @@ use netsplit_sim::time::Time;
 use super::*;
 use crate::Preferences;
 use crate::examples::place_of;
+use crate::page::effect::Effect;
+use crate::page::job_queue::{Desk, WORKERS};
+use crate::run::side::Side;
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 
 fn lab(example: &str) -> Lab {
     let mut lab = Lab::new("", "#/lab", &Preferences { cores: 3, ..Preferences::default() });
-    lab.choose_example(place_of(example));
+    lab.open_example(place_of(example));
     lab
 }
 
@@ -19,7 +24,7 @@ fn lab(example: &str) -> Lab {
 fn work(lab: &mut Lab, slices: usize) {
     let mut benches: [Bench; WORKERS as usize] = Default::default();
     for _ in 0..slices {
-        for effect in std::mem::take(&mut lab.effects) {
+        for effect in lab.workspace.out.take_effects() {
             match effect {
                 Effect::Work(Desk::Hunt(worker), task) => benches[usize::from(worker)].begin(task),
                 Effect::Stop(Desk::Hunt(worker)) => benches[usize::from(worker)].cancel(),
@@ -30,22 +35,22 @@ fn work(lab: &mut Lab, slices: usize) {
             benches[usize::from(worker)]
                 .work()
                 .into_iter()
-                .for_each(|report| lab.hear(Desk::Hunt(worker), report));
+                .for_each(|report| lab.on_report(Desk::Hunt(worker), report));
         }
     }
 }
 
 fn chase(lab: &Lab) -> &Chase {
-    lab.work.hunting.chase.as_ref().expect("there is a hunt")
+    lab.fault_search.chase.as_ref().expect("there is a hunt")
 }
 
 #[test]
 fn the_reader_tries_first_and_the_hunt_shows_its_own() {
     let mut lab = lab("postgresql");
-    assert_eq!(lab.own_try(), texts::TRY_IT);
+    assert_eq!(lab.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]), texts::TRY_IT);
     let (primary, standby) = (NodeId(0), NodeId(1));
     let force = lab
-        .run
+        .run(Side::A)
         .session
         .about()
         .commands
@@ -60,26 +65,33 @@ fn the_reader_tries_first_and_the_hunt_shows_its_own() {
         Action::Restart(primary),
     ];
     for (second, action) in (1..).zip(steps) {
-        lab.run.session.seek(Time(second * 1_000_000_000), u64::MAX);
+        lab.run_mut(Side::A).session.seek(Time(second * 1_000_000_000), u64::MAX);
         assert!(lab.act(action));
     }
-    lab.run.session.seek(Time(7_000_000_000), u64::MAX);
-    assert_eq!(lab.own_try(), "This run breaks it in 5 steps.");
-    lab.begin_hunt();
+    lab.run_mut(Side::A).session.seek(Time(7_000_000_000), u64::MAX);
+    assert_eq!(
+        lab.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]),
+        "This run breaks it in 5 steps."
+    );
+    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 1_000);
     let found = chase(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
     assert!(found.steps.len() <= 2, "{found:?}");
     assert_eq!(chase(&lab).score(), Some(texts::you_took(5)));
-    lab.open_catch();
-    assert!(lab.shows_the_catch() && lab.page.notices.is_empty(), "{:?}", lab.page.notices);
-    assert_eq!(lab.steps_by_hand(), (found.steps.len(), true));
+    lab.apply(|lab| lab.fault_search.open_failure(&mut lab.workspace));
+    assert!(
+        lab.fault_search.shows_failure(lab.run(Side::A)) && lab.workspace.out.notices().is_empty(),
+        "{:?}",
+        lab.workspace.out.notices()
+    );
+    assert_eq!(lab.fault_search.steps_by_hand(&mut lab.workspace.runs[Side::A]), (found.steps.len(), true));
 }
 
 #[test]
 fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
     let mut lab = lab("postgresql");
-    lab.choose_means("faults".to_owned());
-    lab.begin_hunt();
+    lab.fault_search.choose_faults(&mut lab.workspace.out, "faults".to_owned());
+    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 30);
     assert_eq!((chase(&lab).tally.catch(), chase(&lab).tally.counted()), (None, 90));
 }
@@ -87,9 +99,9 @@ fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
 #[test]
 fn a_hunt_that_is_stopped_says_how_far_it_held() {
     let mut lab = lab("leader-and-followers");
-    lab.begin_hunt();
+    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 4);
-    lab.stop_hunt();
+    lab.fault_search.stop(&mut lab.workspace.out);
     work(&mut lab, 2);
     assert_eq!(chase(&lab).answer().map(|answer| &*answer.says), Some("It held in 12 runs."));
 }
@@ -97,11 +109,11 @@ fn a_hunt_that_is_stopped_says_how_far_it_held() {
 #[test]
 fn what_is_not_promised_has_no_contract_to_break() {
     let mut lab = lab("postgresql");
-    lab.choose_means("contract".to_owned());
-    lab.choose_promise("linearizable".to_owned());
-    lab.begin_hunt();
+    lab.fault_search.choose_faults(&mut lab.workspace.out, "contract".to_owned());
+    lab.fault_search.choose_guarantee(&mut lab.workspace.out, "linearizable".to_owned());
+    lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 2);
     assert!(
-        lab.work.hunting.chase.is_none() && lab.work.hunting.problem.contains("don’t promise linearizable")
+        lab.fault_search.chase.is_none() && lab.fault_search.problem.contains("don’t promise linearizable")
     );
 }

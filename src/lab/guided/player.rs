@@ -267,7 +267,7 @@ mod tests {
 
     use super::*;
     use crate::Preferences;
-    use crate::compare::To;
+    use crate::shell::{Lab, To};
 
     /// The most words and buttons at a time.
     const WORDS: usize = 25;
@@ -280,13 +280,13 @@ mod tests {
         assert!(effects.contains(&Effect::Fetch(SCENES.to_owned())));
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
         let text = read::pack(&folder, Stage::Cluster).unwrap_or_else(|problems| panic!("{problems:?}"));
-        lab.does(To::Page, &|lab| lab.take_scenes(Some(&text)));
+        lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(&text)));
         lab
     }
 
     fn watch(lab: &mut Lab) {
         for _ in 0..20_000 {
-            if !lab.clock.playing && !lab.clock.rebuilding {
+            if !lab.workspace.clock.playing && !lab.workspace.clock.rebuilding {
                 return;
             }
             lab.tick(50.0, &mut || true);
@@ -296,7 +296,7 @@ mod tests {
 
     /// The sentence, the buttons, and whether the scene is over.
     fn offered(lab: &Lab) -> (String, Vec<Press>, bool) {
-        let (scene, guide) = lab.chapter.open().expect("a scene is open");
+        let (scene, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
         let talk = guide.dialogue(scene);
         let buttons = talk.buttons(Vec::new());
         let (sentence, place) = (talk.sentence(), &scene.slug);
@@ -308,7 +308,7 @@ mod tests {
 
     #[test]
     fn every_guided_run_can_be_walked_by_its_buttons_and_keeps_its_claims() {
-        for scene in open("").chapter.scenes {
+        for scene in open("").guided.scenes() {
             for choice in 0..2 {
                 let mut lab = open(&scene.slug);
                 while !offered(&lab).2 {
@@ -322,10 +322,10 @@ mod tests {
                         Some(press) => *press,
                         None => panic!("{}: nothing to press at {sentence:?}", scene.slug),
                     };
-                    lab.does(To::Page, &|lab| lab.go_on(press));
+                    lab.dispatch(To::A, &|lab, _| lab.press_scene_button(press));
                     watch(&mut lab);
                 }
-                let (_, guide) = lab.chapter.open().expect("a scene is open");
+                let (_, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
                 let talk = guide.dialogue(&scene);
                 for claim in scene.beats.iter().flat_map(|beat| &beat.claims) {
                     let mut measured = Vec::new();
@@ -338,14 +338,14 @@ mod tests {
                     let told = talk.render(text);
                     assert!(!told.contains(['{', '…']), "{}: {told}", scene.slug);
                 }
-                assert!(lab.chapter.played.contains(&scene.slug), "{}", scene.slug);
+                assert!(lab.guided.played().contains(&scene.slug), "{}", scene.slug);
             }
         }
     }
 
     #[test]
     fn of_the_answers_to_a_bet_the_run_makes_one_right() {
-        for scene in open("").chapter.scenes {
+        for scene in open("").guided.scenes() {
             let bets = scene.beats.iter().filter(|beat| matches!(beat.cue, Cue::Bet(_))).count();
             let told =
                 scene.beats.iter().filter(|beat| beat.say.iter().any(|say| say.text.contains(BET))).count();

@@ -168,6 +168,9 @@ mod tests {
 
     use super::*;
     use crate::geometry::{Size, View};
+    use crate::map::MapState;
+    use crate::run::Run;
+    use crate::run::side::Side;
 
     /// Two nodes 400 pixels apart, a client that is never heard, and a message between the nodes.
     fn run(now: u64) -> Run {
@@ -176,9 +179,9 @@ mod tests {
         scenario.nodes = vec![node("n1", 0), node("n2", 100)];
         scenario.clients = vec![Client::new("c1", Position { x_km: 50, y_km: 50 })];
         scenario.network.loss = 1.0;
-        let mut run = Run::new(scenario, Size::default()).expect("it is valid");
+        let mut run = Run::new(scenario).expect("it is valid");
         run.session.frame(&mut run.frame);
-        run.ground.view = View { scale: 4.0, ..View::default() };
+
         run.frame.now = Time(now);
         run.frame.flights = vec![FlightFrame {
             message: MessageId(0),
@@ -197,7 +200,16 @@ mod tests {
 
     fn look(run: &Run) -> Vec<Flight> {
         let mut seen = Vec::new();
-        flights(&Context { run, afterglow: Span(100), lit: &[] }, &mut seen);
+        let state = MapState {
+            view: View { scale: 4.0, ..View::default() },
+            size: Size::default(),
+            ..MapState::new(Side::A)
+        };
+        let lab = crate::shell::tests::lab();
+        flights(
+            &Context { map: state.read_run(run, &lab.workspace), afterglow: Span(100), lit: &[] },
+            &mut seen,
+        );
         seen
     }
 

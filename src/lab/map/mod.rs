@@ -117,6 +117,11 @@ impl MapState {
         self.size
     }
 
+    #[cfg(test)]
+    pub(crate) fn view(&self) -> View {
+        self.view
+    }
+
     pub fn is_fitted(&self) -> bool {
         self.fitted
     }

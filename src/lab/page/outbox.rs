@@ -47,10 +47,10 @@ impl Outbox {
 
     #[cfg(test)]
     pub(crate) fn effects(&self) -> &[Effect] {
- &self.effects
- }
+        &self.effects
+    }
 
- pub fn notices(&self) -> &[Notice] {
+    pub fn notices(&self) -> &[Notice] {
         &self.notices
     }
 

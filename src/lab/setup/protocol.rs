@@ -55,8 +55,11 @@ fn report_switch(workspace: &mut Workspace, side: Side, before: &About, dropped:
 
 fn left_out(names: &Names, about: &About, dropped: &[Step]) -> String {
     const NAMED: usize = 3;
-    let mut words: Vec<String> =
-        dropped.iter().take(NAMED).map(|step| describe::step(names, about, &step.action, describe::Phrasing::Past)).collect();
+    let mut words: Vec<String> = dropped
+        .iter()
+        .take(NAMED)
+        .map(|step| describe::step(names, about, &step.action, describe::Phrasing::Past))
+        .collect();
     if let (Some(last), Some(more @ 1..)) = (words.last_mut(), dropped.len().checked_sub(NAMED)) {
         last.push_str(&texts::and_more(more));
     }

@@ -1,5 +1,5 @@
 // Data that is split among nodes, handled with the mouse, a finger and the keyboard. What the page says of it is tested natively
-// (src/lab-page/shell/hook_tests.rs).
+// (src/lab-page/shell/tests/hooks.rs).
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -2,7 +2,7 @@
 
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_lab::Lab;
-use netsplit_lab::compare::To;
+use netsplit_lab::shell::To;
 
 use crate::shell::tests::{TestWorkers, page, picture, values};
 
@@ -12,7 +12,7 @@ fn figures_stand_there_only_when_they_were_measured() {
     let (mut lab, html) = picture(page("#/evidence"), "evidence");
     assert!(values(&html, "data-state").iter().all(|state| *state == "new") && !html.contains("<table"));
     let group = HEADINGS[HEADINGS.len() - 1];
-    workers.take(lab.does(To::Page, &|lab| lab.measure([group])));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.measure(&mut lab.workspace.out, [group])));
     let state = |lab: Lab| {
         let (lab, html) = picture(lab, "evidence");
         let (_, own) = html.split_once(&format!("data-group=\"{}\"", group.id)).expect("it is there");
@@ -24,10 +24,10 @@ fn figures_stand_there_only_when_they_were_measured() {
     let (mut lab, done, rows) = state(lab);
     assert_eq!((busy.as_str(), done.as_str()), ("busy", "done"));
     assert!(!rows.is_empty() && rows.iter().all(|agrees| agrees == "true"), "{rows:?}");
-    workers.take(lab.does(To::Page, &|lab| lab.measure(HEADINGS)));
-    workers.take(lab.does(To::Page, &Lab::stop_measuring));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.measure(&mut lab.workspace.out, HEADINGS)));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.stop(&mut lab.workspace.out)));
     let (mut lab, html) = picture(lab, "evidence");
     assert!(!html.contains("data-state=\"busy\"") && html.matches("<table").count() == 1);
-    workers.take(lab.does(To::Page, &Lab::save_evidence));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.save(&mut lab.workspace.out)));
     assert_eq!(workers.saved[0].1.lines().count(), rows.len() + 1);
 }

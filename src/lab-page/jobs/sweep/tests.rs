@@ -2,40 +2,49 @@
 
 use netsplit_experiments::sweep::Outcome;
 use netsplit_experiments::work::Report;
-use netsplit_lab::Lab;
 use netsplit_lab::charts::chart::Form;
-use netsplit_lab::compare::To;
 use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::run::side::Side;
+use netsplit_lab::shell::To;
+use netsplit_lab::{Lab, playback};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
 use super::plot;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, settle};
 
 /// The fields by their names after `sweep-`.
 fn fill(lab: &mut Lab, fields: &[(&str, &str)]) {
     for (field, text) in fields {
-        lab.fill_sweep(&format!("sweep-{field}"), (*text).to_owned());
+        lab.sweep.fill(&lab.workspace.runs[Side::A], &format!("sweep-{field}"), (*text).to_owned());
     }
 }
 
 fn done(lab: &Lab) -> usize {
-    lab.work().sweeping.runs.as_ref().map_or(0, |runs| runs.results.done())
+    lab.sweep.runs.as_ref().map_or(0, |runs| runs.results.done())
 }
 
 #[test]
 fn many_runs_fill_a_chart() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");
-    assert!(!lab.work().sweeping.knobs.is_empty() && !lab.work().sweeping.values.is_empty());
+    assert!(!lab.sweep.knobs.is_empty() && !lab.sweep.values.is_empty());
     assert!(html.contains("data-of=\"0\"") && !html.contains("data-chart"));
     fill(
         &mut lab,
         &[("knob", "acks"), ("values", "0..2"), ("second", "base_ms"), ("second-values", "1, 20")],
     );
     fill(&mut lab, &[("seeds", "2"), ("seconds", "1")]);
-    workers.take(lab.does(To::Shown, &Lab::begin_sweep));
+    workers.take(lab.dispatch(To::Shown, &|lab, side| {
+        lab.sweep.start(
+            &lab.workspace.runs[side],
+            lab.jobs.cores(),
+            lab.workspace.clock.clock_ms,
+            &mut lab.workspace.out,
+        )
+    }));
     assert_eq!(workers.tasks.len(), 3, "one for each core");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"true\" data-done=\"0\" data-of=\"12\""));
@@ -47,7 +56,7 @@ fn many_runs_fill_a_chart() {
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\" data-done=\"12\""));
-    let of = |lab: &Lab| plot(&lab.work().sweeping, lab.work().sweeping.runs.as_ref()?);
+    let of = |lab: &Lab| plot(&lab.sweep, lab.sweep.runs.as_ref()?);
     let drawn = of(&lab).expect("there is a chart");
     assert_eq!((drawn.taken, drawn.of), (6, 6));
     let of_form = |wanted: fn(&Form) -> bool| {
@@ -60,7 +69,7 @@ fn many_runs_fill_a_chart() {
     let intervals = of_form(|form| *form == Form::Intervals);
     assert_eq!(intervals.iter().map(Vec::len).sum::<usize>(), 12, "every mean has its interval");
     assert_eq!(of_form(|form| *form == Form::Line)[0].len(), 3, "the light floor is under it");
-    workers.take(lab.does(To::Shown, &Lab::save_sweep));
+    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.save(&mut lab.workspace.out)));
     assert!(workers.saved[0].0.ends_with(".csv") && workers.saved[0].1.starts_with("acks,base_ms,measure,"));
     // Another figure needs no new runs, unless it was not measured.
     fill(&mut lab, &[("measure", "availability_by_time")]);
@@ -81,29 +90,39 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
         ("0", "base_ms", "1, 2, 3, 4, 5", "at most 4 values"),
     ] {
         fill(&mut lab, &[("values", values), ("second", second), ("second-values", second_values)]);
-        workers.take(lab.does(To::Shown, &Lab::begin_sweep));
+        workers.take(lab.dispatch(To::Shown, &|lab, side| {
+            lab.sweep.start(
+                &lab.workspace.runs[side],
+                lab.jobs.cores(),
+                lab.workspace.clock.clock_ms,
+                &mut lab.workspace.out,
+            )
+        }));
         let html;
         (lab, html) = picture(lab, "runs");
-        assert!(
-            html.contains("role=\"alert\"") && html.contains(complaint),
-            "{}",
-            lab.work().sweeping.problem
-        );
+        assert!(html.contains("role=\"alert\"") && html.contains(complaint), "{}", lab.sweep.problem);
         assert!(workers.tasks.is_empty() && html.contains("data-running=\"false\""));
     }
     fill(&mut lab, &[("second", ""), ("values", "0, 1"), ("seeds", "50")]);
-    workers.take(lab.does(To::Shown, &Lab::begin_sweep));
+    workers.take(lab.dispatch(To::Shown, &|lab, side| {
+        lab.sweep.start(
+            &lab.workspace.runs[side],
+            lab.jobs.cores(),
+            lab.workspace.clock.clock_ms,
+            &mut lab.workspace.out,
+        )
+    }));
     while done(&lab) == 0 {
         workers.slice(&mut lab);
     }
-    workers.take(lab.does(To::Shown, &Lab::stop_sweep));
+    workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.stop(&mut lab.workspace.out)));
     assert!(!workers.slice(&mut lab), "nobody works on");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\"") && html.contains("Stopped after"));
     // Results that come too late don't count.
     let before = done(&lab);
     let late = Report::Job { job: 99, outcome: Outcome::default() };
-    lab.does(To::Page, &|lab| lab.hear(Desk::Sweep(0), late.clone()));
+    lab.dispatch(To::A, &|lab, _| lab.on_report(Desk::Sweep(0), late.clone()));
     assert_eq!(done(&lab), before);
 }
 
@@ -114,11 +133,18 @@ fn a_run_that_broke_something_opens_in_the_lab() {
     // n3 is made primary by force, and throws away what it has not heard of.
     let cut = Action::Cut(NodeId(0).into(), NodeId(2).into());
     for (ms, action) in [(500, cut), (1_000, Action::Command(NodeId(2), 2, None)), (1_500, Action::HealAll)] {
-        lab.scrub_anywhere(Time(ms * 1_000_000));
-        assert!(lab.act(action));
+        lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(ms * 1_000_000)));
+        assert!(lab.apply(|lab| lab.workspace.act(Side::A, action)));
     }
     fill(&mut lab, &[("knob", "acks"), ("values", "0, 2"), ("seeds", "2"), ("seconds", "2")]);
-    workers.take(lab.does(To::Shown, &Lab::begin_sweep));
+    workers.take(lab.dispatch(To::Shown, &|lab, side| {
+        lab.sweep.start(
+            &lab.workspace.runs[side],
+            lab.jobs.cores(),
+            lab.workspace.clock.clock_ms,
+            &mut lab.workspace.out,
+        )
+    }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");
     assert_eq!(
@@ -126,14 +152,15 @@ fn a_run_that_broke_something_opens_in_the_lab() {
         1,
         "only with no acknowledgement: {html}"
     );
-    let runs = lab.work().sweeping.runs.as_ref().expect("they are there");
+    let runs = lab.sweep.runs.as_ref().expect("they are there");
     let (job, verdict) = runs.results.broke(0).expect("a write is lost");
     let (verdict, scenario) = (verdict.to_owned(), runs.sweep.scenario_of_job(job));
     assert!(html.contains(&format!("Open seed {}", scenario.seed)));
-    lab.does(To::Shown, &|lab| lab.open_job(job));
+    lab.dispatch(To::Shown, &|lab, _| lab.sweep.open_job(&mut lab.workspace, job));
     settle(&mut lab);
-    let session = &lab.run().session;
+    let session = &lab.run(Side::A).session;
     assert_eq!((session.scenario(), session.now()), (&scenario, Time(2_000_000_000)));
-    let found = lab.lamps().into_iter().find(|lamp| lamp.name == verdict);
+    let found =
+        lab.checks.results(&mut lab.workspace.runs[Side::A]).into_iter().find(|lamp| lamp.name == verdict);
     assert!(found.is_some_and(|lamp| lamp.state == "broken"));
 }

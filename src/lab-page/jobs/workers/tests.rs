@@ -2,11 +2,14 @@
 
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_experiments::work::Task;
-use netsplit_lab::compare::To;
 use netsplit_lab::page::job_queue::Desk;
 use netsplit_lab::page::panels::Panel;
+use netsplit_lab::run::side::Side;
+use netsplit_lab::share::files;
+use netsplit_lab::shell::To;
 use netsplit_lab::{Effect, Lab};
 
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, play};
 
 fn asked(effects: &[Effect]) -> Vec<(Desk, Task)> {
@@ -21,34 +24,46 @@ fn asked(effects: &[Effect]) -> Vec<(Desk, Task)> {
 fn what_no_worker_came_for_rests_until_a_person_asks_again() {
     let mut lab = fresh();
     lab.toggle_play();
-    lab.show_panel(Panel::MODELS);
+    lab.workspace.page.panel = Panel::MODELS;
     let first = asked(&lab.tick(10.0, &mut || true));
     let [(Desk::Models, judge)] = first.as_slice() else { panic!("{first:?}") };
-    let lost = lab.does(To::Page, &|lab| lab.lose(Desk::Models, vec![judge.clone()]));
+    let lost = lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(Desk::Models, vec![judge.clone()]));
     assert!(lost.contains(&Effect::Stop(Desk::Models)));
-    let number = lab.page().notices.last().expect("it says so").number;
+    let number = lab.workspace.out.notices().last().expect("it says so").number;
     // The run goes on; nothing is asked of a worker that is not there, not even when the notice is gone.
     assert!(asked(&lab.tick(50.0, &mut || true)).is_empty());
-    lab.dismiss(number);
+    lab.dismiss_notice(number);
     assert!(asked(&lab.tick(50.0, &mut || true)).is_empty());
     let (mut lab, html) = picture(lab, "models");
     assert!(html.contains("data-control=\"models-again\"") && html.contains("data-busy=\"false\""));
-    lab.does(To::Page, &Lab::try_again);
+    lab.dispatch(To::A, &|lab, side| lab.retry_jobs(side));
     assert_eq!(asked(&lab.tick(50.0, &mut || true)).len(), 1);
 }
 
 #[test]
 fn everything_else_is_asked_again_at_once() {
     let mut lab = fresh();
-    let all = |lab: &mut Lab| lab.measure(HEADINGS);
-    let export = |lab: &mut Lab| lab.export("edn");
-    for begin in [&Lab::show_example as &dyn Fn(&mut Lab), &all, &export, &Lab::begin_sweep] {
-        let before = asked(&lab.does(To::Page, begin));
+    let all = |lab: &mut Lab| lab.evidence.measure(&mut lab.workspace.out, HEADINGS);
+    let export = |lab: &mut Lab| files::export(&lab.workspace.runs[Side::A], "edn", &mut lab.workspace.out);
+    for begin in [
+        &(|lab: &mut Lab| lab.history.show_example(&mut lab.workspace.out)) as &dyn Fn(&mut Lab),
+        &all,
+        &export,
+        &|lab| {
+            lab.sweep.start(
+                &lab.workspace.runs[Side::A],
+                lab.jobs.cores(),
+                lab.workspace.clock.clock_ms,
+                &mut lab.workspace.out,
+            )
+        },
+    ] {
+        let before = asked(&lab.dispatch(To::A, &|lab, _| begin(lab)));
         let (desk, task) = before[0].clone();
-        lab.does(To::Page, &|lab| lab.lose(desk, vec![task.clone()]));
-        assert_eq!(lab.page().notices.len(), 1);
-        assert_eq!(asked(&lab.does(To::Page, &Lab::try_again)), before);
-        assert!(lab.page().notices.is_empty());
+        lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(desk, vec![task.clone()]));
+        assert_eq!(lab.workspace.out.notices().len(), 1);
+        assert_eq!(asked(&lab.dispatch(To::A, &|lab, side| lab.retry_jobs(side))), before);
+        assert!(lab.workspace.out.notices().is_empty());
     }
 }
 
@@ -57,15 +72,19 @@ fn the_run_is_written_for_other_tools() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
     play(&mut lab, 200);
     for (form, _) in netsplit_experiments::files::forms() {
-        workers.take(lab.does(To::Page, &|lab| lab.export(form)));
+        workers.take(lab.dispatch(To::A, &|lab, side| {
+            files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out)
+        }));
     }
     assert!(workers.saved.is_empty());
     workers.all(&mut lab);
     // One desk does one thing at a time: the last form that was asked for.
     assert_eq!(workers.saved.len(), 1);
     assert!(workers.saved[0].0.contains("shiviz") && workers.saved[0].1.len() > 100);
-    workers.take(lab.does(To::Page, &|lab| lab.export("jsonl")));
+    workers.take(lab.dispatch(To::A, &|lab, side| {
+        files::export(&lab.workspace.runs[side], "jsonl", &mut lab.workspace.out)
+    }));
     workers.all(&mut lab);
     let seen = netsplit_checkers::jsonl::read(&workers.saved[1].1).expect("it is a history");
-    assert_eq!(seen.operations.len(), lab.run().session.cluster().history().operations.len());
+    assert_eq!(seen.operations.len(), lab.run(Side::A).session.cluster().history().operations.len());
 }

@@ -5,6 +5,7 @@ use netsplit_lab::Lab;
 use netsplit_lab::page::panels::Panel;
 
 use super::{BOX, PLACES};
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, values};
 
 fn frames(lab: &mut Lab, workers: &mut TestWorkers, count: u32) {
@@ -16,10 +17,10 @@ fn frames(lab: &mut Lab, workers: &mut TestWorkers, count: u32) {
 #[test]
 fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
-    lab.choose_example(1);
+    lab.open_example(1);
     frames(&mut lab, &mut workers, 1);
     assert!(workers.tasks.is_empty(), "nobody looks");
-    lab.show_panel(Panel::MODELS);
+    lab.workspace.page.panel = Panel::MODELS;
     let (mut lab, html) = picture(lab, "models");
     let new = values(&html, "data-state").into_iter().filter(|state| *state == "new").count();
     assert_eq!(new, MODELS.len(), "nothing is claimed before it was judged, and every model has a place");
@@ -36,7 +37,7 @@ fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
     let lamp = lamp.into_iter().find(|(name, _)| *name == "linearizable").expect("it is there").1;
     assert!(html.contains(&format!("data-model=\"linearizable\" data-state=\"{lamp}\"")), "{lamp}");
     let asked = workers.tasks.len();
-    lab.pause();
+    lab.workspace.clock.pause();
     for _ in 0..10 {
         frames(&mut lab, &mut workers, 1);
         workers.all(&mut lab);
@@ -49,11 +50,11 @@ fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
 #[test]
 fn every_model_explains_itself_by_a_history_that_breaks_it() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
-    lab.show_panel(Panel::MODELS);
+    lab.workspace.page.panel = Panel::MODELS;
     frames(&mut lab, &mut workers, 1);
     workers.all(&mut lab);
     for model in MODELS {
-        lab.explain_model(Some(model.checker));
+        lab.models.choose(model.checker);
         let html;
         (lab, html) = picture(lab, "models");
         assert_eq!(values(&html, "data-card"), [model.checker]);

@@ -8,14 +8,25 @@ use super::*;
 #[test]
 fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
     let mut lab = crate::shell::tests::lab_at(400);
-    let dots = lab.diagram().dots;
+    let dots = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).dots;
     let dot = dots.iter().find(|dot| dot.shape == Shape::Return).expect("one");
-    lab.press_diagram(Point::new(dot.at.x + 2.0, dot.at.y - 2.0), false);
-    assert_eq!(lab.run().selected, Some(Selected::Event(dot.event)));
-    let one = &lab.run().views.spacetime.causality[0];
+    lab.views[Side::A].spacetime.click(
+        &mut lab.workspace.runs[Side::A],
+        Point::new(dot.at.x + 2.0, dot.at.y - 2.0),
+        false,
+        &mut lab.workspace.out,
+    );
+    assert_eq!(lab.run(Side::A).selected, Some(Selected::Event(dot.event)));
+    let one = &lab.views[Side::A].spacetime.causality[0];
     let (before, sum) = (one.before, one.before + one.after + one.concurrent);
-    assert!(before > 0 && sum < lab.run().session.cluster().trace().len());
-    let roles: Vec<Role> = lab.diagram().dots.iter().map(|dot| dot.role).collect();
+    assert!(before > 0 && sum < lab.run(Side::A).session.cluster().trace().len());
+    let roles: Vec<Role> = lab.views[Side::A]
+        .spacetime
+        .picture(&lab.workspace.runs[Side::A])
+        .dots
+        .iter()
+        .map(|dot| dot.role)
+        .collect();
     assert!(roles.contains(&Role::Past) && roles.contains(&Role::Selected), "{roles:?}");
     let (_, html) = crate::shell::tests::picture(lab, "spacetime");
     assert!(html.contains(&format!("{before} events could have influenced it")), "{html}");

@@ -3,14 +3,18 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
 use netsplit_scenario::model::{ParameterValue, Partitioning};
+use netsplit_sim::action::Action;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, SiteId, Value};
+use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
 
 use super::*;
 use crate::Lab;
 use crate::geometry::Size;
 use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{page, play_on, settle};
 
 /// One node and one client each in Ashburn, London and Tokyo, and a single key.
@@ -31,18 +35,23 @@ pub(crate) fn with(mut scenario: Scenario, settings: &[(&str, &str)]) -> Scenari
 pub(crate) fn running(scenario: Scenario) -> Lab {
     let mut lab = page("#/lab");
     lab.resize(Size { width: 800.0, height: 525.0 });
-    assert!(lab.load(scenario), "{:?}", lab.page.notices);
+    assert!(lab.load(scenario), "{:?}", lab.workspace.out.notices());
     settle(&mut lab);
     play_on(&mut lab, 4_000);
     lab
 }
 
 fn replicas(lab: &Lab) -> Vec<&'static str> {
-    lab.run.frame.nodes.iter().map(|node| lab.run.replica_state(node.id).id()).collect()
+    lab.run(Side::A).frame.nodes.iter().map(|node| lab.map(Side::A).replica_state(node.id).id()).collect()
 }
 
 fn clients(lab: &Lab) -> Vec<&'static str> {
-    lab.run.frame.clients.iter().map(|one| lab.run.client_trouble(one.id).map_or("ok", Trouble::id)).collect()
+    lab.run(Side::A)
+        .frame
+        .clients
+        .iter()
+        .map(|one| lab.map(Side::A).client_trouble(one.id).map_or("ok", Trouble::id))
+        .collect()
 }
 
 fn isolate(lab: &mut Lab, site: u16) {
@@ -68,7 +77,11 @@ fn a_healthy_cluster_is_up_to_date_under_every_protocol() {
                 );
             }
             // Gossip picks its peers at random, so a write sometimes takes longer than the threshold.
-            assert!(behind <= if id == "gossip" { 40 } else { 0 }, "{id}, {}: {behind}", lab.is_split());
+            assert!(
+                behind <= if id == "gossip" { 40 } else { 0 },
+                "{id}, {}: {behind}",
+                lab.run(Side::A).shows_shards()
+            );
         }
     }
 }
@@ -81,12 +94,15 @@ fn synchronous_writes_stay_uncommitted_on_the_primary_and_the_backup_alike() {
     lab.toggle_link(NodeId(0).into(), NodeId(1).into());
     play_on(&mut lab, 3_900);
     assert_eq!(replicas(&lab), ["uncommitted", "unreachable", "uncommitted"]);
-    let [primary, backup] = [0, 2].map(|node| lab.run.replica_state(NodeId(node)).writes());
+    let [primary, backup] = [0, 2].map(|node| lab.map(Side::A).replica_state(NodeId(node)).writes());
     assert!(primary > Some(5) && backup == primary, "{primary:?} {backup:?}");
-    assert_eq!(lab.run.client_trouble(ClientId(0)).map(Trouble::label).as_deref(), Some("waiting 3 s"));
+    assert_eq!(
+        lab.map(Side::A).client_trouble(ClientId(0)).map(Trouble::label).as_deref(),
+        Some("waiting 3 s")
+    );
     play_on(&mut lab, 3_000);
     assert_eq!(clients(&lab), ["timed-out"; 3]);
-    assert!(lab.stage().clients.iter().all(|client| client.latency.is_empty()));
+    assert!(lab.picture(Side::A).clients.iter().all(|client| client.latency.is_empty()));
     lab.act(Action::HealAll);
     play_on(&mut lab, 7_000);
     assert_eq!((replicas(&lab), clients(&lab)), (vec!["up-to-date"; 3], vec!["ok"; 3]));
@@ -102,12 +118,13 @@ fn an_isolated_backup_is_behind_by_as_many_writes_as_its_reads_miss() {
     play_on(&mut lab, 1_000);
     lab.act(Action::Operate(ClientId(2), Call::Read { key: Key(0) }));
     play_on(&mut lab, 10);
-    let read = lab.run.session.metrics().points().iter().rev().find_map(|point| point.versions_behind);
+    let read =
+        lab.run_mut(Side::A).session.metrics().points().iter().rev().find_map(|point| point.versions_behind);
     let missed = read.expect("Chie has read") as usize;
     assert!(missed > 10);
-    assert_eq!(lab.run.replica_state(NodeId(2)), ReplicaState::Behind(missed));
+    assert_eq!(lab.map(Side::A).replica_state(NodeId(2)), ReplicaState::Behind(missed));
     for target in [NodeId(2).into(), ClientId(2).into()].map(Target::Endpoint) {
-        let facts = lab.menu_of(target).expect("it has a menu").facts;
+        let facts = lab.map(Side::A).menu_of(target).expect("it has a menu").facts;
         let (_, value) = facts.iter().find(|(name, _)| name == "k1").expect("the key is listed");
         assert!(value.starts_with('v') && value.ends_with(&format!(", {missed} writes behind")), "{value}");
         let is_client = target == Target::Endpoint(ClientId(2).into());
@@ -121,16 +138,16 @@ fn an_old_primary_diverges_and_its_client_loses_those_writes() {
     isolate(&mut lab, 0);
     play_on(&mut lab, 5_000);
     assert_eq!(replicas(&lab), ["diverged", "up-to-date", "up-to-date"]);
-    let (_, doomed) = lab.run.doomed().expect("there are two primaries");
-    assert_eq!(lab.run.replica_state(NodeId(0)), ReplicaState::Diverged(doomed.len()));
+    let (_, doomed) = lab.run(Side::A).doomed().expect("there are two primaries");
+    assert_eq!(lab.map(Side::A).replica_state(NodeId(0)), ReplicaState::Diverged(doomed.len()));
     lab.act(Action::HealAll);
     play_on(&mut lab, 4_000);
     assert_eq!(replicas(&lab), ["up-to-date"; 3]);
-    let operations = lab.run.session.cluster().history().operations.clone();
-    let lost = lab.run.session.lost_writes().discarded.iter();
+    let operations = lab.run(Side::A).session.cluster().history().operations.clone();
+    let lost = lab.run_mut(Side::A).session.lost_writes().discarded.iter();
     let of_ada = lost.filter(|lost| operations[lost.op.index()].client == ClientId(0)).count();
     assert_eq!(
-        lab.run.client_trouble(ClientId(0)).map(Trouble::label),
+        lab.map(Side::A).client_trouble(ClientId(0)).map(Trouble::label),
         Some(format!("lost {of_ada} writes"))
     );
     play_on(&mut lab, 8_000);
@@ -147,7 +164,7 @@ fn without_a_leader_both_sides_keep_falling_behind() {
         for _ in 0..30 {
             play_on(&mut lab, 100);
             assert_eq!(replicas(&lab), ["behind"; 3]);
-            let behind = lab.run.replica_state(NodeId(2)).writes().expect("it has a number");
+            let behind = lab.map(Side::A).replica_state(NodeId(2)).writes().expect("it has a number");
             assert!(behind >= before, "{behind} after {before}");
             before = behind;
         }
@@ -165,8 +182,8 @@ fn a_stale_read_is_one_that_the_metrics_count() {
     let mut shown = 0;
     for _ in 0..100 {
         play_on(&mut lab, 100);
-        let points = lab.run.session.metrics().points().to_vec();
-        for (client, latest) in (0..).map(ClientId).zip(&lab.run.health.writes.clients) {
+        let points = lab.run_mut(Side::A).session.metrics().points().to_vec();
+        for (client, latest) in (0..).map(ClientId).zip(&lab.maps[Side::A].health.writes.clients) {
             let last = points.iter().rfind(|point| point.client == client && point.versions_behind > Some(0));
             assert_eq!(latest.stale, last.map(|point| point.op));
         }
@@ -178,7 +195,7 @@ fn a_stale_read_is_one_that_the_metrics_count() {
 #[test]
 fn states_follow_the_playhead_and_wait_for_the_class_to_predict() {
     let mut lab = running(world("raft", &[]));
-    let follower = u16::from(lab.run.leader() == Some(NodeId(0)));
+    let follower = u16::from(lab.run(Side::A).leader() == Some(NodeId(0)));
     isolate(&mut lab, follower);
     play_on(&mut lab, 4_000);
     let late = (replicas(&lab), clients(&lab));
@@ -188,9 +205,9 @@ fn states_follow_the_playhead_and_wait_for_the_class_to_predict() {
         settle(&mut lab);
         assert_eq!((replicas(&lab), clients(&lab)), expected);
     }
-    lab.present_run();
+    lab.apply(|lab| lab.present.start(&mut lab.workspace));
     settle(&mut lab);
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     assert!(stage.nodes.iter().all(|node| node.state.is_none() && !node.endpoint.spoken.contains("behind")));
     assert!(stage.clients.iter().all(|client| client.trouble.is_none() && client.latency.is_empty()));
 }
@@ -203,7 +220,7 @@ fn a_single_write_is_seen_to_spread() {
     lab.act(Action::Operate(ClientId(0), Call::Write { key: Key(0), value: Value(7) }));
     play_on(&mut lab, 40);
     assert_eq!(replicas(&lab), ["up-to-date", "up-to-date", "behind"]);
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     assert_eq!(
         stage.nodes.iter().flat_map(|node| node.value.as_deref()).collect::<Vec<_>>(),
         ["v7", "v7", "–"]
@@ -218,10 +235,10 @@ fn a_request_lost_in_a_failover_is_not_shown_while_later_ones_succeed() {
     let mut lab = running(scenario);
     isolate(&mut lab, 0);
     play_on(&mut lab, 4_000);
-    assert!(lab.run.frame.clients[1].pending > 0, "Bo still waits for the old primary");
+    assert!(lab.run(Side::A).frame.clients[1].pending > 0, "Bo still waits for the old primary");
     for _ in 0..14 {
         play_on(&mut lab, 500);
-        assert!(!lab.run.client_trouble(ClientId(1)).is_some_and(Trouble::is_unserved));
+        assert!(!lab.map(Side::A).client_trouble(ClientId(1)).is_some_and(Trouble::is_unserved));
     }
 }
 
@@ -231,9 +248,9 @@ fn with_sharding_a_replica_is_behind_only_on_its_own_keys() {
     let mut lab = running(Scenario { keys: 24, partitioning: Some(Partitioning::new("ring")), ..plain });
     lab.act(Action::Isolate(NodeId(5).into()));
     play_on(&mut lab, 6_000);
-    let (run, mut missing) = (&lab.run, Vec::new());
-    let node = &run.frame.nodes[5];
-    replica::Lag::new(run, &run.health.writes, &run.health.divergence)
+    let (run, mut missing) = (lab.run(Side::A), Vec::new());
+    let (node, health) = (&run.frame.nodes[5], &lab.maps[Side::A].health);
+    replica::Lag::new(run, &health.writes, &health.divergence)
         .missing(node, &mut |write| missing.push(write.call.key()));
     let map = &node.replica.sharding.as_ref().expect("it is sharded").map;
     let holds = |key: Key| map.owner(key).is_some_and(|shard| shard.members.contains(&node.id));
@@ -255,7 +272,7 @@ fn a_run_in_slow_motion_shows_its_trouble_sooner_but_not_its_usual_lag() {
             play_on(&mut lab, 5);
             assert_eq!(replicas(&lab), ["up-to-date"; 3], "{protocol}");
         }
-        let follower = if lab.run.leader() == Some(NodeId(2)) { 1 } else { 2 };
+        let follower = if lab.run(Side::A).leader() == Some(NodeId(2)) { 1 } else { 2 };
         isolate(&mut lab, follower);
         play_on(&mut lab, 100);
         assert_eq!(replicas(&lab)[usize::from(follower)], "behind", "{protocol}");
@@ -267,7 +284,7 @@ fn a_majority_never_seems_to_lack_a_write_that_raft_has_committed() {
     for delay in (0..400).step_by(40) {
         let mut lab = running(round_robin("raft", THREE_CONTINENTS, 5));
         play_on(&mut lab, delay);
-        lab.act(Action::Crash(lab.run.leader().expect("it was elected")));
+        lab.act(Action::Crash(lab.run(Side::A).leader().expect("it was elected")));
         play_on(&mut lab, 450);
         let states = replicas(&lab);
         assert!(states.iter().filter(|state| **state == "behind").count() <= 2, "{states:?}");
@@ -282,6 +299,6 @@ fn a_client_says_which_kind_of_request_fails_if_the_other_kind_succeeds() {
     play_on(&mut lab, 3_000);
     lab.toggle_link(NodeId(0).into(), NodeId(1).into());
     play_on(&mut lab, 4_000);
-    let labels: Vec<String> = lab.stage().clients.into_iter().map(|client| client.label).collect();
+    let labels: Vec<String> = lab.picture(Side::A).clients.into_iter().map(|client| client.label).collect();
     assert_eq!(labels, ["writes timed out", "timed out", "writes timed out"]);
 }

@@ -10,8 +10,11 @@ use netsplit_sim::time::Time;
 use super::*;
 use crate::examples::WELCOME;
 use crate::geometry::Size;
-use crate::setup::headline::Word;
+use crate::run::side::Side;
 use crate::setup::headline::tests::{begun, choose};
+use crate::setup::headline::{self, Word};
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
 
 fn sharded(scheme: &str) -> Lab {
@@ -22,7 +25,7 @@ fn sharded(scheme: &str) -> Lab {
 }
 
 fn overlay(lab: &Lab) -> KeysOverlay {
-    lab.stage().keys.expect("the cluster is sharded")
+    lab.picture(Side::A).keys.expect("the cluster is sharded")
 }
 
 fn summary(lab: &Lab) -> Summary {
@@ -31,10 +34,8 @@ fn summary(lab: &Lab) -> Summary {
 
 /// The first replica of each key, straight from the shard map.
 fn first_replicas(lab: &Lab) -> Vec<NodeId> {
-    let map = lab.run.shard_map().expect("the cluster is sharded");
-    (0..map.owners.len() as u32)
-        .map(|key| shards.owner(Key(key)).expect("it has a shard").members[0])
-        .collect()
+    let map = lab.run(Side::A).shard_map().expect("the cluster is sharded");
+    (0..map.owners.len() as u32).map(|key| map.owner(Key(key)).expect("it has a shard").members[0]).collect()
 }
 
 /// Makes a change and plays until it is finished. Returns how many keys the shard map then has on another node.
@@ -48,25 +49,31 @@ fn rebalance(lab: &mut Lab, change: fn(&mut Lab)) -> usize {
             return before.iter().zip(first_replicas(lab)).filter(|(old, new)| *old != new).count();
         }
     }
-    panic!("it never finishes: {}", lab.sentence());
+    panic!("it never finishes: {}", headline::sentence(lab.run(Side::A), lab.page()));
 }
 
 fn counts(lab: &Lab) -> Vec<String> {
-    lab.stage().nodes.into_iter().map(|node| node.badge).collect()
+    lab.picture(Side::A).nodes.into_iter().map(|node| node.badge).collect()
 }
 
 #[test]
 fn every_scheme_counts_the_keys_that_the_cluster_moves() {
-    for scheme in sharded("ring").choices(Word::Sharding).into_iter().skip(1) {
+    for scheme in headline::choices(sharded("ring").run(Side::A), Word::Sharding).into_iter().skip(1) {
         let mut lab = sharded(scheme.id);
-        for change in [Lab::add_node, Lab::add_node, Lab::remove_node, Lab::remove_node, Lab::remove_node] {
+        for change in [
+            |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
+            |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
+            |lab: &mut Lab| lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A)),
+            |lab: &mut Lab| lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A)),
+            |lab: &mut Lab| lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A)),
+        ] {
             let moved = rebalance(&mut lab, change);
             assert_eq!(summary(&lab).title, format!("{moved} of 24 keys moved"), "{}", scheme.id);
             let dots = overlay(&lab).dots;
             assert_eq!((dots.len(), dots.iter().filter(|dot| dot.from.is_some()).count()), (24, moved));
             for (index, (dot, node)) in dots.iter().zip(first_replicas(&lab)).enumerate() {
                 assert!(
-                    lab.run.key_area(node).is_some_and(|area| area.meets(dot.at, dot.at)),
+                    lab.map(Side::A).key_area(node).is_some_and(|area| area.meets(dot.at, dot.at)),
                     "{}",
                     scheme.id
                 );
@@ -78,33 +85,49 @@ fn every_scheme_counts_the_keys_that_the_cluster_moves() {
 
 #[test]
 fn every_replication_survives_a_join() {
-    for rule in sharded("ring").choices(Word::Rule) {
+    for rule in headline::choices(sharded("ring").run(Side::A), Word::Rule) {
         let mut lab = sharded("ring");
         choose(&mut lab, Word::Rule, rule.id);
-        assert_eq!(rebalance(&mut lab, Lab::add_node), 6, "{}", rule.id);
         assert_eq!(
-            lab.sentence(),
+            rebalance(&mut lab, |lab: &mut Lab| lab
+                .apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))),
+            6,
+            "{}",
+            rule.id
+        );
+        assert_eq!(
+            headline::sentence(lab.run(Side::A), lab.page()),
             format!("4 nodes on three continents, {}, hash ring sharding.", rule.says)
         );
         play_on(&mut lab, 2_000);
-        let (since, machine) = (lab.run.session.now(), lab.run.session.cluster());
+        let (since, machine) = (lab.run(Side::A).session.now(), lab.run(Side::A).session.cluster());
         let earlier = machine.history().operations.len();
         play_on(&mut lab, 4_000);
         let is_due = |op: &&Operation| op.invoked.since(since).as_ms() < 3_000.0;
-        let due: Vec<_> =
-            lab.run.session.cluster().history().operations[earlier..].iter().filter(is_due).collect();
+        let due: Vec<_> = lab.run(Side::A).session.cluster().history().operations[earlier..]
+            .iter()
+            .filter(is_due)
+            .collect();
         assert!(due.len() > 10 && due.iter().all(|op| op.returned.is_some()), "{}", rule.id);
         let is_lost = |(id, verdict): &(&str, Verdict)| {
             *id == "no-lost-writes" && matches!(verdict, Verdict::Broken(_))
         };
-        assert!(rule.id == "one" || !lab.run.session.check_results().iter().any(is_lost), "{}", rule.id);
+        assert!(
+            rule.id == "one" || !lab.run_mut(Side::A).session.check_results().iter().any(is_lost),
+            "{}",
+            rule.id
+        );
     }
 }
 
 #[test]
 fn the_comparison_is_what_the_other_scheme_really_moves() {
     let (mut ring, mut modulo) = (sharded("ring"), sharded("modulo"));
-    for change in [Lab::add_node, Lab::add_node, Lab::remove_node] {
+    for change in [
+        |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
+        |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
+        |lab: &mut Lab| lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A)),
+    ] {
         let moved = [&mut ring, &mut modulo].map(|lab| rebalance(lab, change));
         assert_eq!(summary(&ring).comparison, format!("Modulo would move {}.", moved[1]));
         assert_eq!(summary(&modulo).comparison, format!("A hash ring would move {}.", moved[0]));
@@ -115,9 +138,9 @@ fn the_comparison_is_what_the_other_scheme_really_moves() {
 #[test]
 fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
     let mut lab = sharded("ring");
-    let (scenario, now) = (lab.run.session.scenario().clone(), lab.run.session.now());
+    let (scenario, now) = (lab.run(Side::A).session.scenario().clone(), lab.run(Side::A).session.now());
     let past = |lab: &Lab| {
-        lab.run
+        lab.run(Side::A)
             .session
             .cluster()
             .history()
@@ -127,25 +150,25 @@ fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
             .collect::<Vec<_>>()
     };
     let before = past(&lab);
-    lab.add_node();
+    lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
     settle(&mut lab);
-    assert_eq!((past(&lab).len(), lab.run.names.sites[3].as_str()), (before.len(), "Mumbai"));
-    assert!(lab.run.session.now() >= now && lab.is_playing());
+    assert_eq!((past(&lab).len(), lab.run(Side::A).names.sites[3].as_str()), (before.len(), "Mumbai"));
+    assert!(lab.run(Side::A).session.now() >= now && lab.clock().playing);
     for (old, new) in before.iter().zip(past(&lab)) {
         let ms = |time: Option<Time>| time.map_or(0.0, |time| time.since(Time::ZERO).as_ms());
         assert!(old.0 == new.0 && (ms(old.1) - ms(new.1)).abs() < 5.0, "{old:?} became {new:?}");
     }
     lab.undo();
     settle(&mut lab);
-    assert!(*lab.run.session.scenario() == scenario && overlay(&lab).summary.is_none());
+    assert!(*lab.run(Side::A).session.scenario() == scenario && overlay(&lab).summary.is_none());
 }
 
 #[test]
 fn dots_advance_with_the_transfer_and_wait_while_the_new_node_is_unreachable() {
     let mut lab = sharded("ring");
     assert_eq!(counts(&lab), ["4 keys", "9 keys", "11 keys"]);
-    lab.add_node();
-    lab.clock.playing = false;
+    lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
+    lab.workspace.clock.playing = false;
     settle(&mut lab);
     lab.act(Action::Isolate(NodeId(3).into()));
     play_on(&mut lab, 2_000);
@@ -169,7 +192,7 @@ fn dots_advance_with_the_transfer_and_wait_while_the_new_node_is_unreachable() {
 fn the_ring_shows_the_arcs_that_a_new_node_takes() {
     assert_eq!(overlay(&sharded("modulo")).ring, None);
     let mut lab = sharded("ring");
-    rebalance(&mut lab, Lab::add_node);
+    rebalance(&mut lab, |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)));
     let ring = overlay(&lab).ring.expect("the scheme has a ring");
     for ((position, is_moved), node) in ring.keys.iter().zip(first_replicas(&lab)) {
         let covers =
@@ -184,38 +207,46 @@ fn the_ring_shows_the_arcs_that_a_new_node_takes() {
 fn a_cluster_keeps_enough_nodes_for_its_replicas() {
     let mut lab = sharded("ring");
     choose(&mut lab, Word::Rule, "raft");
-    lab.remove_node();
-    assert!(lab.run.session.scenario().script.is_empty());
-    assert!(lab.page.notices.iter().any(|notice| notice.text.ends_with("needs at least 3 nodes.")));
+    lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
+    assert!(lab.run(Side::A).session.scenario().script.is_empty());
+    assert!(
+        lab.workspace.out.notices().iter().any(|notice| notice.text.ends_with("needs at least 3 nodes."))
+    );
 }
 
 #[test]
 fn the_nodes_menu_replaces_added_nodes() {
     let mut lab = sharded("ring");
-    let scenario = lab.run.session.scenario().clone();
-    rebalance(&mut lab, Lab::add_node);
+    let scenario = lab.run(Side::A).session.scenario().clone();
+    rebalance(&mut lab, |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)));
     choose(&mut lab, Word::Machines, "3");
-    assert!(*lab.run.session.scenario() == scenario);
+    assert!(*lab.run(Side::A).session.scenario() == scenario);
 }
 
 #[test]
 fn many_keys_share_dots_and_many_nodes_keep_the_count() {
     let mut lab = sharded("modulo");
-    assert!(lab.edit(Scenario { keys: 1_000, ..lab.run.session.scenario().clone() }));
+    assert!(lab.apply(|lab| {
+        lab.workspace.edit(Side::A, Scenario { keys: 1_000, ..lab.run(Side::A).session.scenario().clone() })
+    }));
     settle(&mut lab);
-    let moved = rebalance(&mut lab, Lab::add_node);
+    let moved = rebalance(&mut lab, |lab: &mut Lab| {
+        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))
+    });
     let many = overlay(&lab);
     assert!(many.dots.len() < 100 && many.legend.starts_with("Each dot is up to 1"), "{}", many.legend);
     assert_eq!(summary(&lab).moved, moved);
 
     let mut lab = sharded("ring");
     choose(&mut lab, Word::Machines, "32");
-    let moved = rebalance(&mut lab, Lab::add_node);
-    lab.remove_node();
+    let moved = rebalance(&mut lab, |lab: &mut Lab| {
+        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))
+    });
+    lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
     let mut arrows = 0;
     for _ in 0..100 {
         play_on(&mut lab, 20);
-        arrows += lab.stage().moves.len();
+        arrows += lab.picture(Side::A).moves.len();
     }
     assert!(arrows > 0, "arrows take the place of the dots");
     assert!(overlay(&lab).dots.is_empty() && overlay(&lab).legend.is_empty());
@@ -225,11 +256,11 @@ fn many_keys_share_dots_and_many_nodes_keep_the_count() {
 #[test]
 fn the_count_is_hidden_from_a_class_and_the_keys_from_a_single_node() {
     let mut lab = sharded("ring");
-    rebalance(&mut lab, Lab::add_node);
-    lab.run.viewpoint = Some(NodeId(1));
-    assert_eq!(lab.stage().keys, None);
-    lab.run.viewpoint = None;
-    assert!(lab.keys_summary().is_some());
-    lab.present_run();
-    assert_eq!(lab.keys_summary(), None);
+    rebalance(&mut lab, |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)));
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
+    assert_eq!(lab.picture(Side::A).keys, None);
+    lab.run_mut(Side::A).viewpoint = None;
+    assert!(lab.map(Side::A).keys_summary().is_some());
+    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    assert_eq!(lab.map(Side::A).keys_summary(), None);
 }

@@ -49,9 +49,14 @@ impl Map<'_> {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_scenario::Scenario;
     use netsplit_scenario::model::{Client, Node};
+    use netsplit_sim::ids::{ClientId, NodeId};
 
     use super::*;
+    use crate::geometry::Size;
+    use crate::run::side::Side;
+    use crate::shell::tests::driver::Driver;
 
     #[test]
     fn endpoints_without_a_place_cover_nothing() {

@@ -3,11 +3,15 @@
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node};
 use netsplit_sim::frame::{KeyView, ReplicaView, Status};
-use netsplit_sim::ids::{OpId, Value, Version};
+use netsplit_sim::ids::{Key, OpId, Value, Version};
 use netsplit_sim::setup::Position;
 
 use super::*;
 use crate::geometry::{Margin, Rect, View};
+use crate::map::MapState;
+use crate::run::Run;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 
 /// Three nodes and a client; n1 holds a value, n2 is down.
 fn run() -> Run {
@@ -15,12 +19,11 @@ fn run() -> Run {
     let nodes = [("n1", at(0, 0)), ("n2", at(800, 0)), ("n3", at(400, 600))];
     let nodes = nodes.map(|(name, place)| Node::new(name, place)).into();
     let clients = vec![Client::new("c1", at(-300, 300))];
-    let size = Size { width: 600.0, height: 560.0 };
+
     let scenario = Scenario { nodes, clients, ..Scenario::empty("primary-backup") };
-    let mut run = Run::new(scenario, size).expect("it is valid");
+    let mut run = Run::new(scenario).expect("it is valid");
     run.session.frame(&mut run.frame);
-    let margin = Margin { side: 72.0, top: 84.0, bottom: 84.0 };
-    run.ground.view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin);
+
     let version = Version { counter: 1, node: NodeId(0) };
     let held = KeyView { key: Key(0), value: Value(5), version, op: OpId(0) };
     run.frame.nodes[1].status = Status::Down;
@@ -37,7 +40,15 @@ fn run() -> Run {
 }
 
 fn lay_out(run: &Run) -> Stage {
-    stage(run, Key(0), false)
+    lay_out_moving(run, None)
+}
+
+fn lay_out_moving(run: &Run, moving: Option<(Endpoint, Position)>) -> Stage {
+    let (size, margin) =
+        (Size { width: 600.0, height: 560.0 }, Margin { side: 72.0, top: 84.0, bottom: 84.0 });
+    let view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin);
+    let state = MapState { size, view, moving, ..MapState::new(Side::A) };
+    state.read_run(run, &crate::shell::tests::lab().workspace).picture(&[])
 }
 
 #[test]
@@ -78,9 +89,7 @@ fn only_a_running_node_wears_the_leaders_mark() {
 #[test]
 fn a_endpoint_in_the_hand_carries_its_links_along_live() {
     let n2 = Endpoint::from(NodeId(1));
-    let mut run = run();
-    run.ground.attention.moving = Some((n2, Position { x_km: 2_000, y_km: 0 }));
-    let stage = lay_out(&run);
+    let stage = lay_out_moving(&run(), Some((n2, Position { x_km: 2_000, y_km: 0 })));
     let link = &stage.links[0];
     assert_eq!(link.label.as_ref().expect("a moving link is labelled").1, "2,000 km · 20 ms round trip");
     assert!(stage.nodes[1].endpoint.moving);
@@ -93,8 +102,8 @@ fn a_swipe_crosses_the_links_between_its_ends() {
     let middle = n1.towards(n2, 0.5);
     let above = Point::new(middle.x, middle.y - 40.0);
     let below = Point::new(middle.x, middle.y + 40.0);
-    assert_eq!(crossed(&stage, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
-    assert_eq!(crossed(&stage, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
+    assert_eq!(crossed(&stage.links, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
+    assert_eq!(crossed(&stage.links, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
 }
 
 #[test]
@@ -112,7 +121,7 @@ fn each_protocol_has_its_own_word_for_a_term() {
     for (protocol, word) in [("raft", "term"), ("primary-backup", "epoch")] {
         let mut lab = crate::shell::tests::page("");
         assert!(lab.load(round_robin(protocol, THREE_CONTINENTS, 3)));
-        assert_eq!(lab.run.term_word(), word);
+        assert_eq!(lab.run(Side::A).term_word(), word);
     }
 }
 
@@ -142,19 +151,20 @@ fn nothing_covers_anything_up_to_32_nodes() {
                 let mut lab = crate::shell::tests::page("#/lab");
                 lab.resize(size);
                 assert!(lab.load(scenario));
-                let (run, stage) = (&lab.run, lab.stage());
+                let (run, stage) = (lab.run(Side::A), lab.picture(Side::A));
                 let own = run
                     .names
                     .endpoints()
                     .into_iter()
                     .filter(|one| one.client().is_some() || cities.is_empty());
+                let map = lab.map(Side::A);
                 let mut areas: Vec<Rect> = own
                     .map(|one| {
-                        let (is_dot, radius) = (one.node().is_some() && run.is_crowded(), run.radius_of(one));
+                        let (is_dot, radius) = (one.node().is_some() && map.is_crowded(), map.radius_of(one));
                         if is_dot {
-                            Rect::around(run.point_of(one), radius, radius)
+                            Rect::around(map.point_of(one), radius, radius)
                         } else {
-                            run.footprint(one)
+                            map.footprint(one)
                         }
                     })
                     .collect();
@@ -179,11 +189,11 @@ fn nothing_covers_anything_up_to_32_nodes() {
 fn a_cable_bends_around_a_site_in_its_way() {
     use netsplit_scenario::edit::templates::round_robin;
     let lab = crate::map::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     let (curve, london) = (stage.links[1].curve, stage.plates[1].ground);
     assert!(london.meets(stage.plates[0].ground.centre, stage.plates[2].ground.centre));
     assert!((0..=20).map(|step| curve.at(f64::from(step) / 20.0)).all(|at| !london.meets(at, at)));
     let top = curve.at(0.5);
-    let swiped = crossed(&stage, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
+    let swiped = crossed(&stage.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
     assert_eq!(swiped, [(NodeId(0).into(), NodeId(2).into())]);
 }

@@ -98,7 +98,8 @@ impl Distances<'_> {
     /// The round trip that a coordinator waits for, and how many times.
     fn replication(&self, from: Endpoint, replicas: &[NodeId]) -> Option<(RoundTrip, f64)> {
         let (map, all) = (self.map, replicas.len());
-        let parameter = |id: &str| map.run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
+        let parameter =
+            |id: &str| map.run.parameter(from.node().unwrap_or(NodeId(0)), id).unwrap_or(0) as usize;
         Some(match (map.run.session.profile().write_quorum)(&parameter, all) {
             WriteQuorum::Replicas { count, rounds } => {
                 (self.quorum(from, replicas, count.min(all))?, rounds.into())

@@ -12,23 +12,26 @@ use crate::Lab;
 use crate::map::health::tests::{running, with, world};
 use crate::run::projection::on_the_map;
 use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::play_on;
 
 /// Drags Tokyo to Singapore, and returns the function that drops it.
 fn drag_tokyo(lab: &mut Lab) -> impl Fn(&mut Lab) + use<> {
-    let point = |city| lab.run.ground.view.point(on_the_map(City::find(city).expect("it is known").place));
+    let point =
+        |city| lab.maps[Side::A].view().point(on_the_map(City::find(city).expect("it is known").place));
     let (from, to) = (point("Tokyo"), point("Singapore"));
-    lab.press(Some(Target::Site(SiteId(2))), from, false);
-    lab.moved(to);
+    lab.apply(|lab| lab.press_map(Side::A, Some(Target::Site(SiteId(2))), from, false));
+    lab.move_pointer(to);
     move |lab| lab.release(to)
 }
 
 /// The mean of the clients' mean write latencies, over the next seconds.
 fn measured_write_ms(lab: &mut Lab) -> f64 {
     play_on(lab, 2_000);
-    let from = lab.run.session.now();
+    let from = lab.run(Side::A).session.now();
     play_on(lab, 20_000);
-    let points = lab.run.session.metrics().points();
+    let points = lab.run_mut(Side::A).session.metrics().points();
     let of_client = |client: usize| {
         let own = points.iter().filter(|point| point.ended > from && point.client.index() == client);
         mean(&mut own.filter(|point| point.kind == CallKind::Write).map(|point| point.latency_ms))
@@ -57,20 +60,20 @@ fn the_estimate_during_a_drag_is_what_the_run_then_measures() {
     ]);
     for (number, scenario) in scenarios.into_iter().enumerate() {
         let mut lab = running(scenario);
-        assert_eq!(lab.run.estimated_write_ms(), None);
+        assert_eq!(lab.map(Side::A).estimated_write_ms(), None);
         let drop = drag_tokyo(&mut lab);
-        let estimate = lab.run.estimated_write_ms().expect("a site is being dragged");
+        let estimate = lab.map(Side::A).estimated_write_ms().expect("a site is being dragged");
         drop(&mut lab);
-        assert_eq!(lab.run.estimated_write_ms(), None);
+        assert_eq!(lab.map(Side::A).estimated_write_ms(), None);
         let measured = measured_write_ms(&mut lab);
         // Jitter and service times add a little, and with sharding the keys are drawn at random.
-        let tolerance = 4.0 + if lab.is_split() { 0.08 * measured } else { 0.0 };
+        let tolerance = 4.0 + if lab.run(Side::A).shows_shards() { 0.08 * measured } else { 0.0 };
         assert!((estimate - measured).abs() < tolerance, "scenario {number}: {estimate} and {measured}");
     }
 }
 
 fn highlighted(lab: &Lab) -> Option<(String, String, &'static str)> {
-    let mut links = lab.stage().links.into_iter();
+    let mut links = lab.picture(Side::A).links.into_iter();
     links.find_map(|link| link.limit.map(|limit| (link.id, limit.time, limit.caption)))
 }
 
@@ -101,14 +104,14 @@ fn a_drag_shows_the_old_and_the_new_time_and_renames_the_site() {
     let drop = drag_tokyo(&mut lab);
     let (_, time, caption) = highlighted(&lab).expect("it is there");
     assert!(time.starts_with("109 → 15") && caption.contains("estimate"), "{time} {caption}");
-    assert!(lab.stage().hint.contains("clients"));
+    assert!(lab.picture(Side::A).hint.contains("clients"));
     drop(&mut lab);
     play_on(&mut lab, 1_000);
-    let (stage, (_, after, caption)) = (lab.stage(), highlighted(&lab).expect("it is there"));
+    let (stage, (_, after, caption)) = (lab.picture(Side::A), highlighted(&lab).expect("it is there"));
     assert!(after == time && !caption.contains("estimate"), "{after} {caption}");
     assert_eq!(stage.ghost.expect("it stays for a while").label, "was Tokyo");
     assert_eq!([&stage.plates[2].name, &stage.plates[2].title], ["Tokyo", "Singapore"]);
-    assert_eq!(lab.run.names.sites[2], "Singapore");
+    assert_eq!(lab.run(Side::A).names.sites[2], "Singapore");
     play_on(&mut lab, 8_000);
-    assert!(lab.stage().ghost.is_none() && !highlighted(&lab).expect("it is there").1.contains('→'));
+    assert!(lab.picture(Side::A).ghost.is_none() && !highlighted(&lab).expect("it is there").1.contains('→'));
 }

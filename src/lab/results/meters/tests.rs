@@ -2,6 +2,7 @@
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
+use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::sites::Together;
@@ -9,6 +10,8 @@ use netsplit_sim::sites::Together;
 use super::numbers::Number;
 use super::*;
 use crate::examples;
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 
 const ASHBURN: SiteId = SiteId(0);
@@ -38,7 +41,7 @@ fn synchronous() -> Lab {
 fn after(lab: &mut Lab, action: Action, ms: u64) -> MetersView {
     assert!(lab.act(action));
     play_on(lab, ms);
-    lab.meters()
+    lab.meters_view()
 }
 
 fn path<'v>(meter: &'v Meter, class: &str) -> &'v str {
@@ -63,8 +66,9 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
             for action in [Action::Site(ASHBURN, Together::CutOff), Action::HealAll] {
                 let view = after(&mut lab, action, 4_000);
                 // A separate session, as on the command line.
-                let mut replay = Session::new(lab.run.session.scenario().clone()).expect("it is valid");
-                replay.advance(lab.run.session.now(), u64::MAX);
+                let mut replay =
+                    Session::new(lab.run(Side::A).session.scenario().clone()).expect("it is valid");
+                replay.advance(lab.run(Side::A).session.now(), u64::MAX);
                 for number in all_numbers(&view) {
                     let metrics = replay.window_metrics(number.window);
                     let metric =
@@ -83,11 +87,11 @@ fn every_number_is_a_metric_of_its_window_under_every_protocol() {
 fn every_example_fills_its_strips_with_valid_paths() {
     for (index, example) in examples::ALL.iter().enumerate() {
         let mut lab = lab();
-        lab.choose_example(index);
+        lab.open_example(index);
         settle(&mut lab);
-        assert!(!lab.meters().ticks.is_empty(), "{}", example.title);
+        assert!(!lab.meters_view().ticks.is_empty(), "{}", example.title);
         play_on(&mut lab, 3 * example.ms_per_second);
-        for meter in lab.meters().meters {
+        for meter in lab.meters_view().meters {
             let paths: String = meter.strip.paths.iter().map(|(_, data)| data.as_str()).collect();
             assert!(!paths.contains("NaN") && !paths.contains("inf"), "{}", example.title);
         }
@@ -110,7 +114,7 @@ fn moving_a_replica_away_changes_only_the_latency() {
         .iter()
         .find(|label| label.name == "Chie")
         .and_then(|label| label.number.as_ref());
-    assert_eq!(chie.and_then(Number::value), lab.run.meters.client_latency_ms(ClientId(2)));
+    assert_eq!(chie.and_then(Number::value), lab.meters.latencies_ms(Side::A)[2]);
 }
 
 #[test]
@@ -128,7 +132,7 @@ fn an_outage_of_writes_is_stalled_and_not_fast() {
     let cut = Action::Cut(NodeId(0).into(), NodeId(1).into());
     assert!(after(&mut lab, cut, 100).meters.iter().all(|meter| meter.headline.is_measuring));
     play_on(&mut lab, 3_000);
-    let view = lab.meters();
+    let view = lab.meters_view();
     let [latency, _, availability] = &view.meters;
     assert_eq!(
         (latency.headline.number.text.as_str(), latency.headline.warning.as_str()),
@@ -160,7 +164,14 @@ fn a_click_on_a_stale_read_asks_about_that_read() {
     let Some((_, Subject::StaleRead(op))) = view.meters[1].strip.mark_at(90.0, 50.0) else {
         panic!("no stale read")
     };
-    let point = *lab.run.session.metrics().points().iter().find(|point| point.op == op).expect("it ended");
+    let point = *lab
+        .run_mut(Side::A)
+        .session
+        .metrics()
+        .points()
+        .iter()
+        .find(|point| point.op == op)
+        .expect("it ended");
     assert!(
         point.versions_behind > Some(0) && (timeline::position(view.axis, point.ended) - 90.0).abs() < 12.0
     );
@@ -186,11 +197,11 @@ fn the_past_of_a_strip_is_not_redrawn() {
 fn after_a_switch_the_meters_compare_with_the_old_protocol_until_the_next_gesture() {
     let mut lab = synchronous();
     let old = after(&mut lab, Action::Site(TOKYO, Together::CutOff), 4_000);
-    let mut scenario = lab.run.session.scenario().clone();
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
     scenario.protocol = three_cities("quorum", &[("r", 1), ("w", 1)]).protocol;
-    assert!(lab.edit(scenario));
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
     settle(&mut lab);
-    let new = lab.meters();
+    let new = lab.meters_view();
     assert_eq!(
         new.meters[2].headline.other,
         Some((old.meters[2].headline.number.clone(), texts::OLD_PROTOCOL.to_owned()))
@@ -202,10 +213,10 @@ fn after_a_switch_the_meters_compare_with_the_old_protocol_until_the_next_gestur
 #[test]
 fn a_comparison_has_both_runs_on_the_same_axes() {
     let mut lab = synchronous();
-    lab.begin_comparison();
-    lab.on_side(Side::B, |lab| assert!(lab.edit(three_cities("primary-backup", &[("acks", 0)]))));
+    lab.start_comparison();
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::B, three_cities("primary-backup", &[("acks", 0)]))));
     settle(&mut lab);
-    let [latency, consistency, _] = lab.meters().meters;
+    let [latency, consistency, _] = lab.meters_view().meters;
     let (a, label) = latency.headline.other.clone().expect("A");
     assert!(label == "A" && a.value() > latency.headline.number.value().map(|b| b + 50.0));
     assert!(!path(&latency, "other").is_empty() && !path(&latency, "line").is_empty());
@@ -222,7 +233,7 @@ fn many_clients_are_grouped_by_site_and_elections_are_flagged() {
         let client = scenario.clients[copy].clone();
         scenario.clients.push(netsplit_scenario::model::Client { name: format!("guest{copy}"), ..client });
     }
-    let view = playing(scenario).meters();
+    let view = playing(scenario).meters_view();
     let names: Vec<&str> = view.meters[2].strip.labels.iter().map(|label| label.name.as_str()).collect();
     assert_eq!(names, ["Ashburn", "London", "Tokyo"]);
     assert!(view.flags.iter().any(|flag| flag.is_election && flag.title.starts_with("Election: ")));
@@ -251,8 +262,8 @@ fn labels_of_flags_give_way_to_later_ones() {
 #[test]
 fn screen_readers_hear_nothing_new_while_the_numbers_only_jitter() {
     let mut lab = synchronous();
-    let first = lab.meters().spoken;
+    let first = lab.meters_view().spoken;
     assert!(first.contains("Consistency: 100%") && first.contains("Availability: 100%"), "{first}");
     play_on(&mut lab, 3_000);
-    assert_eq!(lab.meters().spoken, first);
+    assert_eq!(lab.meters_view().spoken, first);
 }

@@ -6,11 +6,16 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::sites::Together;
 
 use crate::page::emphasis::{Screens, pieces, plain};
-use crate::results::why::Subject;
+use crate::results::status;
+use crate::results::why::lost_writes;
 use crate::results::why::tests::{
     ASHBURN, ONE, RAFT, SYNCHRONOUS, TOKYO, all_faults, all_protocols, failed_over, heal, isolate,
     three_cities,
 };
+use crate::run::causes::Subject;
+use crate::run::side::Side;
+use crate::setup::headline;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 use crate::{Lab, examples};
 
@@ -18,13 +23,13 @@ use crate::{Lab, examples};
 const TWO_LINES: usize = 74;
 
 pub(crate) fn said(lab: &mut Lab) -> String {
-    plain(&lab.status().expect("the status line is shown").text)
+    plain(&lab.status(Side::A).expect("the status line is shown").text)
 }
 
 #[test]
 fn it_invites_a_gesture_and_then_names_the_backup_that_stops_writes() {
     let mut lab = lab();
-    lab.choose_example(examples::place_of(examples::WELCOME));
+    lab.open_example(examples::place_of(examples::WELCOME));
     assert_eq!(said(&mut lab), "Drag a node or click a link to cut it, and watch the three meters.");
     lab.act(Action::Cut(NodeId(0).into(), NodeId(1).into()));
     play_on(&mut lab, 2_000);
@@ -33,10 +38,15 @@ fn it_invites_a_gesture_and_then_names_the_backup_that_stops_writes() {
         "No write can commit, because the primary waits for every backup and can’t reach London."
     );
     assert!(
-        lab.can_heal() && matches!(lab.status().and_then(|status| status.why), Some(Subject::Unserved(_)))
+        status::can_heal(lab.run(Side::A))
+            && matches!(lab.status(Side::A).and_then(|status| status.why), Some(Subject::Unserved(_)))
     );
     heal(&mut lab, 5_000);
-    assert!(said(&mut lab).contains("waits for") && !lab.can_heal(), "{}", said(&mut lab));
+    assert!(
+        said(&mut lab).contains("waits for") && !status::can_heal(lab.run(Side::A)),
+        "{}",
+        said(&mut lab)
+    );
 }
 
 #[test]
@@ -62,13 +72,16 @@ fn a_leaderless_partition_has_stale_reads_and_then_overwritten_writes() {
 #[test]
 fn lost_writes_are_counted_by_their_cause() {
     let mut lab = failed_over();
-    let doomed = lab.lost_count();
+    let doomed = lost_writes::count(lab.run_mut(Side::A));
     assert!(said(&mut lab).starts_with(&format!("{doomed} acknowledged writes will be lost")));
     heal(&mut lab, 2_000);
     let text = said(&mut lab);
     let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
     assert!(text.contains("to replication lag") && text.contains("to the old primary"), "{text}");
-    assert_eq!([numbers[0], numbers[1] + numbers[2]], [lab.run.session.lost_writes().discarded.len(); 2]);
+    assert_eq!(
+        [numbers[0], numbers[1] + numbers[2]],
+        [lab.run_mut(Side::A).session.lost_writes().discarded.len(); 2]
+    );
 }
 
 #[test]
@@ -82,11 +95,11 @@ fn it_says_why_there_is_no_leader() {
 #[test]
 fn it_gives_nothing_away_before_the_reveal_or_through_a_nodes_eyes() {
     let mut lab = failed_over();
-    lab.see_through(Some(NodeId(0)));
-    assert_eq!(lab.status(), None);
-    lab.see_through(None);
-    lab.present_run();
-    assert_eq!(lab.status(), None);
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(0));
+    assert_eq!(lab.status(Side::A), None);
+    lab.run_mut(Side::A).viewpoint = None;
+    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    assert_eq!(lab.status(Side::A), None);
 }
 
 /// The sentence's claims are checked against what the clients then see.
@@ -101,12 +114,13 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
                 action.clone().map(|action| lab.act(action));
                 play_on(&mut lab, 3_000);
                 settle(&mut lab);
-                let (status, now) = (lab.status().expect("it is shown"), lab.run.session.now());
+                let (status, now) =
+                    (lab.status(Side::A).expect("it is shown"), lab.run(Side::A).session.now());
                 let (text, about) =
                     (plain(&status.text), format!("{:?}, {fault:?}: {status:?}", scenario.protocol));
                 let short = pieces(&status.text).into_iter().filter(|piece| piece.screens != Screens::Wide);
                 assert!(short.map(|piece| piece.text.chars().count()).sum::<usize>() <= TWO_LINES, "{about}");
-                let operations = &lab.run.session.cluster().history().operations;
+                let operations = &lab.run(Side::A).session.cluster().history().operations;
                 let recent = || operations.iter().filter(|one| now.since(one.invoked).as_ms() < 2_000.0);
                 let commits = recent().any(|one| one.call.writes().is_some() && one.outcome.is_success());
                 let fails = recent().any(|one| one.returned.is_some() && !one.outcome.is_success());
@@ -114,9 +128,9 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
                 assert!(commits || !text.contains("can still commit"), "{about}");
                 assert!(!fails || status.why.is_some(), "{about}");
                 if let Some(subject) = status.why {
-                    lab.open_why_here(subject);
-                    assert!(lab.explanation().is_some(), "{about}");
-                    lab.close_why();
+                    lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, subject));
+                    assert!(lab.why.explanation(&mut lab.workspace, Side::A).is_some(), "{about}");
+                    lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
                 }
             }
         }
@@ -127,10 +141,10 @@ fn it_is_true_and_short_for_every_protocol_and_fault() {
 fn every_example_keeps_its_note_in_sight() {
     for number in (0..examples::ALL.len()).filter(|number| *number != examples::place_of(examples::WELCOME)) {
         let mut lab = lab();
-        lab.choose_example(number);
+        lab.open_example(number);
         play_on(&mut lab, 20);
-        let (note, text) = (lab.note().to_owned(), said(&mut lab));
-        assert!(text == note || lab.long_note() == Some(&note), "{note}: {text}");
+        let (note, text) = (headline::note(lab.run(Side::A)).to_owned(), said(&mut lab));
+        assert!(text == note || status::long_note(&lab.workspace) == Some(&note), "{note}: {text}");
     }
 }
 
@@ -138,19 +152,22 @@ fn every_example_keeps_its_note_in_sight() {
 fn every_example_has_a_sentence_and_an_explanation_under_faults() {
     for number in 0..examples::ALL.len() {
         let mut lab = lab();
-        lab.choose_example(number);
+        lab.open_example(number);
         settle(&mut lab);
         let node = |number| NodeId(number).into();
         for action in [None, None, None, Some(Action::Isolate(node(0))), Some(Action::HealAll)] {
             action.clone().map(|action| lab.act(action));
             play_on(&mut lab, 2_200);
-            let status = lab.status().expect("it is shown");
+            let status = lab.status(Side::A).expect("it is shown");
             assert!(!status.text.is_empty());
             if let Some(subject) = status.why {
-                lab.open_why_here(subject);
-                let why = lab.explanation().unwrap_or_else(|| panic!("example {number}: {status:?}"));
+                lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, subject));
+                let why = lab
+                    .why
+                    .explanation(&mut lab.workspace, Side::A)
+                    .unwrap_or_else(|| panic!("example {number}: {status:?}"));
                 assert!(!why.terms.contains("bug"), "example {number}: {why:?}");
-                lab.close_why();
+                lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
             }
         }
     }
@@ -159,7 +176,7 @@ fn every_example_has_a_sentence_and_an_explanation_under_faults() {
 #[test]
 fn a_retry_storm_is_blamed_on_the_queue_after_its_trigger_is_over() {
     let mut lab = lab();
-    lab.choose_example(examples::place_of("retry-storm"));
+    lab.open_example(examples::place_of("retry-storm"));
     play_on(&mut lab, 6_600);
     assert!(said(&mut lab).ends_with("because n1 is overloaded."), "{}", said(&mut lab));
 }

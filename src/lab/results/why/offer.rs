@@ -1,5 +1,6 @@
 //! Chooses a protocol whose contract rules out what the “Why?” panel shows.
 
+use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::history::{CallKind, Operation};

@@ -9,14 +9,16 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 
-use super::Subject;
 use super::bars::Look;
 use super::explanation::Explanation;
+use super::{Subject, witness};
 use crate::Lab;
-use crate::compare::{Side, To};
 use crate::page::emphasis::plain;
 use crate::run::causes::unserved::is_unserved;
 use crate::run::replication_modes;
+use crate::run::side::Side;
+use crate::shell::To;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 
 pub(crate) const SYNCHRONOUS: &str = r#"name = "primary-backup", acks = 2"#;
@@ -56,7 +58,7 @@ pub(crate) fn heal(lab: &mut Lab, ms: u64) {
 pub(crate) fn failed_over() -> Lab {
     let mut lab = three_cities(ASYNCHRONOUS);
     isolate(&mut lab, ASHBURN, 2_000);
-    let force = lab.run.session.about().commands.iter().position(|command| command.id == "force");
+    let force = lab.run(Side::A).session.about().commands.iter().position(|command| command.id == "force");
     assert!(lab.act(Action::Command(NodeId(1), force.expect("it has the command") as u8, None)));
     play_on(&mut lab, 2_000);
     lab
@@ -90,9 +92,11 @@ fn with_stale_reads() -> Lab {
 }
 
 fn explained(lab: &mut Lab, subject: Subject) -> Explanation {
-    lab.open_why(subject);
+    lab.apply(|lab| lab.why.open(&mut lab.workspace, Side::A, subject));
     settle(lab);
-    lab.explanation().unwrap_or_else(|| panic!("{subject:?} has no explanation"))
+    lab.why
+        .explanation(&mut lab.workspace, Side::A)
+        .unwrap_or_else(|| panic!("{subject:?} has no explanation"))
 }
 
 fn bars(explanation: &Explanation) -> Vec<String> {
@@ -100,16 +104,16 @@ fn bars(explanation: &Explanation) -> Vec<String> {
 }
 
 fn stale_reads(lab: &mut Lab) -> Vec<(OpId, u32)> {
-    let points = lab.run.session.metrics().points().iter();
+    let points = lab.run_mut(Side::A).session.metrics().points().iter();
     points.filter_map(|point| Some((point.op, point.versions_behind.filter(|behind| *behind > 0)?))).collect()
 }
 
 fn latest_unserved(lab: &Lab, client: &str) -> OpId {
-    let mut operations = lab.run.session.cluster().history().operations.iter();
+    let mut operations = lab.run(Side::A).session.cluster().history().operations.iter();
     let is_it = |one: &&netsplit_sim::history::Operation| {
-        lab.run.names.client(one.client) == client
+        lab.run(Side::A).names.client(one.client) == client
             && one.call.writes().is_some()
-            && is_unserved(one, lab.run.session.now())
+            && is_unserved(one, lab.run(Side::A).session.now())
     };
     operations.rfind(is_it).expect("a write is unserved").id
 }
@@ -117,15 +121,21 @@ fn latest_unserved(lab: &Lab, client: &str) -> OpId {
 fn subjects(lab: &mut Lab) -> Vec<Subject> {
     let mut all: Vec<Subject> =
         stale_reads(lab).last().map(|(op, _)| Subject::StaleRead(*op)).into_iter().collect();
-    let fates = lab.run.session.lost_writes();
+    let fates = lab.run_mut(Side::A).session.lost_writes();
     all.extend(fates.discarded.last().map(|lost| Subject::LostWrite(lost.op)));
     all.extend(fates.overwritten.last().map(|one| Subject::OverwrittenWrite(one.op)));
-    let mut operations = lab.run.session.cluster().history().operations.iter();
+    let mut operations = lab.run(Side::A).session.cluster().history().operations.iter();
     all.extend(
-        operations.rfind(|one| is_unserved(one, lab.run.session.now())).map(|one| Subject::Unserved(one.id)),
+        operations
+            .rfind(|one| is_unserved(one, lab.run(Side::A).session.now()))
+            .map(|one| Subject::Unserved(one.id)),
     );
     all.extend(
-        lab.lamps().iter().filter(|lamp| lamp.state == "broken").map(|lamp| Subject::Violation(lamp.name)),
+        lab.checks
+            .results(&mut lab.workspace.runs[Side::A])
+            .iter()
+            .filter(|lamp| lamp.state == "broken")
+            .map(|lamp| Subject::Violation(lamp.name)),
     );
     all
 }
@@ -135,7 +145,8 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
     let mut lab = three_cities(ONE);
     isolate(&mut lab, TOKYO, 4_000);
     let all = stale_reads(&mut lab);
-    let of_chie = |(op, _): &(OpId, u32)| lab.run.operation(*op).is_some_and(|read| read.client.0 == 2);
+    let of_chie =
+        |(op, _): &(OpId, u32)| lab.run(Side::A).operation(*op).is_some_and(|read| read.client.0 == 2);
     let (op, behind) = all.into_iter().rfind(of_chie).expect("Chie reads a stale value");
     let why = explained(&mut lab, Subject::StaleRead(op));
     assert_eq!(why.title, "Linearizability is violated: Chie read a stale value");
@@ -147,8 +158,8 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
     );
     assert!(why.bars[1].edges[1] < why.bars[2].edges[0], "the write ends before the read begins");
     assert_eq!(why.terms, "This is expected: these settings don’t guarantee linearizability.");
-    assert_eq!(lab.why_badges().len(), 3);
-    assert!(lab.why_offer().expect("Raft prevents it").label.contains("Raft"));
+    assert_eq!(lab.why.badges(&mut lab.workspace, Side::A, &lab.maps[Side::A]).len(), 3);
+    assert!(lab.why.offer(&mut lab.workspace, Side::A).expect("Raft prevents it").label.contains("Raft"));
 }
 
 #[test]
@@ -164,16 +175,19 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
     let mut claims = [0, 0];
     for seed in 0..12 {
         let mut lab = three_cities(ONE);
-        let mut busy = Scenario { seed, ..lab.run.session.scenario().clone() };
+        let mut busy = Scenario { seed, ..lab.run(Side::A).session.scenario().clone() };
         busy.clients.iter_mut().for_each(|client| client.pace = Pace::Open { per_second: 30.0 });
         busy.network.jitter = Jitter::Exponential { mean_ms: 10.0 };
         assert!(lab.load(busy));
         play_on(&mut lab, 3_000);
         for (op, _) in stale_reads(&mut lab).into_iter().take(3) {
             let claims_it = explained(&mut lab, Subject::StaleRead(op)).title.contains("violated");
-            assert!(!claims_it || lab.witness("linearizable").is_some(), "seed {seed}, {op:?}");
+            assert!(
+                !claims_it || witness(lab.run_mut(Side::A), "linearizable").is_some(),
+                "seed {seed}, {op:?}"
+            );
             claims[usize::from(claims_it)] += 1;
-            lab.close_why();
+            lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
             settle(&mut lab);
         }
     }
@@ -183,14 +197,14 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
 #[test]
 fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it() {
     let mut lab = failed_over();
-    let (_, doomed) = lab.run.doomed().expect("London lacks writes");
+    let (_, doomed) = lab.run(Side::A).doomed().expect("London lacks writes");
     assert_eq!(
         explained(&mut lab, Subject::LostWrite(doomed[0])).title,
         "Ada’s acknowledged write will be lost"
     );
-    lab.close_why();
+    lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
     heal(&mut lab, 2_000);
-    let lost = lab.run.session.lost_writes().discarded.clone();
+    let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
     assert!(first.says.starts_with("The cause is replication lag"), "{}", first.says);
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
@@ -205,15 +219,21 @@ fn an_unserved_write_names_what_it_waits_for_and_a_protocol_that_would_serve_it(
     let mut lab = three_cities(SYNCHRONOUS);
     isolate(&mut lab, TOKYO, 3_000);
     let (of_ada, of_chie) = (latest_unserved(&lab, "Ada"), latest_unserved(&lab, "Chie"));
-    lab.open_why_here(Subject::Unserved(of_ada));
-    let why = lab.explanation().expect("it is explained");
+    lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, Subject::Unserved(of_ada)));
+    let why = lab.why.explanation(&mut lab.workspace, Side::A).expect("it is explained");
     assert_eq!(bars(&why)[2], "Ashburn: waits for every backup");
-    assert!(lab.why_offer().expect("Ashburn has a majority").label.contains("Raft"));
-    lab.open_why_here(Subject::Unserved(of_chie));
     assert!(
-        lab.explanation().expect("it is explained").says.contains("because Tokyo can’t reach the primary.")
+        lab.why.offer(&mut lab.workspace, Side::A).expect("Ashburn has a majority").label.contains("Raft")
     );
-    let offer = lab.why_offer().expect("one replica is enough for some protocols");
+    lab.apply(|lab| lab.why.open_here(&mut lab.workspace, Side::A, Subject::Unserved(of_chie)));
+    assert!(
+        lab.why
+            .explanation(&mut lab.workspace, Side::A)
+            .expect("it is explained")
+            .says
+            .contains("because Tokyo can’t reach the primary.")
+    );
+    let offer = lab.why.offer(&mut lab.workspace, Side::A).expect("one replica is enough for some protocols");
     assert!(
         !offer.label.contains("Raft") && offer.price.contains("doesn’t guarantee linearizability"),
         "{}",
@@ -229,7 +249,7 @@ fn no_protocol_is_offered_against_a_wiped_disk() {
     play_on(&mut lab, 1_000);
     let why = explained(&mut lab, Subject::Violation("no-lost-writes"));
     assert!(why.says.starts_with("Ashburn’s disk was wiped"), "{}", why.says);
-    let offer = lab.why_offer().map(|offer| offer.label);
+    let offer = lab.why.offer(&mut lab.workspace, Side::A).map(|offer| offer.label);
     assert!(offer.as_ref().is_none_or(|label| !label.contains("Raft")), "{offer:?}");
 }
 
@@ -256,12 +276,16 @@ fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
                 assert!((1..=4).contains(&why.bars.len()) && !why.says.is_empty(), "{about}: {why:?}");
                 assert!(why.bars.iter().all(|bar| bar.edges[1] - bar.edges[0] > 0.2), "{about}: {why:?}");
                 assert!(!why.terms.contains("bug"), "{about}: {why:?}");
-                let Some(guarantee) = why.guarantee.filter(|_| lab.why_offer().is_some()) else { continue };
-                lab.accept_why_offer();
+                let Some(guarantee) =
+                    why.guarantee.filter(|_| lab.why.offer(&mut lab.workspace, Side::A).is_some())
+                else {
+                    continue;
+                };
+                lab.apply(|lab| lab.accept_offer(Side::A));
                 settle(&mut lab);
-                assert_eq!(lab.run.session.now(), Time(6_000_000_000), "{about}");
-                assert!(lab.witness(guarantee.checker()).is_none(), "{about}");
-                assert!(lab.run.session.lost_writes().overwritten.is_empty(), "{about}");
+                assert_eq!(lab.run(Side::A).session.now(), Time(6_000_000_000), "{about}");
+                assert!(witness(lab.run_mut(Side::A), guarantee.checker()).is_none(), "{about}");
+                assert!(lab.run_mut(Side::A).session.lost_writes().overwritten.is_empty(), "{about}");
                 offers += 1;
             }
         }
@@ -272,42 +296,47 @@ fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
 #[test]
 fn the_panel_goes_to_the_moment_and_closing_it_returns() {
     let mut lab = with_stale_reads();
-    let (now, (op, _)) = (lab.run.session.now(), stale_reads(&mut lab)[0]);
+    let (now, (op, _)) = (lab.run(Side::A).session.now(), stale_reads(&mut lab)[0]);
     lab.toggle_play();
     explained(&mut lab, Subject::StaleRead(op));
     assert_eq!(
-        (Some(lab.run.session.now()), lab.is_playing()),
-        (lab.run.operation(op).and_then(|read| read.returned), false)
+        (Some(lab.run(Side::A).session.now()), lab.clock().playing),
+        (lab.run(Side::A).operation(op).and_then(|read| read.returned), false)
     );
-    lab.close_why();
-    assert_eq!((lab.run.session.seek_target(), lab.is_playing(), lab.shown.why), (now, true, None));
+    lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
+    assert_eq!(
+        (lab.run(Side::A).session.seek_target(), lab.clock().playing, lab.why.subject()),
+        (now, true, None)
+    );
 }
 
 #[test]
 fn playing_scrubbing_or_a_change_closes_the_panel() {
     let ways: [fn(&mut Lab); 4] = [
-        Lab::toggle_play,
+        |lab| lab.toggle_play(),
         |lab| lab.scrub(Time::ZERO),
         |lab| _ = lab.act(Action::Crash(NodeId(0))),
-        Lab::present_run,
+        |lab| lab.apply(|lab| lab.present.start(&mut lab.workspace)),
     ];
     for leave in ways {
         let mut lab = with_stale_reads();
         explained(&mut lab, Subject::Violation("linearizable"));
         lab.tick(16.0, &mut || true);
-        assert!(lab.shown.why.is_some());
+        assert!(lab.why.subject().is_some());
         leave(&mut lab);
         lab.tick(16.0, &mut || true);
-        assert_eq!(lab.shown.why, None);
+        assert_eq!(lab.why.subject(), None);
     }
 }
 
 #[test]
 fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
     let mut lab = with_stale_reads();
-    lab.begin_comparison();
+    lab.start_comparison();
     settle(&mut lab);
-    lab.does(To::B, &|lab| lab.open_why(Subject::Violation("linearizable")));
+    lab.dispatch(To::B, &|lab, side| {
+        lab.why.open(&mut lab.workspace, side, Subject::Violation("linearizable"))
+    });
     settle(&mut lab);
-    assert_eq!(Side::BOTH.map(|side| lab.on_side(side, |lab| lab.explanation().is_some())), [false, true]);
+    assert_eq!(Side::BOTH.map(|side| lab.why.explanation(&mut lab.workspace, side).is_some()), [false, true]);
 }

@@ -108,7 +108,8 @@ pub(crate) fn sentence(run: &Run, page: &Page) -> String {
 pub fn note(run: &Run) -> &str {
     let scenario = run.session.scenario();
     let example = examples::origin(scenario);
-    let is_hint = example.is_some_and(|one| one.id == examples::WELCOME || examples::BEGINNINGS.contains(&one.id));
+    let is_hint =
+        example.is_some_and(|one| one.id == examples::WELCOME || examples::BEGINNINGS.contains(&one.id));
     let has_happened = scenario.script.first().is_some_and(|step| step.at <= run.session.seek_target());
     let is_outdated = example.is_some_and(|one| !one.is_true_of(scenario));
     if is_outdated || is_hint && has_happened { "" } else { &scenario.note }

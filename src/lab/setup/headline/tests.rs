@@ -10,29 +10,32 @@ use netsplit_sim::sites::Together;
 
 use super::*;
 use crate::examples::{ALL, BEGINNINGS, WELCOME, place_of};
+use crate::page::outbox::Tone;
 use crate::run::selection::Target;
-use crate::shell::Tone;
+use crate::setup::headline;
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 
 const WORDS: [Word; 4] = [Word::Machines, Word::Places, Word::Rule, Word::Sharding];
 
 pub(crate) fn begun(example: &str, ms: u64) -> Lab {
     let mut lab = lab();
-    lab.choose_example(place_of(example));
+    lab.open_example(place_of(example));
     play_on(&mut lab, ms);
     lab
 }
 
 /// Chooses the menu entry with this id, and waits for the replay.
 pub(crate) fn choose(lab: &mut Lab, word: Word, id: &str) {
-    let found = lab.choices(word).iter().position(|choice| choice.id == id);
-    lab.choose_word(word, found.unwrap_or_else(|| panic!("{word:?} has no entry {id}")));
+    let found = headline::choices(lab.run(Side::A), word).iter().position(|choice| choice.id == id);
+    lab.apply(|lab| lab.choose_phrase(word, found.unwrap_or_else(|| panic!("{word:?} has no entry {id}"))));
     settle(lab);
 }
 
 fn opened(scenario: Scenario) -> Lab {
     let mut lab = lab();
-    assert!(lab.load(scenario), "{:?}", lab.page.notices);
+    assert!(lab.load(scenario), "{:?}", lab.workspace.out.notices());
     lab
 }
 
@@ -48,21 +51,24 @@ fn five_nodes(protocol: &str, counts: &[(&str, u64)]) -> Scenario {
 fn every_entry_of_every_example_leads_to_its_phrase() {
     for example in ALL {
         let start = begun(example.id, 100);
-        for word in start.headline().iter().filter_map(|part| part.word) {
-            let choices = start.choices(word);
+        for word in headline::parts(start.run(Side::A), start.page()).iter().filter_map(|part| part.word) {
+            let choices = headline::choices(start.run(Side::A), word);
             assert_eq!(choices.iter().filter(|choice| choice.is_chosen).count(), 1, "{}", example.title);
             for choice in choices {
                 let mut lab = begun(example.id, 100);
                 choose(&mut lab, word, choice.id);
                 play_on(&mut lab, 100);
-                let sentence = lab.sentence();
+                let sentence = sentence_of(&lab);
                 assert!(
                     sentence.contains(&choice.says),
                     "{}: no {} in {sentence}",
                     example.title,
                     choice.says
                 );
-                assert!(lab.page.notices.iter().all(|notice| notice.tone != Tone::Bad), "{sentence}");
+                assert!(
+                    lab.workspace.out.notices().iter().all(|notice| notice.tone != Tone::Bad),
+                    "{sentence}"
+                );
             }
         }
     }
@@ -71,14 +77,15 @@ fn every_entry_of_every_example_leads_to_its_phrase() {
 #[test]
 fn every_offered_entry_has_an_explanation_and_a_system() {
     let lab = begun(WELCOME, 0);
-    for choice in WORDS.into_iter().flat_map(|word| lab.choices(word)) {
+    for choice in WORDS.into_iter().flat_map(|word| headline::choices(lab.run(Side::A), word)) {
         assert!(choice.explains.ends_with('.') && !choice.system.is_empty(), "{}", choice.says);
     }
-    let eventual =
-        lab.choices(Word::Rule).into_iter().filter(|one| one.explains.contains("Eventually consistent"));
+    let eventual = headline::choices(lab.run(Side::A), Word::Rule)
+        .into_iter()
+        .filter(|one| one.explains.contains("Eventually consistent"));
     assert_eq!(eventual.map(|choice| choice.id).collect::<Vec<_>>(), ["read-replicas", "one", "gossip"]);
     // “No sharding” replaces the scheme with a single shard.
-    assert_eq!(lab.choices(Word::Sharding).len(), partitioning::ALL.len());
+    assert_eq!(headline::choices(lab.run(Side::A), Word::Sharding).len(), partitioning::ALL.len());
 }
 
 #[test]
@@ -101,7 +108,7 @@ fn every_protocol_has_its_phrases() {
     ];
     for (protocol, counts, phrases) in cases {
         assert_eq!(
-            opened(five_nodes(protocol, counts)).sentence(),
+            sentence_of(&opened(five_nodes(protocol, counts))),
             format!("5 nodes on three continents, {phrases}")
         );
     }
@@ -109,7 +116,7 @@ fn every_protocol_has_its_phrases() {
         assert!(cases.iter().any(|(protocol, ..)| *protocol == (entry.about)().id));
     }
     let one_shard = Scenario { partitioning: Some(Partitioning::new("none")), ..five_nodes("raft", &[]) };
-    assert!(opened(one_shard).sentence().ends_with("Raft consensus, a single shard."));
+    assert!(sentence_of(&opened(one_shard)).ends_with("Raft consensus, a single shard."));
 }
 
 #[test]
@@ -119,7 +126,7 @@ fn examples_without_sites_have_a_true_sentence() {
         ("fifth-node-ring", "km, no replication, hash ring sharding."),
         ("three-shards", "2 nodes within 900 km, asynchronous replication, directory sharding."),
     ] {
-        let said = begun(example, 10).sentence().replace(['\u{a0}', '\u{202f}'], " ");
+        let said = sentence_of(&begun(example, 10)).replace(['\u{a0}', '\u{202f}'], " ");
         assert!(said.ends_with(sentence), "{said}");
     }
 }
@@ -127,7 +134,7 @@ fn examples_without_sites_have_a_true_sentence() {
 #[test]
 fn a_protocol_that_cannot_be_sharded_says_why() {
     for protocol in ["masking", "two-phase-commit"] {
-        let choices = opened(five_nodes(protocol, &[])).choices(Word::Sharding);
+        let choices = headline::choices(opened(five_nodes(protocol, &[])).run(Side::A), Word::Sharding);
         assert!(matches!(&choices[..], [only] if only.explains.ends_with("protocol first.")), "{protocol}");
     }
 }
@@ -135,9 +142,9 @@ fn a_protocol_that_cannot_be_sharded_says_why() {
 #[test]
 fn changing_one_phrase_keeps_the_others_and_the_faults() {
     let mut lab = begun(WELCOME, 500);
-    assert_eq!(lab.sentence(), "3 nodes on three continents, synchronous replication, no sharding.");
+    assert_eq!(sentence_of(&lab), "3 nodes on three continents, synchronous replication, no sharding.");
     lab.act(Action::Site(SiteId(2), Together::CutOff));
-    let faults = lab.run.session.scenario().script.clone();
+    let faults = lab.run(Side::A).session.scenario().script.clone();
     for (word, id, sentence) in [
         (Word::Sharding, "ring", "3 nodes on three continents, synchronous replication, hash ring sharding."),
         (Word::Machines, "5", "5 nodes on three continents, synchronous replication, hash ring sharding."),
@@ -146,12 +153,12 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
         (Word::Rule, "raft", "5 nodes on three continents, Raft consensus, range sharding."),
     ] {
         choose(&mut lab, word, id);
-        assert_eq!(lab.sentence(), sentence);
-        assert_eq!(lab.run.session.scenario().script, faults);
+        assert_eq!(sentence_of(&lab), sentence);
+        assert_eq!(lab.run(Side::A).session.scenario().script, faults);
     }
-    assert_eq!(lab.run.session.group_size(), 3, "Raft needs three replicas to survive a failure");
+    assert_eq!(lab.run(Side::A).session.group_size(), 3, "Raft needs three replicas to survive a failure");
     choose(&mut lab, Word::Places, "europe");
-    assert_eq!(lab.sentence(), "5 nodes across Europe, Raft consensus, range sharding.");
+    assert_eq!(sentence_of(&lab), "5 nodes across Europe, Raft consensus, range sharding.");
 }
 
 #[test]
@@ -159,36 +166,37 @@ fn the_placement_follows_the_nodes() {
     let mut scenario = templates::round_robin("raft", templates::THREE_CONTINENTS, 3);
     scenario.relocate(NodeId(0).into(), SiteId(1));
     assert_eq!(scenario.sites.len(), 3, "a client stays in Ashburn");
-    assert!(opened(scenario).sentence().starts_with("3 nodes in London and Tokyo,"));
+    assert!(sentence_of(&opened(scenario)).starts_with("3 nodes in London and Tokyo,"));
     let mut lab = begun(WELCOME, 0);
     lab.act(Action::Site(SiteId(2), Together::Move(City::find("paris").expect("a city").place)));
-    assert!(lab.sentence().starts_with("3 nodes at 3 sites,"), "{}", lab.sentence());
+    assert!(sentence_of(&lab).starts_with("3 nodes at 3 sites,"), "{}", sentence_of(&lab));
 }
 
 #[test]
 fn a_backup_without_a_primary_offers_its_promotion() {
     let mut lab = begun(WELCOME, 500);
     let offer = |lab: &Lab, node| {
-        let menu = lab.menu_of(Target::Endpoint(NodeId(node).into())).expect("the node exists");
+        let menu = lab.map(Side::A).menu_of(Target::Endpoint(NodeId(node).into())).expect("the node exists");
         menu.items.into_iter().find(|item| item.name == "fail-over")
     };
     assert_eq!(offer(&lab, 1), None);
     lab.act(Action::Site(SiteId(0), Together::CutOff));
     assert_eq!(offer(&lab, 0), None);
-    lab.carry_out(&offer(&lab, 1).expect("n2 can't reach n1").does);
+    lab.run_command(Side::A, &offer(&lab, 1).expect("n2 can't reach n1").does);
     play_on(&mut lab, 500);
-    assert_eq!(lab.run.leader(), Some(NodeId(1)));
+    assert_eq!(lab.run(Side::A).leader(), Some(NodeId(1)));
     assert_eq!(offer(&lab, 2), None);
 }
 
 #[test]
 fn no_word_gets_around_a_lock() {
     let mut lab = begun(WELCOME, 0);
-    let locked = Scenario { locked: Lock::ALL.into_iter().collect(), ..lab.run.session.scenario().clone() };
+    let locked =
+        Scenario { locked: Lock::ALL.into_iter().collect(), ..lab.run(Side::A).session.scenario().clone() };
     lab.load(locked.clone());
     for word in WORDS {
-        lab.choose_word(word, 1);
-        assert!(*lab.run.session.scenario() == locked, "{word:?}");
+        lab.apply(|lab| lab.choose_phrase(word, 1));
+        assert!(*lab.run(Side::A).session.scenario() == locked, "{word:?}");
     }
 }
 
@@ -196,10 +204,17 @@ fn no_word_gets_around_a_lock() {
 fn backups_serve_reads_only_under_the_entry_that_says_so() {
     let mut lab = begun(WELCOME, 0);
     for (id, reads) in [("read-replicas", 1), ("synchronous", 0), ("read-replicas", 1), ("asynchronous", 0)] {
-        let index = lab.choices(Word::Rule).iter().position(|choice| choice.id == id).expect("it is offered");
-        lab.choose_word(Word::Rule, index);
+        let index = headline::choices(lab.run(Side::A), Word::Rule)
+            .iter()
+            .position(|choice| choice.id == id)
+            .expect("it is offered");
+        lab.apply(|lab| lab.choose_phrase(Word::Rule, index));
         crate::shell::tests::settle(&mut lab);
-        assert_eq!(replication_modes::setting(&lab.run.session, "reads"), Some(reads), "{id}");
-        assert_eq!(replication_modes::current(&lab.run.session).map(|rule| rule.id), Some(id));
+        assert_eq!(replication_modes::setting(&lab.run(Side::A).session, "reads"), Some(reads), "{id}");
+        assert_eq!(replication_modes::current(&lab.run(Side::A).session).map(|rule| rule.id), Some(id));
     }
+}
+
+fn sentence_of(lab: &Lab) -> String {
+    headline::sentence(lab.run(Side::A), lab.page())
 }

@@ -6,20 +6,29 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId};
 
 use super::{c, lab, n, play_on, press_item, settle};
-use crate::compare::To;
 use crate::examples::{BEGINNINGS, place_of};
-use crate::map::picture::Target;
+use crate::playback::bookmarks;
+use crate::results::why::lost_writes;
 use crate::run::replication_modes;
-use crate::{Effect, Lab};
+use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::setup::headline;
+use crate::share::pictures;
+use crate::shell::To;
+use crate::shell::tests::driver::Driver;
+use crate::{Effect, Lab, compare};
 
 fn begun(number: usize) -> Lab {
     let mut lab = lab();
-    lab.choose_example(place_of(BEGINNINGS[number]));
+    lab.open_example(place_of(BEGINNINGS[number]));
     lab
 }
 
 fn isolate_the_leader(lab: &mut Lab) {
-    let site = lab.run.site_of(lab.run.leader().map_or(n(1), Into::into)).expect("it is at a site");
+    let site = lab
+        .run(Side::A)
+        .site_of(lab.run(Side::A).leader().map_or(n(1), Into::into))
+        .expect("it is at a site");
     lab.act(Action::Site(site, netsplit_sim::sites::Together::CutOff));
 }
 
@@ -39,9 +48,9 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
             play_on(&mut lab, 2_000 + 37 * seed);
             isolate_the_leader(&mut lab);
             play_on(&mut lab, 300);
-            let menu = lab.menu_of(Target::Endpoint(n(2))).expect("n2 exists");
+            let menu = lab.map(Side::A).menu_of(Target::Endpoint(n(2))).expect("n2 exists");
             if let Some(promote) = menu.items.iter().find(|item| item.name == "fail-over") {
-                lab.carry_out(&promote.does);
+                lab.run_command(Side::A, &promote.does);
             }
             let mut doomed: Vec<OpId> = Vec::new();
             for step in 0..60 {
@@ -49,14 +58,15 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
                     lab.act(Action::HealAll);
                 }
                 play_on(&mut lab, 100);
-                doomed.extend(lab.run.doomed().into_iter().flat_map(|(_, writes)| writes));
-                let says_will = lab.lost(false).is_some_and(|lost| lost.title.contains("will be"));
-                assert!(!says_will || lab.run.is_doom_certain());
+                doomed.extend(lab.run(Side::A).doomed().into_iter().flat_map(|(_, writes)| writes));
+                let says_will = lost_writes::list(&mut lab.workspace, Side::A, false)
+                    .is_some_and(|lost| lost.title.contains("will be"));
+                assert!(!says_will || lab.run(Side::A).is_doom_certain());
             }
-            if !lab.run.is_doom_certain() {
+            if !lab.run(Side::A).is_doom_certain() {
                 continue;
             }
-            let machine = lab.run.session.cluster();
+            let machine = lab.run(Side::A).session.cluster();
             let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);
             assert!(doomed.iter().all(is_lost), "{}, seed {seed}", rule.system);
             // What is confirmed and lost between two looks can't have been foreseen.
@@ -74,29 +84,34 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
 #[test]
 fn the_list_stays_after_the_repair() {
     let mut lab = begun(1);
-    assert!(lab.lost(false).is_none() && lab.stage().lands.pieces.is_empty());
+    assert!(
+        lost_writes::list(&mut lab.workspace, Side::A, false).is_none()
+            && lab.picture(Side::A).lands.pieces.is_empty()
+    );
     play_on(&mut lab, 3_000);
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     assert_eq!(stage.plates.iter().map(|plate| plate.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
-    let coming = lab.lost(false).expect("there are two primaries");
+    let coming = lost_writes::list(&mut lab.workspace, Side::A, false).expect("there are two primaries");
     assert!(coming.title.ends_with("writes will be lost"), "{}", coming.title);
-    let (who, values) = coming.list(&lab.run)[0].1[0].clone();
+    let (who, values) = coming.list(lab.run(Side::A))[0].1[0].clone();
     assert_eq!((&who[..3], values.split(", ").count()), ("Ada", coming.count));
     lab.act(Action::HealAll);
     play_on(&mut lab, 3_000);
-    let lost = lab.lost(false).expect("they stay lost");
-    assert!(lost.title.ends_with("writes lost") && lost.list(&lab.run)[0].1[0].1.starts_with(&values));
-    lab.present_run();
-    assert!(lab.lost(false).is_none(), "the class guesses first");
+    let lost = lost_writes::list(&mut lab.workspace, Side::A, false).expect("they stay lost");
+    assert!(
+        lost.title.ends_with("writes lost") && lost.list(lab.run(Side::A))[0].1[0].1.starts_with(&values)
+    );
+    lab.apply(|lab| lab.present.start(&mut lab.workspace));
+    assert!(lost_writes::list(&mut lab.workspace, Side::A, false).is_none(), "the class guesses first");
 }
 
 #[test]
 fn one_cut_cable_of_three_makes_no_sides() {
     let mut lab = begun(2);
     lab.toggle_link(n(1), n(3));
-    assert_eq!(lab.run.sides.of_node(NodeId(2)), None);
+    assert_eq!(lab.run(Side::A).sides.of_node(NodeId(2)), None);
     lab.toggle_link(n(2), n(3));
-    assert_eq!(lab.run.sides.of_node(NodeId(2)), Some(1));
+    assert_eq!(lab.run(Side::A).sides.of_node(NodeId(2)), Some(1));
 }
 
 #[test]
@@ -104,19 +119,20 @@ fn the_entries_of_a_leader_that_was_cut_off_are_seen_to_go() {
     let mut lab = begun(2);
     isolate_the_leader(&mut lab);
     play_on(&mut lab, 3_000);
-    let [(_, old), (_, new)] = lab.parting().expect("the logs part").logs;
+    let [(_, old), (_, new)] = lab.why.log_divergence(&lab.workspace, Side::A).expect("the logs part").logs;
     assert!(old[0] == new[0] && old[1].is_doomed && old[1].term < new[1].term, "{old:?} {new:?}");
     lab.act(Action::HealAll);
     play_on(&mut lab, 1_000);
-    let [(_, replaced), _] = lab.parting().expect("they stay in sight").logs;
+    let [(_, replaced), _] =
+        lab.why.log_divergence(&lab.workspace, Side::A).expect("they stay in sight").logs;
     assert_eq!(replaced, new);
-    assert!(lab.lost(false).is_none());
+    assert!(lost_writes::list(&mut lab.workspace, Side::A, false).is_none());
 }
 
 #[test]
 fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
     let mut lab = begun(0);
-    let said = |lab: &mut Lab| lab.status().expect("it is shown").text;
+    let said = |lab: &mut Lab| lab.status(Side::A).expect("it is shown").text;
     lab.toggle_link(n(1), n(2));
     for person in [c(2), c(1)] {
         lab.open_menu(Target::Endpoint(person));
@@ -131,7 +147,7 @@ fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
         "{}",
         said(&mut lab)
     );
-    lab.follow_rule(&replication_modes::RULES[0]);
+    lab.apply(|lab| lab.replay_under(&replication_modes::RULES[0]));
     settle(&mut lab);
     assert!(said(&mut lab).contains("Chie got no ticket"), "{}", said(&mut lab));
 }
@@ -142,12 +158,15 @@ fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
     play_on(&mut lab, 3_000);
     lab.act(Action::HealAll);
     play_on(&mut lab, 3_000);
-    lab.begin_comparison();
-    assert_eq!(lab.side_titles()[1], "B: PostgreSQL, asynchronous");
-    lab.does(To::Page, &|lab| lab.make_preset(0));
+    lab.start_comparison();
+    assert_eq!(lab.side_titles().expect("two runs")[1], "B: PostgreSQL, asynchronous");
+    lab.dispatch(To::A, &|lab, _| compare::apply_preset(&mut lab.workspace, 0));
     settle(&mut lab);
-    assert_eq!(lab.side_titles(), ["A: PostgreSQL, asynchronous", "B: PostgreSQL, all standbys synchronous"]);
-    let table = lab.compare_table();
+    assert_eq!(
+        lab.side_titles().expect("two runs"),
+        ["A: PostgreSQL, asynchronous", "B: PostgreSQL, all standbys synchronous"]
+    );
+    let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
     let gist: Vec<&str> = table.gist().iter().map(|row| row.figure.metric.name.as_str()).collect();
     assert_eq!(gist, ["thrown_away_writes", "availability_by_time"]);
 }
@@ -155,8 +174,11 @@ fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
 #[test]
 fn a_saved_picture_says_what_it_shows() {
     let mut lab = begun(2);
-    lab.caption_moment(lab.run.session.now(), "Before <the> cut");
-    let effects = lab.does(To::Page, &|lab| lab.save_diagram("svg"));
+    let now = lab.run(Side::A).session.now();
+    lab.apply(|lab| bookmarks::set_caption(&mut lab.workspace, now, "Before <the> cut"));
+    let effects = lab.dispatch(To::A, &|lab, side| {
+        pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, "svg")
+    });
     let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
     assert!(
         text.contains(">Raft over three continents at 7.700 s</text>")
@@ -167,14 +189,14 @@ fn a_saved_picture_says_what_it_shows() {
 #[test]
 fn an_examples_description_goes_once_the_run_differs_from_it() {
     let mut lab = lab();
-    lab.choose_example(place_of("majority-without-a-leader"));
+    lab.open_example(place_of("majority-without-a-leader"));
     play_on(&mut lab, 3_000);
     lab.act(Action::HealAll);
-    assert!(lab.note().starts_with("n1 crashes"), "it asks for this step");
-    let mut scenario = lab.run.session.scenario().clone();
+    assert!(headline::note(lab.run(Side::A)).starts_with("n1 crashes"), "it asks for this step");
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
     scenario.script.remove(0);
-    assert!(lab.edit(scenario));
-    assert_eq!(lab.note(), "");
+    assert!(lab.apply(|lab| lab.workspace.edit(Side::A, scenario)));
+    assert_eq!(headline::note(lab.run(Side::A)), "");
     lab.undo();
-    assert!(lab.note().starts_with("n1 crashes"));
+    assert!(headline::note(lab.run(Side::A)).starts_with("n1 crashes"));
 }

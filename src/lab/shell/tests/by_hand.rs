@@ -1,7 +1,5 @@
 //! Faults, commands and operations by hand, other protocols, and the inside of nodes.
 
-use crate::compare::To;
-use crate::run::selection::Target;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::Status;
@@ -12,12 +10,17 @@ use netsplit_sim::setup::Pace;
 
 use super::{c, frames, lab, menu, n, play, press, press_item, push, script};
 use crate::geometry::Point;
-use crate::map::menu::Does;
+use crate::map::menu::model::Does;
 use crate::page::effect::Effect;
 use crate::page::keystroke::StageKey;
+use crate::page::outbox::Tone;
+use crate::run::selection::Target;
+use crate::run::side::Side;
 use crate::setup::controls::{Entry, Field};
-use crate::setup::settings::Settings;
-use crate::shell::{Lab, Tone};
+use crate::setup::settings::{self, Settings};
+use crate::shell::tests::driver::Driver;
+use crate::shell::{Lab, To};
+use crate::views::selected_write;
 
 fn protocols() -> impl Iterator<Item = &'static str> {
     netsplit_protocols::ALL.iter().map(|entry| (entry.about)().id)
@@ -30,8 +33,8 @@ fn with_a_message() -> (Lab, MessageId, Point) {
     for _ in 0..200 {
         frames(&mut lab, 20);
         let mut flights = Vec::new();
-        lab.flights(&mut flights);
-        let endpoints = lab.stage();
+        lab.map(Side::A).flights(&mut flights);
+        let endpoints = lab.picture(Side::A);
         let far = |at: Point| {
             endpoints.nodes.iter().all(|node| node.endpoint.at.distance(at) > 60.0)
                 && endpoints.clients.iter().all(|client| client.endpoint.at.distance(at) > 60.0)
@@ -45,7 +48,7 @@ fn with_a_message() -> (Lab, MessageId, Point) {
 }
 
 fn flight_is_held(lab: &Lab, message: MessageId) -> Option<bool> {
-    let flights = &lab.run.frame.flights;
+    let flights = &lab.run(Side::A).frame.flights;
     flights.iter().find(|flight| flight.message == message).map(|flight| flight.held.is_some())
 }
 
@@ -54,18 +57,18 @@ fn a_message_is_pressed_held_and_released() {
     let (mut lab, message, at) = with_a_message();
     let beside = Point::new(at.x + 7.0, at.y - 6.0);
     press(&mut lab, None, beside);
-    assert!(!lab.clock.playing, "a message that is pressed waits");
+    assert!(!lab.workspace.clock.playing, "a message that is pressed waits");
     lab.release(beside);
     let menu = menu(&lab).expect("its menu is open");
-    assert_eq!(lab.run.ground.menu, Some(Target::Message(message)));
+    assert_eq!(lab.maps[Side::A].menu(), Some(Target::Message(message)));
     let names: Vec<_> = menu.items.iter().map(|item| item.name).collect();
     assert_eq!(names, ["hold", "drop", "duplicate"]);
     assert!(menu.facts.iter().any(|(name, value)| name == "way" && value.contains(" to ")), "{menu:?}");
     press_item(&mut lab, "hold", 0);
-    assert!(lab.clock.playing, "and the run goes on when the menu has closed");
+    assert!(lab.workspace.clock.playing, "and the run goes on when the menu has closed");
     assert_eq!(flight_is_held(&lab, message), Some(true));
     frames(&mut lab, 3_000);
-    let place = lab.place_of_message(message).expect("still there");
+    let place = lab.map(Side::A).place_of_message(message).expect("still there");
     assert!(place.distance(at) < 3.0, "where it was held");
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::HoldMessage(..))]));
     lab.open_menu(Target::Message(message));
@@ -81,26 +84,26 @@ fn a_message_is_pressed_held_and_released() {
 fn a_message_is_dropped_and_undo_brings_it_back() {
     let (mut lab, message, at) = with_a_message();
     lab.toggle_play();
-    let hash = lab.run.session.hash();
+    let hash = lab.run(Side::A).session.hash();
     press(&mut lab, None, at);
     lab.release(at);
     press_item(&mut lab, "drop", 0);
-    assert!(!lab.clock.playing, "a run that stood still stands still");
+    assert!(!lab.workspace.clock.playing, "a run that stood still stands still");
     assert_eq!(flight_is_held(&lab, message), None);
     lab.undo();
     frames(&mut lab, 200);
     assert_eq!(flight_is_held(&lab, message), Some(false));
-    assert_eq!(lab.run.session.hash(), hash);
+    assert_eq!(lab.run(Side::A).session.hash(), hash);
 }
 
 #[test]
 fn a_swipe_that_begins_on_a_message_is_a_swipe_and_the_run_goes_on() {
     let (mut lab, _, at) = with_a_message();
     press(&mut lab, None, at);
-    lab.moved(Point::new(at.x + 40.0, at.y));
-    assert!(lab.clock.playing && lab.run.ground.menu.is_none());
+    lab.move_pointer(Point::new(at.x + 40.0, at.y));
+    assert!(lab.workspace.clock.playing && lab.maps[Side::A].menu().is_none());
     lab.release(Point::new(at.x + 40.0, at.y));
-    assert!(lab.run.ground.menu.is_none());
+    assert!(lab.maps[Side::A].menu().is_none());
 }
 
 #[test]
@@ -108,33 +111,35 @@ fn a_endpoint_under_the_pointer_comes_before_a_message() {
     let (mut lab, _, at) = with_a_message();
     press(&mut lab, Some(Target::Endpoint(n(1))), at);
     lab.release(at);
-    assert!(lab.run.ground.menu.is_none() && lab.clock.playing);
+    assert!(lab.maps[Side::A].menu().is_none() && lab.workspace.clock.playing);
 }
 
 #[test]
 fn a_menu_of_a_message_closes_when_it_has_arrived() {
     let (mut lab, message, _) = with_a_message();
     lab.open_menu(Target::Message(message));
-    assert!(!lab.clock.playing);
+    assert!(!lab.workspace.clock.playing);
     for _ in 0..2_000 {
         lab.step();
         if flight_is_held(&lab, message).is_none() {
             break;
         }
     }
-    assert!(lab.run.ground.menu.is_none());
+    assert!(lab.maps[Side::A].menu().is_none());
 }
 
 #[test]
 fn the_list_of_messages_has_the_same_menu_by_keyboard() {
     let (mut lab, message, _) = with_a_message();
     lab.toggle_play();
-    lab.look_into(None);
-    let listed = |lab: &Lab| lab.messages_of(None).iter().map(|flight| flight.message).collect::<Vec<_>>();
+    lab.apply(|lab| lab.inspect_node(Side::A, None));
+    let listed = |lab: &Lab| {
+        lab.run(Side::A).messages_of(None).iter().map(|flight| flight.message).collect::<Vec<_>>()
+    };
     let before = listed(&lab);
     assert!(before.contains(&message), "{before:?}");
     push(&mut lab, Target::Message(message), StageKey::Menu);
-    assert_eq!(lab.run.ground.menu, Some(Target::Message(message)));
+    assert_eq!(lab.maps[Side::A].menu(), Some(Target::Message(message)));
     press_item(&mut lab, "duplicate", 0);
     assert_eq!(listed(&lab).len(), before.len() + 1);
 }
@@ -143,12 +148,12 @@ fn the_list_of_messages_has_the_same_menu_by_keyboard() {
 fn a_node_loses_its_disk_and_comes_back_with_nothing() {
     let mut lab = lab();
     play(&mut lab, 8_000);
-    assert!(!lab.run.frame.nodes[1].replica.keys.is_empty());
+    assert!(!lab.run(Side::A).frame.nodes[1].replica.keys.is_empty());
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "wipe", 0);
-    assert_eq!(lab.run.frame.nodes[1].status, Status::Down);
-    assert!(lab.run.frame.nodes[1].replica.keys.is_empty(), "its disk is empty");
-    assert!(lab.run.bands().iter().any(|band| band.text == "n2 down"));
+    assert_eq!(lab.run(Side::A).frame.nodes[1].status, Status::Down);
+    assert!(lab.run(Side::A).frame.nodes[1].replica.keys.is_empty(), "its disk is empty");
+    assert!(lab.run(Side::A).bands().iter().any(|band| band.text == "n2 down"));
 }
 
 #[test]
@@ -156,8 +161,8 @@ fn a_nodes_clock_speed_and_honesty_are_set_from_its_menu() {
     let mut lab = lab();
     let mut set = |control: &str, value: f64| {
         let on = Target::Endpoint(n(2));
-        lab.enter_on(on, control, &Entry::Number(value));
-        lab.run.frame.nodes[1].clone()
+        lab.apply(|lab| lab.enter_in_menu(Side::A, on, control, &Entry::Number(value)));
+        lab.run(Side::A).frame.nodes[1].clone()
     };
     assert_eq!(set("skew_ms", -20.0).clock_ahead_ns, -20_000_000);
     assert_eq!(set("drift_ppm", 250.0).clock_drift_ppm, 250);
@@ -166,25 +171,27 @@ fn a_nodes_clock_speed_and_honesty_are_set_from_its_menu() {
     assert!(set("drift_ppm", 1e9).clock_drift_ppm == 500_000);
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "two-faced", 0);
-    assert_eq!(lab.run.frame.nodes[1].lie, Some(Lie::TwoFaced));
-    assert!(lab.stage().nodes[1].badge.contains("lies"));
+    assert_eq!(lab.run(Side::A).frame.nodes[1].lie, Some(Lie::TwoFaced));
+    assert!(lab.picture(Side::A).nodes[1].badge.contains("lies"));
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "honest", 0);
-    assert_eq!(lab.run.frame.nodes[1].lie, None);
+    assert_eq!(lab.run(Side::A).frame.nodes[1].lie, None);
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "clock-right", 0);
-    assert_eq!(lab.run.frame.nodes[1].clock_ahead_ns, 0);
-    assert!(lab.page.notices.is_empty(), "{:?}", &lab.page.notices);
+    assert_eq!(lab.run(Side::A).frame.nodes[1].clock_ahead_ns, 0);
+    assert!(lab.workspace.out.notices().is_empty(), "{:?}", &lab.workspace.out.notices());
 }
 
 #[test]
 fn a_link_gets_a_quality_of_its_own_and_gives_it_back() {
     let mut lab = lab();
     let link = Target::Link(n(1), n(2));
-    let of = |lab: &Lab| *lab.run.frame.links.iter().find(|l| (l.a, l.b) == (n(1), n(2))).expect("a link");
+    let of = |lab: &Lab| {
+        *lab.run(Side::A).frame.links.iter().find(|l| (l.a, l.b) == (n(1), n(2))).expect("a link")
+    };
     let before = of(&lab).floor;
     for (control, value) in [("base_ms", 20.0), ("loss", 12.0), ("reorder", 5.0), ("stretch", 2.0)] {
-        lab.enter_on(link, control, &Entry::Number(value));
+        lab.apply(|lab| lab.enter_in_menu(Side::A, link, control, &Entry::Number(value)));
     }
     let quality = of(&lab).quality;
     assert!((quality.loss - 0.12).abs() < 1e-9 && (quality.reorder - 0.05).abs() < 1e-9);
@@ -192,19 +199,23 @@ fn a_link_gets_a_quality_of_its_own_and_gives_it_back() {
     lab.open_menu(link);
     press_item(&mut lab, "as-network", 0);
     assert_eq!(of(&lab).floor, before);
-    assert_eq!(lab.run.frame.links[1].quality.loss.to_bits(), 0.0f64.to_bits(), "the others never changed");
+    assert_eq!(
+        lab.run(Side::A).frame.links[1].quality.loss.to_bits(),
+        0.0f64.to_bits(),
+        "the others never changed"
+    );
 }
 
 #[test]
 fn random_faults_are_steps_and_one_undo_takes_them_all_back() {
     let mut lab = lab();
     play(&mut lab, 1_000);
-    lab.plan.toggle(Fault::Pause);
-    lab.plan.toggle(Fault::Cut);
+    lab.setup.toggle_fault(Fault::Pause);
+    lab.setup.toggle_fault(Fault::Cut);
     lab.enter("plan_rate", &Entry::Number(2_000.0), true);
     assert!(script(&lab).is_empty(), "the form alone changes nothing");
-    assert_eq!(lab.plan.chosen, [Fault::Crash, Fault::Pause]);
-    lab.add_faults();
+    assert_eq!(lab.setup.faults().chosen, [Fault::Crash, Fault::Pause]);
+    lab.apply(|lab| lab.setup.add_faults(&mut lab.workspace));
     let steps = script(&lab).len();
     assert!(steps > 40, "{steps} steps of two kinds at 2,000 a minute for two seconds");
     let ordinary = |step: &StepAction| {
@@ -217,7 +228,7 @@ fn random_faults_are_steps_and_one_undo_takes_them_all_back() {
         )
     };
     assert!(script(&lab).iter().copied().all(ordinary), "{:?}", script(&lab));
-    assert!(lab.run.bands().len() > 10, "the time bar shows them");
+    assert!(lab.run(Side::A).bands().len() > 10, "the time bar shows them");
     lab.undo();
     assert!(script(&lab).is_empty());
     lab.redo();
@@ -231,26 +242,30 @@ fn every_protocol_runs_under_the_same_faults_and_can_be_looked_into() {
     frames(&mut lab, 500);
     lab.act_by_menu(Action::Crash(NodeId(1)));
     frames(&mut lab, 1_500);
-    lab.look_into(Some(NodeId(0)));
-    let (seed, nodes) = (lab.run.session.scenario().seed, lab.run.session.scenario().nodes.clone());
+    lab.apply(|lab| lab.inspect_node(Side::A, Some(NodeId(0))));
+    let (seed, nodes) =
+        (lab.run(Side::A).session.scenario().seed, lab.run(Side::A).session.scenario().nodes.clone());
     for id in protocols() {
-        let now = lab.run.session.now();
-        let before = lab.run.session.about().id;
-        lab.choose_protocol(id);
+        let now = lab.run(Side::A).session.now();
+        let before = lab.run(Side::A).session.about().id;
+        lab.switch_protocol(id);
         frames(&mut lab, 2_000);
-        assert_eq!(lab.run.session.about().id, id);
-        assert!(lab.run.session.now() >= now, "the run goes on");
-        assert_eq!(lab.run.session.scenario().seed, seed);
-        assert_eq!(lab.run.session.scenario().nodes, nodes);
+        assert_eq!(lab.run(Side::A).session.about().id, id);
+        assert!(lab.run(Side::A).session.now() >= now, "the run goes on");
+        assert_eq!(lab.run(Side::A).session.scenario().seed, seed);
+        assert_eq!(lab.run(Side::A).session.scenario().nodes, nodes);
         assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Crash(..))]), "{:?}", script(&lab));
-        let bad = lab.page.notices.iter().find(|notice| notice.tone == Tone::Bad);
+        let bad = lab.workspace.out.notices().iter().find(|notice| notice.tone == Tone::Bad);
         assert!(bad.is_none(), "{id}: {bad:?}");
-        assert!(lab.run.frame.nodes.iter().all(|node| !node.replica.role.is_empty()), "{}", id);
-        assert!(!lab.shown.choosing);
-        assert_eq!(lab.controls(Settings::Protocol).len(), lab.run.session.about().parameters.len());
+        assert!(lab.run(Side::A).frame.nodes.iter().all(|node| !node.replica.role.is_empty()), "{}", id);
+        assert!(!lab.setup.lists_protocols());
+        assert_eq!(
+            settings::controls(lab.run(Side::A), Settings::Protocol).len(),
+            lab.run(Side::A).session.about().parameters.len()
+        );
         if before != id {
             lab.undo();
-            assert_eq!(lab.run.session.about().id, before, "one undo");
+            assert_eq!(lab.run(Side::A).session.about().id, before, "one undo");
             lab.redo();
             frames(&mut lab, 200);
         }
@@ -264,8 +279,8 @@ fn steps_that_the_new_protocol_does_not_know_are_named() {
     frames(&mut lab, 500);
     lab.enter("acks", &Entry::Number(0.0), true);
     assert!(matches!(script(&lab)[..], [StepAction::Configure { .. }]));
-    lab.choose_protocol("quorum");
-    let notice = lab.page.notices.last().expect("it says so").clone();
+    lab.switch_protocol("quorum");
+    let notice = lab.workspace.out.notices().last().expect("it says so").clone();
     assert!(notice.text.contains("set acks to 0"), "{}", notice.text);
     assert!(script(&lab).is_empty());
     lab.undo();
@@ -275,17 +290,17 @@ fn steps_that_the_new_protocol_does_not_know_are_named() {
 #[test]
 fn the_contract_follows_the_parameters() {
     let mut lab = lab();
-    assert_eq!(lab.run.session.contract().writes, Needs::Primary(2));
+    assert_eq!(lab.run(Side::A).session.contract().writes, Needs::Primary(2));
     lab.enter("acks", &Entry::Number(0.0), true);
-    assert_eq!(lab.run.session.contract().writes, Needs::Primary(0));
+    assert_eq!(lab.run(Side::A).session.contract().writes, Needs::Primary(0));
 }
 
 #[test]
 fn a_client_offers_what_the_protocol_carries_out() {
     let mut lab = lab();
     for id in protocols() {
-        lab.choose_protocol(id);
-        let calls = lab.run.session.supported_calls();
+        lab.switch_protocol(id);
+        let calls = lab.run(Side::A).session.supported_calls();
         lab.open_menu(Target::Endpoint(c(1)));
         let menu = menu(&lab).expect("open");
         for kind in CallKind::ALL {
@@ -295,8 +310,11 @@ fn a_client_offers_what_the_protocol_carries_out() {
             assert_eq!(offered, expected, "{} by {}", kind.name(), id);
         }
         for kind in CallKind::ALL {
-            let share = lab.control(&format!("mix_{}", kind.name())).expect("every kind has a share");
-            assert_eq!(lab.refuses(&share), !calls.contains(&kind), "{}", share.name);
+            let share = lab
+                .setup
+                .control(Side::A, lab.run(Side::A), &format!("mix_{}", kind.name()))
+                .expect("every kind has a share");
+            assert_eq!(settings::refuses(lab.run(Side::A), &share), !calls.contains(&kind), "{}", share.name);
         }
     }
 }
@@ -305,14 +323,14 @@ fn a_client_offers_what_the_protocol_carries_out() {
 fn a_number_is_added_to_by_hand() {
     let mut lab = lab();
     let adds = protocols().find(|id| {
-        lab.choose_protocol(id);
-        lab.run.session.supported_calls().contains(&CallKind::Add)
+        lab.switch_protocol(id);
+        lab.run(Side::A).session.supported_calls().contains(&CallKind::Add)
     });
     assert!(adds.is_some(), "some protocol adds");
     (0..3).for_each(|client| lab.act_by_menu(Action::SetPace(ClientId(client), Pace::Silent)));
     lab.open_menu(Target::Endpoint(c(2)));
     press_item(&mut lab, "add", 1);
-    let last = lab.run.session.cluster().history().operations.last().expect("an operation").call;
+    let last = lab.run(Side::A).session.cluster().history().operations.last().expect("an operation").call;
     assert_eq!(last, Call::Add { key: Key(0), amount: 10 });
     assert!(matches!(
         script(&lab).last(),
@@ -324,8 +342,8 @@ fn a_number_is_added_to_by_hand() {
 fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
     let mut lab = lab();
     for id in protocols() {
-        lab.choose_protocol(id);
-        let commands = lab.run.session.about().commands.clone();
+        lab.switch_protocol(id);
+        let commands = lab.run(Side::A).session.about().commands.clone();
         lab.open_menu(Target::Endpoint(n(1)));
         let menu = menu(&lab).expect("open");
         for (place, command) in commands.iter().enumerate() {
@@ -339,7 +357,7 @@ fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
             let target = command.target.then_some(NodeId(1));
             assert_eq!(told, Action::Command(NodeId(0), place as u8, target));
             lab.act_by_menu(told);
-            let bad = lab.page.notices.iter().find(|notice| notice.tone == Tone::Bad);
+            let bad = lab.workspace.out.notices().iter().find(|notice| notice.tone == Tone::Bad);
             assert!(bad.is_none(), "{} of {}: {bad:?}", command.id, id);
             assert!(matches!(script(&lab).last(), Some(StepAction::Command { .. })));
         }
@@ -350,23 +368,23 @@ fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
 fn what_protocols_note_is_marked_and_listed_and_going_back_takes_it_away() {
     let mut lab = lab();
     let noting = protocols().find(|id| {
-        lab.choose_protocol(id);
+        lab.switch_protocol(id);
         lab.scrub(netsplit_sim::time::Time::ZERO);
         lab.choose_speed(15);
         play(&mut lab, 1_500);
-        lab.run.noted().iter().any(|mark| mark.at > netsplit_sim::time::Time::ZERO)
+        lab.run(Side::A).noted().iter().any(|mark| mark.at > netsplit_sim::time::Time::ZERO)
     });
     assert!(noting.is_some(), "some protocol notes something in a calm run");
-    lab.look_into(None);
-    let marks = lab.run.noted();
+    lab.apply(|lab| lab.inspect_node(Side::A, None));
+    let marks = lab.run(Side::A).noted();
     lab.scrub(netsplit_sim::time::Time::ZERO);
     frames(&mut lab, 100);
-    let after = lab.run.noted();
+    let after = lab.run(Side::A).noted();
     assert!(after.iter().all(|mark| mark.at == netsplit_sim::time::Time::ZERO), "{after:?}");
-    let end = lab.run.session.horizon();
+    let end = lab.run(Side::A).session.horizon();
     lab.scrub(end);
     frames(&mut lab, 1_000);
-    assert_eq!(lab.run.noted(), marks, "and going forward again shows each once");
+    assert_eq!(lab.run(Side::A).noted(), marks, "and going forward again shows each once");
 }
 
 #[test]
@@ -376,26 +394,32 @@ fn two_writes_that_knew_nothing_of_each_other_are_both_seen_and_told() {
     let Some((node, ops)) = find_siblings(&mut lab) else {
         panic!("no registered protocol keeps two values after writes on both sides of a cut")
     };
-    lab.look_into(Some(node));
-    let chips: Vec<_> = lab.run.frame.nodes[node.index()].replica.keys.iter().map(|held| held.op).collect();
+    lab.apply(|lab| lab.inspect_node(Side::A, Some(node)));
+    let chips: Vec<_> =
+        lab.run(Side::A).frame.nodes[node.index()].replica.keys.iter().map(|held| held.op).collect();
     assert!(ops.iter().all(|op| chips.contains(op)), "{chips:?}");
-    let mark = lab.stage().nodes[node.index()].clone();
+    let mark = lab.picture(Side::A).nodes[node.index()].clone();
     assert!(mark.values >= 2 && mark.endpoint.spoken.contains(" values"), "{mark:?}");
-    let said = lab.does(To::Shown, &|lab| lab.point_at_write(ops[0]));
+    let said = lab.dispatch(To::Shown, &|lab, side| {
+        selected_write::toggle(&mut lab.workspace.runs[side], ops[0], &mut lab.workspace.out)
+    });
     assert!(matches!(&said[..], [.., Effect::Announce(text)] if text.contains("write")), "{said:?}");
-    let told = lab.told_of_write();
+    let told = selected_write::explain(lab.run(Side::A), lab.page());
     assert!(told.len() >= 2 && told[1].starts_with("Concurrent with it: c"), "{told:?}");
-    let lit = lab.pointed_writes();
+    let lit = selected_write::highlighted(lab.run(Side::A), lab.page());
     assert!(ops.iter().all(|op| lit.contains(op)), "both operations are lit");
-    lab.point_at_write(ops[0]);
-    assert!(lab.pointed_writes().is_empty(), "pressed again, it lets go");
+    selected_write::toggle(&mut lab.workspace.runs[Side::A], ops[0], &mut lab.workspace.out);
+    assert!(
+        selected_write::highlighted(lab.run(Side::A), lab.page()).is_empty(),
+        "pressed again, it lets go"
+    );
 }
 
 /// A node with siblings after a write on each side of a cut, and the operations that wrote them.
 fn find_siblings(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)> {
     for id in protocols() {
-        lab.choose_protocol(id);
-        let choices = lab.controls(Settings::Protocol);
+        lab.switch_protocol(id);
+        let choices = settings::controls(lab.run(Side::A), Settings::Protocol);
         for control in std::iter::once(None).chain(choices.iter().map(Some)) {
             let values: Vec<String> = match control.map(|control| &control.field) {
                 Some(Field::Choice { of, .. }) => of.iter().map(|(id, _)| id.clone()).collect(),
@@ -403,14 +427,14 @@ fn find_siblings(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)
                 None => vec![String::new()],
             };
             for value in values {
-                lab.choose_example(0);
-                lab.choose_protocol(id);
+                lab.open_example(0);
+                lab.switch_protocol(id);
                 if let Some(control) = control {
                     let entry = Entry::Choice(value);
                     lab.enter(&control.name, &entry, true);
                 }
                 for quorum in ["w", "r"] {
-                    if lab.control(quorum).is_some() {
+                    if lab.setup.control(Side::A, lab.run(Side::A), quorum).is_some() {
                         lab.enter(quorum, &Entry::Number(1.0), true);
                     }
                 }
@@ -424,7 +448,7 @@ fn find_siblings(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)
 }
 
 fn write_on_both_sides(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::OpId>)> {
-    if !lab.run.session.supported_calls().contains(&CallKind::Write) {
+    if !lab.run(Side::A).session.supported_calls().contains(&CallKind::Write) {
         return None;
     }
     let mut act = |action| lab.act_by_menu(action);
@@ -439,13 +463,13 @@ fn write_on_both_sides(lab: &mut Lab) -> Option<(NodeId, Vec<netsplit_sim::ids::
             lab.act_by_menu(Action::HealAll);
             lab.act_by_menu(Action::Operate(ClientId(0), Call::Read { key: Key(0) }));
         }
-        if !lab.clock.playing {
+        if !lab.workspace.clock.playing {
             lab.toggle_play();
         }
         frames(lab, 3_000);
         lab.toggle_play();
     }
-    let nodes = &lab.run.frame.nodes;
+    let nodes = &lab.run(Side::A).frame.nodes;
     let node = nodes.iter().find(|node| node.replica.keys.len() >= 2)?;
     Some((node.id, node.replica.keys.iter().map(|held| held.op).collect()))
 }

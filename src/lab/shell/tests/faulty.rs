@@ -12,6 +12,8 @@ use netsplit_sim::time::{Span, Time};
 
 use super::{lab, n, play_to};
 use crate::Lab;
+use crate::run::Run;
+use crate::run::side::Side;
 use crate::views::replicas::log::{Logs, State};
 
 /// When everything is repaired.
@@ -32,7 +34,7 @@ pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
     scenario.seed = seed;
     scenario.script.clear();
     let scenario = scenario.with_faults(&plan).expect("it has room");
-    *lab.run = lab.run.beside(scenario).expect("it is valid");
+    *lab.run_mut(Side::A) = Run::new(scenario).expect("it is valid");
     lab
 }
 
@@ -43,11 +45,11 @@ fn values_that_nodes_hold_together_differ_in_colour() {
         let mut lab = faulty(example, seed, &[Fault::Cut, Fault::Crash, Fault::Pause]);
         for look in 1..200 {
             play_to(&mut lab, Time(look * 33_000_000));
-            let held = lab.run.frame.nodes.iter().flat_map(|node| &node.replica.keys);
-            let held = held.filter(|held| held.key == lab.shown.watched);
+            let held = lab.run(Side::A).frame.nodes.iter().flat_map(|node| &node.replica.keys);
+            let held = held.filter(|held| held.key == lab.workspace.watched());
             let mut hues = BTreeMap::new();
             for (value, hue) in
-                held.map(|held| (crate::describe::value(held.value), lab.run.versions.hue(held.op)))
+                held.map(|held| (crate::describe::value(held.value), lab.run(Side::A).versions.hue(held.op)))
             {
                 assert_eq!(*hues.entry(value.clone()).or_insert(hue), hue, "{value} has one colour");
             }
@@ -64,8 +66,8 @@ fn values_that_nodes_hold_together_differ_in_colour() {
 }
 
 fn logs(lab: &Lab) -> Vec<(NodeId, EntryView, State)> {
-    let nodes: Vec<&NodeFrame> = lab.run.frame.nodes.iter().collect();
-    let logs = Logs::of(&lab.run, &nodes);
+    let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
+    let logs = Logs::of(lab.run(Side::A), &nodes);
     let (mut from, mut all) = (0, Vec::new());
     while from < logs.page(None).listed {
         for (_, cells) in logs.rows(logs.page(Some(from))) {
@@ -80,7 +82,7 @@ fn logs(lab: &Lab) -> Vec<(NodeId, EntryView, State)> {
 }
 
 fn leads(lab: &Lab) -> Option<(u64, NodeId)> {
-    let leads = lab.run.frame.nodes.iter().filter(|node| node.replica.leads);
+    let leads = lab.run(Side::A).frame.nodes.iter().filter(|node| node.replica.leads);
     leads.filter_map(|node| Some((node.replica.term?, node.id))).max()
 }
 
@@ -92,7 +94,7 @@ fn entries_that_are_said_to_be_thrown_away_are_and_no_others() {
         let by_hand = seed % 2 == 0;
         let mut lab = faulty(if by_hand { 1 } else { 4 }, seed, if by_hand { &[] } else { &[Fault::Cut] });
         if by_hand {
-            let mut scenario = lab.run.session.scenario().clone();
+            let mut scenario = lab.run(Side::A).session.scenario().clone();
             let cut = |other| StepAction::Do(Action::Cut(n(1), n(other)));
             let force = StepAction::Command { node: NodeId(1), command: "force".to_owned(), target: None };
             let steps = [(2_500 + 50 * seed, cut(2)), (2_500 + 50 * seed, cut(3)), (5_600, force)];
@@ -100,7 +102,7 @@ fn entries_that_are_said_to_be_thrown_away_are_and_no_others() {
             scenario.script =
                 steps.chain([Step { at: MENDED, action: StepAction::Do(Action::HealAll) }]).collect();
             scenario.script.sort_by_key(|step| step.at);
-            *lab.run = lab.run.beside(scenario).expect("it is valid");
+            *lab.run_mut(Side::A) = Run::new(scenario).expect("it is valid");
         }
         play_to(&mut lab, Time(MENDED.0 - 1));
         let (before, led) = (logs(&lab), leads(&lab));
@@ -110,7 +112,7 @@ fn entries_that_are_said_to_be_thrown_away_are_and_no_others() {
             continue;
         }
         let after = logs(&lab);
-        let compacted = |node| lab.run.session.inspect(node).log.map_or(0, |log| log.compacted);
+        let compacted = |node| lab.run(Side::A).session.inspect(node).log.map_or(0, |log| log.compacted);
         for (node, entry, state) in
             before.into_iter().filter(|(node, entry, _)| entry.index > compacted(*node))
         {

@@ -9,10 +9,13 @@ use netsplit_sim::time::Time;
 
 use super::{drag, page, play_to, settle};
 use crate::geometry::Point;
-use crate::map::picture::Target;
+use crate::run::selection::Target;
+use crate::run::side::Side;
 use crate::setup::controls::{Entry, Field};
-use crate::setup::headline::Word;
-use crate::setup::settings::Settings;
+use crate::setup::headline::{self, Word};
+use crate::setup::settings::{self, Settings};
+use crate::setup::{self, topology};
+use crate::shell::tests::driver::Driver;
 use crate::{Lab, examples};
 
 /// A lecturer whose choices are left to chance.
@@ -26,14 +29,14 @@ impl Lecturer {
     /// third one names the run.
     fn builds(number: u64) -> Lab {
         let mut lecturer = Self { lab: page("#/lab"), luck: number };
-        lecturer.lab.welcome("");
+        lecturer.lab.apply(|lab| setup::examples::welcome(&mut lab.workspace, ""));
         for word in [Word::Places, Word::Machines, Word::Rule] {
-            let choice = lecturer.picks(lecturer.lab.choices(word).len());
-            lecturer.lab.choose_word(word, choice);
+            let choice = lecturer.picks(headline::choices(lecturer.lab.run(Side::A), word).len());
+            lecturer.lab.apply(|lab| lab.choose_phrase(word, choice));
             settle(&mut lecturer.lab);
         }
         let (node, city) = (lecturer.node(), CITIES[lecturer.picks(CITIES.len())]);
-        lecturer.lab.put(Target::Endpoint(node.into()), city.name);
+        lecturer.lab.apply(|lab| lab.move_to(Side::A, Target::Endpoint(node.into()), city.name));
         for of in [Settings::Protocol, Settings::Network, Settings::Client(ClientId(0))] {
             lecturer.waits();
             lecturer.turns(of);
@@ -44,7 +47,9 @@ impl Lecturer {
         }
         if number.is_multiple_of(3) {
             let titles = ["Week 5: who can still write?", "Losing a data centre", "Split brain, part two"];
-            lecturer.lab.retitle(titles[number as usize / 3 % 3]);
+            lecturer
+                .lab
+                .apply(|lab| topology::retitle(&mut lab.workspace, Side::A, titles[number as usize / 3 % 3]));
         }
         lecturer.waits();
         lecturer.lab
@@ -56,18 +61,18 @@ impl Lecturer {
     }
 
     fn node(&mut self) -> NodeId {
-        NodeId(self.picks(self.lab.run.names.nodes.len()) as u16)
+        NodeId(self.picks(self.lab.run(Side::A).names.nodes.len()) as u16)
     }
 
     /// A hand stops at any nanosecond.
     fn waits(&mut self) {
         settle(&mut self.lab);
-        let until = Time(self.lab.run.session.now().0 + self.picks(100_000_000) as u64);
+        let until = Time(self.lab.run(Side::A).session.now().0 + self.picks(100_000_000) as u64);
         play_to(&mut self.lab, until);
     }
 
     fn turns(&mut self, of: Settings) {
-        let mut controls = self.lab.controls(of);
+        let mut controls = settings::controls(self.lab.run(Side::A), of);
         let control = controls.swap_remove(self.picks(controls.len()));
         let entry = match control.field {
             Field::Choice { of, .. } => Entry::Choice(of[self.picks(of.len())].0.clone()),
@@ -82,17 +87,17 @@ impl Lecturer {
 
     fn acts(&mut self) {
         let (node, other) = (self.node(), self.node());
-        let site = SiteId(self.picks(self.lab.run.names.sites.len()) as u16);
+        let site = SiteId(self.picks(self.lab.run(Side::A).names.sites.len()) as u16);
         match self.picks(6) {
             0 if node != other => self.lab.toggle_link(node.into(), other.into()),
             1 => _ = self.lab.act(Action::Site(site, Together::CutOff)),
             2 => _ = self.lab.act(Action::Site(site, Together::Lose)),
             3 => {
-                let from = self.lab.run.point_of(node.into());
+                let from = self.lab.map(Side::A).point_of(node.into());
                 let to = Point::new(from.x + self.picks(80) as f64 - 40.0, from.y + 30.0);
                 drag(&mut self.lab, Some(Target::Site(site)), from, to);
             }
-            4 if self.lab.run.cut_links().next().is_some() => _ = self.lab.act(Action::HealAll),
+            4 if self.lab.run(Side::A).cut_links().next().is_some() => _ = self.lab.act(Action::HealAll),
             4 => self.lab.undo(),
             _ => _ = self.lab.act(Action::Crash(node)),
         }
@@ -102,9 +107,9 @@ impl Lecturer {
 /// The characters of their links, with the moment and the run's hash; the shortest first.
 fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
     let length = |lab: Lab| {
-        let code = lab.run.session.link().expect("short enough");
+        let code = lab.run(Side::A).session.link().expect("short enough");
         let shared = link::decode(&code).expect("it opens");
-        assert!(shared.scenario == *lab.run.session.scenario() && shared.hash.is_some());
+        assert!(shared.scenario == *lab.run(Side::A).session.scenario() && shared.hash.is_some());
         code.len()
     };
     let mut all: Vec<usize> = labs.map(length).collect();
@@ -116,7 +121,7 @@ fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
 fn links_fit_a_code_for_the_back_row() {
     let presets = lengths((0..examples::ALL.len()).map(|number| {
         let mut lab = page("#/lab");
-        lab.choose_example(number);
+        lab.open_example(number);
         settle(&mut lab);
         play_to(&mut lab, Time(4_321_987_654));
         lab

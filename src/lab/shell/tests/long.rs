@@ -8,6 +8,7 @@ use super::*;
 use crate::charts::choice::Chart;
 use crate::page::panels::Panel;
 use crate::run::selection::Selected;
+use crate::shell::tests::driver::Driver;
 use crate::views::operations::card::explained;
 use crate::views::spacetime::narration;
 
@@ -22,29 +23,53 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let session = Session::new(text::parse(CHATTY).expect("a scenario")).expect("valid");
     let mut lab = page(&format!("#/lab/{}", session.link().expect("short")));
     play_on(&mut lab, 2_000);
-    let (early, arrows) = (lab.run.session.hash(), lab.diagram().arrows);
-    let card = |lab: &Lab| explained(&lab.run, &lab.run.session.cluster().history().operations[0]).0;
+    let (early, arrows) = (
+        lab.run(Side::A).session.hash(),
+        lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows,
+    );
+    let card = |lab: &Lab| {
+        explained(lab.run(Side::A), &lab.run(Side::A).session.cluster().history().operations[0]).0
+    };
     let told = card(&lab);
 
     play_on(&mut lab, 220_000);
-    assert!(lab.run.cleared(Time::ZERO).is_some() && !lab.run.session.is_full());
+    assert!(lab.run(Side::A).cleared(Time::ZERO).is_some() && !lab.run(Side::A).session.is_full());
     assert_eq!(card(&lab), told);
-    lab.toggle_routine();
-    assert!(!lab.diagram().arrows.is_empty());
-    lab.toggle_routine();
-    lab.run.views.charts.chart = Chart::Traffic;
-    assert!(lab.chart().notes.iter().any(|note| note.contains("cleared")));
-    lab.show_view(Some(Panel::EVENTS));
+    lab.views[Side::A].spacetime.toggle_routine();
+    assert!(!lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows.is_empty());
+    lab.views[Side::A].spacetime.toggle_routine();
+    lab.views[Side::A].charts.chart = Chart::Traffic;
+    assert!(
+        lab.views[Side::A]
+            .charts
+            .figure(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity())
+            .notes
+            .iter()
+            .any(|note| note.contains("cleared"))
+    );
+    lab.workspace.page.show_view(Some(Panel::EVENTS), &mut lab.workspace.out);
     lab.tick(20.0, &mut || true);
-    assert_eq!(lab.run.views.happened.matches.len(), lab.run.session.cluster().trace().kept().len());
-    lab.select(Some(Selected::Operation(OpId(0))));
-    let picture = lab.diagram();
-    assert!(picture.arrows.is_empty() && narration::note(&lab.run, &picture).contains("cleared"));
+    assert_eq!(
+        lab.views[Side::A].events.matches.len(),
+        lab.run(Side::A).session.cluster().trace().kept().len()
+    );
+    lab.run_mut(Side::A).select(Some(Selected::Operation(OpId(0))));
+    let picture = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
+    assert!(
+        picture.arrows.is_empty()
+            && narration::note(lab.run(Side::A), &lab.views[Side::A].spacetime, &picture).contains("cleared")
+    );
 
-    lab.select(None);
+    lab.run_mut(Side::A).select(None);
     lab.scrub(Time(2_000_000_000));
     settle(&mut lab);
-    lab.run.views.spacetime.window = Default::default();
-    assert_eq!((lab.run.session.hash(), lab.diagram().arrows), (early, arrows));
-    assert_eq!(lab.run.cleared(Time::ZERO), None);
+    lab.views[Side::A].spacetime.window = Default::default();
+    assert_eq!(
+        (
+            lab.run(Side::A).session.hash(),
+            lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows
+        ),
+        (early, arrows)
+    );
+    assert_eq!(lab.run(Side::A).cleared(Time::ZERO), None);
 }

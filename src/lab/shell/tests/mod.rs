@@ -8,20 +8,27 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
 
-use crate::compare::To;
+use super::To;
 use crate::geometry::{Point, Size};
-use crate::map::menu::{Does, Menu};
-use crate::map::picture::{Cut, Target};
+use crate::map::menu::model::{Does, Menu};
+use crate::map::picture::Cut;
 use crate::page::effect::{Effect, Theme};
 use crate::page::keystroke::StageKey;
+use crate::page::outbox::Tone;
+use crate::playback;
 use crate::results::checks;
+use crate::run::selection::Target;
+use crate::run::side::Side;
 use crate::setup::controls::{Control, Entry, Field};
-use crate::setup::settings::Settings;
-use crate::shell::{Lab, Preferences, Tone};
+use crate::setup::settings::{self, Settings};
+use crate::shell::tests::driver::Driver;
+use crate::shell::{Lab, Preferences};
+use crate::workspace::editing::Reach;
 
 mod aftermath;
 
 mod by_hand;
+pub(crate) mod driver;
 
 pub(crate) mod faulty;
 
@@ -63,7 +70,7 @@ pub(crate) fn lab() -> Lab {
 pub(crate) fn page(hash: &str) -> Lab {
     let mut lab = Lab::new(BASE, hash, &Preferences { reduced_motion: true, ..Default::default() });
     lab.resize(Size { width: 608.0, height: 540.0 });
-    lab.effects.clear();
+    lab.workspace.out.take_effects();
     lab
 }
 
@@ -74,12 +81,12 @@ pub(crate) fn played(ms: u64) -> Lab {
 }
 
 pub(crate) fn play_on(lab: &mut Lab, ms: u64) {
-    play_to(lab, Time(lab.run.session.now().0 + ms * 1_000_000));
+    play_to(lab, Time(lab.run(Side::A).session.now().0 + ms * 1_000_000));
 }
 
 pub(crate) fn play_to(lab: &mut Lab, at: Time) {
-    lab.run.session.advance(at, u64::MAX);
-    lab.refresh();
+    lab.run_mut(Side::A).session.advance(at, u64::MAX);
+    lab.apply(|lab| lab.workspace.refresh(Side::A));
 }
 
 /// Plays in frames for some wall-clock time, then pauses.
@@ -90,7 +97,7 @@ fn play(lab: &mut Lab, wall_ms: u32) {
 }
 
 pub(crate) fn settle(lab: &mut Lab) {
-    while lab.is_rebuilding() {
+    while lab.clock().rebuilding {
         lab.tick(16.0, &mut || true);
     }
 }
@@ -103,7 +110,7 @@ fn frames(lab: &mut Lab, wall_ms: u32) {
 }
 
 fn place(lab: &Lab, endpoint: Endpoint) -> Point {
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     match (endpoint.node(), endpoint.client()) {
         (Some(node), _) => stage.nodes[node.index()].endpoint.at,
         (_, Some(client)) => stage.clients[client.index()].endpoint.at,
@@ -116,28 +123,28 @@ fn beside(at: Point, dx: f64, dy: f64) -> Point {
 }
 
 fn press(lab: &mut Lab, on: Option<Target>, at: Point) {
-    lab.press(on, at, false);
+    lab.apply(|lab| lab.press_map(Side::A, on, at, false));
 }
 
 fn drag(lab: &mut Lab, on: Option<Target>, from: Point, to: Point) {
     press(lab, on, from);
     for step in 1..=10 {
-        lab.moved(from.towards(to, f64::from(step) / 10.0));
+        lab.move_pointer(from.towards(to, f64::from(step) / 10.0));
     }
     lab.release(to);
 }
 
 fn script(lab: &Lab) -> Vec<&StepAction> {
-    lab.run.session.scenario().script.iter().map(|step| &step.action).collect()
+    lab.run(Side::A).session.scenario().script.iter().map(|step| &step.action).collect()
 }
 
 fn cut(lab: &Lab, a: Endpoint, b: Endpoint) -> Cut {
-    let stage = lab.stage();
+    let stage = lab.picture(Side::A);
     stage.links.iter().find(|link| (link.a, link.b) == (a, b)).map_or(Cut::No, |link| link.cut)
 }
 
 fn menu(lab: &Lab) -> Option<Menu> {
-    lab.menu_of(lab.run.ground.menu?)
+    lab.map(Side::A).menu_of(lab.maps[Side::A].menu()?)
 }
 
 /// Presses an item of the open menu, or one of its choices.
@@ -149,17 +156,17 @@ fn press_item(lab: &mut Lab, name: &str, choice: usize) -> Vec<Effect> {
         Does::OneOf(choices) => Does::One(choices[choice].1.clone()),
         does => does.clone(),
     };
-    lab.does(To::Page, &|lab| lab.carry_out(&does))
+    lab.dispatch(To::A, &|lab, side| lab.run_command(side, &does))
 }
 
 fn push(lab: &mut Lab, on: Target, key: StageKey) -> Vec<Effect> {
-    lab.does(To::Page, &|lab| lab.push(on, key, false))
+    lab.dispatch(To::A, &|lab, side| lab.maps[side].press_key(&mut lab.workspace, on, key, false))
 }
 
 #[test]
 fn less_motion_means_that_nothing_plays_by_itself() {
-    assert!(!lab().clock.playing);
-    assert!(Lab::new(BASE, "", &Preferences::default()).is_playing());
+    assert!(!lab().clock().playing);
+    assert!(Lab::new(BASE, "", &Preferences::default()).clock().playing);
 }
 
 #[test]
@@ -167,13 +174,13 @@ fn playing_turns_wall_clock_time_into_virtual_time() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 1_000);
-    assert_eq!(lab.run.session.now(), Time(20_000_000), "one second is 20 ms");
-    lab.change_speed(1);
+    assert_eq!(lab.run(Side::A).session.now(), Time(20_000_000), "one second is 20 ms");
+    lab.apply(|lab| playback::change_speed(&mut lab.workspace, 1));
     frames(&mut lab, 1_000);
-    assert_eq!(lab.run.session.now(), Time(70_000_000), "and 50 ms one speed up");
+    assert_eq!(lab.run(Side::A).session.now(), Time(70_000_000), "and 50 ms one speed up");
     lab.toggle_play();
     frames(&mut lab, 1_000);
-    assert_eq!(lab.run.session.now(), Time(70_000_000));
+    assert_eq!(lab.run(Side::A).session.now(), Time(70_000_000));
 }
 
 #[test]
@@ -181,17 +188,22 @@ fn a_frame_after_a_hidden_tab_does_not_jump() {
     let mut lab = lab();
     lab.toggle_play();
     lab.tick(60_000.0, &mut || true);
-    assert_eq!(lab.run.session.now(), Time(2_000_000), "a frame stands for a tenth of a second at most");
+    assert_eq!(
+        lab.run(Side::A).session.now(),
+        Time(2_000_000),
+        "a frame stands for a tenth of a second at most"
+    );
 }
 
 #[test]
 fn a_drag_on_a_standing_run_is_one_move_and_one_undo() {
     let mut lab = lab();
-    let before = lab.run.place_of(n(3));
+    let before = lab.run(Side::A).place_of(n(3));
     let at = place(&lab, n(3));
     press(&mut lab, Some(Target::Endpoint(n(3))), at);
-    lab.moved(beside(at, 60.0, 40.0));
-    let label = lab.stage().links.iter().filter(|link| link.b == n(3)).find_map(|link| link.label.clone());
+    lab.move_pointer(beside(at, 60.0, 40.0));
+    let label =
+        lab.picture(Side::A).links.iter().filter(|link| link.b == n(3)).find_map(|link| link.label.clone());
     assert!(label.is_some(), "a link of what is in the hand shows its length");
     assert!(lab.is_holding() && script(&lab).is_empty(), "nothing is in force before the hand lets go");
     lab.release(beside(at, 60.0, 40.0));
@@ -200,8 +212,8 @@ fn a_drag_on_a_standing_run_is_one_move_and_one_undo() {
     assert!(moved.distance(beside(at, 60.0, 40.0)) < 1.5, "{moved:?}");
     lab.undo();
     frames(&mut lab, 100);
-    assert_eq!(lab.run.place_of(n(3)), before);
-    assert!(!lab.run.session.can_undo());
+    assert_eq!(lab.run(Side::A).place_of(n(3)), before);
+    assert!(!lab.run(Side::A).session.can_undo());
 }
 
 #[test]
@@ -212,7 +224,7 @@ fn a_drag_while_playing_takes_effect_on_the_way_and_is_undone_at_once() {
     let at = place(&lab, n(2));
     press(&mut lab, Some(Target::Endpoint(n(2))), at);
     for step in 1..=20 {
-        lab.moved(beside(at, f64::from(step) * 5.0, 0.0));
+        lab.move_pointer(beside(at, f64::from(step) * 5.0, 0.0));
         frames(&mut lab, 60);
     }
     lab.release(beside(at, 100.0, 0.0));
@@ -244,9 +256,9 @@ fn a_click_selects_and_a_second_opens_the_menu() {
 fn a_finger_that_rests_asks_for_the_menu() {
     let mut lab = lab();
     let at = place(&lab, c(1));
-    lab.press(Some(Target::Endpoint(c(1))), at, true);
+    lab.apply(|lab| lab.press_map(Side::A, Some(Target::Endpoint(c(1))), at, true));
     frames(&mut lab, 400);
-    assert!(lab.run.ground.menu.is_none());
+    assert!(lab.maps[Side::A].menu().is_none());
     frames(&mut lab, 200);
     let names: Vec<_> = menu(&lab).expect("after half a second").items.iter().map(|i| i.name).collect();
     assert_eq!(names[..2], ["write", "read"]);
@@ -257,12 +269,15 @@ fn a_finger_that_rests_asks_for_the_menu() {
 fn a_node_crashes_and_restarts_from_its_menu() {
     let mut lab = lab();
     lab.act_by_menu(Action::Crash(NodeId(1)));
-    assert_eq!(lab.stage().nodes[1].status, Status::Down);
+    assert_eq!(lab.picture(Side::A).nodes[1].status, Status::Down);
     lab.open_menu(Target::Endpoint(n(2)));
     let effects = press_item(&mut lab, "restart", 0);
-    assert_eq!(lab.stage().nodes[1].status, Status::Up);
+    assert_eq!(lab.picture(Side::A).nodes[1].status, Status::Up);
     assert!(effects.contains(&Effect::Announce("restarted n2".to_owned())));
-    assert!(effects.contains(&Effect::Focus(Target::Endpoint(n(2)))), "the focus goes back to the node");
+    assert!(
+        effects.contains(&Effect::Focus(Side::A, Target::Endpoint(n(2)))),
+        "the focus goes back to the node"
+    );
 }
 
 #[test]
@@ -306,31 +321,31 @@ fn a_node_is_cut_off_and_reconnected() {
 fn the_keyboard_grabs_moves_drops_and_restores() {
     let mut lab = lab();
     let node = Target::Endpoint(n(1));
-    let origin = lab.run.place_of(n(1));
+    let origin = lab.run(Side::A).place_of(n(1));
     push(&mut lab, node, StageKey::Enter);
     let said = push(&mut lab, node, StageKey::Right);
     assert!(matches!(&said[..], [Effect::Announce(text)] if text.contains("km") && text.contains("ms")));
     push(&mut lab, node, StageKey::Escape);
-    assert_eq!(lab.run.place_of(n(1)), origin);
+    assert_eq!(lab.run(Side::A).place_of(n(1)), origin);
     assert!(script(&lab).is_empty());
     push(&mut lab, node, StageKey::Enter);
     push(&mut lab, node, StageKey::Right);
     push(&mut lab, node, StageKey::Down);
     push(&mut lab, node, StageKey::Enter);
-    let moved = lab.run.place_of(n(1));
+    let moved = lab.run(Side::A).place_of(n(1));
     assert!(moved.x_km > origin.x_km && moved.y_km > origin.y_km);
     let step = moved.x_km - origin.x_km;
     push(&mut lab, node, StageKey::Enter);
-    lab.push(node, StageKey::Left, true);
+    lab.apply(|lab| lab.maps[Side::A].press_key(&mut lab.workspace, node, StageKey::Left, true));
     push(&mut lab, node, StageKey::Enter);
-    assert!(moved.x_km - lab.run.place_of(n(1)).x_km < step, "Shift is finer");
+    assert!(moved.x_km - lab.run(Side::A).place_of(n(1)).x_km < step, "Shift is finer");
 }
 
 #[test]
 fn arrows_walk_over_endpoints_and_links() {
     let mut lab = lab();
     let to = |effects: Vec<Effect>| match &effects[..] {
-        [Effect::Focus(target)] => *target,
+        [Effect::Focus(Side::A, target)] => *target,
         other => panic!("{other:?}"),
     };
     assert_eq!(to(push(&mut lab, Target::Endpoint(n(3)), StageKey::Right)), Target::Endpoint(c(1)));
@@ -339,7 +354,7 @@ fn arrows_walk_over_endpoints_and_links() {
     assert_eq!(first, Target::Link(n(1), n(2)));
     push(&mut lab, first, StageKey::Enter);
     assert_eq!(cut(&lab, n(1), n(2)), Cut::Both);
-    let stops = lab.stage().links.iter().filter(|link| link.tab_stop).count();
+    let stops = lab.picture(Side::A).links.iter().filter(|link| link.tab_stop).count();
     assert_eq!(stops, 1, "Tab stops once");
 }
 
@@ -347,24 +362,24 @@ fn arrows_walk_over_endpoints_and_links() {
 fn scrubbing_goes_back_and_forth_on_the_same_run() {
     let mut lab = lab();
     play(&mut lab, 5_000);
-    let (end, hash) = (lab.run.session.now(), lab.run.session.hash());
+    let (end, hash) = (lab.run(Side::A).session.now(), lab.run(Side::A).session.hash());
     lab.scrub(Time(30_000_000));
     frames(&mut lab, 40);
-    assert_eq!(lab.run.session.now(), Time(30_000_000));
-    assert_eq!(lab.run.session.horizon(), end);
+    assert_eq!(lab.run(Side::A).session.now(), Time(30_000_000));
+    assert_eq!(lab.run(Side::A).session.horizon(), end);
     lab.scrub(end);
     frames(&mut lab, 40);
-    assert_eq!((lab.run.session.now(), lab.run.session.hash()), (end, hash));
+    assert_eq!((lab.run(Side::A).session.now(), lab.run(Side::A).session.hash()), (end, hash));
     lab.scrub(Time(u64::MAX));
-    assert_eq!(lab.run.session.now(), end, "there is nothing beyond the horizon");
+    assert_eq!(lab.run(Side::A).session.now(), end, "there is nothing beyond the horizon");
 }
 
 #[test]
 fn a_step_is_one_event_and_says_what_it_was() {
     let mut lab = lab();
-    let before = lab.run.session.cluster().trace().len();
-    let effects = lab.does(To::Page, &|lab| lab.step());
-    assert!(lab.run.session.cluster().trace().len() > before);
+    let before = lab.run(Side::A).session.cluster().trace().len();
+    let effects = lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
+    assert!(lab.run(Side::A).session.cluster().trace().len() > before);
     assert!(matches!(&effects[..], [Effect::Announce(text)] if text.ends_with('.')), "{effects:?}");
 }
 
@@ -375,7 +390,7 @@ fn a_link_opens_the_same_run_and_is_verified() {
     frames(&mut sender, 2_000);
     sender.act_by_menu(Action::Crash(NodeId(2)));
     frames(&mut sender, 2_000);
-    let effects = sender.does(To::Page, &|lab| lab.make_share());
+    let effects = sender.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
     let address = effects
         .iter()
         .find_map(|effect| match effect {
@@ -384,30 +399,30 @@ fn a_link_opens_the_same_run_and_is_verified() {
         })
         .expect("the link goes to the clipboard");
     assert!(address.starts_with(&format!("{BASE}#/lab/3.")));
-    assert_eq!(sender.share.as_ref().expect("and is shown").address, address);
+    assert_eq!(sender.share.card().expect("and is shown").address, address);
 
     let hash = &address[BASE.len()..];
     let mut receiver = Lab::new(BASE, hash, &Preferences::default());
     frames(&mut receiver, 1_000);
-    assert!(!receiver.clock.playing, "it opens at the instant, standing");
-    assert_eq!(receiver.run.session.now(), sender.run.session.now());
-    assert_eq!(receiver.run.session.hash(), sender.run.session.hash());
-    assert_eq!(receiver.page.notices, [], "a matching hash needs no notice");
+    assert!(!receiver.workspace.clock.playing, "it opens at the instant, standing");
+    assert_eq!(receiver.run(Side::A).session.now(), sender.run(Side::A).session.now());
+    assert_eq!(receiver.run(Side::A).session.hash(), sender.run(Side::A).session.hash());
+    assert_eq!(receiver.workspace.out.notices(), [], "a matching hash needs no notice");
 }
 
 #[test]
 fn a_link_is_built_once_and_a_gesture_never() {
     let mut sender = lab();
-    sender.clock.playing = true;
+    sender.workspace.clock.playing = true;
     frames(&mut sender, 1_000);
-    let link = sender.run.session.link().expect("short enough");
+    let link = sender.run(Side::A).session.link().expect("short enough");
     let before = build_count();
     let mut lab = Lab::new(BASE, &format!("#/lab/{link}"), &Preferences::default());
     assert_eq!(build_count() - before, 1);
-    lab.clock.playing = true;
+    lab.workspace.clock.playing = true;
     for x_km in 0..5 {
         let moved = Action::Move(NodeId(0).into(), Position { x_km, y_km: 0 });
-        assert!(lab.act_in_group(moved));
+        assert!(lab.apply(|lab| lab.workspace.act_in_group(Side::A, Reach::BothRuns, moved)));
         frames(&mut lab, 300);
     }
     assert_eq!(build_count() - before, 1);
@@ -417,12 +432,13 @@ fn a_link_is_built_once_and_a_gesture_never() {
 fn a_bad_link_is_explained_and_the_page_stays_usable() {
     for hash in ["#/lab/1.%%%", "#/lab/9.abc", "#/lab/1.AAAA", "#/lab/x"] {
         let mut lab = Lab::new(BASE, hash, &Preferences::default());
-        let notice = lab.page.notices.first().unwrap_or_else(|| panic!("{hash}: nothing was said")).clone();
+        let notice =
+            lab.workspace.out.notices().first().unwrap_or_else(|| panic!("{hash}: nothing was said")).clone();
         assert_eq!(notice.tone, Tone::Bad);
         frames(&mut lab, 500);
-        assert!(lab.run.session.now() > Time::ZERO, "{hash}");
-        lab.dismiss(notice.number);
-        assert!(lab.page.notices.is_empty());
+        assert!(lab.run(Side::A).session.now() > Time::ZERO, "{hash}");
+        lab.dismiss_notice(notice.number);
+        assert!(lab.workspace.out.notices().is_empty());
     }
 }
 
@@ -431,20 +447,22 @@ fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
     for later in [false, true] {
         for example in 0..crate::examples::ALL.len() {
             let mut lab = lab();
-            lab.choose_example(example);
+            lab.open_example(example);
             if later {
                 play(&mut lab, 1_000);
             }
             let of =
                 [Settings::Protocol, Settings::Client(ClientId(0)), Settings::Network, Settings::Cluster];
-            for control in of.into_iter().flat_map(|of| lab.controls(of)).collect::<Vec<_>>() {
+            for control in
+                of.into_iter().flat_map(|of| settings::controls(lab.run(Side::A), of)).collect::<Vec<_>>()
+            {
                 let name = &control.name;
-                if lab.control(name).is_none() {
+                if lab.setup.control(Side::A, lab.run(Side::A), name).is_none() {
                     continue; // Of a jitter or a pace that an earlier entry replaced.
                 }
                 lab.enter(name, &another(&control), true);
                 frames(&mut lab, 100);
-                let bad = lab.page.notices.iter().find(|notice| notice.tone == Tone::Bad);
+                let bad = lab.workspace.out.notices().iter().find(|notice| notice.tone == Tone::Bad);
                 assert!(bad.is_none(), "{name}: {bad:?}");
             }
         }
@@ -463,14 +481,17 @@ fn another(control: &Control) -> Entry {
 fn a_change_belongs_to_the_scenario_at_the_start_and_to_the_script_later() {
     let mut lab = lab();
     lab.enter("loss", &Entry::Number(5.0), true);
-    assert!((lab.run.session.scenario().network.loss - 0.05).abs() < 1e-9);
+    assert!((lab.run(Side::A).session.scenario().network.loss - 0.05).abs() < 1e-9);
     assert!(script(&lab).is_empty());
     lab.toggle_play();
     frames(&mut lab, 500);
     lab.enter("loss", &Entry::Number(20.0), true);
     assert!(matches!(script(&lab)[..], [StepAction::SetNetwork { .. }]));
-    assert!((lab.run.session.scenario().network.loss - 0.05).abs() < 1e-9);
-    assert_eq!(lab.control("loss").map(|control| control.value()), Some(Entry::Number(20.0)));
+    assert!((lab.run(Side::A).session.scenario().network.loss - 0.05).abs() < 1e-9);
+    assert_eq!(
+        lab.setup.control(Side::A, lab.run(Side::A), "loss").map(|control| control.value()),
+        Some(Entry::Number(20.0))
+    );
 }
 
 #[test]
@@ -493,16 +514,16 @@ fn nodes_and_clients_come_and_go_with_all_that_names_them() {
     let mut lab = lab();
     lab.enter("nodes", &Entry::Number(5.0), true);
     lab.enter("clients", &Entry::Number(4.0), true);
-    assert_eq!((lab.run.frame.nodes.len(), lab.run.frame.clients.len()), (5, 4));
+    assert_eq!((lab.run(Side::A).frame.nodes.len(), lab.run(Side::A).frame.clients.len()), (5, 4));
     lab.act_by_menu(Action::Crash(NodeId(4)));
     lab.act_by_menu(Action::Cut(n(1), n(5)));
     lab.act_by_menu(Action::Move(n(2), Position { x_km: 1, y_km: 1 }));
     lab.enter("nodes", &Entry::Number(2.0), true);
-    assert_eq!(lab.run.frame.nodes.len(), 2);
+    assert_eq!(lab.run(Side::A).frame.nodes.len(), 2);
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Move(..))]), "{:?}", script(&lab));
-    assert!(lab.page.notices.is_empty(), "{:?}", &lab.page.notices);
+    assert!(lab.workspace.out.notices().is_empty(), "{:?}", &lab.workspace.out.notices());
     lab.undo();
-    assert_eq!(lab.run.frame.nodes.len(), 5);
+    assert_eq!(lab.run(Side::A).frame.nodes.len(), 5);
 }
 
 #[test]
@@ -513,11 +534,11 @@ fn another_protocol_replays_the_same_faults_to_the_same_time() {
     lab.act_by_menu(Action::Crash(NodeId(1)));
     frames(&mut lab, 1_000);
     lab.toggle_play();
-    let now = lab.run.session.now();
-    lab.choose_protocol("quorum");
+    let now = lab.run(Side::A).session.now();
+    lab.switch_protocol("quorum");
     frames(&mut lab, 500);
-    assert_eq!((lab.run.session.about().id, lab.run.session.now()), ("quorum", now));
-    assert_eq!(lab.stage().nodes[1].status, Status::Down);
+    assert_eq!((lab.run(Side::A).session.about().id, lab.run(Side::A).session.now()), ("quorum", now));
+    assert_eq!(lab.picture(Side::A).nodes[1].status, Status::Down);
 }
 
 #[test]
@@ -531,11 +552,11 @@ fn a_client_writes_when_it_is_asked_to() {
     lab.open_menu(Target::Endpoint(c(1)));
     press_item(&mut lab, "write", 0);
     frames(&mut lab, 4_000);
-    let last = lab.run.session.cluster().history().operations.last().copied().expect("operations");
+    let last = lab.run(Side::A).session.cluster().history().operations.last().copied().expect("operations");
     assert_eq!((last.client, last.outcome), (ClientId(0), netsplit_sim::history::Outcome::Written));
     let value = crate::describe::value(last.call.writes().expect("it is a write"));
     assert!(
-        lab.stage().nodes.iter().all(|node| node.endpoint.spoken.contains(&value)),
+        lab.picture(Side::A).nodes.iter().all(|node| node.endpoint.spoken.contains(&value)),
         "every copy shows {value}"
     );
 }
@@ -545,21 +566,22 @@ fn the_panels_follow_the_run() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 10_000);
-    let lamps = checks::lamps(&mut lab.run.session, None);
+    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
     assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
     assert!(lamps.iter().all(|lamp| lamp.promised && lamp.state != "broken"));
-    lab.run.session.metrics();
-    let latency = crate::charts::latency::latency(&lab.run, &[]);
+    lab.run_mut(Side::A).session.metrics();
+    let latency = crate::charts::latency::latency(lab.run(Side::A), &[]);
     assert!(
-        !latency.places.is_empty() && !crate::charts::visibility::strips(&lab.run, &[]).places.is_empty()
+        !latency.places.is_empty()
+            && !crate::charts::visibility::strips(lab.run(Side::A), &[]).places.is_empty()
     );
-    let figures = checks::changed(&lab.run);
+    let figures = checks::changed(lab.run(Side::A));
     let write = figures.iter().find(|figure| figure.metric.name == "write.p50_ms").expect("writes");
     assert!(write.metric.value.is_some_and(|ms| ms > 5.0), "{write:?}");
     lab.act_by_menu(Action::Move(n(3), Position { x_km: 4_000, y_km: 600 }));
     frames(&mut lab, 20_000);
-    lab.run.session.metrics();
-    let figures = checks::changed(&lab.run);
+    lab.run_mut(Side::A).session.metrics();
+    let figures = checks::changed(lab.run(Side::A));
     let moved = figures.iter().find(|figure| figure.metric.name == "write.p50_ms").expect("writes");
     assert!(moved.recent > write.recent, "{moved:?}");
 }
@@ -567,24 +589,25 @@ fn the_panels_follow_the_run() {
 #[test]
 fn reading_anywhere_shows_a_broken_promise_with_its_witness() {
     let mut lab = lab();
-    lab.choose_example(1);
+    lab.open_example(1);
     lab.choose_speed(16);
     lab.toggle_play();
     frames(&mut lab, 3_000);
-    let lamps = checks::lamps(&mut lab.run.session, Some("linearizable"));
+    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, Some("linearizable"));
     let lamp = lamps.iter().find(|lamp| lamp.open).expect("unfolded");
     assert_eq!((lamp.state, lamp.promised), ("broken", false));
     assert!(!lamp.sentence.is_empty() && !lamp.operations.is_empty());
     let at = lamp.at.expect("it has an instant");
     lab.scrub(at);
     frames(&mut lab, 100);
-    assert_eq!(lab.run.session.now(), at);
+    assert_eq!(lab.run(Side::A).session.now(), at);
 }
 
 #[test]
 fn the_theme_is_applied_and_remembered() {
     let mut lab = lab();
-    let effects = lab.does(To::Page, &|lab| lab.choose_theme(Theme::Dark));
+    let effects =
+        lab.dispatch(To::A, &|lab, _| lab.workspace.page.choose_theme(Theme::Dark, &mut lab.workspace.out));
     assert_eq!(effects, [Effect::Apply(Theme::Dark), Effect::Store("netsplit.theme", "dark".to_owned())]);
 }
 
@@ -600,10 +623,13 @@ fn a_busy_frame_stops_when_its_time_is_up_and_the_run_stays_right() {
             looks < 2
         });
     }
-    assert!(lab.run.session.now() < Time::ZERO + Span::from_s(10), "the frames had no time for more");
-    assert!(lab.clock.playing && !lab.clock.rebuilding);
+    assert!(
+        lab.run(Side::A).session.now() < Time::ZERO + Span::from_s(10),
+        "the frames had no time for more"
+    );
+    assert!(lab.workspace.clock.playing && !lab.workspace.clock.rebuilding);
     lab.act_by_menu(Action::Crash(NodeId(0)));
-    assert_eq!(lab.stage().nodes[0].status, Status::Down);
+    assert_eq!(lab.picture(Side::A).nodes[0].status, Status::Down);
 }
 
 /// A colour of the style sheet, light and dark, as red, green and blue.
@@ -659,10 +685,10 @@ fn every_text_and_every_outline_can_be_told_from_the_paper() {
 #[test]
 fn the_second_example_breaks_a_promise_soon_enough_to_be_watched() {
     let mut lab = lab();
-    lab.choose_example(1);
+    lab.open_example(1);
     lab.toggle_play();
     frames(&mut lab, 12_000);
-    let lamps = checks::lamps(&mut lab.run.session, None);
+    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
     let broken: Vec<_> = lamps.iter().filter(|lamp| lamp.state == "broken").map(|lamp| lamp.name).collect();
     assert!(broken.contains(&"linearizable"), "{broken:?} after twelve seconds at the speed of the start");
 }

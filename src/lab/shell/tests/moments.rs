@@ -6,15 +6,17 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 
 use super::*;
-use crate::page::announcer::Telling;
+use crate::page::announcer::{Announcer, Telling};
+use crate::playback::{self, branches};
 use crate::run::selection::Selected;
+use crate::shell::tests::driver::Driver;
 
 #[test]
 fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
     for seed in 0..12 {
         let mut lab = lab();
         let mut random = stream(seed, Purpose::Faults, 5, 6);
-        let first = lab.run.session.scenario().clone();
+        let first = lab.run(Side::A).session.scenario().clone();
         for _ in 0..25 {
             let node = NodeId(random.below(3) as u16);
             match random.below(8) {
@@ -23,26 +25,26 @@ fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
                 2 => _ = lab.act(Action::Isolate(node.into())),
                 3 => _ = lab.act(Action::HealAll),
                 4 => lab.step(),
-                5 => lab.step_back(),
-                6 => lab.fork(),
+                5 => lab.apply(|lab| playback::step_back(&mut lab.workspace, Side::A)),
+                6 => lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A)),
                 _ => {
-                    let at = lab.run.session.now();
-                    lab.run.session.bookmark(at, "look").expect("there is room");
+                    let at = lab.run(Side::A).session.now();
+                    lab.run_mut(Side::A).session.bookmark(at, "look").expect("there is room");
                     continue;
                 }
             }
             settle(&mut lab);
             play(&mut lab, 200);
         }
-        let now = lab.run.session.now();
-        while lab.run.session.can_undo() {
+        let now = lab.run(Side::A).session.now();
+        while lab.run(Side::A).session.can_undo() {
             lab.undo();
             settle(&mut lab);
         }
-        assert_eq!(lab.run.session.scenario(), &first, "seed {seed}");
+        assert_eq!(lab.run(Side::A).session.scenario(), &first, "seed {seed}");
         let mut plain = netsplit_scenario::Session::new(first).expect("valid");
         plain.advance(now, u64::MAX);
-        assert_eq!(lab.run.session.hash(), plain.hash(), "seed {seed}");
+        assert_eq!(lab.run(Side::A).session.hash(), plain.hash(), "seed {seed}");
     }
 }
 
@@ -50,29 +52,32 @@ fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
 fn a_branch_keeps_its_run_its_name_and_its_undo() {
     let mut lab = lab();
     play(&mut lab, 1_000);
-    let at = lab.run.session.now();
-    lab.fork();
+    let at = lab.run(Side::A).session.now();
+    lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A));
     settle(&mut lab);
     lab.act_by_menu(Action::Crash(NodeId(1)));
     play(&mut lab, 1_000);
-    let (hash, now) = (lab.run.session.hash(), lab.run.session.now());
-    lab.branches.rename(1, "  without n2 ");
-    lab.switch_branch(0);
+    let (hash, now) = (lab.run(Side::A).session.hash(), lab.run(Side::A).session.now());
+    lab.workspace.branches.rename(1, "  without n2 ");
+    lab.apply(|lab| branches::switch(&mut lab.workspace, 0));
     settle(&mut lab);
-    assert_eq!(lab.run.session.now(), at);
-    assert!(lab.run.session.scenario().script.is_empty());
-    lab.switch_branch(1);
+    assert_eq!(lab.run(Side::A).session.now(), at);
+    assert!(lab.run(Side::A).session.scenario().script.is_empty());
+    lab.apply(|lab| branches::switch(&mut lab.workspace, 1));
     settle(&mut lab);
-    assert_eq!((lab.run.session.hash(), lab.run.session.now()), (hash, now));
-    let tree = lab.branches.tree();
+    assert_eq!((lab.run(Side::A).session.hash(), lab.run(Side::A).session.now()), (hash, now));
+    let tree = lab.workspace.branches.tree();
     let names: Vec<_> = tree.iter().map(|(branch, depth)| (branch.name.as_str(), *depth)).collect();
-    assert_eq!((names.as_slice(), lab.branches.current), (&[("First run", 0), ("without n2", 1)][..], 1));
+    assert_eq!(
+        (names.as_slice(), lab.workspace.branches.current),
+        (&[("First run", 0), ("without n2", 1)][..], 1)
+    );
     lab.undo();
     settle(&mut lab);
-    assert!(lab.run.session.scenario().script.is_empty(), "undo is the branch's own");
-    assert!(lab.branches.remove(1).is_none(), "not while it is on the stage");
-    assert!(lab.branches.remove(0).is_some());
-    let tree = lab.branches.tree();
+    assert!(lab.run(Side::A).session.scenario().script.is_empty(), "undo is the branch's own");
+    assert!(lab.workspace.branches.remove(1).is_none(), "not while it is on the stage");
+    assert!(lab.workspace.branches.remove(0).is_some());
+    let tree = lab.workspace.branches.tree();
     assert_eq!(tree.iter().map(|(branch, depth)| (branch.number, *depth)).collect::<Vec<_>>(), [(1, 0)]);
 }
 
@@ -80,17 +85,17 @@ fn a_branch_keeps_its_run_its_name_and_its_undo() {
 fn there_is_a_most_to_branches_and_it_is_said() {
     let mut lab = lab();
     for _ in 0..crate::workspace::branches::MOST + 3 {
-        lab.fork();
+        lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A));
         settle(&mut lab);
     }
-    assert!(lab.page.notices.iter().any(|notice| notice.text.contains("There can be at most")));
+    assert!(lab.workspace.out.notices().iter().any(|notice| notice.text.contains("There can be at most")));
 }
 
 #[test]
 fn slowing_down_when_something_happens_goes_on_after_a_moment() {
     let mut plain = lab();
     let mut easy = lab();
-    easy.clock.easing.toggle();
+    easy.workspace.clock.easing.toggle();
     for lab in [&mut plain, &mut easy] {
         play(lab, 300);
         lab.act_by_menu(Action::Crash(NodeId(2)));
@@ -98,14 +103,14 @@ fn slowing_down_when_something_happens_goes_on_after_a_moment() {
         frames(lab, 1_000);
     }
     assert!(
-        easy.run.session.now() < plain.run.session.now(),
+        easy.run(Side::A).session.now() < plain.run(Side::A).session.now(),
         "{:?} and {:?}",
-        easy.run.session.now(),
-        plain.run.session.now()
+        easy.run(Side::A).session.now(),
+        plain.run(Side::A).session.now()
     );
-    let slow = easy.run.session.now();
+    let slow = easy.run(Side::A).session.now();
     frames(&mut easy, 4_000);
-    assert!(easy.run.session.now().since(slow) > Span::from_ms(30), "it goes on");
+    assert!(easy.run(Side::A).session.now().since(slow) > Span::from_ms(30), "it goes on");
 }
 
 #[test]
@@ -113,17 +118,17 @@ fn a_closer_look_keeps_what_is_under_the_pointer() {
     let mut lab = lab();
     let at = place(&lab, n(2));
     let other = place(&lab, n(1));
-    lab.zoom(at, 2.0);
+    lab.maps[Side::A].zoom(at, 2.0);
     let moved = place(&lab, n(2));
     assert!(moved.distance(at) < 1e-6);
     assert!((place(&lab, n(1)).distance(moved) / other.distance(at) - 2.0).abs() < 1e-6);
     for nonsense in [0.0, -1.0, f64::NAN, f64::INFINITY] {
-        lab.zoom(at, nonsense);
+        lab.maps[Side::A].zoom(at, nonsense);
         assert!(place(&lab, n(2)).distance(at) < 1e-6, "{nonsense}");
     }
-    lab.pan(Point::new(10.0, -5.0));
+    lab.maps[Side::A].pan(Point::new(10.0, -5.0));
     assert!(place(&lab, n(2)).distance(Point::new(at.x + 10.0, at.y - 5.0)) < 1e-6);
-    lab.fit();
+    lab.maps[Side::A].fit(&lab.workspace);
     assert!(place(&lab, n(2)).distance(at) < 1e-6);
 }
 
@@ -132,7 +137,7 @@ fn what_is_told_is_what_was_chosen() {
     let mut told = [0, 0, 0];
     for (count, level) in told.iter_mut().zip([Telling::Own, Telling::Operations, Telling::Everything]) {
         let mut lab = lab();
-        lab.page.announcer.level = level;
+        lab.announcer = Announcer::new(level);
         lab.toggle_play();
         for _ in 0..400 {
             let effects = lab.tick(10.0, &mut || true);
@@ -148,22 +153,22 @@ fn what_is_told_is_what_was_chosen() {
 fn what_is_selected_is_forgotten_when_the_run_has_another_past() {
     let mut lab = lab();
     play(&mut lab, 1_500);
-    lab.select(Some(Selected::Event(netsplit_sim::ids::EventId(0))));
+    lab.run_mut(Side::A).select(Some(Selected::Event(netsplit_sim::ids::EventId(0))));
     // Events have other numbers then.
     lab.act_by_menu(Action::HealAll);
     lab.undo();
-    assert_eq!(lab.run.selected, None);
+    assert_eq!(lab.run(Side::A).selected, None);
 }
 
 #[test]
 fn strides_are_chosen() {
     let mut lab = lab();
-    lab.clock.stride = Stride::Operation;
+    lab.workspace.clock.stride = Stride::Operation;
     lab.step();
-    let operations = lab.run.session.cluster().history().operations.len();
+    let operations = lab.run(Side::A).session.cluster().history().operations.len();
     assert!(operations > 0);
-    let here = lab.run.session.hash();
+    let here = lab.run(Side::A).session.hash();
     lab.step();
-    lab.step_back();
-    assert_eq!(lab.run.session.hash(), here);
+    lab.apply(|lab| playback::step_back(&mut lab.workspace, Side::A));
+    assert_eq!(lab.run(Side::A).session.hash(), here);
 }

@@ -1,14 +1,17 @@
 //! The Back button, and reloading the page.
 
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::scene::read;
+use netsplit_scenes::scene::{Stage, read};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 
 use super::*;
-use crate::compare::Side;
-use crate::guided::Visit;
-use crate::workspace::saved_runs::{OPEN, StoredRuns};
+use crate::compare;
+use crate::guided::player::open_in_lab;
+use crate::page::outbox::Tone;
+use crate::playback::branches;
+use crate::shell::To;
+use crate::shell::tests::driver::Driver;
+use crate::workspace::saved_runs::{OPEN, SceneProgress, StoredRuns};
 
 /// A browser with one tab. It remembers addresses with the numbers of their runs, and what the page stores.
 struct Tab {
@@ -34,7 +37,9 @@ impl Tab {
                 Effect::Fetch(_) => {
                     let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
                     let scenes = read::pack(folder.as_ref(), Stage::Cluster).expect("the scenes can be read");
-                    self.does(|lab| lab.take_scenes(Some(&scenes)));
+                    self.does(|lab| {
+                        lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)))
+                    });
                 }
                 _ => {}
             }
@@ -50,7 +55,7 @@ impl Tab {
 
     fn does(&mut self, what: impl Fn(&mut Lab)) {
         let here = (self.address(), self.number);
-        let effects = self.lab.does(To::Page, &what);
+        let effects = self.lab.dispatch(To::A, &|lab, _| what(lab));
         self.take(effects, here);
     }
 
@@ -59,24 +64,28 @@ impl Tab {
     }
 
     fn address(&mut self) -> String {
-        let route = self.lab.own_route().expect("short");
-        if self.lab.page.route.is_lab() { route.print() } else { self.lab.page.route.print() }
+        let route = self.lab.workspace.own_route().expect("short");
+        if self.lab.workspace.page.route.is_lab() {
+            route.print()
+        } else {
+            self.lab.workspace.page.route.print()
+        }
     }
 
     fn follow(&mut self, link: &str) {
         let here = (self.address(), self.number);
         self.past.push(here);
-        self.does(|lab| lab.navigate(link));
+        self.does(|lab| lab.apply(|lab| lab.open_address(link, None)));
     }
 
     fn back(&mut self) {
         let (address, number) = self.past.pop().expect("a past");
-        self.does(|lab| lab.come_back(&address, number));
+        self.does(|lab| lab.apply(|lab| lab.open_address(&address, number)));
     }
 
     fn store(&mut self) {
-        self.runs = self.lab.runs_to_store().expect("something has changed");
-        assert!(self.lab.runs_to_store().is_none(), "nothing has changed since");
+        self.runs = self.lab.workspace.runs_to_store().expect("something has changed");
+        assert!(self.lab.workspace.runs_to_store().is_none(), "nothing has changed since");
     }
 
     fn reload(&mut self) {
@@ -87,38 +96,38 @@ impl Tab {
     fn load(&mut self, address: &str) {
         let left = StoredRuns { runs: self.runs.clone(), number: self.number, unused: 0 };
         self.lab = Lab::new(BASE, address, &Preferences { reduced_motion: true, left, ..Default::default() });
-        let effects = std::mem::take(&mut self.lab.effects);
+        let effects = self.lab.workspace.out.take_effects();
         self.take(effects, (address.to_owned(), self.number));
     }
 
     fn scripts(&mut self) -> [usize; 2] {
-        Side::BOTH.map(|side| self.lab.on_side(side, |lab| script(lab).len()))
+        Side::BOTH.map(|side| self.lab.run(side).session.scenario().script.len())
     }
 
     fn both(&mut self) -> [u64; 2] {
-        Side::BOTH.map(|side| self.lab.on_side(side, |lab| lab.run.session.hash()))
+        Side::BOTH.map(|side| self.lab.run(side).session.hash())
     }
 
     /// Presses the first button this many times, and watches each time.
     fn walk(&mut self, times: usize) {
         for _ in 0..times {
-            let (scene, guide) = self.lab.chapter.open().expect("a scene is open");
+            let (scene, guide) = self.lab.guided.current(&self.lab.workspace).expect("a scene is open");
             let press = guide.dialogue(scene).buttons(Vec::new())[0].press;
-            self.does(|lab| lab.go_on(press));
-            while self.lab.clock.playing {
+            self.does(|lab| lab.apply(|lab| lab.press_scene_button(press)));
+            while self.lab.workspace.clock.playing {
                 frames(&mut self.lab, 20);
             }
         }
     }
 
-    fn visit(&self) -> Visit {
-        self.lab.chapter.visit.clone()
+    fn visit(&self) -> SceneProgress {
+        self.lab.workspace.scene.clone()
     }
 
     /// What a person would miss.
     fn seen(&mut self) -> (u64, Time, Time, bool, bool, Vec<(String, usize)>) {
-        let session = &self.lab.run.session;
-        let tree = self.lab.branches.tree();
+        let session = &self.lab.run(Side::A).session;
+        let tree = self.lab.workspace.branches.tree();
         let tree = tree.iter().map(|(branch, depth)| (branch.name.clone(), *depth)).collect();
         (session.hash(), session.now(), session.horizon(), session.can_undo(), session.can_redo(), tree)
     }
@@ -129,10 +138,10 @@ fn build(tab: &mut Tab) {
     tab.play(400);
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(1))));
     tab.play(400);
-    tab.does(Lab::fork);
+    tab.does(|lab| lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A)));
     tab.does(|lab| _ = lab.act(Action::Isolate(NodeId(2).into())));
     tab.does(|lab| _ = lab.act(Action::HealAll));
-    tab.does(Lab::undo);
+    tab.does(|lab| lab.undo());
 }
 
 #[test]
@@ -140,11 +149,11 @@ fn the_way_back_leads_to_the_run_as_it_was() {
     let mut tab = Tab::new();
     build(&mut tab);
     let first = tab.seen();
-    tab.does(|lab| lab.choose_example(2));
-    assert!(!tab.lab.run.session.can_undo() && tab.lab.branches.tree().is_empty());
+    tab.does(|lab| lab.open_example(2));
+    assert!(!tab.lab.run(Side::A).session.can_undo() && tab.lab.workspace.branches.tree().is_empty());
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
     let second = tab.seen();
-    let link = lab().own_route().expect("short").print();
+    let link = lab().workspace.own_route().expect("short").print();
     tab.follow(&link);
     tab.follow("#/evidence");
     tab.back();
@@ -152,19 +161,19 @@ fn the_way_back_leads_to_the_run_as_it_was() {
     assert_eq!(tab.seen(), second);
     tab.back();
     assert_eq!(tab.seen(), first);
-    tab.does(Lab::redo);
+    tab.does(|lab| lab.redo());
     assert!(matches!(script(&tab.lab)[..], [_, _, StepAction::Do(Action::HealAll)]));
-    tab.does(|lab| lab.switch_branch(0));
+    tab.does(|lab| lab.apply(|lab| branches::switch(&mut lab.workspace, 0)));
     assert_eq!(script(&tab.lab).len(), 1);
 }
 
 #[test]
 fn an_example_that_is_chosen_again_is_another_run() {
     let mut tab = Tab::new();
-    tab.does(Lab::fork);
+    tab.does(|lab| lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A)));
     let first = tab.seen();
-    tab.does(|lab| lab.choose_example(0));
-    assert!(tab.lab.branches.tree().is_empty());
+    tab.does(|lab| lab.open_example(0));
+    assert!(tab.lab.workspace.branches.tree().is_empty());
     tab.back();
     assert_eq!(tab.seen(), first);
 }
@@ -173,7 +182,7 @@ fn an_example_that_is_chosen_again_is_another_run() {
 fn a_comparison_comes_back_with_both_runs_and_their_undo() {
     let mut tab = Tab::new();
     build(&mut tab);
-    tab.does(Lab::begin_comparison);
+    tab.does(|lab| lab.start_comparison());
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
     assert_eq!(tab.scripts(), [3, 3]);
     tab.follow("#/chapter/1");
@@ -182,11 +191,11 @@ fn a_comparison_comes_back_with_both_runs_and_their_undo() {
     tab.back();
     tab.back();
     assert!(tab.lab.is_comparing());
-    tab.does(Lab::undo);
+    tab.does(|lab| lab.undo());
     assert_eq!(tab.scripts(), [2, 2]);
-    tab.does(|lab| lab.end_comparison(Side::A));
-    assert_eq!(tab.lab.branches.tree().len(), 2);
-    assert!(tab.lab.run.session.can_undo());
+    tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(Side::A)));
+    assert_eq!(tab.lab.workspace.branches.tree().len(), 2);
+    assert!(tab.lab.run(Side::A).session.can_undo());
 }
 
 #[test]
@@ -194,13 +203,13 @@ fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
     for keep in Side::BOTH {
         let mut tab = Tab::new();
         build(&mut tab);
-        tab.does(Lab::begin_comparison);
-        tab.does(|lab| lab.make_preset(0));
+        tab.does(|lab| lab.start_comparison());
+        tab.does(|lab| lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0)));
         tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
         let before = tab.both();
-        tab.does(|lab| lab.end_comparison(keep));
+        tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(keep)));
         assert!(!tab.lab.is_comparing());
-        assert_eq!(tab.lab.run.session.hash(), before[usize::from(keep == Side::B)]);
+        assert_eq!(tab.lab.run(Side::A).session.hash(), before[usize::from(keep == Side::B)]);
         tab.does(|lab| _ = lab.act(Action::HealAll));
         let stays = tab.seen();
         let address = tab.address();
@@ -208,9 +217,9 @@ fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
         tab.back();
         assert!(tab.lab.is_comparing());
         assert_eq!(tab.both(), before);
-        tab.does(Lab::undo);
+        tab.does(|lab| lab.undo());
         assert_eq!(tab.scripts(), [2, 2]);
-        tab.does(|lab| lab.come_back(&address, number));
+        tab.does(|lab| lab.apply(|lab| lab.open_address(&address, number)));
         assert!(!tab.lab.is_comparing() && tab.seen() == stays);
     }
 }
@@ -219,9 +228,9 @@ fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
 fn a_branch_that_is_shown_instead_of_a_comparison_leaves_it_behind() {
     let mut tab = Tab::new();
     build(&mut tab);
-    tab.does(Lab::begin_comparison);
+    tab.does(|lab| lab.start_comparison());
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
-    tab.does(|lab| lab.switch_branch(0));
+    tab.does(|lab| lab.apply(|lab| branches::switch(&mut lab.workspace, 0)));
     assert!(!tab.lab.is_comparing() && script(&tab.lab).len() == 1);
     tab.back();
     assert_eq!(tab.scripts(), [3, 3]);
@@ -231,33 +240,36 @@ fn a_branch_that_is_shown_instead_of_a_comparison_leaves_it_behind() {
 fn a_comparison_is_there_after_a_reload_with_its_undo() {
     let mut tab = Tab::new();
     build(&mut tab);
-    tab.does(Lab::begin_comparison);
+    tab.does(|lab| lab.start_comparison());
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
-    tab.does(|lab| lab.make_preset(0));
+    tab.does(|lab| lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0)));
     tab.does(|lab| _ = lab.act(Action::Restart(NodeId(0))));
-    tab.does(Lab::undo);
+    tab.does(|lab| lab.undo());
     tab.store();
     // The address follows the playhead, and the stored runs do not.
     tab.play(200);
     let before = tab.both();
     tab.reload();
     assert_eq!(tab.both(), before);
-    assert!(!tab.lab.page.notices.iter().any(|notice| notice.tone == Tone::Bad), "the replay is verified");
-    tab.does(Lab::redo);
+    assert!(
+        !tab.lab.workspace.out.notices().iter().any(|notice| notice.tone == Tone::Bad),
+        "the replay is verified"
+    );
+    tab.does(|lab| lab.redo());
     assert_eq!(tab.scripts(), [4, 4]);
-    assert!(!tab.lab.can_redo());
-    tab.does(Lab::undo);
-    tab.does(Lab::undo);
-    assert!(tab.scripts() == [3, 3] && tab.lab.is_same_run(), "only B was changed");
-    tab.does(Lab::undo);
+    assert!(!tab.lab.workspace.runs.can_redo());
+    tab.does(|lab| lab.undo());
+    tab.does(|lab| lab.undo());
+    assert!(tab.scripts() == [3, 3] && compare::is_same_run(&tab.lab.workspace.runs), "only B was changed");
+    tab.does(|lab| lab.undo());
     assert_eq!(tab.scripts(), [2, 2]);
-    assert!(!tab.lab.can_undo(), "what A was before is no part of the comparison");
+    assert!(!tab.lab.workspace.runs.can_undo(), "what A was before is no part of the comparison");
     // What only the address knows is one more thing to undo.
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(2))));
     tab.reload();
     assert_eq!(tab.scripts(), [3, 3]);
-    tab.does(|lab| lab.end_comparison(Side::B));
-    assert!(tab.lab.run.session.can_undo());
+    tab.does(|lab| lab.apply(|lab| lab.workspace.end_comparison(Side::B)));
+    assert!(tab.lab.run(Side::A).session.can_undo());
 }
 
 const FIRST: &str = "#/chapter/1/light-floor";
@@ -298,8 +310,8 @@ fn the_lab_has_its_own_run_again_after_a_look_at_the_chapter() {
     let guided = (tab.visit(), tab.seen());
     tab.follow("#/lab");
     assert_eq!(tab.seen(), own);
-    tab.does(Lab::redo);
-    tab.does(Lab::undo);
+    tab.does(|lab| lab.redo());
+    tab.does(|lab| lab.undo());
     tab.back();
     assert_eq!((tab.visit(), tab.seen()), guided);
     tab.store();
@@ -308,13 +320,13 @@ fn the_lab_has_its_own_run_again_after_a_look_at_the_chapter() {
     assert_eq!(tab.seen(), own, "after a reload");
     // In the lab the guided run goes on, and Back leads to the scene.
     tab.back();
-    tab.does(Lab::open_in_lab);
-    assert!(tab.lab.page.route.is_lab() && tab.seen().0 == guided.1.0);
+    tab.does(|lab| lab.apply(|lab| open_in_lab(&mut lab.workspace)));
+    assert!(tab.lab.workspace.page.route.is_lab() && tab.seen().0 == guided.1.0);
     tab.back();
     tab.follow("#/lab");
     assert_eq!(tab.seen(), own, "nothing was done to the other");
     tab.back();
-    tab.does(Lab::open_in_lab);
+    tab.does(|lab| lab.apply(|lab| open_in_lab(&mut lab.workspace)));
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
     tab.back();
     assert_eq!((tab.visit(), tab.seen().0), (guided.0, guided.1.0));
@@ -345,7 +357,7 @@ fn a_page_that_is_loaded_anew_has_its_runs_again() {
     let mut tab = Tab::new();
     build(&mut tab);
     let first = tab.seen();
-    tab.does(|lab| lab.choose_example(2));
+    tab.does(|lab| lab.open_example(2));
     tab.play(200);
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(0))));
     tab.store();
@@ -353,8 +365,11 @@ fn a_page_that_is_loaded_anew_has_its_runs_again() {
     let second = tab.seen();
     tab.reload();
     assert_eq!(tab.seen(), second);
-    assert!(!tab.lab.page.notices.iter().any(|notice| notice.tone == Tone::Bad), "the replay is verified");
-    tab.does(Lab::undo);
+    assert!(
+        !tab.lab.workspace.out.notices().iter().any(|notice| notice.tone == Tone::Bad),
+        "the replay is verified"
+    );
+    tab.does(|lab| lab.undo());
     assert!(script(&tab.lab).is_empty());
     tab.back();
     assert_eq!(tab.seen(), first);
@@ -373,13 +388,13 @@ fn whatever_is_newer_counts_the_address_or_what_was_stored() {
     tab.does(|lab| _ = lab.act(Action::Restart(NodeId(0))));
     tab.reload();
     assert_eq!(script(&tab.lab).len(), 2, "what is stored had not followed yet");
-    tab.does(Lab::undo);
+    tab.does(|lab| lab.undo());
     assert_eq!(tab.seen().0, crashed.0);
     // If storage is forbidden or holds something else, the address has to do.
     for runs in ["", "run", "run 1 0 0 nonsense\n"] {
         tab.runs = runs.to_owned();
         tab.reload();
         assert_eq!(tab.seen().0, crashed.0);
-        assert!(!tab.lab.run.session.can_undo());
+        assert!(!tab.lab.run(Side::A).session.can_undo());
     }
 }

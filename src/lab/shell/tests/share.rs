@@ -6,15 +6,21 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
 use super::*;
+use crate::run::selection::Target;
+use crate::shell::tests::driver::Driver;
 
 /// The first example, opened from a link with these locks.
 fn locked(locks: &[Lock]) -> Lab {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 1_000);
-    let code = lab.run.session.link_with(locks.iter().copied().collect()).expect("short");
+    let code = lab.run(Side::A).session.link_with(locks.iter().copied().collect()).expect("short");
     let opened = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
-    assert_eq!(opened.run.session.hash(), lab.run.session.hash(), "locks are no part of the hash");
+    assert_eq!(
+        opened.run(Side::A).session.hash(),
+        lab.run(Side::A).session.hash(),
+        "locks are no part of the hash"
+    );
     opened
 }
 
@@ -33,19 +39,19 @@ fn what_is_locked_is_refused_in_a_sentence_and_the_rest_is_not() {
         (Lock::Faults, &|lab| {
             lab.act(Action::Cut(n1, n2));
         }),
-        (Lock::Faults, &|lab| lab.add_faults()),
-        (Lock::Faults, &|lab| lab.add_wear()),
+        (Lock::Faults, &|lab| lab.apply(|lab| lab.setup.add_faults(&mut lab.workspace))),
+        (Lock::Faults, &|lab| lab.apply(|lab| lab.setup.add_wear(&mut lab.workspace))),
         (Lock::Workload, &|lab| lab.enter("think_ms", &Entry::Number(3.0), true)),
         (Lock::Protocol, &|lab| lab.enter("base_ms", &Entry::Number(3.0), true)),
-        (Lock::Protocol, &|lab| lab.choose_protocol("quorum")),
+        (Lock::Protocol, &|lab| lab.switch_protocol("quorum")),
     ];
     for (lock, _) in &each {
         for (other, does) in &each {
             let mut lab = locked(&[*lock]);
-            let before = (lab.run.session.scenario().clone(), lab.run.session.now());
+            let before = (lab.run(Side::A).session.scenario().clone(), lab.run(Side::A).session.now());
             does(&mut lab);
-            let after = (lab.run.session.scenario().clone(), lab.run.session.now());
-            let said = lab.page.notices.iter().any(|notice| notice.text.contains("has locked"));
+            let after = (lab.run(Side::A).session.scenario().clone(), lab.run(Side::A).session.now());
+            let said = lab.workspace.out.notices().iter().any(|notice| notice.text.contains("has locked"));
             assert_eq!((before == after, said), (lock == other, lock == other), "{lock:?} and {other:?}");
         }
     }
@@ -59,12 +65,18 @@ fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
     let menu = menu(&lab).expect("it is open");
     let crash = menu.items.iter().find(|item| item.name == "crash").expect("it is listed");
     assert_eq!(crash.does.lock(), Some(Lock::Faults));
-    lab.close_menu();
-    let before = lab.run.session.scenario().clone();
-    lab.push(node, crate::page::keystroke::StageKey::Enter, false);
-    lab.push(node, crate::page::keystroke::StageKey::Left, false);
-    lab.push(node, crate::page::keystroke::StageKey::Enter, false);
-    assert_eq!(*lab.run.session.scenario(), before);
+    lab.apply(|lab| lab.maps[Side::A].close_menu(&mut lab.workspace));
+    let before = lab.run(Side::A).session.scenario().clone();
+    lab.apply(|lab| {
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::StageKey::Enter, false)
+    });
+    lab.apply(|lab| {
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::StageKey::Left, false)
+    });
+    lab.apply(|lab| {
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::StageKey::Enter, false)
+    });
+    assert_eq!(*lab.run(Side::A).session.scenario(), before);
 }
 
 #[test]
@@ -72,17 +84,21 @@ fn a_replay_that_differs_is_accounted_for() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 500);
-    lab.pause();
-    let payload = lab.run.session.link().expect("short");
+    lab.workspace.clock.pause();
+    let payload = lab.run(Side::A).session.link().expect("short");
     let shared = link::decode(&payload).expect("it opens");
     let open = |hash: Option<u64>| {
         let code = link::encode(&link::SharedRun { hash, ..shared.clone() }).expect("short");
         let lab = Lab::new("https://example.org/", &format!("#/lab/{code}"), &Preferences::default());
-        lab.page.notices.last().map(|notice| notice.text.clone()).unwrap_or_default()
+        lab.workspace.out.notices().last().map(|notice| notice.text.clone()).unwrap_or_default()
     };
     assert_eq!(open(shared.hash), "");
     let differs = open(Some(1));
-    for part in ["hash 0000000000000001", &crate::share::hex(lab.run.session.hash()), "another version"] {
+    for part in [
+        "hash 0000000000000001",
+        &crate::workspace::links::hex(lab.run(Side::A).session.hash()),
+        "another version",
+    ] {
         assert!(differs.contains(part), "{differs}");
     }
     assert!(open(None).contains("has no hash"));

@@ -11,8 +11,12 @@ use netsplit_sim::time::Time;
 use super::{c, cut, drag, n, page, place, press_item, push, script};
 use crate::Lab;
 use crate::geometry::{Point, Rect, Size};
-use crate::map::picture::{Cut, Target};
+use crate::map::picture::Cut;
 use crate::page::keystroke::StageKey;
+use crate::run::selection::Target;
+use crate::run::side::Side;
+use crate::setup::topology;
+use crate::shell::tests::driver::Driver;
 
 const LONDON: Target = Target::Site(SiteId(1));
 
@@ -25,12 +29,12 @@ fn over(cities: &[(&str, usize)]) -> Lab {
     let shared = SharedRun { scenario: templates::with_sites("raft", cities), until: Time::ZERO, hash: None };
     let mut lab = page(&format!("#/lab/{}", encode(&shared).expect("short enough")));
     lab.resize(Size { width: 880.0, height: 560.0 });
-    lab.fit();
+    lab.maps[Side::A].fit(&lab.workspace);
     lab
 }
 
 fn up(lab: &Lab) -> Vec<bool> {
-    lab.run.frame.nodes.iter().map(|node| node.status == Status::Up).collect()
+    lab.run(Side::A).frame.nodes.iter().map(|node| node.status == Status::Up).collect()
 }
 
 #[test]
@@ -39,7 +43,7 @@ fn a_site_is_dragged_as_one() {
     // So wide that no card has to step aside.
     lab.resize(Size { width: 1_400.0, height: 800.0 });
     let places = |lab: &Lab| [n(3), n(4), c(2)].map(|endpoint| place(lab, endpoint));
-    let label = |lab: &Lab| lab.stage().links[0].spoken.clone();
+    let label = |lab: &Lab| lab.picture(Side::A).links[0].spoken.clone();
     let (before, far) = (places(&lab), label(&lab));
     let (from, to) = (before[0], Point::new(before[0].x + 60.0, before[0].y - 40.0));
     drag(&mut lab, Some(LONDON), from, to);
@@ -66,12 +70,13 @@ fn what_is_put_back_is_where_it_was() {
 #[test]
 fn a_cable_is_all_links_between_two_sites() {
     let mut lab = lab();
-    assert_eq!(lab.stage().links.iter().filter(|link| link.b.node().is_some()).count(), 3);
+    assert_eq!(lab.picture(Side::A).links.iter().filter(|link| link.b.node().is_some()).count(), 3);
     lab.toggle_link(n(1), n(3));
     assert_eq!(script(&lab).len(), 1);
     assert_eq!([cut(&lab, n(1), n(3)), cut(&lab, n(1), n(5))], [Cut::Both, Cut::No]);
-    let carries =
-        |lab: &Lab, a: Endpoint, b: Endpoint| lab.run.link(a, b).is_some_and(|link| !link.cut_forward);
+    let carries = |lab: &Lab, a: Endpoint, b: Endpoint| {
+        lab.run(Side::A).link(a, b).is_some_and(|link| !link.cut_forward)
+    };
     assert!(!carries(&lab, n(2), n(4)) && !carries(&lab, n(4), c(1)) && carries(&lab, n(1), n(2)));
     lab.toggle_link(n(1), n(3));
     assert_eq!(cut(&lab, n(1), n(3)), Cut::No);
@@ -107,11 +112,11 @@ fn plates_make_room_for_each_other() {
     {
         let mut lab = over(cities);
         lab.resize(Size { width, height });
-        lab.fit();
-        let plates: Vec<Rect> = lab.stage().plates.iter().map(|plate| plate.ground).collect();
+        lab.maps[Side::A].fit(&lab.workspace);
+        let plates: Vec<Rect> = lab.picture(Side::A).plates.iter().map(|plate| plate.ground).collect();
         assert_eq!(plates.len(), cities.len());
         for (place, plate) in plates.iter().enumerate() {
-            assert!(plate.inside(lab.run.ground.size), "{plate:?}");
+            assert!(plate.inside(lab.maps[Side::A].size()), "{plate:?}");
             assert!(
                 plates[..place].iter().all(|other| other.overlap(plate) == 0.0),
                 "{cities:?}: {plates:?}"
@@ -125,10 +130,10 @@ fn a_link_that_is_cut_shows_on_its_cable() {
     let mut lab = lab();
     lab.open_menu(Target::Link(n(1), n(3)));
     press_item(&mut lab, "cut-one", 3);
-    let cable = &lab.stage().links[0];
+    let cable = &lab.picture(Side::A).links[0];
     assert!(cable.frayed && cable.cut == Cut::No);
     assert_eq!(cable.label.as_ref().expect("it must be shown").1, "1 of 4 links cut");
-    assert_eq!(lab.run.cut_links().map(|link| (link.a, link.b)).collect::<Vec<_>>(), [(n(2), n(4))]);
+    assert_eq!(lab.run(Side::A).cut_links().map(|link| (link.a, link.b)).collect::<Vec<_>>(), [(n(2), n(4))]);
     lab.open_menu(Target::Link(n(1), n(3)));
     press_item(&mut lab, "cut-back", 0);
     assert_eq!(cut(&lab, n(1), n(3)), Cut::Back);
@@ -142,25 +147,25 @@ fn a_machine_moves_to_another_site_and_shares_its_fate() {
         let (from, to) = (place(&lab, one), to(&lab));
         drag(&mut lab, Some(Target::Endpoint(one)), from, to);
         super::play_on(&mut lab, 1);
-        (lab.run.site_of(one), lab.run.link(n(1), one).is_some_and(|link| link.cut_forward))
+        (lab.run(Side::A).site_of(one), lab.run(Side::A).link(n(1), one).is_some_and(|link| link.cut_forward))
     };
     assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
     let city = crate::run::projection::on_the_map(
         netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
     );
-    assert_eq!(carry(n(2), &|lab| lab.run.ground.view.point(city)), (Some(SiteId(3)), false));
-    assert_eq!(lab.run.names.sites[3], "Delhi");
+    assert_eq!(carry(n(2), &|lab| lab.maps[Side::A].view().point(city)), (Some(SiteId(3)), false));
+    assert_eq!(lab.run(Side::A).names.sites[3], "Delhi");
 }
 
 #[test]
 fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
     let mut lab = lab();
-    let london_to_tokyo_ms = |lab: &Lab| lab.run.link(n(3), n(5)).expect("there").floor.as_ms();
+    let london_to_tokyo_ms = |lab: &Lab| lab.run(Side::A).link(n(3), n(5)).expect("there").floor.as_ms();
     let straight = london_to_tokyo_ms(&lab);
     for (name, factor) in [("realistic-cables", 1.7), ("straight-cables", 1.0)] {
-        let item = lab.cable_lengths();
+        let item = lab.map(Side::A).cable_lengths();
         assert!(item.name == name && item.hint.contains("1.7 times"), "{item:?}");
-        lab.carry_out(&item.does);
+        lab.run_command(Side::A, &item.does);
         super::play_on(&mut lab, 1);
         assert!((london_to_tokyo_ms(&lab) / straight - factor).abs() < 0.01, "{name}");
     }
@@ -173,46 +178,49 @@ fn a_site_that_everybody_has_left_is_gone() {
         lab.open_menu(Target::Site(SiteId(site)));
         press_item(&mut lab, "lose-site", 0);
     }
-    [n(1), n(2), c(1)].into_iter().for_each(|one| lab.put(Target::Endpoint(one), "London"));
+    [n(1), n(2), c(1)]
+        .into_iter()
+        .for_each(|one| lab.apply(|lab| lab.move_to(Side::A, Target::Endpoint(one), "London")));
     super::play_on(&mut lab, 1);
-    assert_eq!(lab.run.names.sites, ["London", "Tokyo"]);
+    assert_eq!(lab.run(Side::A).names.sites, ["London", "Tokyo"]);
     assert_eq!(up(&lab), [true, true, true, true, false]);
 }
 
 #[test]
 fn inside_a_site_machines_are_to_scale_and_have_their_own_cables() {
     let mut lab = lab();
-    lab.go_inside(Some(SiteId(1)));
-    let stage = lab.stage();
+    lab.apply(|lab| lab.maps[Side::A].go_inside(&mut lab.workspace, Some(SiteId(1))));
+    let stage = lab.picture(Side::A);
     assert_eq!((stage.nodes.len(), stage.clients.len(), stage.plates.len(), stage.map), (2, 1, 2, None));
-    let (from, middle) = (lab.run.point_of(n(4)), lab.run.ground.view.point(lab.run.place_of(n(4))));
-    let to = Point::new(middle.x + 20.0 * lab.run.ground.view.scale, middle.y);
+    let (from, middle) =
+        (lab.map(Side::A).point_of(n(4)), lab.maps[Side::A].view().point(lab.run(Side::A).place_of(n(4))));
+    let to = Point::new(middle.x + 20.0 * lab.maps[Side::A].view().scale, middle.y);
     drag(&mut lab, Some(Target::Endpoint(n(4))), from, to);
-    assert_eq!(lab.run.link(n(3), n(4)).expect("there").distance_km, 20.0);
+    assert_eq!(lab.run(Side::A).link(n(3), n(4)).expect("there").distance_km, 20.0);
     lab.toggle_link(n(1), n(4));
-    lab.go_inside(None);
-    assert_eq!(lab.run.cut_in(n(1), n(3)).count(), 2);
+    lab.apply(|lab| lab.maps[Side::A].go_inside(&mut lab.workspace, None));
+    assert_eq!(lab.map(Side::A).cut_in(n(1), n(3)).count(), 2);
 }
 
 #[test]
 fn names_change_nothing_else_and_bad_ones_are_refused() {
     let mut lab = lab();
     super::play_on(&mut lab, 500);
-    let hash = lab.run.session.hash();
-    lab.rename(Target::Endpoint(n(1)), " pg main ");
-    lab.rename(LONDON, "dc2");
-    lab.retitle("Last Friday");
+    let hash = lab.run(Side::A).session.hash();
+    lab.apply(|lab| topology::rename(&mut lab.workspace, Side::A, Target::Endpoint(n(1)), " pg main "));
+    lab.apply(|lab| topology::rename(&mut lab.workspace, Side::A, LONDON, "dc2"));
+    lab.apply(|lab| topology::retitle(&mut lab.workspace, Side::A, "Last Friday"));
     for bad in ["", "n2", "<b>"] {
-        lab.page.notices.clear();
-        lab.rename(Target::Endpoint(c(1)), bad);
-        assert_eq!(lab.page.notices.len(), 1, "{bad}");
+        lab.workspace.out.dismiss_all();
+        lab.apply(|lab| topology::rename(&mut lab.workspace, Side::A, Target::Endpoint(c(1)), bad));
+        assert_eq!(lab.workspace.out.notices().len(), 1, "{bad}");
     }
     super::settle(&mut lab);
-    let opened = page(&lab.own_route().expect("short").print());
-    let names = &opened.run.names;
+    let opened = page(&lab.workspace.own_route().expect("short").print());
+    let names = &opened.run(Side::A).names;
     assert_eq!([&names.nodes[0], &names.sites[1], &names.clients[0]], ["pg-main", "dc2", "c1"]);
     assert_eq!(
-        (opened.run.session.scenario().title.as_str(), opened.run.session.hash()),
+        (opened.run(Side::A).session.scenario().title.as_str(), opened.run(Side::A).session.hash()),
         ("Last Friday", hash)
     );
 }
@@ -227,17 +235,17 @@ fn machines_without_sites_step_aside() {
 #[test]
 fn a_link_has_its_own_speed() {
     let (abroad, mut other) = (lab(), super::lab());
-    assert!(abroad.clock.speed > other.clock.speed);
+    assert!(abroad.workspace.clock.speed > other.workspace.clock.speed);
     other.choose_speed(0);
-    other.navigate(&abroad.own_route().expect("short").print());
-    assert_eq!(other.clock.speed, abroad.clock.speed);
+    other.apply(|other| other.open_address(&abroad.workspace.own_route().expect("short").print(), None));
+    assert_eq!(other.workspace.clock.speed, abroad.workspace.clock.speed);
 }
 
 #[test]
 fn on_a_phone_every_cable_has_room_for_a_finger() {
     let mut lab = lab();
     lab.resize(Size { width: 390.0, height: 390.0 });
-    for cable in lab.stage().links {
+    for cable in lab.picture(Side::A).links {
         assert!(cable.curve.from.distance(cable.curve.to) >= 43.0, "{cable:?}");
     }
 }

@@ -8,19 +8,22 @@ use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::{another, c, frames, lab, n, press_item, script};
+use crate::page::outbox::Tone;
 use crate::page::panels::Panel;
 use crate::queries;
 use crate::run::selection::Target;
+use crate::run::side::Side;
 use crate::setup::controls::{Entry, Takes};
-use crate::setup::settings::Settings;
+use crate::setup::settings::{self, Settings};
 use crate::sharding::Split;
-use crate::shell::{Lab, Tone};
+use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::workspace::locks::Lock;
 
 fn open(title: &str) -> Lab {
     let mut lab = lab();
     let number = crate::examples::ALL.iter().position(|example| example.title == title);
-    lab.choose_example(number.expect("there is such an example"));
+    lab.open_example(number.expect("there is such an example"));
     lab
 }
 
@@ -30,20 +33,21 @@ fn play(lab: &mut Lab, virtual_ms: u32) {
 }
 
 fn split(lab: &Lab) -> Split<'_> {
-    lab.split().expect("the data is split")
+    Split::shown(lab.run(Side::A)).expect("the data is split")
 }
 
 /// The shards with their owners: `A n1, B n2`.
 fn shown(lab: &Lab) -> String {
-    let names =
-        |nodes: &[NodeId]| nodes.iter().map(|node| lab.run.names.node(*node)).collect::<Vec<_>>().join("+");
+    let names = |nodes: &[NodeId]| {
+        nodes.iter().map(|node| lab.run(Side::A).names.node(*node)).collect::<Vec<_>>().join("+")
+    };
     let shards = split(lab).shards;
     let shards = shards.iter().map(|one| format!("{} {}", one.label, names(&one.shard.members)));
     shards.collect::<Vec<_>>().join(", ")
 }
 
 fn measured(lab: &Lab) -> Sharding {
-    lab.run.session.sharding_in(&lab.run.frame).expect("the data is split")
+    lab.run(Side::A).session.sharding_in(&lab.run(Side::A).frame).expect("the data is split")
 }
 
 const FIGURE: &str = "Shard and replicate: A, B and C";
@@ -52,15 +56,15 @@ const RING: &str = "A fifth node joins: the ring";
 #[test]
 fn the_panel_shows_itself_where_the_data_is_split_and_only_there() {
     let mut lab = lab();
-    lab.page.tools = true;
-    assert!(lab.shown.panel == Panel::OVERVIEW && !lab.is_split());
-    lab.choose_example(
+    lab.workspace.page.tools = true;
+    assert!(lab.page().panel == Panel::OVERVIEW && !lab.run(Side::A).shows_shards());
+    lab.open_example(
         crate::examples::ALL.iter().position(|example| example.title == FIGURE).expect("it is there"),
     );
-    assert_eq!(lab.shown.panel, Panel::SPLIT);
+    assert_eq!(lab.page().panel, Panel::SPLIT);
     assert_eq!(shown(&lab), "A n1, B n2, C n1+n2");
-    lab.choose_example(0);
-    assert!(lab.shown.panel == Panel::OVERVIEW && lab.split().is_none());
+    lab.open_example(0);
+    assert!(lab.page().panel == Panel::OVERVIEW && Split::shown(lab.run(Side::A)).is_none());
 }
 
 #[test]
@@ -68,7 +72,9 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     let mut lab = open(FIGURE);
     play(&mut lab, 500);
     // Another replica of A, on n2.
-    lab.put_shard(Key(1), Some(NodeId(0)), NodeId(1), true);
+    lab.apply(|lab| {
+        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true)
+    });
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Assign(Key(1), owners)))] if owners.len() == 2)
     );
@@ -77,11 +83,13 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     assert_eq!(split(&lab).map.moves, []);
     assert!(measured(&lab).moved.keys > 0);
     // B is moved, not copied.
-    lab.put_shard(Key(4), Some(NodeId(1)), NodeId(0), false);
+    lab.apply(|lab| {
+        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(4), Some(NodeId(1)), NodeId(0), false)
+    });
     play(&mut lab, 4_000);
     assert_eq!(shown(&lab), "A n1+n2, B n1, C n1+n2");
     // And C only on n1.
-    lab.drop_copy(Key(8), NodeId(1));
+    lab.apply(|lab| lab.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1)));
     play(&mut lab, 4_000);
     assert_eq!(shown(&lab), "A n1+n2, B n1, C n1");
     for _ in 0..3 {
@@ -100,16 +108,16 @@ fn after_a_node_died_what_was_copied_can_still_be_read() {
     lab.act_by_menu(Action::Crash(NodeId(1)));
     let available = measured(&lab).available;
     assert!((available - 2.0 / 3.0).abs() < 1e-9, "A and C of three: {available}");
-    assert_eq!(lab.stage().nodes[1].status, Status::Down);
+    assert_eq!(lab.picture(Side::A).nodes[1].status, Status::Down);
 }
 
 #[test]
 fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     let mut lab = open(RING);
-    assert!(lab.stage().nodes[4].standing_by, "n5 is on standby");
-    assert_eq!(lab.stage().nodes[4].badge, "standby");
+    assert!(lab.picture(Side::A).nodes[4].standing_by, "n5 is on standby");
+    assert_eq!(lab.picture(Side::A).nodes[4].badge, "standby");
     play(&mut lab, 2_000);
-    lab.put_node(NodeId(4), true);
+    lab.set_membership(NodeId(4), true);
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Join(node)))] if *node == NodeId(4))
     );
@@ -118,7 +126,14 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     lab.choose_speed(10);
     for _ in 0..100 {
         frames(&mut lab, 100);
-        moving += lab.stage().keys.expect("it is sharded").dots.iter().filter(|dot| dot.at != dot.to).count();
+        moving += lab
+            .picture(Side::A)
+            .keys
+            .expect("it is sharded")
+            .dots
+            .iter()
+            .filter(|dot| dot.at != dot.to)
+            .count();
     }
     lab.toggle_play();
     assert!(moving > 0, "data was seen to move to n5");
@@ -132,7 +147,7 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     press_item(&mut lab, "leave", 0);
     play(&mut lab, 8_000);
     assert!(!split(&lab).map.nodes.contains(&NodeId(4)));
-    let lamps = crate::results::checks::lamps(&mut lab.run.session, None);
+    let lamps = crate::results::checks::lamps(&mut lab.run_mut(Side::A).session, None);
     let lost = lamps.iter().find(|lamp| lamp.name == "no-lost-writes").expect("there is one");
     assert_ne!(lost.state, "broken", "{}", lost.sentence);
 }
@@ -144,24 +159,26 @@ fn what_the_cluster_refuses_is_explained() {
     // No range starts at k2.
     lab.act_by_menu(Action::Reshape(Reshape::Merge(Key(1))));
     play(&mut lab, 300);
-    let notice = lab.page.notices.last().expect("it is told").clone();
+    let notice = lab.workspace.out.notices().last().expect("it is told").clone();
     assert_eq!(notice.tone, Tone::Bad);
     assert!(notice.text.starts_with("n1 refused this change: "), "{}", notice.text);
     assert!(!notice.text.contains("look inside"), "the page knows why: {}", notice.text);
-    assert_eq!(lab.refusal(), Some(notice.text));
+    assert_eq!(lab.sharding.refusal(lab.run(Side::A), Side::A), Some(notice.text));
     // The next successful change clears it.
-    lab.put_shard(Key(0), None, NodeId(1), true);
+    lab.apply(|lab| lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true));
     play(&mut lab, 300);
-    assert_eq!(lab.refusal(), None);
+    assert_eq!(lab.sharding.refusal(lab.run(Side::A), Side::A), None);
 }
 
 #[test]
 fn without_the_keeper_of_the_map_nothing_is_even_asked() {
     let mut lab = open(RING);
     lab.act_by_menu(Action::Crash(NodeId(0)));
-    lab.put_node(NodeId(4), true);
+    lab.set_membership(NodeId(4), true);
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Crash(..))]));
-    assert!(lab.page.notices.last().is_some_and(|notice| notice.text.contains("keeps the shard map")));
+    assert!(
+        lab.workspace.out.notices().last().is_some_and(|notice| notice.text.contains("keeps the shard map"))
+    );
 }
 
 #[test]
@@ -170,72 +187,81 @@ fn a_split_point_is_dragged_nudged_and_put_into_force() {
     play(&mut lab, 300);
     let from = split(&lab).shards[1].first;
     let to = Key(from.0 - 5);
-    lab.hold_split(from, Key(90), false);
-    let held = lab.run.split.shift.expect("it is held").to;
+    lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, from, Key(90), false));
+    let held = lab.sharding.drag(Side::A).expect("it is held").to;
     assert!(held.0 < 50, "not past the next split point: {held:?}");
-    lab.drop_split();
+    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Shift(_, to)))] if to.0 == held.0)
     );
     lab.undo();
     frames(&mut lab, 400);
-    lab.hold_split(from, to, false);
+    lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, from, to, false));
     assert!(lab.is_holding() && script(&lab).is_empty(), "not before the hand lets go");
-    lab.drop_split();
+    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Shift(Key(old), Key(new))))] if (*old, *new) == (from.0, to.0))
     );
     play(&mut lab, 4_000);
     assert_eq!(split(&lab).shards[1].first, to);
     for _ in 0..3 {
-        lab.nudge_split(to, 1);
+        lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
     }
     assert_eq!(script(&lab).len(), 1, "it waits until the keys rest");
     frames(&mut lab, 1_000);
     assert!(
         matches!(script(&lab)[..], [_, StepAction::Do(Action::Reshape(Reshape::Shift(_, there)))] if there.0 == to.0 + 3)
     );
-    lab.nudge_split(to, 1);
-    lab.nudge_split(to, -1);
-    lab.drop_split();
+    lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, 1));
+    lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, to, -1));
+    lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
     assert_eq!(script(&lab).len(), 2, "back where it was is no change");
 }
 
 #[test]
 fn a_locked_split_is_refused_whatever_is_tried() {
-    let mut scenario = open(FIGURE).run.session.scenario().clone();
+    let mut scenario = open(FIGURE).run(Side::A).session.scenario().clone();
     scenario.locked.insert(Lock::Protocol);
     let tries: [fn(&mut Lab); 7] = [
         |lab| lab.enter("partitioning.chunk", &Entry::Number(3.0), true),
-        |lab| lab.put_shard(Key(0), None, NodeId(1), true),
-        |lab| lab.drop_copy(Key(8), NodeId(1)),
-        |lab| lab.put_node(NodeId(1), false),
-        |lab| lab.nudge_split(Key(4), 1),
-        |lab| lab.hold_split(Key(4), Key(5), false),
-        |lab| lab.reshape(Reshape::Merge(Key(4))),
+        |lab| {
+            lab.apply(|lab| {
+                lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true)
+            })
+        },
+        |lab| lab.apply(|lab| lab.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1))),
+        |lab| lab.set_membership(NodeId(1), false),
+        |lab| lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
+        |lab| {
+            lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false))
+        },
+        |lab| lab.apply(|lab| lab.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4)))),
     ];
     for (number, tries) in tries.iter().enumerate() {
         let mut lab = lab();
         assert!(lab.load(scenario.clone()));
         play(&mut lab, 100);
         tries(&mut lab);
-        lab.drop_split();
+        lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
         assert!(script(&lab).is_empty(), "{number}");
-        assert!(lab.page.notices.iter().any(|notice| notice.text.contains("has locked")), "{number}");
+        assert!(
+            lab.workspace.out.notices().iter().any(|notice| notice.text.contains("has locked")),
+            "{number}"
+        );
     }
 }
 
 #[test]
 fn pointing_lights_the_stage_and_the_panel() {
     let mut lab = open(FIGURE);
-    lab.run.pointed.shard = Some(Key(8));
-    let lit: Vec<bool> = lab.stage().nodes.iter().map(|node| node.lit).collect();
+    lab.run_mut(Side::A).pointed.shard = Some(Key(8));
+    let lit: Vec<bool> = lab.picture(Side::A).nodes.iter().map(|node| node.lit).collect();
     assert_eq!(lit, [true, true], "C is on both");
-    lab.run.pointed.shard = Some(Key(0));
-    assert!(lab.stage().nodes[0].lit && !lab.stage().nodes[1].lit);
-    lab.run.pointed.shard = None;
-    let at = lab.stage().nodes[1].endpoint.at;
-    lab.moved(at);
+    lab.run_mut(Side::A).pointed.shard = Some(Key(0));
+    assert!(lab.picture(Side::A).nodes[0].lit && !lab.picture(Side::A).nodes[1].lit);
+    lab.run_mut(Side::A).pointed.shard = None;
+    let at = lab.picture(Side::A).nodes[1].endpoint.at;
+    lab.move_pointer(at);
     let split = split(&lab);
     let lit: Vec<bool> = split.shards.iter().map(|shard| split.is_lit(shard)).collect();
     assert_eq!(lit, [false, true, true], "the shards of n2");
@@ -249,14 +275,14 @@ fn a_query_is_asked_and_told_in_words() {
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Ask(_, Many::All))]));
     play(&mut lab, 900);
     let last = |lab: &Lab, kind: &str| {
-        let history = lab.run.session.cluster().history();
+        let history = lab.run(Side::A).session.cluster().history();
         let latest = queries::latest(history);
         let query = latest.into_iter().find(|query| query.many.name() == kind).expect("it is listed");
         (
             queries::state(query),
             query.parts,
             query.done,
-            queries::outcome(query, history, lab.run.session.about()),
+            queries::outcome(query, history, lab.run(Side::A).session.about()),
         )
     };
     let (state, parts, done, came) = last(&lab, "query-all");
@@ -277,41 +303,45 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
         let about = (entry.about)();
         lab.enter("scheme", &Entry::Choice(about.id.to_owned()), true);
         frames(&mut lab, 400);
-        assert!(lab.is_split(), "{}", about.id);
-        assert_eq!(lab.run.scheme().map(|about| about.id), Some(about.id));
-        for control in lab.controls(Settings::Split) {
+        assert!(lab.run(Side::A).shows_shards(), "{}", about.id);
+        assert_eq!(lab.run(Side::A).scheme().map(|about| about.id), Some(about.id));
+        for control in settings::controls(lab.run(Side::A), Settings::Split) {
             let entry = another(&control);
             let live = control.takes == Takes::Now;
             let before = script(&lab).len();
             lab.enter(&control.name, &entry, true);
             frames(&mut lab, 200);
-            let now = lab.control(&control.name).expect("it is there");
+            let now = lab.setup.control(Side::A, lab.run(Side::A), &control.name).expect("it is there");
             assert_eq!(now.value(), entry, "{} of {}", control.name, about.id);
             assert!(script(&lab).len() == before || live, "{} is an action", control.name);
         }
-        assert!(lab.page.notices.iter().all(|notice| notice.tone != Tone::Bad), "{:?}", &lab.page.notices);
+        assert!(
+            lab.workspace.out.notices().iter().all(|notice| notice.tone != Tone::Bad),
+            "{:?}",
+            &lab.workspace.out.notices()
+        );
     }
     lab.enter("scheme", &Entry::Choice("off".to_owned()), true);
     frames(&mut lab, 400);
-    assert!(!lab.is_split() && lab.run.session.scenario().partitioning.is_none());
+    assert!(!lab.run(Side::A).shows_shards() && lab.run(Side::A).session.scenario().partitioning.is_none());
 }
 
 #[test]
 fn a_node_stands_by_and_has_a_region_by_its_menu() {
     let mut lab = open(RING);
     let on = Target::Endpoint(n(4));
-    lab.enter_on(on, "spare", &Entry::Choice("true".to_owned()));
+    lab.apply(|lab| lab.enter_in_menu(Side::A, on, "spare", &Entry::Choice("true".to_owned())));
     frames(&mut lab, 200);
-    assert!(lab.stage().nodes[3].standing_by);
-    lab.enter_on(on, "region", &Entry::Number(2.0));
-    assert_eq!(lab.run.session.scenario().nodes[3].region, 2);
+    assert!(lab.picture(Side::A).nodes[3].standing_by);
+    lab.apply(|lab| lab.enter_in_menu(Side::A, on, "region", &Entry::Number(2.0)));
+    assert_eq!(lab.run(Side::A).session.scenario().nodes[3].region, 2);
 }
 
 #[test]
 fn modulo_moves_four_fifths_where_the_ring_moves_one() {
     let mut lab = open("A fifth node joins: modulo");
     play(&mut lab, 2_000);
-    lab.put_node(NodeId(4), true);
+    lab.set_membership(NodeId(4), true);
     play(&mut lab, 4_000);
     let moved = measured(&lab).moved.keys;
     assert!((44..=62).contains(&moved), "{moved}");
@@ -321,10 +351,10 @@ fn modulo_moves_four_fifths_where_the_ring_moves_one() {
 #[test]
 fn a_split_cluster_is_offered_what_can_be_split() {
     let mut lab = open(RING);
-    assert!(lab.run.protocols().all(|entry| entry.sharded.is_some()));
-    lab.choose_protocol("masking");
+    assert!(lab.run(Side::A).protocols().all(|entry| entry.sharded.is_some()));
+    lab.switch_protocol("masking");
     assert_eq!(
-        lab.run.session.scenario().partitioning,
+        lab.run(Side::A).session.scenario().partitioning,
         None,
         "it can't be sharded, so the data come together"
     );
@@ -341,7 +371,7 @@ fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
         };
         play(&mut lab, 2_000);
         let mut expected = labels(&lab);
-        lab.put_node(NodeId(4), true);
+        lab.set_membership(NodeId(4), true);
         play(&mut lab, 6_000);
         expected.push("E n5".to_owned());
         assert_eq!(labels(&lab), expected, "{example}");
@@ -349,7 +379,7 @@ fn a_label_stays_with_its_data_when_a_node_joins_or_leaves() {
             // Under modulo, a node that leaves moves most keys, so no shard keeps its data.
             continue;
         }
-        lab.put_node(NodeId(1), false);
+        lab.set_membership(NodeId(1), false);
         play(&mut lab, 6_000);
         expected.retain(|label| !label.ends_with("n2"));
         assert_eq!(labels(&lab), expected, "{example}");

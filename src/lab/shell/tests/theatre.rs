@@ -3,15 +3,15 @@
 use std::path::Path;
 use std::rc::Rc;
 
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::scene::display_name;
-use netsplit_scenes::scene::read;
+use netsplit_scenes::scene::{Stage, display_name, read};
 use netsplit_scenes::theatre::bundle;
 use netsplit_scenes::theatre::recording::Reply;
 use netsplit_scenes::{Player, Press, Scene};
 use netsplit_sim::ids::Key;
 
 use crate::geometry::Size;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::{Lab, Preferences};
 
 /// A stage on a desk and on a phone.
@@ -48,7 +48,7 @@ fn people_from_the_theatre_find_whom_they_know() {
         ways_into_the_lab(&scene, |player| {
             let link = player.link().expect("short enough");
             let mut lab = Lab::new("", &format!("#/lab/{link}"), &Preferences::default());
-            while lab.is_rebuilding() {
+            while lab.clock().rebuilding {
                 lab.tick(20.0, &mut || true);
             }
             opened += 1;
@@ -57,11 +57,11 @@ fn people_from_the_theatre_find_whom_they_know() {
             let sold: Vec<Key> = told
                 .filter_map(|one| if let Reply::Yours(seat) = one.told { Some(Key(seat)) } else { None })
                 .collect();
-            let shown = lab.shown().watched;
+            let shown = lab.workspace.watched();
             assert!(sold.is_empty() || sold.contains(&shown), "{place}: {shown:?} is shown, not {sold:?}");
             for size in SIZES {
                 lab.resize(size);
-                let stage = lab.stage();
+                let stage = lab.picture(Side::A);
                 assert_eq!(
                     stage.clients.iter().map(|one| &one.endpoint.name).collect::<Vec<_>>(),
                     people.iter().collect::<Vec<_>>()

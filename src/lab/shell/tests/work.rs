@@ -1,9 +1,13 @@
 //! Crashes by wear, and measurements while a run goes on.
 
-use super::*;
-use crate::charts::chart::Cell;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
+
+use super::*;
+use crate::charts::chart::Cell;
+use crate::playback;
+use crate::run::selection::Target;
+use crate::shell::tests::driver::Driver;
 
 #[test]
 fn crashes_by_wear_go_into_the_script_and_out_again() {
@@ -11,11 +15,11 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     for (control, value) in [("plan_mtbf_ms", 400.0), ("plan_mttr_ms", 100.0), ("plan_length_ms", 5_000.0)] {
         lab.enter(control, &Entry::Number(value), true);
     }
-    let comes_to = lab.plan.wear_comes_to(lab.run.session.now());
+    let comes_to = lab.setup.faults().wear_comes_to(lab.run(Side::A).session.now());
     assert!(comes_to.starts_with("Each node is up 80"), "{comes_to}");
-    lab.add_wear();
+    lab.apply(|lab| lab.setup.add_wear(&mut lab.workspace));
     let count = |lab: &Lab, wanted: fn(&StepAction) -> bool| {
-        lab.run.session.scenario().script.iter().filter(|step| wanted(&step.action)).count()
+        lab.run(Side::A).session.scenario().script.iter().filter(|step| wanted(&step.action)).count()
     };
     let crashes = count(&lab, |action| {
         matches!(action, StepAction::Do(Action::Crash(..)) | StepAction::Do(Action::CrashUnsynced(..)))
@@ -24,17 +28,18 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     // Three nodes, five seconds, one crash in half a second: about thirty.
     assert!((12..=60).contains(&crashes) && restarts == crashes, "{crashes} {restarts}");
     lab.undo();
-    assert!(lab.run.session.scenario().script.is_empty(), "one undo");
+    assert!(lab.run(Side::A).session.scenario().script.is_empty(), "one undo");
     lab.enter("plan_region_mtbf_ms", &Entry::Number(900.0), true);
-    let comes_to = lab.plan.wear_comes_to(lab.run.session.now());
+    let comes_to = lab.setup.faults().wear_comes_to(lab.run(Side::A).session.now());
     assert!(comes_to.starts_with("Each node is up 72") && comes_to.contains("its region"), "{comes_to}");
 }
 
 #[test]
 fn a_region_fails_and_comes_back_as_one() {
     let mut lab = lab();
-    let mut scenario = lab.run.session.scenario().clone();
-    let status = |lab: &Lab| -> Vec<Status> { lab.stage().nodes.iter().map(|node| node.status).collect() };
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    let status =
+        |lab: &Lab| -> Vec<Status> { lab.picture(Side::A).nodes.iter().map(|node| node.status).collect() };
     lab.open_menu(Target::Endpoint(n(1)));
     let names = |lab: &Lab| -> Vec<&str> {
         let menu = menu(lab).expect("it is open");
@@ -57,12 +62,12 @@ fn a_region_fails_and_comes_back_as_one() {
 #[test]
 fn percentiles_and_seconds_are_those_of_the_run() {
     let mut lab = lab();
-    lab.change_speed(4);
+    lab.apply(|lab| playback::change_speed(&mut lab.workspace, 4));
     lab.toggle_play();
     frames(&mut lab, 4_000);
     let spread = |lab: &mut Lab, id| {
-        lab.run.session.metrics();
-        crate::charts::percentiles::of_runs(&[("", &lab.run)], id)
+        lab.run_mut(Side::A).session.metrics();
+        crate::charts::percentiles::of_runs(&[("", lab.run(Side::A))], id)
     };
     for (id, title) in crate::charts::choice::SPREADS {
         let figure = spread(&mut lab, id);
@@ -70,7 +75,7 @@ fn percentiles_and_seconds_are_those_of_the_run() {
         assert_eq!(figure.is_empty(), figure.table.rows.is_empty(), "{id}");
     }
     let figure = spread(&mut lab, "write");
-    let metrics = lab.run.session.metrics();
+    let metrics = lab.run_mut(Side::A).session.metrics();
     let exact = metrics.value("write.p50_ms").expect("there are writes");
     let median = figure.table.rows.iter().find(|row| row.cells[0] == Cell::Text("p50".to_owned()));
     let Some(Cell::Number(Some(median))) = median.map(|row| row.cells[1].clone()) else { panic!("a median") };
@@ -85,9 +90,9 @@ fn percentiles_and_seconds_are_those_of_the_run() {
         lab.act_by_menu(Action::Crash(NodeId(node - 1)));
     }
     frames(&mut lab, 8_000);
-    lab.run.session.metrics();
-    lab.run.views.charts.chart = crate::charts::choice::Chart::Availability;
-    let figure = crate::charts::figure(&mut lab.run, "all");
+    lab.run_mut(Side::A).session.metrics();
+    lab.views[Side::A].charts.chart = crate::charts::choice::Chart::Availability;
+    let figure = lab.views[Side::A].charts.figure(&mut lab.workspace.runs[Side::A], "all");
     assert!(
         figure.notes[0].contains("of the time") && figure.notes[0].contains("nines"),
         "{:?}",

@@ -148,4 +148,4 @@ pub fn ran(functions: &[TracedFunction], path: &str, number: u32, line: &Line) -
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

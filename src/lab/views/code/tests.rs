@@ -6,11 +6,12 @@ use netsplit_sim::trace::EventKind;
 use super::*;
 use crate::run::selection::Selected;
 use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::played;
 
 fn shown(lab: &mut Lab) -> (EventId, Option<CodeTrace>) {
-    lab.look_at_code();
-    lab.run.views.code.shown.clone().expect("something was handled")
+    lab.views[Side::A].code.follow(&mut lab.workspace, Side::A);
+    lab.views[Side::A].code.shown.clone().expect("something was handled")
 }
 
 fn text(path: &str) -> String {
@@ -22,10 +23,10 @@ fn text(path: &str) -> String {
 fn the_latest_handled_event_is_shown_with_its_handler() {
     let mut lab = played(800);
     let (id, found) = shown(&mut lab);
-    let event = lab.run.session.cluster().trace()[id.index()];
+    let event = lab.run(Side::A).session.cluster().trace()[id.index()];
     assert!(handler(event.kind).is_some());
     let functions = found.expect("code ran").functions;
-    let function = lab.run.views.code.function().expect("a function");
+    let function = lab.views[Side::A].code.function().expect("a function");
     assert!(function.name.contains("::on_") && function == &functions[0], "{functions:?}");
     let file = File::new(function.path, &text(function.path));
     assert!(file.is_compiled);
@@ -40,11 +41,11 @@ fn the_latest_handled_event_is_shown_with_its_handler() {
 #[test]
 fn every_kind_of_event_has_its_code_or_says_why_not() {
     let mut lab = played(2_500);
-    let trace = lab.run.session.cluster().trace().kept().to_vec();
+    let trace = lab.run(Side::A).session.cluster().trace().kept().to_vec();
     let (mut with, mut without) = (0, 0);
     for (index, event) in trace.iter().enumerate().step_by(7) {
         let id = EventId(index as u32);
-        lab.select(Some(Selected::Event(id)));
+        lab.run_mut(Side::A).select(Some(Selected::Event(id)));
         let (shown, found) = shown(&mut lab);
         assert_eq!(shown, id);
         if let Some(found) = found {
@@ -66,15 +67,15 @@ fn every_kind_of_event_has_its_code_or_says_why_not() {
 #[test]
 fn steps_go_to_what_the_same_node_handled() {
     let mut lab = played(800);
-    let of = |lab: &Lab, id: EventId| handler(lab.run.session.cluster().trace()[id.index()].kind);
+    let of = |lab: &Lab, id: EventId| handler(lab.run(Side::A).session.cluster().trace()[id.index()].kind);
     let (now, _) = shown(&mut lab);
     let node = of(&lab, now);
-    lab.go_to_handled(false);
+    lab.apply(|lab| lab.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, false));
     let (before, _) = shown(&mut lab);
     assert!(before < now);
-    assert_eq!((of(&lab, before), lab.run.selected), (node, Some(Selected::Event(before))));
+    assert_eq!((of(&lab, before), lab.run(Side::A).selected), (node, Some(Selected::Event(before))));
     // The record ends at the playhead, so the run plays on to the next event.
-    lab.go_to_handled(true);
+    lab.apply(|lab| lab.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, true));
     let (after, _) = shown(&mut lab);
     assert_eq!((after, of(&lab, after)), (now, node));
 }
@@ -83,7 +84,7 @@ fn steps_go_to_what_the_same_node_handled() {
 fn another_text_is_said_to_be_another() {
     let mut lab = played(800);
     shown(&mut lab);
-    let path = lab.run.views.code.function().expect("a function").path;
+    let path = lab.views[Side::A].code.function().expect("a function").path;
     assert!(!File::new(path, &text(path).replacen("self", "elf", 1)).is_compiled);
     assert!(!File::new("elsewhere", "").is_compiled);
 }
@@ -91,9 +92,9 @@ fn another_text_is_said_to_be_another() {
 #[test]
 fn looking_at_code_leaves_the_run_alone() {
     let mut lab = played(800);
-    let (hash, now) = (lab.run.session.hash(), lab.run.session.now());
+    let (hash, now) = (lab.run(Side::A).session.hash(), lab.run(Side::A).session.now());
     shown(&mut lab);
-    lab.select(Some(Selected::Event(EventId(40))));
+    lab.run_mut(Side::A).select(Some(Selected::Event(EventId(40))));
     shown(&mut lab);
-    assert_eq!((lab.run.session.hash(), lab.run.session.now()), (hash, now));
+    assert_eq!((lab.run(Side::A).session.hash(), lab.run(Side::A).session.now()), (hash, now));
 }

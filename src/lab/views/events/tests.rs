@@ -5,15 +5,17 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
 use super::*;
-use crate::Lab;
 use crate::page::panels::Panel;
 use crate::run::selection::Selected;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::played;
+use crate::{Lab, playback};
 
 /// The first example after some milliseconds, with the list open.
 fn open(ms: u64) -> Lab {
     let mut lab = played(ms);
-    lab.shown.dock = Some(Panel::EVENTS);
+    lab.workspace.page.dock = Some(Panel::EVENTS);
     settle(&mut lab);
     lab
 }
@@ -22,8 +24,8 @@ fn open(ms: u64) -> Lab {
 fn settle(lab: &mut Lab) -> usize {
     for _ in 0..100_000 {
         lab.tick(1.0, &mut || false);
-        if !lab.is_searching() {
-            return lab.run.views.happened.matches.len();
+        if !lab.is_animating() {
+            return lab.views[Side::A].events.matches.len();
         }
     }
     panic!("the search never ends");
@@ -32,110 +34,116 @@ fn settle(lab: &mut Lab) -> usize {
 #[test]
 fn closed_it_costs_nothing() {
     let mut lab = open(50);
-    lab.shown.dock = None;
-    lab.run.session.advance(Time(90_000_000), u64::MAX);
-    let known = lab.run.views.happened.known;
+    lab.workspace.page.dock = None;
+    lab.run_mut(Side::A).session.advance(Time(90_000_000), u64::MAX);
+    let known = lab.views[Side::A].events.known;
     lab.tick(1.0, &mut || true);
-    assert_eq!(lab.run.views.happened.known, known);
-    assert!(!lab.is_searching());
+    assert_eq!(lab.views[Side::A].events.known, known);
+    assert!(!lab.is_animating());
 }
 
 #[test]
 fn the_list_is_as_long_as_the_record() {
     let mut lab = open(2_000);
-    let length = lab.run.session.cluster().trace().len();
+    let length = lab.run(Side::A).session.cluster().trace().len();
     assert!(length > 500, "{length}");
-    assert_eq!(lab.run.views.happened.listed().len(), length);
-    lab.go_to(EventId(100));
+    assert_eq!(lab.views[Side::A].events.listed().len(), length);
+    lab.apply(|lab| playback::go_to(&mut lab.workspace, Side::A, EventId(100)));
     let shorter = settle(&mut lab);
-    assert_eq!(shorter, lab.run.session.cluster().trace().len());
-    assert!(shorter <= 130 && lab.run.views.happened.listed().contains(&100));
+    assert_eq!(shorter, lab.run(Side::A).session.cluster().trace().len());
+    assert!(shorter <= 130 && lab.views[Side::A].events.listed().contains(&100));
 }
 
 #[test]
 fn filters_and_search_find_what_is_there_and_nothing_else() {
     let mut lab = open(1_500);
-    let trace = lab.run.session.cluster().trace().kept().to_vec();
+    let trace = lab.run(Side::A).session.cluster().trace().kept().to_vec();
     for (name, _) in KINDS {
-        lab.run.views.happened.filter.hidden = [name].into();
+        lab.views[Side::A].events.filter.hidden = [name].into();
         let left = trace.iter().filter(|event| kind(event.kind) != name).count();
         assert_eq!(settle(&mut lab), left, "{name}");
     }
     let endpoint = Some(Endpoint::from(NodeId(0)));
-    lab.run.views.happened.filter = Filter { endpoint, ..Filter::default() };
-    let history = lab.run.session.cluster().history();
+    lab.views[Side::A].events.filter = Filter { endpoint, ..Filter::default() };
+    let history = lab.run(Side::A).session.cluster().history();
     let there = trace.iter().filter(|event| endpoints(event.kind, history).contains(&endpoint)).count();
     assert_eq!(settle(&mut lab), there);
-    lab.run.views.happened.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
+    lab.views[Side::A].events.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
     let words = (0..trace.len() as u32)
-        .filter(|id| lab.run.event_words(EventId(*id)).to_lowercase().contains("write"));
+        .filter(|id| lab.run(Side::A).event_words(EventId(*id)).to_lowercase().contains("write"));
     let words: Vec<u32> = words.collect();
     settle(&mut lab);
-    assert_eq!(lab.run.views.happened.listed(), words);
+    assert_eq!(lab.views[Side::A].events.listed(), words);
     assert!(!words.is_empty() && words.len() < trace.len());
-    lab.run.views.happened.filter.search = "no such thing".repeat(50);
+    lab.views[Side::A].events.filter.search = "no such thing".repeat(50);
     assert_eq!(settle(&mut lab), 0);
 }
 
 #[test]
 fn a_search_is_done_in_slices_and_says_how_far_it_is() {
     let mut lab = open(3_000);
-    let length = lab.run.session.cluster().trace().len();
-    lab.run.views.happened.filter.search = "sent".to_owned();
+    let length = lab.run(Side::A).session.cluster().trace().len();
+    lab.views[Side::A].events.filter.search = "sent".to_owned();
     lab.tick(1.0, &mut || false);
-    assert!(lab.is_searching());
-    assert!(lab.run.views.happened.count(length).contains("so far"));
-    assert_eq!(lab.run.views.happened.known, BATCH);
+    assert!(lab.is_animating());
+    assert!(lab.views[Side::A].events.count(length).contains("so far"));
+    assert_eq!(lab.views[Side::A].events.known, BATCH);
     settle(&mut lab);
-    assert!(lab.run.views.happened.count(length).ends_with(" found"));
+    assert!(lab.views[Side::A].events.count(length).ends_with(" found"));
 }
 
 #[test]
 fn what_changed_while_the_list_was_closed_is_looked_through_again() {
     let mut lab = open(1_000);
-    lab.run.views.happened.filter.hidden = ["sent"].into();
+    lab.views[Side::A].events.filter.hidden = ["sent"].into();
     settle(&mut lab);
-    lab.shown.dock = None;
-    lab.go_to(EventId(100));
+    lab.workspace.page.dock = None;
+    lab.apply(|lab| playback::go_to(&mut lab.workspace, Side::A, EventId(100)));
     lab.act_by_menu(Action::Crash(NodeId(1)));
-    lab.run.session.advance(Time(2_000_000_000), u64::MAX);
-    lab.refresh();
-    lab.shown.dock = Some(Panel::EVENTS);
+    lab.run_mut(Side::A).session.advance(Time(2_000_000_000), u64::MAX);
+    lab.apply(|lab| lab.workspace.refresh(Side::A));
+    lab.workspace.page.dock = Some(Panel::EVENTS);
     settle(&mut lab);
-    let trace = lab.run.session.cluster().trace().kept().iter().enumerate();
+    let trace = lab.run(Side::A).session.cluster().trace().kept().iter().enumerate();
     let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);
-    assert!(lab.run.views.happened.listed().iter().copied().eq(left));
+    assert!(lab.views[Side::A].events.listed().iter().copied().eq(left));
 }
 
 #[test]
 fn another_run_is_another_list() {
     let mut lab = open(1_000);
-    lab.choose_example(1);
+    lab.open_example(1);
     for _ in 0..2_000 {
         lab.tick(16.0, &mut || true);
     }
-    assert_eq!(settle(&mut lab), lab.run.session.cluster().trace().len());
+    assert_eq!(settle(&mut lab), lab.run(Side::A).session.cluster().trace().len());
 }
 
 #[test]
 fn nothing_is_listed_that_the_eyes_cannot_see() {
     let mut lab = open(1_000);
-    let all = lab.run.views.happened.matches.len();
-    lab.run.viewpoint = Some(NodeId(0));
+    let all = lab.views[Side::A].events.matches.len();
+    lab.run_mut(Side::A).viewpoint = Some(NodeId(0));
     lab.tick(1.0, &mut || true);
     let seen = settle(&mut lab);
     assert!(seen < all && seen > 0);
-    let trace = lab.run.session.cluster().trace().kept();
-    assert!(lab.run.views.happened.listed().iter().all(|id| lab.run.is_in_sight(&trace[*id as usize])));
+    let trace = lab.run(Side::A).session.cluster().trace().kept();
+    assert!(
+        lab.views[Side::A]
+            .events
+            .listed()
+            .iter()
+            .all(|id| lab.run(Side::A).is_in_sight(&trace[*id as usize]))
+    );
 }
 
 #[test]
 fn keys_move_the_selection() {
     let mut lab = open(500);
-    let last = lab.run.views.happened.matches.len() as u32 - 1;
+    let last = lab.views[Side::A].events.matches.len() as u32 - 1;
     let mut walk = |by| {
-        lab.walk_events(by);
-        lab.selected_event().map(|(id, _)| id.0)
+        lab.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], by);
+        lab.run(Side::A).selected_event().map(|(id, _)| id.0)
     };
     assert_eq!(walk(-1), Some(last), "from below the list");
     assert_eq!(walk(-1), Some(last - 1));
@@ -144,8 +152,8 @@ fn keys_move_the_selection() {
     assert_eq!(walk(1), Some(last));
     assert_eq!(walk(isize::MIN), Some(0));
     assert_eq!(walk(10), Some(10));
-    lab.search_events("no such thing".to_owned());
+    lab.views[Side::A].events.search("no such thing".to_owned());
     settle(&mut lab);
-    lab.walk_events(1);
-    assert_eq!(lab.run.selected, Some(Selected::Event(EventId(10))), "nowhere to go");
+    lab.views[Side::A].events.move_selection(&mut lab.workspace.runs[Side::A], 1);
+    assert_eq!(lab.run(Side::A).selected, Some(Selected::Event(EventId(10))), "nowhere to go");
 }

@@ -9,6 +9,8 @@ use super::bars::{Bars, bars};
 use super::card::explained;
 use super::*;
 use crate::Lab;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on};
 use crate::views::time_window::WindowIntent;
 
@@ -20,25 +22,29 @@ fn opened(ms: u64) -> Lab {
 
 fn play(lab: &mut Lab, ms: u64) {
     play_on(lab, ms);
-    let run = &mut *lab.run;
-    run.views.operations.follow(&mut run.session, run.names.clients.len());
-    run.views.spacetime.window.update(WindowIntent::ShowedAll, run.session.now());
+    let (run, views) = (&mut lab.workspace.runs[Side::A], &mut lab.views[Side::A]);
+    views.operations.follow(run);
+    views.spacetime.change_window(run, WindowIntent::ShowedAll);
+}
+
+fn draw(lab: &Lab) -> Bars {
+    bars(lab.run(Side::A), &lab.views[Side::A].operations, &lab.views[Side::A].spacetime.window, None)
 }
 
 fn history(lab: &Lab) -> &[Operation] {
-    &lab.run.session.cluster().history().operations
+    &lab.run(Side::A).session.cluster().history().operations
 }
 
 fn is_called_stale(lab: &Lab, read: &Operation) -> bool {
-    explained(&lab.run, read).0.iter().any(|line| line.contains("out of date"))
+    explained(lab.run(Side::A), read).0.iter().any(|line| line.contains("out of date"))
 }
 
 #[test]
 fn every_operation_is_a_bar_from_its_call_to_its_answer() {
     let lab = opened(600);
-    let Bars { lanes, bars, left_out, .. } = bars(&lab.run, None);
+    let Bars { lanes, bars, left_out, .. } = draw(&lab);
     assert_eq!((bars.len(), left_out), (history(&lab).len(), 0));
-    let window = lab.run.views.spacetime.window;
+    let window = lab.views[Side::A].spacetime.window;
     for bar in &bars {
         let operation = &history(&lab)[bar.op.index()];
         assert!((bar.from - window.x(operation.invoked)).abs() < 3.1, "{bar:?}");
@@ -53,8 +59,8 @@ fn every_operation_is_a_bar_from_its_call_to_its_answer() {
 #[test]
 fn a_linearizable_history_has_a_moment_on_every_answered_bar() {
     let lab = opened(600);
-    assert_eq!(lab.run.views.operations.linearizable, Some(true));
-    let bars = bars(&lab.run, None).bars;
+    assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
+    let bars = draw(&lab).bars;
     let is_done = |op: OpId| history(&lab)[op.index()].outcome.is_success();
     let done: Vec<_> = bars.iter().filter(|bar| is_done(bar.op)).collect();
     assert!(done.len() > 5);
@@ -68,12 +74,12 @@ fn a_linearizable_history_has_a_moment_on_every_answered_bar() {
 fn a_read_of_an_old_value_is_marked_and_explained() {
     let mut lab = opened(0);
     // Reads go to any replica, and writes wait for none.
-    lab.choose_example(1);
+    lab.open_example(1);
     play(&mut lab, 3_000);
-    let operations = &lab.run.views.operations;
+    let operations = &lab.views[Side::A].operations;
     assert_eq!((operations.linearizable, operations.points.len()), (Some(false), 0));
     let witness = history(&lab).iter().rfind(|op| operations.is_witness(op.id)).expect("a witness");
-    let drawn = bars(&lab.run, None).bars;
+    let drawn = draw(&lab).bars;
     assert!(drawn.iter().any(|bar| bar.op == witness.id));
     // A read is called out of date exactly if the history proves it, by trying every write.
     let mut stale = 0;
@@ -98,18 +104,21 @@ fn a_read_of_an_old_value_is_marked_and_explained() {
 #[test]
 fn a_fresh_read_is_not_called_out_of_date() {
     let lab = opened(1_500);
-    assert_eq!(lab.run.views.operations.linearizable, Some(true));
+    assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
     let reads = || history(&lab).iter().filter(|op| matches!(op.outcome, Outcome::Read(_)));
-    assert!(reads().count() > 3 && lab.run.views.operations.broken.is_empty());
+    assert!(reads().count() > 3 && lab.views[Side::A].operations.broken.is_empty());
     assert!(!reads().any(|read| is_called_stale(&lab, read)));
 }
 
 #[test]
 fn keys_lead_to_the_operations_of_a_client_and_to_the_next() {
     let lab = opened(800);
-    let history = lab.run.session.cluster().history();
+    let history = lab.run(Side::A).session.cluster().history();
     let beside = |from: &Operation, on, down| {
-        lab.run.views.operations.beside(from, on, down, history).map(|op| &history.operations[op.index()])
+        lab.views[Side::A]
+            .operations
+            .beside(from, on, down, history)
+            .map(|op| &history.operations[op.index()])
     };
     let last = history.operations.last().expect("somebody asked");
     let before = beside(last, -1, 0).expect("it is not the first");
@@ -127,8 +136,8 @@ fn a_history_that_lost_its_end_is_followed() {
     lab.scrub(Time(200_000_000));
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play(&mut lab, 1_500);
-    let after = bars(&lab.run, None);
-    lab.run.views.operations.forget();
+    let after = draw(&lab);
+    lab.views[Side::A].operations.forget();
     play(&mut lab, 0);
-    assert_eq!(after, bars(&lab.run, None));
+    assert_eq!(after, draw(&lab));
 }

@@ -9,11 +9,13 @@ use netsplit_sim::trace::EventKind;
 use super::keys::{Keys, PAGE, State, changed, keys};
 use super::log::Logs;
 use crate::Lab;
+use crate::run::side::Side;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::lab;
 
 fn page(example: usize, ms: u64) -> Lab {
     let mut lab = lab();
-    lab.choose_example(example);
+    lab.open_example(example);
     play_to(&mut lab, ms);
     lab
 }
@@ -23,8 +25,8 @@ fn play_to(lab: &mut Lab, ms: u64) {
 }
 
 fn table(lab: &Lab) -> Keys<'_> {
-    let nodes: Vec<&NodeFrame> = lab.run.frame.nodes.iter().collect();
-    keys(&nodes, &Logs::of(&lab.run, &nodes), &lab.run.views.data)
+    let nodes: Vec<&NodeFrame> = lab.run(Side::A).frame.nodes.iter().collect();
+    keys(&nodes, &Logs::of(lab.run(Side::A), &nodes), &lab.views[Side::A].replicas)
 }
 
 #[test]
@@ -33,7 +35,7 @@ fn the_cells_are_what_the_copies_hold() {
     let lab = page(1, 400);
     let table = table(&lab);
     assert_eq!(table.listed, table.rows.len());
-    for (place, node) in lab.run.frame.nodes.iter().enumerate() {
+    for (place, node) in lab.run(Side::A).frame.nodes.iter().enumerate() {
         for row in &table.rows {
             let shown: Vec<OpId> = row.cells[place].0.iter().map(|view| view.op).collect();
             let held = node.replica.keys.iter().filter(|view| view.key == row.key);
@@ -56,15 +58,15 @@ fn a_copy_that_lags_is_marked_and_the_filter_finds_it() {
         assert_eq!(row.cells[0].1, State::Newest);
     }
     let behind = behind.len();
-    lab.run.views.data.differing = true;
+    lab.views[Side::A].replicas.differing = true;
     let only = table(&lab);
     assert!(only.rows.len() == behind && only.rows.iter().all(|row| row.differs));
     // A node that is down shows its disk, which doesn't count as a difference.
     lab.act_by_menu(Action::Crash(NodeId(1)));
     assert_eq!(table(&lab).differing, 0);
     // A single node differs from nobody.
-    let nodes = [&lab.run.frame.nodes[2]];
-    let alone = keys(&nodes, &Logs::default(), &lab.run.views.data);
+    let nodes = [&lab.run(Side::A).frame.nodes[2]];
+    let alone = keys(&nodes, &Logs::default(), &lab.views[Side::A].replicas);
     assert!(alone.differing == 0 && alone.rows.iter().all(|row| row.cells.len() == 1));
 }
 
@@ -73,7 +75,7 @@ fn what_changed_at_the_latest_event_is_new() {
     let mut lab = page(1, 0);
     for _ in 0..4_000 {
         lab.step();
-        let trace = lab.run.session.cluster().trace().kept();
+        let trace = lab.run(Side::A).session.cluster().trace().kept();
         let latest = trace.last().expect("something happened");
         if let EventKind::Visible { node, key, .. } = latest.kind {
             assert_eq!(changed(trace, latest.at), [(node, key)].into());
@@ -96,21 +98,21 @@ fn where_the_data_is_split_only_owners_have_a_cell() {
 #[test]
 fn of_ten_thousand_keys_one_page_is_in_the_page() {
     let mut lab = page(1, 300);
-    let pattern = lab.run.frame.nodes[0].replica.keys[0];
-    for node in &mut lab.run.frame.nodes {
+    let pattern = lab.run(Side::A).frame.nodes[0].replica.keys[0];
+    for node in &mut lab.run_mut(Side::A).frame.nodes {
         let key = |key| netsplit_sim::frame::KeyView { key: Key(key), ..pattern };
         node.replica.keys = (0..10_000).map(key).collect();
     }
-    lab.run.frame.nodes[1].replica.keys.remove(7_777);
+    lab.run_mut(Side::A).frame.nodes[1].replica.keys.remove(7_777);
     let first = table(&lab);
     assert_eq!((first.rows.len(), first.listed, first.differing), (PAGE, 10_000, 1));
-    lab.run.views.data.from = 9_990;
+    lab.views[Side::A].replicas.from = 9_990;
     let last = table(&lab);
     assert_eq!((last.from, last.rows.last().map(|row| row.key)), (9_950, Some(Key(9_999))));
     // A list that got shorter shows its last page.
-    lab.run.views.data.differing = true;
+    lab.views[Side::A].replicas.differing = true;
     let only = table(&lab);
     assert_eq!((only.from, only.rows.len(), only.rows[0].key), (0, 1, Key(7_777)));
-    lab.run.views.data.from = usize::MAX;
+    lab.views[Side::A].replicas.from = usize::MAX;
     assert_eq!(table(&lab).from, 0);
 }

@@ -8,33 +8,35 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
 use super::drawing::{COLOURS, svg};
-use super::picture::{Arrow, Picture, Tip, picture};
+use super::picture::{Arrow, Picture, Tip};
 use super::*;
+use crate::run::side::Side;
 use crate::shell::Lab;
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, played};
 use crate::views::time_window::WindowIntent;
 
 fn whole(lab: &mut Lab) -> Picture {
-    let now = lab.run.session.now();
-    lab.run.views.spacetime.window.update(WindowIntent::ShowedAll, now);
-    picture(&mut lab.run)
+    let now = lab.run(Side::A).session.now();
+    lab.views[Side::A].spacetime.window.update(WindowIntent::ShowedAll, now);
+    lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A])
 }
 
 fn count(lab: &Lab, wanted: impl Fn(EventKind) -> bool) -> usize {
-    lab.run.session.cluster().trace().kept().iter().filter(|event| wanted(event.kind)).count()
+    lab.run(Side::A).session.cluster().trace().kept().iter().filter(|event| wanted(event.kind)).count()
 }
 
 #[test]
 fn every_message_in_view_is_an_arrow_between_its_lines() {
     let mut lab = played(400);
-    lab.run.views.spacetime.unfolded = true;
+    lab.views[Side::A].spacetime.unfolded = true;
     let picture = whole(&mut lab);
     let ended = count(&lab, |kind| matches!(kind, EventKind::Delivered { .. } | EventKind::Dropped { .. }));
     let (under, arrows): (Vec<&Arrow>, Vec<&Arrow>) =
         picture.arrows.iter().partition(|arrow| arrow.tip == Tip::Under);
     assert!(picture.left_out == 0 && ended > 20);
     assert_eq!(arrows.len(), ended);
-    assert!(under.len() >= lab.run.frame.flights.len());
+    assert!(under.len() >= lab.run(Side::A).frame.flights.len());
     for arrow in &picture.arrows {
         assert!(arrow.from.x <= arrow.to.x, "time goes to the right: {arrow:?}");
         assert!(picture.lines.iter().any(|line| line.y == arrow.from.y), "{arrow:?}");
@@ -50,7 +52,7 @@ fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
     lab.act(Action::Crash(NodeId(1)));
     play_on(&mut lab, 900);
     let after = whole(&mut lab);
-    lab.run.views.spacetime.forget();
+    lab.views[Side::A].spacetime.forget();
     assert_eq!(after, whole(&mut lab));
     assert!(after.bands.iter().any(|band| band.trouble == FaultCategory::Down));
 }
@@ -58,25 +60,25 @@ fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
 #[test]
 fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
     let mut lab = played(0);
-    lab.choose_protocol("raft");
-    for client in 0..lab.run.names.clients.len() as u16 {
+    lab.switch_protocol("raft");
+    for client in 0..lab.run(Side::A).names.clients.len() as u16 {
         lab.act(Action::SetPace(ClientId(client), netsplit_sim::setup::Pace::Silent));
     }
     play_on(&mut lab, 8_000);
-    let now = lab.run.session.now();
-    let _ = picture(&mut lab.run);
-    lab.run.views.spacetime.window.update(WindowIntent::Zoomed { factor: 10.0, at: None }, now);
-    let folded = picture(&mut lab.run);
-    lab.run.views.spacetime.unfolded = true;
-    let unfolded = picture(&mut lab.run);
+    let now = lab.run(Side::A).session.now();
+    let _ = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
+    lab.views[Side::A].spacetime.window.update(WindowIntent::Zoomed { factor: 10.0, at: None }, now);
+    let folded = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
+    lab.views[Side::A].spacetime.unfolded = true;
+    let unfolded = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
     assert!(unfolded.arrows.len() > 10, "{}", unfolded.arrows.len());
     assert!(folded.arrows.len() * 10 < unfolded.arrows.len(), "{}", folded.arrows.len());
     // With clients that ask, every answer stays.
     let mut lab = played(600);
-    let _ = picture(&mut lab.run);
-    for (id, event) in lab.run.session.cluster().trace().kept().iter().enumerate() {
+    let _ = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
+    for (id, event) in lab.run(Side::A).session.cluster().trace().kept().iter().enumerate() {
         if let EventKind::Returned { .. } | EventKind::Visible { .. } | EventKind::Noted { .. } = event.kind {
-            assert!(!lab.run.views.spacetime.index.is_routine(id as u32), "{event:?}");
+            assert!(!lab.views[Side::A].spacetime.index.is_routine(id as u32), "{event:?}");
         }
     }
 }
@@ -84,25 +86,25 @@ fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
 #[test]
 fn a_long_run_is_thinned_and_says_so() {
     let mut lab = played(0);
-    while lab.run.session.cluster().trace().len() < 30_000 {
+    while lab.run(Side::A).session.cluster().trace().len() < 30_000 {
         play_on(&mut lab, 2_000);
     }
-    lab.run.views.spacetime.unfolded = true;
+    lab.views[Side::A].spacetime.unfolded = true;
     let picture = whole(&mut lab);
     assert!(picture.arrows.len() < 1_500, "{}", picture.arrows.len());
     assert!(picture.dots.len() < picture.lines.len() * 620, "{}", picture.dots.len());
     let sent = count(&lab, |kind| matches!(kind, EventKind::Sent { .. }));
     let told = picture.left_out + picture.arrows.len();
     assert!(told.abs_diff(sent) < sent / 10 + 100, "{told} of {sent}");
-    let note = narration::note(&lab.run, &picture);
+    let note = narration::note(lab.run(Side::A), &lab.views[Side::A].spacetime, &picture);
     assert!(note.contains("not drawn"), "{note}");
 }
 
 #[test]
 fn the_file_is_markup_that_is_well_formed() {
     let mut lab = played(400);
-    lab.select(Some(Selected::Event(EventId(40))));
-    let picture = picture(&mut lab.run);
+    lab.run_mut(Side::A).select(Some(Selected::Event(EventId(40))));
+    let picture = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
     let text = svg(&picture, "n1 < n2");
     assert!(text.starts_with("<svg xmlns=") && text.trim_end().ends_with("</svg>"));
     assert!(
@@ -123,7 +125,7 @@ fn the_colours_of_the_file_are_those_of_the_page_on_light_paper() {
 #[test]
 fn a_crash_is_a_band_on_its_line() {
     let mut lab = played(0);
-    let mut scenario = lab.run.session.scenario().clone();
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
     let node = NodeId(1);
     let step = |ms: u64, action| Step { at: Time(ms * 1_000_000), action };
     scenario.script = vec![
@@ -134,7 +136,7 @@ fn a_crash_is_a_band_on_its_line() {
     play_on(&mut lab, 400);
     let picture = whole(&mut lab);
     let [band] = picture.bands.as_slice() else { panic!("{:?}", picture.bands) };
-    let span = [100, 200].map(|ms| lab.run.views.spacetime.window.x(Time(ms * 1_000_000)));
+    let span = [100, 200].map(|ms| lab.views[Side::A].spacetime.window.x(Time(ms * 1_000_000)));
     assert_eq!((band.trouble, band.y, [band.from, band.to]), (FaultCategory::Down, picture.lines[1].y, span));
 }
 
@@ -142,9 +144,13 @@ fn a_crash_is_a_band_on_its_line() {
 fn keys_walk_along_a_line_and_across() {
     let mut lab = played(400);
     let mut go = |key: &str| -> (EventId, f64) {
-        lab.walk_diagram(key);
-        let Some(Selected::Event(event)) = lab.run.selected else { panic!("an event is selected") };
-        let dots = picture(&mut lab.run).dots;
+        lab.views[Side::A].spacetime.move_selection(
+            &mut lab.workspace.runs[Side::A],
+            key,
+            &mut lab.workspace.out,
+        );
+        let Some(Selected::Event(event)) = lab.run(Side::A).selected else { panic!("an event is selected") };
+        let dots = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).dots;
         (event, dots.iter().find(|dot| dot.event == event).expect("it is brought into view").at.y)
     };
     let (first, line) = go("ArrowRight");

@@ -1,14 +1,17 @@
 //! What the page says of a run in its stable attributes (docs/develop/page-hooks.md), while the run goes on.
 
 use netsplit_lab::page::panels::Panel;
+use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::Entry;
+use netsplit_lab::workspace::editing::Reach;
 use netsplit_lab::{Lab, examples};
 use netsplit_scenario::format::text;
 use netsplit_scenario::link;
 use netsplit_sim::action::Action;
-use netsplit_sim::ids::{Key, NodeId};
+use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::time::Time;
 
+use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, page, picture, play, values};
 
 /// A part of the page as HTML.
@@ -37,7 +40,7 @@ fn number(html: &str, hook: &str, attribute: &str) -> f64 {
 fn open(title: &str) -> Lab {
     let mut lab = fresh();
     let example = examples::ALL.iter().position(|example| example.title == title);
-    lab.choose_example(example.expect("there is such an example"));
+    lab.open_example(example.expect("there is such an example"));
     lab.choose_speed(15);
     lab
 }
@@ -87,7 +90,9 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     play(&mut lab, 150);
     let before = html(&mut lab, "split");
     assert_eq!(zones(&before), [vec!["n1", "n2", "n3", "n4"], vec!["n5"]]);
-    lab.put_node(NodeId(4), true);
+    lab.apply(|lab| {
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+    });
     lab.choose_speed(12);
     let (mut moves, mut arriving, mut routes) = (0.0f64, false, false);
     let mut after = before.clone();
@@ -133,7 +138,7 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     // The workload goes on, over what has moved.
     lab.choose_speed(15);
     play(&mut lab, 200);
-    lab.show_panel(Panel::CLIENTS);
+    lab.workspace.page.panel = Panel::CLIENTS;
     let clients = html(&mut lab, Panel::CLIENTS.0);
     for promise in ["no-lost-writes", "linearizable"] {
         let lamp = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
@@ -170,7 +175,7 @@ fn the_chapters_figure_says_what_can_be_read_while_n2_is_down_and_after() {
 /// Who holds each key, as the stage shows it for one key after the other.
 fn holders(lab: &mut Lab) -> Vec<String> {
     let holder = |key| {
-        lab.watch(Key(key));
+        lab.apply(|lab| lab.workspace.watch(Key(key)));
         let stage = html(lab, "stage");
         let holds = tags(&stage, "data-values=").into_iter().filter(|node| value(node, "data-values") != "0");
         holds.map(|node| value(node, "data-node")).collect::<Vec<_>>().join(", ")
@@ -187,8 +192,13 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
         rows.next().map(str::to_owned)
     };
     let last = newest(lab).map(|row| value(&row, "data-query").to_owned());
-    let item = lab.asks(None).into_iter().find(|item| item.name == kind).expect("it is offered");
-    lab.carry_out(&item.does);
+    let item = lab
+        .map(Side::A)
+        .queries(ClientId(0))
+        .into_iter()
+        .find(|item| item.name == kind)
+        .expect("it is offered");
+    lab.run_command(Side::A, &item.does);
     play_until(lab, kind, |lab| {
         newest(lab).is_some_and(|row| {
             Some(value(&row, "data-query")) != last.as_deref() && value(&row, "data-state") != "pending"
@@ -204,7 +214,9 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
 fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let mut lab = open("A fifth node joins: the ring");
     // Before the client itself gives up.
-    lab.enter("partitioning.deadline_ms", &Entry::Number(100.0), true);
+    lab.apply(|lab| {
+        lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true)
+    });
     assert!(!html(&mut lab, "split").contains("data-query="));
     play(&mut lab, 125);
     let held = holders(&mut lab);
@@ -212,7 +224,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let first =
         (0..60).find(|key| held[*key] == "n2" && held[(key + 30) % 60] != "n2").expect("there is one");
     let second = (first + 30) % 60;
-    lab.watch(Key(first as u32));
+    lab.apply(|lab| lab.workspace.watch(Key(first as u32)));
     let exact = |done, shards| ("exact".to_owned(), done, done, shards);
     let (all, words) = ask(&mut lab, "query-all");
     assert_eq!(all, exact(60, 4), "{words}");
@@ -267,7 +279,9 @@ fn a_change_that_the_cluster_refuses_says_why() {
     let head = "keys = 6\n[protocol]\nname = \"quorum\"\n[partitioning]\nscheme = \"ring\"\nreplicas = 3\n";
     let mut lab = open_text(&cluster(head, 1));
     play(&mut lab, 10);
-    lab.put_node(NodeId(2), false);
+    lab.apply(|lab| {
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false)
+    });
     play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
     let split = html(&mut lab, "split");
     let refusal = "n1 refused this change: there would be fewer nodes than copies";
@@ -285,7 +299,7 @@ fn without_epochs_a_cut_makes_two_primaries_and_the_page_names_what_that_breaks(
     play_until(&mut lab, "two nodes lead", |lab| leaders(lab) == 2);
     play(&mut lab, 50);
     assert_eq!(leaders(&mut lab), 2, "both go on");
-    lab.show_panel(Panel::CLIENTS);
+    lab.workspace.page.panel = Panel::CLIENTS;
     let clients = html(&mut lab, Panel::CLIENTS.0);
     assert_eq!(value(tags(&clients, r#"data-verdict="linearizable""#)[0], "data-state"), "broken");
 }

@@ -1,17 +1,21 @@
 //! The whole page as HTML, drawn natively. What only a browser can do is in `tests/browser`.
 
+pub(crate) mod driver;
+mod hooks;
+
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use netsplit_experiments::work::{Bench, Task};
-use netsplit_lab::compare::{Side, To};
 use netsplit_lab::geometry::Size;
-use netsplit_lab::map::picture::Target;
 use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::page::panels::Panel;
-use netsplit_lab::shell::Tone;
+use netsplit_lab::run::selection::Target;
+use netsplit_lab::shell::To;
+use netsplit_lab::views::selected_write;
 use netsplit_lab::workspace::locks::Lock;
-use netsplit_lab::{Effect, Lab, Preferences, examples};
+use netsplit_lab::{Effect, Lab, Preferences, Side, compare, examples, playback};
 use netsplit_scenes::Press;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Time;
@@ -31,6 +35,7 @@ use crate::share::{LockedLine, ShareCard};
 use crate::shell::dialogs::{Help, Notices};
 use crate::shell::layout::{Below, Beside, Caption, Top};
 use crate::shell::panels::{BELOW, BESIDE, find};
+use crate::shell::tests::driver::Driver;
 use crate::widgets::handle::Live;
 
 pub(crate) fn fresh() -> Lab {
@@ -46,13 +51,13 @@ pub(crate) fn page(hash: &str) -> Lab {
 
 pub(crate) fn lab_at(ms: u64) -> Lab {
     let mut lab = fresh();
-    lab.scrub_anywhere(Time(ms * 1_000_000));
+    lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(ms * 1_000_000)));
     settle(&mut lab);
     lab
 }
 
 pub(crate) fn settle(lab: &mut Lab) {
-    while lab.is_rebuilding() {
+    while lab.clock().rebuilding {
         lab.tick(20.0, &mut || true);
     }
 }
@@ -99,8 +104,8 @@ impl TestWorkers {
         for desk in &busy {
             let reports = self.benches.get_mut(desk).map(Bench::work).unwrap_or_default();
             for report in reports {
-                let hear = |lab: &mut Lab| lab.hear(*desk, report.clone());
-                let effects = lab.does(To::Page, &hear);
+                let hear = |lab: &mut Lab, _| lab.on_report(*desk, report.clone());
+                let effects = lab.dispatch(To::A, &hear);
                 self.take(effects);
             }
         }
@@ -122,24 +127,24 @@ type Draw = fn(&Live) -> Html;
 
 /// What the page shows besides panels.
 const PARTS: &[(&str, Draw)] = &[
-    ("top", |live| html! { <Top live={live.to(To::Page)} /> }),
+    ("top", |live| html! { <Top live={live.to(To::A)} /> }),
     ("dock", |live| html! { <Below live={live.clone()} /> }),
     ("beside", |live| html! { <Beside live={live.clone()} /> }),
     ("caption", |live| html! { <Caption live={live.clone()} /> }),
-    ("status", |live| html! { <crate::results::status::StatusLine live={live.to(To::Page)} /> }),
-    ("why", |live| html! { <crate::results::status::WhyPanel live={live.to(To::Page)} /> }),
+    ("status", |live| html! { <crate::results::status::StatusLine live={live.to(To::A)} /> }),
+    ("why", |live| html! { <crate::results::status::WhyPanel live={live.to(To::A)} /> }),
     ("controls", |live| html! { <LabControls live={live.clone()} /> }),
     (
         "bar",
         |live| html! { <TimeBar live={live.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
     ),
-    ("chapter", |live| html! { <Strip live={live.to(To::Page)} /> }),
-    ("share", |live| html! { <ShareCard live={live.to(To::Page)} /> }),
-    ("locked", |live| html! { <LockedLine live={live.to(To::Page)} /> }),
-    ("present", |live| html! { <PresentView live={live.to(To::Page)} /> }),
+    ("chapter", |live| html! { <Strip live={live.to(To::A)} /> }),
+    ("share", |live| html! { <ShareCard live={live.to(To::A)} /> }),
+    ("locked", |live| html! { <LockedLine live={live.to(To::A)} /> }),
+    ("present", |live| html! { <PresentView live={live.to(To::A)} /> }),
     ("hidden", |live| crate::present::views::talk(&live.read(), live)),
-    ("notices", |live| html! { <Notices live={live.to(To::Page)} /> }),
-    ("help", |live| html! { <Help live={live.to(To::Page)} /> }),
+    ("notices", |live| html! { <Notices live={live.to(To::A)} /> }),
+    ("help", |live| html! { <Help live={live.to(To::A)} /> }),
     ("compare-bar", |live| html! { <CompareBar live={live.clone()} /> }),
     ("stage", |live| {
         let mut stage = StageHost::of_a(live);
@@ -148,13 +153,13 @@ const PARTS: &[(&str, Draw)] = &[
     }),
     ("evidence", |live| html! { <EvidenceView live={live.clone()} /> }),
     ("history", |live| html! { <HistoryView live={live.clone()} /> }),
-    ("menu", |live| html! { <MenuView live={live.clone()} side={Side::A} /> }),
+    ("menu", |live| html! { <MenuView live={live.to(To::A)} /> }),
 ];
 
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     let live = &props.live;
-    live.write().look_at_shown();
+
     let part = PARTS.iter().find(|(name, _)| *name == props.of).map(|(_, view)| *view);
     let tab = BESIDE.iter().chain(BELOW).find(|tab| tab.panel.0 == props.of).map(|tab| tab.view);
     part.or(tab).map_or_else(Html::default, |view| view(live))
@@ -181,9 +186,9 @@ pub(crate) fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
 
 fn open(lab: &mut Lab, panel: Panel) {
     if find(BESIDE, panel).is_some() {
-        lab.show_panel(panel);
+        lab.workspace.page.panel = panel;
     } else {
-        lab.show_view(Some(panel));
+        lab.workspace.page.show_view(Some(panel), &mut lab.workspace.out);
     }
 }
 
@@ -192,39 +197,44 @@ fn runs() -> Vec<(String, Lab)> {
     runs.push(("start".to_owned(), fresh()));
     for (number, example) in examples::ALL.iter().enumerate() {
         let mut lab = fresh();
-        lab.choose_example(number);
+        lab.open_example(number);
         play(&mut lab, 60);
         runs.push((format!("{number}-{}", example.title), lab));
     }
     let n = |number: u16| Endpoint::from(NodeId(number));
     for (number, name) in [(4, "leader"), (1, "late"), (7, "cart")] {
         let mut lab = fresh();
-        lab.choose_example(number);
+        lab.open_example(number);
         lab.choose_speed(12);
         play(&mut lab, 20);
         lab.act_by_menu(netsplit_sim::action::Action::Cut(n(0), n(2)));
         play(&mut lab, 20);
         lab.act_by_menu(netsplit_sim::action::Action::Crash(NodeId(1)));
         play(&mut lab, 40);
-        lab.look_into(Some(NodeId(0)));
-        let op = lab.run().session.cluster().history().operations.len() as u32 / 2;
-        lab.does(To::Shown, &|lab| {
-            lab.select(Some(netsplit_lab::run::selection::Selected::Operation(netsplit_sim::ids::OpId(op))));
+        lab.apply(|lab| lab.inspect_node(Side::A, Some(NodeId(0))));
+        let op = lab.run(Side::A).session.cluster().history().operations.len() as u32 / 2;
+        lab.dispatch(To::Shown, &|lab, side| {
+            lab.run_mut(side)
+                .select(Some(netsplit_lab::run::selection::Selected::Operation(netsplit_sim::ids::OpId(op))));
         });
-        lab.point_at_write(netsplit_sim::ids::OpId(op));
-        lab.unfold_verdict("linearizable");
+        selected_write::toggle(
+            &mut lab.workspace.runs[Side::A],
+            netsplit_sim::ids::OpId(op),
+            &mut lab.workspace.out,
+        );
+        lab.checks.toggle("linearizable");
         runs.push((format!("faults-{name}"), lab));
     }
     let mut lab = fresh();
     play(&mut lab, 40);
-    lab.begin_comparison();
-    lab.make_preset(0);
+    lab.apply(|lab| compare::start(&mut lab.workspace));
+    lab.apply(|lab| compare::apply_preset(&mut lab.workspace, 0));
     play(&mut lab, 40);
     runs.push(("compared".to_owned(), lab));
     let mut lab = fresh();
     play(&mut lab, 40);
-    lab.choose_clients(Some(ClientId(0)));
-    lab.scrub(Time(1_000_000));
+    lab.setup.choose_client(Side::A, Some(ClientId(0)));
+    lab.apply(|lab| playback::scrub(&mut lab.workspace, Side::A, Time(1_000_000)));
     lab.tick(20.0, &mut || true);
     runs.push(("back".to_owned(), lab));
     runs
@@ -261,7 +271,7 @@ fn every_panel_draws_every_run() {
             keep(part, &name, &html);
         }
         let mut flights = Vec::new();
-        lab.flights(&mut flights);
+        lab.map(Side::A).flights(&mut flights);
         keep("flights", &name, &format!("{flights:#?}"));
     }
 }
@@ -270,7 +280,7 @@ fn chapter(hash: &str) -> Lab {
     let mut lab = page(hash);
     let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
     let scenes = netsplit_scenes::scene::read::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
-    lab.take_scenes(scenes.ok().as_deref());
+    lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, scenes.ok().as_deref()));
     lab
 }
 
@@ -292,7 +302,7 @@ fn a_crowd_is_drawn_without_words() {
     (lab, html) = picture(lab, "stage");
     assert_eq!((count(&html, "data-node="), count(&html, "data-link=")), (256, 0));
     assert!(!html.contains(">n7</text>") && html.contains(">c1<tspan"));
-    lab.select(Some(Selected::Target(Target::Endpoint(NodeId(199).into()))));
+    lab.run_mut(Side::A).select(Some(Selected::Target(Target::Endpoint(NodeId(199).into()))));
     let html;
     (lab, html) = picture(lab, "stage");
     assert_eq!(count(&html, "data-link="), 255);
@@ -319,15 +329,15 @@ fn every_page_and_card_is_drawn() {
         keep(of, run, &html);
         lab
     };
-    for scene in chapter("#/chapter/1").chapter().scenes.clone() {
+    for scene in chapter("#/chapter/1").guided.scenes().to_vec() {
         let mut lab = draw(chapter(&format!("#/chapter/1/{}", scene.slug)), "chapter", &scene.slug);
-        lab.go_on(Press::Go);
+        lab.apply(|lab| lab.press_scene_button(Press::Go));
         play(&mut lab, 60);
         draw(lab, "chapter", &format!("{}-begun", scene.slug));
     }
     let mut lab = fresh();
-    lab.notice(Tone::Good, "All is well.");
-    lab.notice(Tone::Undone, "Nobody came.");
+    lab.workspace.out.notify(Tone::Good, "All is well.");
+    lab.workspace.out.notify(Tone::Retry, "Nobody came.");
     lab = draw(lab, "notices", "two");
     draw(lab, "help", "closed");
     for target in [
@@ -337,17 +347,17 @@ fn every_page_and_card_is_drawn() {
     ] {
         let mut lab = fresh();
         play(&mut lab, 50);
-        lab.open_menu(target);
+        lab.apply(|lab| lab.maps[Side::A].open_menu(&mut lab.workspace, target));
         draw(lab, "menu", &format!("{target:?}"));
     }
     let mut workers = TestWorkers::default();
     let mut lab = draw(page("#/evidence"), "evidence", "empty");
     let group = netsplit_experiments::literature::HEADINGS[0];
-    workers.take(lab.does(To::Page, &|lab| lab.measure([group])));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.evidence.measure(&mut lab.workspace.out, [group])));
     workers.all(&mut lab);
     draw(lab, "evidence", "measured");
     let mut lab = draw(page("#/history"), "history", "empty");
-    workers.take(lab.does(To::Page, &Lab::show_example));
+    workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
     workers.all(&mut lab);
     draw(lab, "history", "example");
 }
@@ -418,8 +428,8 @@ fn every_control_menu_and_selected_thing_is_drawn() {
         lab.act_by_menu(Action::Crash(NodeId(1)));
         lab.act_by_menu(Action::Isolate(NodeId(1).into()));
         let message = (0..400).find_map(|_| {
-            lab.step();
-            lab.run().frame.flights.first().map(|flight| flight.message)
+            lab.apply(|lab| playback::step(&mut lab.workspace));
+            lab.run(Side::A).frame.flights.first().map(|flight| flight.message)
         });
         let mut targets = vec![
             Target::Endpoint(NodeId(0).into()),
@@ -429,30 +439,30 @@ fn every_control_menu_and_selected_thing_is_drawn() {
         ];
         targets.extend(message.map(Target::Message));
         for target in targets {
-            lab.open_menu(target);
+            lab.apply(|lab| lab.maps[Side::A].open_menu(&mut lab.workspace, target));
             let html;
             (lab, html) = picture(lab, "menu");
             keep("menu", &format!("{name}-{target:?}"), &html);
             // Locked settings are off and say why, and a locked node can't be moved.
-            let locked = lab.is_locked(Lock::Faults);
+            let locked = lab.run(Side::A).is_locked(Lock::Faults);
             assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
             assert!(!locked || !html.contains("data-place"), "{html}");
-            lab.show_panel(Panel::INSIDE);
+            lab.workspace.page.panel = Panel::INSIDE;
             for open in [true, false] {
                 let html;
                 (lab, html) = picture(lab, "inside");
                 keep("inside", &format!("{name}-{target:?}-{open}"), &html);
-                lab.close_menu();
+                lab.apply(|lab| lab.maps[Side::A].close_menu(&mut lab.workspace));
             }
         }
-        for event in 0..40.min(lab.run().session.cluster().trace().len() as u32) {
-            lab.select(Some(Selected::Event(EventId(event))));
+        for event in 0..40.min(lab.run(Side::A).session.cluster().trace().len() as u32) {
+            lab.run_mut(Side::A).select(Some(Selected::Event(EventId(event))));
             let html;
             (lab, html) = picture(lab, "inside");
             keep("inside", &format!("{name}-event-{event}"), &html);
         }
         let flown = message.unwrap_or(netsplit_sim::ids::MessageId(0));
-        lab.select(Some(Selected::Message(flown)));
+        lab.run_mut(Side::A).select(Some(Selected::Message(flown)));
         play(&mut lab, 30);
         let html;
         (_, html) = picture(lab, "inside");
