@@ -53,7 +53,7 @@ pub use bounded_staleness::Bounds;
 pub use live::Live;
 pub use observation::Observations;
 pub use replicas::Replicas;
-pub use verdict::{Unknown, Verdict, Witness};
+pub use verdict::{Unknown, Verdict, VerdictKind, Witness};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {

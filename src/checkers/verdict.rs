@@ -3,6 +3,7 @@
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
+use serde::{Deserialize, Serialize};
 
 use crate::observation::{Observation, Observations};
 
@@ -35,14 +36,36 @@ pub struct Unknown {
     pub reason: String,
 }
 
-impl Verdict {
-    /// The name in files and on the command line: `holds`, `broken` or `unknown`.
-    pub fn name(&self) -> &'static str {
+/// A [`Verdict`] without its evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum VerdictKind {
+    Holds,
+    Broken,
+    Unknown,
+}
+
+impl VerdictKind {
+    /// The name in files, on the command line and in the page's attributes.
+    pub fn name(self) -> &'static str {
         match self {
             Self::Holds => "holds",
-            Self::Broken(_) => "broken",
-            Self::Unknown(_) => "unknown",
+            Self::Broken => "broken",
+            Self::Unknown => "unknown",
         }
+    }
+}
+
+impl Verdict {
+    pub fn kind(&self) -> VerdictKind {
+        match self {
+            Self::Holds => VerdictKind::Holds,
+            Self::Broken(_) => VerdictKind::Broken,
+            Self::Unknown(_) => VerdictKind::Unknown,
+        }
+    }
+
+    pub fn name(&self) -> &'static str {
+        self.kind().name()
     }
 
     /// The sentence or the reason; nothing for a promise that holds.

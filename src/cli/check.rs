@@ -5,7 +5,7 @@
 mod folder;
 
 use netsplit_checkers::formats::{self, Format, Reading};
-use netsplit_checkers::{Checker, Input, Observations, Verdict, find, recording};
+use netsplit_checkers::{Checker, Input, Observations, Verdict, VerdictKind, find, recording};
 use serde_json::{Value, json};
 
 use crate::arguments::CheckOptions;
@@ -100,8 +100,8 @@ fn budget(observations: &Observations, options: &CheckOptions) -> u64 {
 }
 
 fn code(verdicts: &[Judged]) -> u8 {
-    let any = |state: &str| verdicts.iter().any(|(_, verdict, _)| verdict.name() == state);
-    match (any("broken"), any("unknown")) {
+    let any = |kind| verdicts.iter().any(|(_, verdict, _)| verdict.kind() == kind);
+    match (any(VerdictKind::Broken), any(VerdictKind::Unknown)) {
         (true, _) => 1,
         (false, true) => 2,
         (false, false) => 0,

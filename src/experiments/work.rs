@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 
 use netsplit_checkers::models::{self, MODELS};
-use netsplit_checkers::{Input, Verdict, find};
+use netsplit_checkers::{Input, Verdict, VerdictKind, find};
 use netsplit_scenario::{Session, link};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;
@@ -124,8 +124,7 @@ pub enum Report {
 pub struct Judgement {
     pub name: String,
     pub title: String,
-    /// `holds`, `broken` or `unknown`.
-    pub state: String,
+    pub kind: VerdictKind,
     pub sentence: String,
     pub operations: Vec<u32>,
     /// When it became certain, where there is a clock.
@@ -141,7 +140,7 @@ impl Judgement {
         Self {
             name: name.to_owned(),
             title: find(name).map_or(name, |checker| checker.title).to_owned(),
-            state: verdict.name().to_owned(),
+            kind: verdict.kind(),
             sentence: verdict.sentence().to_owned(),
             operations: witness
                 .map_or_else(Vec::new, |witness| witness.operations.iter().map(|op| op.0).collect()),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_lab::compare::{self, CompareTable, Difference, FigureRow, Preset, VerdictRow};
-use netsplit_lab::results::checks::Trend;
+use netsplit_lab::results::checks::{Lamp, Trend};
 use netsplit_lab::workspace::runs::Sides;
 
 use crate::charts::{Chart, spread_choice};
@@ -111,16 +111,17 @@ fn way(trend: Trend) -> &'static str {
 }
 
 fn verdicts(rows: &[VerdictRow]) -> Html {
-    let state = |(look, state): (&'static str, &'static str)| {
-        html! { <td class={classes!("compare-state", look)}>{ bulb(look) }<span>{ state }</span></td> }
+    let state = |lamp: &Lamp| {
+        let (look, state) = lamp.look();
+        html! { <td class={classes!("compare-state", look)}>{ bulb(lamp.sign()) }<span>{ state }</span></td> }
     };
     let row = |row: &VerdictRow| {
         let (class, [a, b]) = (way(row.trend), &row.lamps);
         html! {
-            <tr data-compare-verdict={a.name} data-a={a.state} data-b={b.state}>
+            <tr data-compare-verdict={a.name} data-a={a.kind.name()} data-b={b.kind.name()}>
                 <th scope="row" title={a.explanation}>{ a.title }</th>
-                { state(a.look()) }
-                { state(b.look()) }
+                { state(a) }
+                { state(b) }
                 <td {class}>{ row.word }</td>
             </tr>
         }

@@ -1,5 +1,6 @@
 //! The page that judges a history from a file: its operations, the verdict of every model, and the witness.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};
 use netsplit_experiments::work::Judgement;
@@ -106,8 +107,8 @@ fn history(opened: &Opened, histories: &History, live: &Live) -> Html {
             <h3 data-control="history-name">{ opened.name.clone() }</h3>
             <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
             { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
-            { lamps(texts::NOT_KEPT, opened, histories, live, |state| state == "broken") }
-            { lamps(texts::UNDECIDED, opened, histories, live, |state| state == "unknown") }
+            { lamps(texts::NOT_KEPT, opened, histories, live, VerdictKind::Broken) }
+            { lamps(texts::UNDECIDED, opened, histories, live, VerdictKind::Unknown) }
             <div class="timeline-head">
                 <h3>{ texts::OPERATIONS }</h3>
                 if keys.len() > 1 {
@@ -118,7 +119,7 @@ fn history(opened: &Opened, histories: &History, live: &Live) -> Html {
             </div>
             <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
             { operations_of(opened, histories) }
-            { lamps(texts::KEPT, opened, histories, live, |state| state == "holds") }
+            { lamps(texts::KEPT, opened, histories, live, VerdictKind::Holds) }
         </>
     }
 }
@@ -128,9 +129,9 @@ fn lamps(
     opened: &Opened,
     histories: &History,
     live: &Live,
-    shown: fn(&str) -> bool,
+    kind: VerdictKind,
 ) -> Html {
-    let mut of = opened.verdicts.iter().filter(|verdict| shown(&verdict.state)).peekable();
+    let mut of = opened.verdicts.iter().filter(|verdict| verdict.kind == kind).peekable();
     if of.peek().is_none() {
         return Html::default();
     }
@@ -143,15 +144,15 @@ fn lamps(
 }
 
 fn verdict(verdict: &Judgement, histories: &History, live: &Live) -> Html {
-    let (name, state) = (verdict.name.clone(), verdict.state.clone());
+    let (name, state) = (verdict.name.clone(), verdict.kind.name());
     let chosen = name == histories.model;
     let toggle = live.press(move |lab, _| {
         lab.history.choose_model(if chosen { String::new() } else { name.clone() });
     });
     html! {
-        <li class={classes!("lamp", state.clone())} data-verdict={verdict.name.clone()} data-state={state.clone()}>
+        <li class={classes!("lamp", state)} data-verdict={verdict.name.clone()} data-state={state}>
             <button type="button" onclick={toggle} aria-expanded={chosen.to_string()}>
-                { bulb(&state) }
+                { bulb(verdict.kind) }
                 <span class="title">{ verdict.title.clone() }</span><span class="state">{ state }</span>
             </button>
             if chosen && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }

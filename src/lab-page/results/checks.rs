@@ -1,5 +1,6 @@
 //! The verdicts: what the run kept so far, what it broke, and the evidence.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_lab::playback;
 use netsplit_lab::results::checks::Lamp;
 use netsplit_lab::run::causes::Subject;
@@ -29,8 +30,8 @@ pub(crate) fn Lamps(LampsProps { live, brief }: &LampsProps) -> Html {
     let (lamps, gone) =
         (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
     let session = &lab.shown_run().session;
-    let shown = |lamp: &&Lamp| !brief || lamp.name == FIRST_LAMP || lamp.state == "broken";
-    let others = lamps.iter().filter(|lamp| !shown(lamp) && lamp.state == "holds").count();
+    let shown = |lamp: &&Lamp| !brief || lamp.name == FIRST_LAMP || lamp.kind == VerdictKind::Broken;
+    let others = lamps.iter().filter(|lamp| !shown(lamp) && lamp.kind == VerdictKind::Holds).count();
     html! {
         <>
             <ul class="lamps" aria-label={texts::VERDICTS}>{ for lamps.iter().filter(shown).map(|lamp| {
@@ -89,13 +90,13 @@ fn lamp(lamp: &Lamp, gone: Option<Html>, offers_why: bool, live: &Live) -> Html 
     let id = format!("witness-{name}");
     let go = lamp.at.map(|at| live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at)));
     html! {
-        <li class={classes!("lamp", look)} data-verdict={name} data-state={lamp.state}>
+        <li class={classes!("lamp", look)} data-verdict={name} data-state={lamp.kind.name()}>
             <button type="button" onclick={toggle} aria-expanded={lamp.open.to_string()} aria-controls={id.clone()}>
-                { bulb(look) }
+                { bulb(lamp.sign()) }
                 <span class="title">{ lamp.title }</span>
                 <span class="state">{ state }</span>
             </button>
-            if lamp.open || lamp.state == "broken" || gone.is_some() {
+            if lamp.open || lamp.kind == VerdictKind::Broken || gone.is_some() {
                 <div class="witness" {id}>
                     if lamp.open { <p class="explanation">{ lamp.explanation }{ " " }{ word(name, texts::LOOK_IT_UP) }</p> }
                     if !lamp.sentence.is_empty() { <p>{ lamp.sentence.clone() }</p> }
@@ -106,7 +107,7 @@ fn lamp(lamp: &Lamp, gone: Option<Html>, offers_why: bool, live: &Live) -> Html 
                             { " " }<button type="button" class="text" onclick={go}>{ texts::GO_TO_THAT_MOMENT }</button>
                         }
                     </p>
-                    if offers_why && lamp.state == "broken" { { why_button(live.press(move |lab, side| lab.why.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
+                    if offers_why && lamp.kind == VerdictKind::Broken { { why_button(live.press(move |lab, side| lab.why.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
                 </div>
             }
         </li>

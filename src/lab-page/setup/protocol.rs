@@ -87,10 +87,10 @@ pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
 
 fn promise(lamp: &Lamp) -> Html {
     html! {
-        <tr class={classes!(lamp.state, lamp.promised.then_some("made"))} data-promise={lamp.name} title={lamp.explanation}>
+        <tr class={classes!(lamp.kind.name(), lamp.promised.then_some("made"))} data-promise={lamp.name} title={lamp.explanation}>
             <th scope="row">{ word(lamp.name, lamp.title) }</th>
             <td>{ if lamp.promised { texts::YES } else { texts::NO } }</td>
-            <td class="so-far">{ lamp.state }</td>
+            <td class="so-far">{ lamp.kind.name() }</td>
         </tr>
     }
 }

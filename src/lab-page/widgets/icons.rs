@@ -1,5 +1,6 @@
 //! The icons: a few strokes each, on a grid of 24.
 
+use netsplit_checkers::VerdictKind;
 use yew::prelude::*;
 
 use crate::texts;
@@ -39,13 +40,13 @@ pub(crate) fn icon(icon: Icon) -> Html {
     }
 }
 
-pub(crate) fn bulb(state: &str) -> Html {
+pub(crate) fn bulb(kind: VerdictKind) -> Html {
     html! {
         <svg class="bulb" viewBox="0 0 14 14" aria-hidden="true">
-            { match state {
-                "holds" => html! { <circle cx="7" cy="7" r="5.5" /> },
-                "broken" => html! { <path d="M2 2l10 10M12 2 2 12" /> },
-                _ => html! { <circle class="hollow" cx="7" cy="7" r="5" /> },
+            { match kind {
+                VerdictKind::Holds => html! { <circle cx="7" cy="7" r="5.5" /> },
+                VerdictKind::Broken => html! { <path d="M2 2l10 10M12 2 2 12" /> },
+                VerdictKind::Unknown => html! { <circle class="hollow" cx="7" cy="7" r="5" /> },
             } }
         </svg>
     }

@@ -1,5 +1,7 @@
 //! The comparison in words and numbers: what differs, which promises each run kept, and what each cost.
 
+use netsplit_checkers::VerdictKind::{Broken, Holds};
+
 use super::differences::{Difference, differences};
 use super::presets::{Preset, presets};
 use crate::charts::{latency, percentiles};
@@ -86,10 +88,10 @@ pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
 fn verdict_rows(a: &[Lamp], b: &[Lamp]) -> Vec<VerdictRow> {
     let row = |a: &Lamp| {
         let b = b.iter().find(|lamp| lamp.name == a.name)?;
-        let (trend, word) = match (a.look().0, b.look().0) {
+        let (trend, word) = match ((a.kind, a.is_qualified), (b.kind, b.is_qualified)) {
             (a, b) if a == b => (Trend::Same, texts::SAME),
-            (_, "broken") | ("holds", "qualified") => (Trend::Worse, texts::WORSE),
-            ("broken" | "qualified", "holds") => (Trend::Better, texts::BETTER),
+            (_, (Broken, _)) | ((Holds, false), (Holds, true)) => (Trend::Worse, texts::WORSE),
+            ((Broken | Holds, _), (Holds, false)) => (Trend::Better, texts::BETTER),
             _ => (Trend::Same, texts::CANT_TELL),
         };
         Some(VerdictRow { lamps: [a.clone(), b.clone()], trend, word })

@@ -1,5 +1,6 @@
 //! The page that checks a history from a file. Its state stays when the user goes to the lab and back.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_experiments::files::{Opened, Unclear};
 use netsplit_experiments::work::{Report, Task};
 
@@ -82,7 +83,7 @@ impl History {
     pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {
         let said = match report {
             Report::Opened(opened) => {
-                let broken = || opened.verdicts.iter().filter(|verdict| verdict.state == "broken");
+                let broken = || opened.verdicts.iter().filter(|verdict| verdict.kind == VerdictKind::Broken);
                 self.key.clear();
                 self.model = broken().next().map(|verdict| verdict.name.clone()).unwrap_or_default();
                 let broken = broken().count();

@@ -1,6 +1,7 @@
 //! Announces what happens while the run plays, for screen readers: as much as the person chose, at most once a second,
 //! and the rest as a count.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Session;
 use netsplit_scenario::claims::measure;
 use netsplit_sim::frame::{NodeFrame, Status};
@@ -118,7 +119,7 @@ impl Announcer {
     fn tell_verdicts(&mut self, session: &mut Session) {
         let before = std::mem::take(&mut self.broken);
         for (name, verdict) in
-            session.check_results().iter().filter(|(_, verdict)| verdict.name() == "broken")
+            session.check_results().iter().filter(|(_, verdict)| verdict.kind() == VerdictKind::Broken)
         {
             if !before.contains(name) {
                 let title = netsplit_checkers::title(name).unwrap_or(name);

@@ -1,6 +1,6 @@
 //! The checkers' results, and the table of metrics.
 
-use netsplit_checkers::Verdict;
+use netsplit_checkers::{Verdict, VerdictKind};
 use netsplit_scenario::{Metric, Session};
 use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
@@ -19,8 +19,7 @@ pub struct Lamp {
     pub name: &'static str,
     pub title: &'static str,
     pub explanation: &'static str,
-    /// `holds`, `broken` or `unknown`.
-    pub state: &'static str,
+    pub kind: VerdictKind,
     /// Whether it holds although acknowledged writes were overwritten, which a green light would hide.
     pub is_qualified: bool,
     /// Whether the protocol promises it in this run.
@@ -35,9 +34,18 @@ pub struct Lamp {
 }
 
 impl Lamp {
+    /// The result as the page draws it. A qualified one gets neither the sign for “holds” nor the one for “broken”.
+    pub fn sign(&self) -> VerdictKind {
+        if self.is_qualified { VerdictKind::Unknown } else { self.kind }
+    }
+
     /// Its class in style sheets, and its state in words.
     pub fn look(&self) -> (&'static str, &'static str) {
-        if self.is_qualified { ("qualified", texts::BUT_OVERWRITTEN) } else { (self.state, self.state) }
+        if self.is_qualified {
+            ("qualified", texts::BUT_OVERWRITTEN)
+        } else {
+            (self.kind.name(), self.kind.name())
+        }
     }
 }
 
@@ -53,7 +61,7 @@ pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<La
             name,
             title: checker.title,
             explanation: checker.explanation,
-            state: verdict.name(),
+            kind: verdict.kind(),
             is_qualified: has_overwritten && *name == "no-lost-writes" && matches!(verdict, Verdict::Holds),
             promised,
             terms,
@@ -219,7 +227,7 @@ mod tests {
         let mut look = |at: Time| {
             session.advance(at, u64::MAX);
             let lamp = lamps(&mut session, None).into_iter().find(|lamp| lamp.name == "no-lost-writes");
-            lamp.map(|lamp| (lamp.state, lamp.look().0))
+            lamp.map(|lamp| (lamp.kind.name(), lamp.look().0))
         };
         assert_eq!(look(Time::ZERO), Some(("holds", "holds")));
         assert_eq!(look(Time(5_000_000_000)), Some(("holds", "qualified")));

@@ -1,5 +1,6 @@
 //! The panel of many runs with workers that run them.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_experiments::sweep::Outcome;
 use netsplit_experiments::work::Report;
 use netsplit_lab::charts::chart::Form;
@@ -162,5 +163,5 @@ fn a_run_that_broke_something_opens_in_the_lab() {
     assert_eq!((session.scenario(), session.now()), (&scenario, Time(2_000_000_000)));
     let found =
         lab.checks.results(&mut lab.workspace.runs[Side::A]).into_iter().find(|lamp| lamp.name == verdict);
-    assert!(found.is_some_and(|lamp| lamp.state == "broken"));
+    assert!(found.is_some_and(|lamp| lamp.kind == VerdictKind::Broken));
 }

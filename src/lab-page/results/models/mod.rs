@@ -1,5 +1,6 @@
 //! Consistency models: which of them the run kept, drawn as what implies what, and for each a small history that breaks it.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_checkers::models::{Availability, MODELS, Model};
 use netsplit_experiments::files;
 use netsplit_experiments::work::Judgement;
@@ -40,7 +41,9 @@ fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
     let lab = live.read();
     let models = &lab.models;
     // Begins with the strongest model that is broken.
-    let broken = || PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == "broken");
+    let broken = || {
+        PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == Some(VerdictKind::Broken))
+    };
     let chosen = models.chosen.or_else(broken).unwrap_or(PLACES[0].0);
     let status = match models.judged {
         _ if !models.problem.is_empty() => models.problem.clone(),
@@ -55,7 +58,7 @@ fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
                 { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, live)) }
             </svg>
             <p class="keys small">
-                <span>{ bulb("holds") }{ texts::MODEL_KEPT }</span><span>{ bulb("broken") }{ texts::MODEL_BROKEN }</span><span>{ bulb("unknown") }{ texts::MODEL_UNKNOWN }</span>
+                <span>{ bulb(VerdictKind::Holds) }{ texts::MODEL_KEPT }</span><span>{ bulb(VerdictKind::Broken) }{ texts::MODEL_BROKEN }</span><span>{ bulb(VerdictKind::Unknown) }{ texts::MODEL_UNKNOWN }</span>
                 { for [("none", texts::NOT_IN_PARTITION), ("sticky", texts::IF_STICKY), ("total", texts::ALWAYS)].map(|(class, words)| html! {
                     <span><svg viewBox="0 0 20 12" aria-hidden="true"><rect {class} x="1" y="1" width="18" height="10" rx="2" /></svg>{ words }</span>
                 }) }
@@ -77,8 +80,13 @@ fn judgement<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
 }
 
 /// `holds`, `broken`, `unknown` or `new`.
-fn state(models: &Models, name: &str) -> String {
-    judgement(&models.found, name).map_or("new", |found| &found.state).to_owned()
+/// `None` until the worker has checked the run.
+fn state(models: &Models, name: &str) -> Option<VerdictKind> {
+    judgement(&models.found, name).map(|found| found.kind)
+}
+
+fn state_name(state: Option<VerdictKind>) -> &'static str {
+    state.map_or("new", VerdictKind::name)
 }
 
 /// The class of its box, and a sentence.
@@ -100,24 +108,29 @@ fn implied(model: &Model) -> Html {
     model.implies.iter().filter_map(line).collect()
 }
 
-fn model(place: &(&'static str, f64, f64, &'static str), state: String, chosen: bool, live: &Live) -> Html {
+fn model(
+    place: &(&'static str, f64, f64, &'static str),
+    state: Option<VerdictKind>,
+    chosen: bool,
+    live: &Live,
+) -> Html {
     let &(name, middle, y, title) = place;
     let Some(model) = find(name) else { return Html::default() };
     let (onclick, onkeydown) = live.press_or_push(move |lab, _| lab.models.choose(name));
-    let words = match state.as_str() {
-        "holds" => texts::KEPT_BY_THIS_RUN,
-        "broken" => texts::BROKEN_BY_THIS_RUN,
-        "unknown" => texts::UNKNOWN_FOR_THIS_RUN,
-        _ => texts::NOT_JUDGED,
+    let words = match state {
+        Some(VerdictKind::Holds) => texts::KEPT_BY_THIS_RUN,
+        Some(VerdictKind::Broken) => texts::BROKEN_BY_THIS_RUN,
+        Some(VerdictKind::Unknown) => texts::UNKNOWN_FOR_THIS_RUN,
+        None => texts::NOT_JUDGED,
     };
     let seen = title.replace('/', " ");
     let named = if seen == model.title { seen } else { format!("{seen}: {}", model.title) };
     let first = y + if title.contains('/') { -3.0 } else { 4.0 };
     let (left, top) = (middle - BOX.0 / 2.0, y - BOX.1 / 2.0);
     html! {
-        <g class={classes!("model", state.clone(), availability(model).0, chosen.then_some("chosen"))} role="button" tabindex="0"
+        <g class={classes!("model", state_name(state), availability(model).0, chosen.then_some("chosen"))} role="button" tabindex="0"
             aria-label={format!("{named}, {words}")} aria-pressed={chosen.to_string()}
-            data-model={name} data-state={state.clone()} {onclick} {onkeydown}>
+            data-model={name} data-state={state_name(state)} {onclick} {onkeydown}>
             <rect x={px(left)} y={px(top)} width={px(BOX.0)} height={px(BOX.1)} rx="4" />
             // One text with a space between its lines, so that screen readers read it as one.
             <text>
@@ -126,11 +139,11 @@ fn model(place: &(&'static str, f64, f64, &'static str), state: String, chosen: 
                 }) }
             </text>
             <g class="sign" transform={format!("translate({:.1} {:.1})", left + BOX.0 - 7.0, top - 5.0)}>
-                { match state.as_str() {
-                    "holds" => html! { <circle class="on" cx="5" cy="5" r="5" /> },
-                    "broken" => html! { <><circle class="behind" cx="5" cy="5" r="6" /><path d="M1 1l8 8M9 1 1 9" /></> },
-                    "unknown" => html! { <circle class="hollow" cx="5" cy="5" r="4.5" /> },
-                    _ => Html::default(),
+                { match state {
+                    Some(VerdictKind::Holds) => html! { <circle class="on" cx="5" cy="5" r="5" /> },
+                    Some(VerdictKind::Broken) => html! { <><circle class="behind" cx="5" cy="5" r="6" /><path d="M1 1l8 8M9 1 1 9" /></> },
+                    Some(VerdictKind::Unknown) => html! { <circle class="hollow" cx="5" cy="5" r="4.5" /> },
+                    None => Html::default(),
                 } }
             </g>
         </g>
@@ -148,13 +161,13 @@ fn card(models: &Models, model: &Model, live: &Live) -> Html {
             <p>{ model.words }</p>
             <p class="small">{ availability(model).1 }{ " " }{ model.availability_note }</p>
             if !implies.is_empty() { <p class="small">{ texts::IMPLIES }{ implies.join(", ") }{ "." }</p> }
-            <p class={classes!("found", state.clone())}>
-                { bulb(&state) }
-                { match state.as_str() {
-                    "holds" => texts::RUN_KEPT_IT,
-                    "broken" => texts::RUN_BROKE_IT,
-                    "unknown" => texts::RUN_UNKNOWN,
-                    _ => texts::RUN_NOT_JUDGED,
+            <p class={classes!("found", state_name(state))}>
+                { bulb(state.unwrap_or(VerdictKind::Unknown)) }
+                { match state {
+                    Some(VerdictKind::Holds) => texts::RUN_KEPT_IT,
+                    Some(VerdictKind::Broken) => texts::RUN_BROKE_IT,
+                    Some(VerdictKind::Unknown) => texts::RUN_UNKNOWN,
+                    None => texts::RUN_NOT_JUDGED,
                 } }
                 { found.map_or("", |found| &found.sentence).to_owned() }
                 if let Some(at) = found.and_then(|found| found.at_ns) {

@@ -1,5 +1,6 @@
 //! The explanations of stale reads, lost writes and unserved requests.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_sim::action::Action;
@@ -134,7 +135,7 @@ fn subjects(lab: &mut Lab) -> Vec<Subject> {
         lab.checks
             .results(&mut lab.workspace.runs[Side::A])
             .iter()
-            .filter(|lamp| lamp.state == "broken")
+            .filter(|lamp| lamp.kind == VerdictKind::Broken)
             .map(|lamp| Subject::Violation(lamp.name)),
     );
     all

@@ -1,5 +1,6 @@
 //! The lab without a browser: gestures go in, and effects and pictures come out.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_scenario::build::build_count;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
@@ -568,7 +569,7 @@ fn the_panels_follow_the_run() {
     frames(&mut lab, 10_000);
     let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
     assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
-    assert!(lamps.iter().all(|lamp| lamp.promised && lamp.state != "broken"));
+    assert!(lamps.iter().all(|lamp| lamp.promised && lamp.kind != VerdictKind::Broken));
     lab.run_mut(Side::A).session.metrics();
     let latency = crate::charts::latency::latency(lab.run(Side::A), &[]);
     assert!(
@@ -595,7 +596,7 @@ fn reading_anywhere_shows_a_broken_promise_with_its_witness() {
     frames(&mut lab, 3_000);
     let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, Some("linearizable"));
     let lamp = lamps.iter().find(|lamp| lamp.open).expect("unfolded");
-    assert_eq!((lamp.state, lamp.promised), ("broken", false));
+    assert_eq!((lamp.kind, lamp.promised), (VerdictKind::Broken, false));
     assert!(!lamp.sentence.is_empty() && !lamp.operations.is_empty());
     let at = lamp.at.expect("it has an instant");
     lab.scrub(at);
@@ -689,6 +690,7 @@ fn the_second_example_breaks_a_promise_soon_enough_to_be_watched() {
     lab.toggle_play();
     frames(&mut lab, 12_000);
     let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
-    let broken: Vec<_> = lamps.iter().filter(|lamp| lamp.state == "broken").map(|lamp| lamp.name).collect();
+    let broken: Vec<_> =
+        lamps.iter().filter(|lamp| lamp.kind == VerdictKind::Broken).map(|lamp| lamp.name).collect();
     assert!(broken.contains(&"linearizable"), "{broken:?} after twelve seconds at the speed of the start");
 }

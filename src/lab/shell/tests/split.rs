@@ -1,5 +1,6 @@
 //! A sharded cluster: dragging shards, nodes that join and leave, refusals, queries, and the controls.
 
+use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Sharding;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
@@ -149,7 +150,7 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     assert!(!split(&lab).map.nodes.contains(&NodeId(4)));
     let lamps = crate::results::checks::lamps(&mut lab.run_mut(Side::A).session, None);
     let lost = lamps.iter().find(|lamp| lamp.name == "no-lost-writes").expect("there is one");
-    assert_ne!(lost.state, "broken", "{}", lost.sentence);
+    assert_ne!(lost.kind, VerdictKind::Broken, "{}", lost.sentence);
 }
 
 #[test]
