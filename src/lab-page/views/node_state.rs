@@ -227,12 +227,14 @@ fn table(table: &TableView) -> Html {
 
 fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
     let flights = lab.shown_run().messages_of(of);
-    let message = |flight: &&FlightFrame| {
+    let message = |(place, flight): (usize, &&FlightFrame)| {
+        // The copies of a duplicated message have the same id, but keys and element ids have to be unique.
+        let copy = flights[..place].iter().filter(|earlier| earlier.message == flight.message).count();
         let target = Target::Message(flight.message);
         let (carried, arrival) = (lab.shown_run().carried(flight), lab.shown_run().arrival(flight));
         html! {
-            <li key={flight.message.0}>
-                <button type="button" id={element_id(target)} data-message={flight.message.0.to_string()}
+            <li key={format!("{}-{copy}", flight.message.0)}>
+                <button type="button" id={(copy == 0).then(|| element_id(target))} data-message={flight.message.0.to_string()}
                     data-held={flight.held.is_some().to_string()} aria-haspopup="dialog"
                     onclick={live.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
                     <span><b>{ lab.shown_run().message_words(flight) }</b><i>{
@@ -246,7 +248,7 @@ fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
         <>
             <h3>{ texts::ON_THEIR_WAY }</h3>
             if flights.is_empty() { <p class="nothing">{ texts::NO_MESSAGES }</p> }
-            <ul class="messages">{ for flights.iter().take(LISTED).map(message) }</ul>
+            <ul class="messages">{ for flights.iter().take(LISTED).enumerate().map(message) }</ul>
             if flights.len() > LISTED { <p class="small">{ texts::and_more(flights.len() - LISTED) }</p> }
         </>
     }

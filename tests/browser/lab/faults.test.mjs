@@ -120,6 +120,21 @@ for (const options of [{ touch: false }, { viewport: { width: 360, height: 740 }
   });
 }
 
+test('a duplicated message is listed twice', async () => {
+  const page = await openLab(site.browser, site.url, PAIRS);
+  await control(page, 'panel-inside').click();
+  await page.waitForSelector('[data-message]');
+  await play(page, false);
+  const first = page.locator('[data-message]').first();
+  const copies = page.locator(`[data-message="${await first.getAttribute('data-message')}"]`);
+  await first.click();
+  await page.getByRole('dialog').locator('[data-action="duplicate"]').click();
+  await copies.nth(1).waitFor();
+  assert.equal(await copies.count(), 2);
+  assertClean(page);
+  await closePage(page);
+});
+
 test('a message is dropped from the list by keyboard, and undo brings it back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await control(page, 'panel-inside').click();
