@@ -1,6 +1,6 @@
 //! The lab's page. It draws what the lab knows, passes on what people do, and performs effects. It decides nothing.
 //!
-//! Read first: [`live`] (how a component reads the lab and acts on it), [`shell`] (the one component with state) with
+//! Read first: [`handle`] (how a component reads the lab and acts on it), [`shell`] (the one component with state) with
 //! [`events`], and [`platform`] (the browser behind functions). Then what is seen: [`page`], [`stage`], [`panels`].
 //! [`tools`] is what the deployed site loads later.
 

@@ -4,7 +4,7 @@
 //! What a person does is a method of [`Lab`], beside what it is about: [`playback`], [`gesture`], [`menu`], [`edit`],
 //! [`split`], [`story`], [`opening`], `viewing`, `working`, `sharing` and `presenting`. What the page has to do is an
 //! [`effect`]. The page draws [`stage`] and [`flights`], views that share a [`selection`], and charts as a [`figure`].
-//! Long work is listed in [`desk`], and all words are in `texts`.
+//! Long work is listed in [`queue`], and all words are in `texts`.
 
 pub mod assignments;
 pub mod charts;

@@ -1,43 +1,45 @@
 //! The task as a student sees it: its words, which goals are reached, and the token to hand in.
 
 use netsplit_lab::Effect;
-use netsplit_lab::page::job_queue::Pile;
+use netsplit_lab::page::job_queue::Batch;
 
 use crate::widgets::fields::{link, press, words_field};
 use crate::widgets::prelude::*;
 
-pub(crate) fn card(lab: &Lab, live: &Live) -> Html {
-    let Some(task) = lab.assignment().filter(|_| !lab.present.on && lab.page().panel != Panel::TASK) else {
+pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
+    let Some(task) =
+        lab.assignment().filter(|_| !lab.present.is_on() && lab.page().panel != Panel::ASSIGNMENT)
+    else {
         return Html::default();
     };
-    let live = &live.to(To::A);
+    let handle = &handle.to(To::A);
     let free: Vec<&str> = task.terms.free.iter().map(|part| part.words()).collect();
     html! {
         <section class="task" aria-label={texts::YOUR_TASK}>
             <p>{ task.terms.words.clone() }</p>
             { goals(lab) }
-            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, live.press(|lab, _| lab.edit_assignment())) }</p>
+            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, handle.press(|lab, _| lab.edit_assignment())) }</p>
             <details data-control="hand-in">
                 <summary>{ texts::HAND_IN }</summary>
-                { words_field(live, ("student", texts::NAME_OR_NUMBER.to_owned(), &lab.assignments.student), |lab, _, name| lab.assignments.name_student(name)) }
-                if let Some(token) = lab.assignments.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, live) } }
+                { words_field(handle, ("student", texts::NAME_OR_NUMBER.to_owned(), lab.assignments.student()), |lab, _, name| lab.assignments.name_student(name)) }
+                if let Some(token) = lab.assignments.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, handle) } }
             </details>
         </section>
     }
 }
 
-pub(crate) fn to_copy(name: &'static str, label: &'static str, text: String, live: &Live) -> Html {
+pub(crate) fn to_copy(name: &'static str, label: &'static str, text: String, handle: &Handle) -> Html {
     html! {
         <p class="row">
             <label>{ label }<input type="text" readonly=true data-control={name} value={text.clone()} /></label>
-            { press(format!("copy-{name}"), texts::COPY, live.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))) }
+            { press(format!("copy-{name}"), texts::COPY, handle.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))) }
         </p>
     }
 }
 
 /// How the run on the stage does.
 pub(crate) fn goals(lab: &Lab) -> Html {
-    let own = lab.assignments.pile(Pile::Own).marks.first();
+    let own = lab.assignments.batch(Batch::Own).marks.first();
     let goals = lab.assignment().into_iter().flat_map(|task| &task.terms.goals).enumerate().map(|(place, goal)| {
         let reached = own.and_then(|own| own.judged.as_ref().ok()?.get(place));
         let sign = reached.map_or("…", |reached| if reached.holds { "✓" } else { "✗" });

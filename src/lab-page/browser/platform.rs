@@ -7,7 +7,7 @@ use js_sys::Promise;
 use js_sys::futures::spawn_local;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
-use netsplit_lab::page::announcer::Telling;
+use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::run::selection::Target;
 use netsplit_lab::workspace::saved_runs::{self, StoredRuns};
 use netsplit_lab::{Preferences, Route, Theme, present};
@@ -66,7 +66,7 @@ fn matches(query: &str) -> bool {
 /// Runs and students' answers are kept for this tab only, preferences for all tabs.
 fn storage(key: &str) -> Option<web_sys::Storage> {
     let storage =
-        if matches!(key, saved_runs::STORED | present::ON_THE_WALL | netsplit_lab::assignments::ANSWERS) {
+        if matches!(key, saved_runs::STORED | present::STORED_SCREEN | netsplit_lab::assignments::ANSWERS) {
             window().session_storage()
         } else {
             window().local_storage()
@@ -92,7 +92,7 @@ pub(crate) fn preferences() -> Preferences {
         theme: stored("netsplit.theme").map_or(Theme::Auto, |name| Theme::find(&name)),
         all_tools: stored("netsplit.tools").is_some_and(|stored| stored == "all"),
         no_shortcuts: stored("netsplit.shortcuts").is_some_and(|stored| stored == "off"),
-        telling: stored("netsplit.telling").map_or_else(Telling::default, |name| Telling::find(&name)),
+        telling: stored("netsplit.telling").map_or_else(Verbosity::default, |name| Verbosity::find(&name)),
         reduced_motion: matches("(prefers-reduced-motion: reduce)"),
         cores: cores(),
         left: StoredRuns {
@@ -132,7 +132,7 @@ pub(crate) fn type_scale() -> f64 {
 
 /// How many pixels of the page one pixel of the stage takes. On a projector everything is drawn larger, in a small embedded
 /// frame smaller.
-pub(crate) fn stage_scale(stage: &Element) -> f64 {
+pub(crate) fn map_scale(stage: &Element) -> f64 {
     let (width, height) = (f64::from(stage.client_width()), f64::from(stage.client_height()));
     if matches!(stage.closest(".in-embed"), Ok(Some(_))) {
         (width / 420.0).min(height / 300.0).clamp(0.45, 1.0)
@@ -151,8 +151,8 @@ pub(crate) fn stage_scale(stage: &Element) -> f64 {
     }
 }
 
-pub(crate) fn stage_size(stage: &Element) -> Size {
-    let scale = stage_scale(stage);
+pub(crate) fn map_size(stage: &Element) -> Size {
+    let scale = map_scale(stage);
     Size { width: f64::from(stage.client_width()) / scale, height: f64::from(stage.client_height()) / scale }
 }
 

@@ -6,7 +6,7 @@ pub(crate) mod panel;
 use std::rc::Rc;
 
 use netsplit_lab::charts::chart::drawing::{Drawing, Shape};
-use netsplit_lab::charts::chart::{Cell, Figure, Place};
+use netsplit_lab::charts::chart::{Cell, Chart, Place};
 use netsplit_lab::charts::choice::SPREADS;
 use web_sys::Element;
 
@@ -20,7 +20,7 @@ const WIDTH: f64 = 276.0;
 
 #[derive(Properties)]
 pub(crate) struct ChartProps {
-    pub(crate) figure: Rc<Figure>,
+    pub(crate) figure: Rc<Chart>,
     #[prop_or_default]
     pub(crate) select: Callback<OpId>,
     /// For runs with more numbers than the figure shows.
@@ -53,7 +53,7 @@ fn use_width(place: &NodeRef) -> f64 {
 }
 
 #[component]
-pub(crate) fn Chart(props: &ChartProps) -> Html {
+pub(crate) fn ChartView(props: &ChartProps) -> Html {
     let (frame, svg) = (use_node_ref(), use_node_ref());
     let figure = &props.figure;
     let drawing = Rc::new(Drawing::new(figure, use_width(&frame)));
@@ -153,7 +153,7 @@ fn shape(shape: &Shape) -> Html {
     }
 }
 
-fn saves(figure: &Rc<Figure>, save: Option<Callback<MouseEvent>>) -> Html {
+fn saves(figure: &Rc<Chart>, save: Option<Callback<MouseEvent>>) -> Html {
     let name = &figure.name;
     let picture = {
         let figure = figure.clone();
@@ -236,8 +236,8 @@ pub(crate) fn choice<T: Copy + PartialEq + 'static>(
     }
 }
 
-pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, live: &Live) -> Html {
+pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, handle: &Handle) -> Html {
     let of = SPREADS.map(|(id, words)| (id, id, words));
-    let choose = live.to(To::A).on(|lab, _, quantity| lab.percentiles.choose(quantity));
+    let choose = handle.to(To::A).on(|lab, _, quantity| lab.percentiles.choose(quantity));
     choice(control, texts::WHAT_TO_SHOW, &of, chosen, choose)
 }

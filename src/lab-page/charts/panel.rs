@@ -2,37 +2,38 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::charts::choice::{Chart as Kind, Kinds, REACHES};
+use netsplit_lab::charts::choice::{ChartKind, Kinds, REACHES};
 
-use crate::charts::{Chart, choice, spread_choice};
+use super::ChartView;
+use crate::charts::{choice, spread_choice};
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab = Tab::new::<Charts>(Panel::CHARTS, texts::CHARTS_TAB);
 
 #[component]
-fn Charts(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &mut *live.write();
+fn Charts(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &mut *handle.write();
     let side = lab.shown_side();
     let figure =
-        Rc::new(lab.views[side].charts.figure(&mut lab.workspace.runs[side], lab.percentiles.quantity()));
+        Rc::new(lab.views[side].charts.draw(&mut lab.workspace.runs[side], lab.percentiles.quantity()));
     let ((chart, kinds), charts) =
         (lab.shown_views().charts.shown(lab.shown_run()), &lab.shown_views().charts);
     let has_eyes = lab.shown_run().viewpoint.is_some();
-    let all: Vec<_> = Kind::ALL.into_iter().filter(|(chart, ..)| !has_eyes || chart.is_own()).collect();
-    let select = live.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
+    let all: Vec<_> = ChartKind::ALL.into_iter().filter(|(chart, ..)| !has_eyes || chart.is_own()).collect();
+    let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
     html! {
         <div class="series" data-chart={chart.name()} data-windows={figure.table.rows.len().to_string()}>
             <div class="series-controls">
-                { choice("series-chart", texts::CHART, &all, chart, live.on(|lab, side, chart| lab.views[side].charts.choose_chart(chart))) }
+                { choice("series-chart", texts::CHART, &all, chart, handle.on(|lab, side, chart| lab.views[side].charts.choose_chart(chart))) }
                 if chart.takes_kinds() {
-                    { choice("series-kinds", texts::WHICH_OPERATIONS, &Kinds::ALL, kinds, live.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
+                    { choice("series-kinds", texts::WHICH_OPERATIONS, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
                 }
-                if chart == Kind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), live) } }
-                { choice("series-reach", texts::WHICH_TIME, &REACHES, charts.reach, live.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
-                if chart == Kind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, live.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
+                if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), handle) } }
+                { choice("series-reach", texts::WHICH_TIME, &REACHES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
+                if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
             </div>
-            <Chart {figure} {select} />
+            <ChartView {figure} {select} />
         </div>
     }
 }

@@ -15,9 +15,9 @@ pub(crate) const PANEL: Tab = Tab {
     ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB)
 };
 
-pub(crate) fn compare_button(live: &Live) -> Html {
-    let is_on = live.read().is_comparing();
-    let press = live.to(To::A).press(move |lab, _| {
+pub(crate) fn compare_button(handle: &Handle) -> Html {
+    let is_on = handle.read().is_comparing();
+    let press = handle.to(To::A).press(move |lab, _| {
         if is_on { lab.workspace.end_comparison(Side::A) } else { compare::start(&mut lab.workspace) }
     });
     html! {
@@ -27,19 +27,19 @@ pub(crate) fn compare_button(live: &Live) -> Html {
 }
 
 #[component]
-pub(crate) fn CompareBar(LiveProps { live }: &LiveProps) -> Html {
-    let lab = live.read();
+pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
     if !lab.is_comparing() {
         return html! {};
     }
-    let live = live.to(To::A);
+    let handle = handle.to(To::A);
     let (chosen, same, calm) =
         (lab.workspace.runs.chosen(), compare::is_same_run(&lab.workspace.runs), lab.page().is_simple());
     let side = |(sides, name, title): (Sides, &str, &'static str)| {
-        let choose = live.press(move |lab, _| lab.choose_sides(sides));
+        let choose = handle.press(move |lab, _| lab.choose_sides(sides));
         toggle(format!("side-{name}"), title, chosen == sides, choose)
     };
-    let keep = |_: Side| live.press(move |lab, side| lab.workspace.end_comparison(side));
+    let keep = |_: Side| handle.press(move |lab, side| lab.workspace.end_comparison(side));
     html! {
         <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
             if !calm {

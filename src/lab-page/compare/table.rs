@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::compare::{self, CompareTable, Difference, FigureRow, Preset, VerdictRow};
-use netsplit_lab::results::checks::{Lamp, Trend};
+use netsplit_lab::compare::{self, CompareTable, Difference, MetricComparison, Preset, ResultComparison};
+use netsplit_lab::results::checks::{CheckResult, Trend};
 use netsplit_lab::workspace::runs::Sides;
 
-use crate::charts::{Chart, spread_choice};
+use crate::charts::{ChartView, spread_choice};
 use crate::widgets::fields::{head, link};
-use crate::widgets::icons::bulb;
+use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &mut *live.write();
+pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &mut *handle.write();
     let Some(titles) = lab.side_titles() else {
         return html! { <p class="nothing">{ texts::PRESS_COMPARE }</p> };
     };
@@ -30,24 +30,24 @@ pub(crate) fn ComparePanel(LiveProps { live }: &LiveProps) -> Html {
         <div class="compare-panel">
             <p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>
             { gist(&table, &titles) }
-            if lab.page().is_simple() { { crate::setup::revision::offer(&lab, live) } }
-            { offered(&table.presets, table.differs.is_empty(), changes, live) }
+            if lab.page().is_simple() { { crate::setup::revision::offer(&lab, handle) } }
+            { offered(&table.presets, table.differs.is_empty(), changes, handle) }
             if !is_long { { differs(&table.differs) } }
             <details data-control="compare-all" open={!lab.page().is_simple()}>
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
                 if is_long { { differs(&table.differs) } }
                 { verdicts(&table.verdicts) }
                 { figures(&table) }
-                <Chart figure={Rc::new(latency.clone())} />
-                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), live) }</label>
-                <Chart figure={Rc::new(spread.clone())} />
+                <ChartView figure={Rc::new(latency.clone())} />
+                <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), handle) }</label>
+                <ChartView figure={Rc::new(spread.clone())} />
             </details>
         </div>
     }
 }
 
 pub(crate) fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
-    let figure = |row: &FigureRow| {
+    let figure = |row: &MetricComparison| {
         let side = |place: usize, worse: Trend| {
             html! {
                 <p class={(row.trend == worse).then_some("compare-worse")}><b>{ row.texts[place].clone() }</b>{ " " }{ row.figure.unit.to_owned() }<small>{ titles[place].clone() }</small></p>
@@ -63,13 +63,13 @@ pub(crate) fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
 }
 
 /// Unfolded while B is still a copy.
-fn offered(presets: &[Preset], open: bool, changes: &str, live: &Live) -> Html {
+fn offered(presets: &[Preset], open: bool, changes: &str, handle: &Handle) -> Html {
     html! {
         <details class="compare-offered" data-control="compare-with" {open}>
             <summary>{ texts::CHANGE_ONE_THING }</summary>
             <div class="compare-presets">
                 { for presets.iter().enumerate().map(|(number, preset)| {
-                    let make = live.to(To::A).press(move |lab, _| compare::apply_preset(&mut lab.workspace, number));
+                    let make = handle.to(To::A).press(move |lab, _| compare::apply_preset(&mut lab.workspace, number));
                     html! {
                         <button type="button" data-control={format!("compare-with-{number}")} onclick={make}>
                             { preset.text.clone() }<span>{ preset.hint.clone() }</span>
@@ -78,7 +78,7 @@ fn offered(presets: &[Preset], open: bool, changes: &str, live: &Live) -> Html {
                 }) }
             </div>
             <p class="small">{ texts::ONE_DIFFERENCE }
-                { link("compare-set-up", texts::CHANGE_SET_UP_LINK, live.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out))) }
+                { link("compare-set-up", texts::CHANGE_SET_UP_LINK, handle.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out))) }
                 { texts::set_up_changes(changes) }</p>
         </details>
     }
@@ -110,13 +110,13 @@ fn way(trend: Trend) -> &'static str {
     }
 }
 
-fn verdicts(rows: &[VerdictRow]) -> Html {
-    let state = |lamp: &Lamp| {
-        let (look, state) = lamp.look();
-        html! { <td class={classes!("compare-state", look)}>{ bulb(lamp.sign()) }<span>{ state }</span></td> }
+fn verdicts(rows: &[ResultComparison]) -> Html {
+    let state = |check: &CheckResult| {
+        let (look, state) = check.look();
+        html! { <td class={classes!("compare-state", look)}>{ result_icon(check.sign()) }<span>{ state }</span></td> }
     };
-    let row = |row: &VerdictRow| {
-        let (class, [a, b]) = (way(row.trend), &row.lamps);
+    let row = |row: &ResultComparison| {
+        let (class, [a, b]) = (way(row.trend), &row.results);
         html! {
             <tr data-compare-verdict={a.name} data-a={a.kind.name()} data-b={b.kind.name()}>
                 <th scope="row" title={a.explanation}>{ a.title }</th>
@@ -138,7 +138,7 @@ fn verdicts(rows: &[VerdictRow]) -> Html {
 }
 
 fn figures(table: &CompareTable) -> Html {
-    let row = |row: &FigureRow| {
+    let row = |row: &MetricComparison| {
         let (class, metric) = (way(row.trend), &row.figure.metric);
         let raw = |value: Option<f64>| value.map(|value| value.to_string());
         html! {

@@ -1,65 +1,65 @@
 //! Break a promise: by hand first, and then by a hunt for the smallest fault.
 
 use netsplit_checkers::LIVE;
-use netsplit_lab::fault_search::{Chase, MEANS};
+use netsplit_lab::fault_search::{MEANS, Search};
 
 use crate::widgets::fields::{link, options, press};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<BreakIt>(Panel::HUNT, texts::HUNT_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
 
 #[component]
-fn BreakIt(LiveProps { live }: &LiveProps) -> Html {
-    let own_try = live.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
-    let lab = live.read();
-    let hunting = &lab.fault_search;
-    let is_running = hunting.chase.as_ref().is_some_and(|chase| chase.answer().is_none());
+fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
+    let own_try = handle.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
+    let lab = handle.read();
+    let fault_search = &lab.fault_search;
+    let is_running = fault_search.search().is_some_and(|search| search.answer().is_none());
     let promises =
         LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.shown_run().shows_shards());
     let means =
-        LIVE.iter().find(|checker| checker.name == hunting.promise).map(|checker| checker.explanation);
+        LIVE.iter().find(|checker| checker.name == fault_search.promise()).map(|checker| checker.explanation);
     html! {
         <section class="hunt" data-running={is_running.to_string()}>
             <label>{ texts::THE_PROMISE }
-                <select data-control="hunt-promise" onchange={live.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
-                    { options(promises.map(|checker| (checker.name, checker.title)), &hunting.promise) }
+                <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
+                    { options(promises.map(|checker| (checker.name, checker.title)), fault_search.promise()) }
                 </select></label>
             <p class="small">{ means }</p>
             if !lab.fault_search.shows_failure(lab.shown_run()) { <p data-control="hunt-own">{ own_try }</p> }
             <label>{ texts::THE_HUNT_MAY_USE }
-                <select data-control="hunt-means" onchange={live.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(MEANS, &hunting.means) }</select></label>
+                <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(MEANS, fault_search.means()) }</select></label>
             <p class="buttons">
                 if is_running {
-                    { press("hunt-stop", texts::STOP, live.press(|lab, _| lab.fault_search.stop(&mut lab.workspace.out))) }
+                    { press("hunt-stop", texts::STOP, handle.press(|lab, _| lab.fault_search.stop(&mut lab.workspace.out))) }
                 } else {
-                    <button type="button" class="primary" data-control="hunt-run" onclick={live.press(|lab, side| lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()))}>{ texts::BREAK_IT_FOR_ME }</button>
+                    <button type="button" class="primary" data-control="hunt-run" onclick={handle.press(|lab, side| lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()))}>{ texts::BREAK_IT_FOR_ME }</button>
                 }
             </p>
-            if !hunting.problem.is_empty() { <p class="problem" role="alert">{ hunting.problem.clone() }</p> }
-            { for hunting.chase.iter().map(|chase| self::chase(chase, live)) }
+            if !fault_search.problem().is_empty() { <p class="problem" role="alert">{ fault_search.problem().to_owned() }</p> }
+            { for fault_search.search().iter().map(|search| self::search(search, handle)) }
         </section>
     }
 }
 
-fn chase(chase: &Chase, live: &Live) -> Html {
-    let Some(answer) = chase.answer() else {
-        let done = chase.tally.catch().is_none().then(|| chase.tally.counted().to_string());
+fn search(search: &Search, handle: &Handle) -> Html {
+    let Some(answer) = search.answer() else {
+        let done = search.tally.catch().is_none().then(|| search.tally.counted().to_string());
         return html! {
             <>
-                <progress max={chase.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
-                <p class="small">{ chase.progress() }</p>
+                <progress max={search.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
+                <p class="small">{ search.progress() }</p>
             </>
         };
     };
     let state = if answer.found.is_some() { "broken" } else { "held" };
     html! {
         <div class="catch" id="catch" tabindex="-1" data-hunted={state}>
-            <p class="small">{ chase.title.clone() }</p>
-            <p><b>{ answer.says.clone() }</b>{ for chase.score().map(|score| format!(" {score}")) }</p>
+            <p class="small">{ search.title.clone() }</p>
+            <p><b>{ answer.says.clone() }</b>{ for search.score().map(|score| format!(" {score}")) }</p>
             if answer.found.is_some() {
                 <p class="buttons">
-                    { press("hunt-open", texts::SHOW_ME, live.to(To::A).press(|lab, _| lab.fault_search.open_failure(&mut lab.workspace))) }
-                    { link("hunt-link", texts::COPY_ITS_LINK, live.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
+                    { press("hunt-open", texts::SHOW_ME, handle.to(To::A).press(|lab, _| lab.fault_search.open_failure(&mut lab.workspace))) }
+                    { link("hunt-link", texts::COPY_ITS_LINK, handle.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
                 </p>
             }
             { for answer.details.iter().map(|detail| html! { <p class="small">{ detail }</p> }) }

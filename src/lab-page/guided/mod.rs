@@ -5,14 +5,14 @@ use netsplit_scenes::Press;
 use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
 
-use crate::charts::Chart;
+use crate::charts::ChartView;
 use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     let explains = use_state_eq(|| false);
-    let lab = &*live.read();
+    let lab = &*handle.read();
     let Some((scene, guide)) = lab.guided.current(&lab.workspace) else {
         return html! {
             <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
@@ -26,7 +26,7 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
     let (step, state) = step(&talk);
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
-            if let Some(plot) = lab.guided.plot(&lab.workspace) { <Chart figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
+            if let Some(plot) = lab.guided.plot(&lab.workspace) { <ChartView figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
             <div class="talk" data-step={step} data-state={state} data-id={talk.current_beat().name.clone()}>
                 if talk.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
                 <p class="say">{ told(&talk, talk.text()) }</p>
@@ -34,10 +34,10 @@ pub(crate) fn Strip(LiveProps { live }: &LiveProps) -> Html {
                     <p class="bet">{ texts::YOUR_BET }<b>{ answer.say.clone() }</b></p>
                 }
                 <p class="row">
-                    { for talk.buttons(Vec::new()).into_iter().map(|one| button(one, live)) }
+                    { for talk.buttons(Vec::new()).into_iter().map(|one| button(one, handle)) }
                     if talk.is_over() {
                         <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
-                        <button type="button" data-control="open-in-lab" onclick={live.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::PLAY_WITH_THIS }</button>
+                        <button type="button" data-control="open-in-lab" onclick={handle.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::PLAY_WITH_THIS }</button>
                         <a class="button primary" href="theatre.html#/chapter/1">{ texts::WHAT_NEXT }</a>
                     }
                 </p>
@@ -67,7 +67,7 @@ fn told(talk: &Dialogue<'_>, text: &str) -> Html {
     talk.render_phrases(text).into_iter().map(part).collect()
 }
 
-fn button(Button { label: say, press, is_primary: main, .. }: Button, live: &Live) -> Html {
+fn button(Button { label: say, press, is_primary: main, .. }: Button, handle: &Handle) -> Html {
     let (control, answer) = match press {
         Press::Answer(place) => ("predict", Some(place.to_string())),
         Press::Try(_) => ("try", None),
@@ -77,7 +77,7 @@ fn button(Button { label: say, press, is_primary: main, .. }: Button, live: &Liv
     };
     html! {
         <button type="button" key={say.clone()} class={classes!(main.then_some("primary"))} data-control={control} data-predict={answer}
-            onclick={live.press(move |lab, _| lab.press_scene_button(press))}>{ say }</button>
+            onclick={handle.press(move |lab, _| lab.press_scene_button(press))}>{ say }</button>
     }
 }
 

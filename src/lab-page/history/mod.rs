@@ -10,7 +10,7 @@ use web_sys::{DragEvent, File};
 
 use crate::map::px;
 use crate::widgets::fields::{file, link, options, read};
-use crate::widgets::icons::bulb;
+use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::timeline::{Scale, Timeline};
 
@@ -18,17 +18,17 @@ const SHOWN: usize = 120;
 const SCALE: Scale = Scale { names: 48.0, begin: 44.0, lane: 34.0, column: 50.0, at: 0.5, rest: 1.0 };
 
 #[component]
-pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     let over = use_state_eq(|| false);
-    let lab = live.read();
-    let histories = &lab.history;
+    let lab = handle.read();
+    let history = &lab.history;
     let set_over = over.setter();
-    let dropped = live.hear(move |live, event: DragEvent| {
+    let dropped = handle.listen(move |handle, event: DragEvent| {
         event.prevent_default();
         set_over.set(false);
         let files = event.data_transfer().and_then(|data| data.files());
         if let Some(file) = files.and_then(|files| files.get(0)) {
-            read_file(live, &file);
+            read_file(handle, &file);
         }
     });
     let dragged = |is_over: bool| {
@@ -38,8 +38,8 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
             over.set(is_over);
         })
     };
-    let chosen = live.hear(|live, file| read_file(live, &file));
-    let begins = live.enter(|lab, _, value| lab.history.set_initial_value(value));
+    let chosen = handle.listen(|handle, file| read_file(handle, &file));
+    let begins = handle.enter(|lab, _, value| lab.history.set_initial_value(value));
     html! {
         <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
             ondragover={dragged(true)} ondragleave={dragged(false)}>
@@ -48,7 +48,7 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
             <p class="buttons">
                 { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
                 <span>{ texts::OR_DROP_ONE }</span>
-                { link("history-example", texts::SHOW_AN_EXAMPLE, live.press(|lab, _| lab.history.show_example(&mut lab.workspace.out))) }
+                { link("history-example", texts::SHOW_AN_EXAMPLE, handle.press(|lab, _| lab.history.show_example(&mut lab.workspace.out))) }
             </p>
             <details class="small" data-control="history-forms">
                 <summary>{ texts::WHICH_FILES }</summary>
@@ -56,26 +56,26 @@ pub(crate) fn HistoryView(LiveProps { live }: &LiveProps) -> Html {
             </details>
             <p class="small">{ texts::STAYS_HERE }</p>
             <p class="small"><label>{ texts::INITIAL_VALUE }<input type="text" size="8" placeholder={texts::NONE} data-control="history-initial" oninput={begins} /></label></p>
-            if !histories.problem.is_empty() { <p class="problem" role="alert">{ histories.problem.clone() }</p> }
-            if !histories.reading.is_empty() { <p role="status">{ texts::judging(&histories.reading) }</p> }
-            if let Some(unclear) = &histories.unclear { { columns(unclear, live) } }
-            if let Some(opened) = &histories.opened { { history(opened, histories, live) } }
+            if !history.problem().is_empty() { <p class="problem" role="alert">{ history.problem().to_owned() }</p> }
+            if !history.reading().is_empty() { <p role="status">{ texts::judging(history.reading()) }</p> }
+            if let Some(unclear) = history.unclear() { { columns(unclear, handle) } }
+            if let Some(opened) = history.opened() { { report(opened, history, handle) } }
         </main>
     }
 }
 
-fn read_file(live: &Live, file: &File) {
-    if live.look(|lab, _| lab.history.accepts_file(&file.name(), file.size())) {
-        read(live, file, FILE_BYTES, |lab, _, name, text| {
+fn read_file(handle: &Handle, file: &File) {
+    if handle.look(|lab, _| lab.history.accepts_file(&file.name(), file.size())) {
+        read(handle, file, FILE_BYTES, |lab, _, name, text| {
             lab.history.open_file(&mut lab.workspace.out, name, text)
         });
     }
 }
 
 /// Asks what the columns of a table mean. What is known is chosen already.
-fn columns(unclear: &Unclear, live: &Live) -> Html {
+fn columns(unclear: &Unclear, handle: &Handle) -> Html {
     let field = |(at, sought): (usize, &Sought)| {
-        let choose = live.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
+        let choose = handle.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
         let nothing = if sought.is_needed { texts::CHOOSE_A_COLUMN } else { texts::NO_COLUMN };
         let names = unclear.offered.iter().enumerate().map(|(place, name)| (place.to_string(), name.clone()));
         let chosen = sought.place.map(|place| place.to_string()).unwrap_or_default();
@@ -89,13 +89,13 @@ fn columns(unclear: &Unclear, live: &Live) -> Html {
         <section data-control="history-columns">
             <h3>{ texts::which_columns(&unclear.name) }</h3>
             { for unclear.sought.iter().enumerate().map(field) }
-            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={live.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::JUDGE_IT }</button></p>
+            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::JUDGE_IT }</button></p>
         </section>
     }
 }
 
-fn history(opened: &Opened, histories: &History, live: &Live) -> Html {
-    let choose = live.enter(|lab, _, key| lab.history.choose_key(key));
+fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
+    let choose = handle.enter(|lab, _, key| lab.history.choose_key(key));
     let mut keys: Vec<&String> = opened.drawn.iter().map(|drawn| &drawn.key).collect();
     keys.put_in_order();
     keys.dedup();
@@ -107,28 +107,28 @@ fn history(opened: &Opened, histories: &History, live: &Live) -> Html {
             <h3 data-control="history-name">{ opened.name.clone() }</h3>
             <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
             { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
-            { lamps(texts::NOT_KEPT, opened, histories, live, VerdictKind::Broken) }
-            { lamps(texts::UNDECIDED, opened, histories, live, VerdictKind::Unknown) }
+            { results(texts::NOT_KEPT, opened, history, handle, VerdictKind::Broken) }
+            { results(texts::UNDECIDED, opened, history, handle, VerdictKind::Unknown) }
             <div class="timeline-head">
                 <h3>{ texts::OPERATIONS }</h3>
                 if keys.len() > 1 {
                     <label>{ texts::KEY }<select data-control="history-key" onchange={choose}>
-                        { options([(String::new(), texts::ALL_KEYS.to_owned())].into_iter().chain(keys.into_iter().map(|key| (key.clone(), key.clone()))), &histories.key) }
+                        { options([(String::new(), texts::ALL_KEYS.to_owned())].into_iter().chain(keys.into_iter().map(|key| (key.clone(), key.clone()))), history.key()) }
                     </select></label>
                 }
             </div>
             <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
-            { operations_of(opened, histories) }
-            { lamps(texts::KEPT, opened, histories, live, VerdictKind::Holds) }
+            { operations_of(opened, history) }
+            { results(texts::KEPT, opened, history, handle, VerdictKind::Holds) }
         </>
     }
 }
 
-fn lamps(
+fn results(
     heading: &'static str,
     opened: &Opened,
-    histories: &History,
-    live: &Live,
+    history: &History,
+    handle: &Handle,
     kind: VerdictKind,
 ) -> Html {
     let mut of = opened.verdicts.iter().filter(|verdict| verdict.kind == kind).peekable();
@@ -138,21 +138,21 @@ fn lamps(
     html! {
         <>
             <h3>{ heading }</h3>
-            <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, histories, live)) }</ul>
+            <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, history, handle)) }</ul>
         </>
     }
 }
 
-fn verdict(verdict: &Judgement, histories: &History, live: &Live) -> Html {
+fn verdict(verdict: &Judgement, history: &History, handle: &Handle) -> Html {
     let (name, state) = (verdict.name.clone(), verdict.kind.name());
-    let chosen = name == histories.model;
-    let toggle = live.press(move |lab, _| {
+    let chosen = name == history.model();
+    let toggle = handle.press(move |lab, _| {
         lab.history.choose_model(if chosen { String::new() } else { name.clone() });
     });
     html! {
         <li class={classes!("lamp", state)} data-verdict={verdict.name.clone()} data-state={state}>
             <button type="button" onclick={toggle} aria-expanded={chosen.to_string()}>
-                { bulb(verdict.kind) }
+                { result_icon(verdict.kind) }
                 <span class="title">{ verdict.title.clone() }</span><span class="state">{ state }</span>
             </button>
             if chosen && !verdict.sentence.is_empty() { <div class="witness"><p>{ verdict.sentence.clone() }</p></div> }
@@ -161,10 +161,10 @@ fn verdict(verdict: &Judgement, histories: &History, live: &Live) -> Html {
 }
 
 /// Of a long history, those around the witness.
-fn operations_of(opened: &Opened, histories: &History) -> Html {
-    let verdict = opened.verdicts.iter().find(|verdict| verdict.name == histories.model);
+fn operations_of(opened: &Opened, history: &History) -> Html {
+    let verdict = opened.verdicts.iter().find(|verdict| verdict.name == history.model());
     let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);
-    let is_shown = |drawn: &Drawn| histories.key.is_empty() || drawn.key == histories.key;
+    let is_shown = |drawn: &Drawn| history.key().is_empty() || drawn.key == history.key();
     let mut shown: Vec<(u32, &Drawn)> =
         (0..).zip(&opened.drawn).filter(|(_, drawn)| is_shown(drawn)).collect();
     let all = shown.len();

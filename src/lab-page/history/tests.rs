@@ -67,7 +67,7 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     assert_eq!(chosen(&html, "op"), "op");
     assert_eq!(chosen(&html, "client"), "choose a column");
     assert_eq!(chosen(&html, "found"), "no column");
-    let asked = lab.history.unclear.as_ref().expect("it is asked");
+    let asked = lab.history.unclear().expect("it is asked");
     assert_eq!(asked.chosen(), None);
     let places = [("client", 0), ("start", 1), ("end", 2)].map(|(name, column)| {
         (asked.sought.iter().position(|sought| sought.name == name).expect("it is sought"), column)

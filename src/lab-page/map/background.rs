@@ -1,8 +1,8 @@
 //! The background: the map of the world, the sides of a partition, and the cards of the sites.
 
 use netsplit_lab::geometry::{Point, Rect};
-use netsplit_lab::map::layout::plates::{Plate, SIGN};
-use netsplit_lab::map::picture::{Ghost, Stage};
+use netsplit_lab::map::layout::cards::{SIGN, SiteCard};
+use netsplit_lab::map::picture::{Ghost, MapPicture};
 
 use crate::browser::platform::{element_id, file_address};
 use crate::map::shapes::{circle, line, path, px, rect, text};
@@ -12,7 +12,7 @@ use crate::widgets::prelude::*;
 const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];
 const CORNER: f64 = 7.0;
 
-pub(crate) fn ground(stage: &Stage) -> Html {
+pub(crate) fn ground(stage: &MapPicture) -> Html {
     // One path for each tint, or seams would show between its pieces.
     let land = |(tint, class): (usize, &'static str)| {
         let mut d = String::new();
@@ -51,16 +51,16 @@ pub(crate) fn card(area: Rect, title: &str) -> Html {
 }
 
 /// Below its nodes. All of it takes the pointer.
-pub(crate) fn plate(plate: &Plate, prefix: &str) -> Html {
-    let Rect { centre, half_width, half_height } = plate.ground;
+pub(crate) fn site_card(site: &SiteCard, prefix: &str) -> Html {
+    let Rect { centre, half_width, half_height } = site.ground;
     let header = Point::new(centre.x, centre.y - half_height + SIGN / 2.0);
-    let id = prefix.to_owned() + &element_id(Target::Site(plate.site));
+    let id = prefix.to_owned() + &element_id(Target::Site(site.site));
     html! {
         <g key={id.clone()} class="plate">
-            if let Some(pin) = plate.pin { { line("tether", centre, pin) }{ circle("pin", pin, 3.5) } }
-            <g {id} data-site={plate.name.clone()} role="button" tabindex="-1" aria-haspopup="dialog">
+            if let Some(pin) = site.pin { { line("tether", centre, pin) }{ circle("pin", pin, 3.5) } }
+            <g {id} data-site={site.name.clone()} role="button" tabindex="-1" aria-haspopup="dialog">
                 { rect("reach", Rect::around(header, half_width, SIGN), 0.0) }
-                { card(plate.ground, &plate.title) }
+                { card(site.ground, &site.title) }
             </g>
         </g>
     }

@@ -14,7 +14,7 @@ use crate::browser::platform;
 /// In pixels, at the left edge.
 const NAME: f64 = 38.0;
 
-pub(crate) struct Brush {
+pub(crate) struct Painter {
     pub(crate) canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     size: Size,
@@ -23,7 +23,7 @@ pub(crate) struct Brush {
     font: String,
 }
 
-impl Brush {
+impl Painter {
     pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let context = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
         let (size, font) = (Size::default(), String::new());
@@ -61,7 +61,7 @@ impl Brush {
 
     pub(crate) fn messages(&mut self, size: Size, flights: &[Flight]) {
         // On a projector the canvas is enlarged.
-        let scale = self.canvas.parent_element().map_or(1.0, |stage| platform::stage_scale(&stage));
+        let scale = self.canvas.parent_element().map_or(1.0, |stage| platform::map_scale(&stage));
         let context = self.begin(size, (window().device_pixel_ratio() * scale).clamp(1.0, 4.0));
         context.set_line_join("round");
         context.set_line_cap("round");
@@ -69,7 +69,7 @@ impl Brush {
     }
 }
 
-impl Pen for Brush {
+impl Pen for Painter {
     fn line(&mut self, points: &[Point]) {
         if let [first, rest @ ..] = points {
             self.context.move_to(first.x, first.y);

@@ -17,7 +17,7 @@ const FONT_SIZE: f64 = 16.0;
 /// The widest second line. A longer one gets a smaller font.
 const LABEL_ROOM: f64 = 106.0;
 
-pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, live: Option<&Live>) -> Html {
+pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Option<&Handle>) -> Html {
     let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, detail.client_scale());
     let class = classes!(
         "site",
@@ -34,10 +34,10 @@ pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, live: Opti
     let (more, corner) = if mark.label.is_empty() { (0.0, first / 2.0) } else { (second / 2.0, 10.0) };
     let area = |margin: f64| Rect::around(Point::new(0.0, more), side + margin, first / 2.0 + more + margin);
     let label = fitted("outcome", first / 2.0 + second - 9.0, &mark.label, FONT_SIZE, LABEL_ROOM);
-    let label = match (mark.trouble, live) {
-        (Some(trouble), Some(live)) => {
-            let (onclick, onkeydown) = live
-                .press_or_push(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
+    let label = match (mark.trouble, handle) {
+        (Some(trouble), Some(handle)) => {
+            let (onclick, onkeydown) = handle
+                .press_or_key(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
             // It reaches below the label, so that a finger can hit it.
             let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
             html! {
@@ -62,8 +62,8 @@ pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, live: Opti
                 <text class="name" x="9" y="5.5">{ endpoint.name.clone() }<tspan class="latency">{ latency }</tspan></text>
             </g>
             { label }
-            if let Some(live) = live.filter(|_| endpoint.selected && !endpoint.moving) {
-                { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, Point::new(side + 16.0, -10.0), live) }
+            if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
+                { menu_button(Target::Endpoint(mark.client.into()), &endpoint.name, Point::new(side + 16.0, -10.0), handle) }
             }
         </g>
     }

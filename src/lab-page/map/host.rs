@@ -4,49 +4,49 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use netsplit_lab::map::flights::Flight;
-use netsplit_lab::map::picture::Stage;
+use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::workspace::links::hex;
 use web_sys::{Element, HtmlCanvasElement};
 
 use crate::browser::diagram_input::{Watch, watch};
 use crate::browser::platform;
-use crate::map::StageView;
-use crate::map::canvas::Brush;
+use crate::map::MapView;
+use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
 use crate::shell::events;
 use crate::widgets::prelude::*;
 
 struct Attached {
-    brush: Brush,
+    brush: Painter,
     _hands: Vec<EventListener>,
     _watch: Option<Watch>,
 }
 
-pub(crate) struct StageHost {
+pub(crate) struct MapHost {
     /// In front of every id: nothing, or [`platform::OF_B`].
     prefix: &'static str,
-    live: Live,
+    handle: Handle,
     element: NodeRef,
     canvas: NodeRef,
     /// `None` for the second stage while nothing is compared.
-    stage: Option<Rc<Stage>>,
+    stage: Option<Rc<MapPicture>>,
     attached: Option<Attached>,
     flights: Vec<Flight>,
 }
 
-impl StageHost {
-    pub(crate) fn of_a(live: &Live) -> Self {
-        Self::new(live.to(To::A), "")
+impl MapHost {
+    pub(crate) fn of_a(handle: &Handle) -> Self {
+        Self::new(handle.to(To::A), "")
     }
 
-    pub(crate) fn of_b(live: &Live) -> Self {
-        Self::new(live.to(To::B), platform::OF_B)
+    pub(crate) fn of_b(handle: &Handle) -> Self {
+        Self::new(handle.to(To::B), platform::OF_B)
     }
 
-    fn new(live: Live, prefix: &'static str) -> Self {
+    fn new(handle: Handle, prefix: &'static str) -> Self {
         Self {
             prefix,
-            live,
+            handle,
             element: NodeRef::default(),
             canvas: NodeRef::default(),
             stage: None,
@@ -57,10 +57,10 @@ impl StageHost {
 
     /// Returns whether anything changed.
     pub(crate) fn renew(&mut self) -> bool {
-        if !self.prefix.is_empty() && !self.live.read().is_comparing() {
+        if !self.prefix.is_empty() && !self.handle.read().is_comparing() {
             return self.stage.take().is_some();
         }
-        let stage = self.live.look(|lab, side| lab.picture(side));
+        let stage = self.handle.look(|lab, side| lab.picture(side));
         let is_new = self.stage.as_deref() != Some(&stage);
         if is_new {
             self.stage = Some(stage.into());
@@ -69,16 +69,16 @@ impl StageHost {
     }
 
     /// The title is for comparisons.
-    pub(crate) fn view(&self, live: &Live, title: Option<&String>) -> Html {
+    pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
         let Some(stage) = &self.stage else { return html! {} };
-        let live = live.to(self.live.target());
+        let handle = handle.to(self.handle.target());
 
         html! {
-            <StageView stage={stage.clone()} live={live.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
+            <MapView stage={stage.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()}>
-                { crate::results::status::why_badges(&live) }
-                <MenuView {live} />
-            </StageView>
+                { crate::results::status::why_badges(&handle) }
+                <MenuView {handle} />
+            </MapView>
         }
     }
 
@@ -92,16 +92,16 @@ impl StageHost {
         if self.attached.is_some() {
             return;
         }
-        let Some(brush) = Brush::new(canvas) else { return };
-        let live = self.live.clone();
-        let _watch = watch(&element, move |element| measure(&live, element));
+        let Some(brush) = Painter::new(canvas) else { return };
+        let handle = self.handle.clone();
+        let _watch = watch(&element, move |element| measure(&handle, element));
         self.attached =
-            Some(Attached { brush, _hands: events::stage_listeners(&element, &self.live), _watch });
+            Some(Attached { brush, _hands: events::map_listeners(&element, &self.handle), _watch });
     }
 
     pub(crate) fn measure(&self) {
         if let Some(element) = self.element.cast::<Element>() {
-            measure(&self.live, &element);
+            measure(&self.handle, &element);
         }
     }
 
@@ -115,13 +115,13 @@ impl StageHost {
     pub(crate) fn paint(&mut self) {
         let (Some(stage), Some(attached)) = (&self.stage, &mut self.attached) else { return };
         let flights = &mut self.flights;
-        let (now, hash, over) = self.live.look(|lab, side| {
+        let (now, hash, over) = self.handle.look(|lab, side| {
             lab.map(side).flights(flights);
             (lab.run(side).session.now(), lab.run(side).session.hash(), lab.maps[side].hovered().is_some())
         });
         attached.brush.messages(stage.size, flights);
         let Some(element) = self.element.cast::<Element>() else { return };
-        let lab = self.live.read();
+        let lab = self.handle.read();
         let told = [
             ("data-run-time-ns", now.0.to_string()),
             ("data-in-flight", flights.len().to_string()),
@@ -137,7 +137,7 @@ impl StageHost {
     }
 }
 
-fn measure(live: &Live, element: &Element) {
-    let size = platform::stage_size(element);
-    live.act(move |lab, side| lab.maps[side].resize(&lab.workspace, size));
+fn measure(handle: &Handle, element: &Element) {
+    let size = platform::map_size(element);
+    handle.act(move |lab, side| lab.maps[side].resize(&lab.workspace, size));
 }

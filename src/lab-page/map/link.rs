@@ -53,7 +53,7 @@ fn stroke(
 }
 
 /// Whatever lies on the link lets clicks through, so that they cut or heal it. The label beside a cable opens its menu.
-pub(super) fn labels(mark: &LinkMark, live: Option<&Live>) -> Option<Html> {
+pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
     if mark.label.is_none() && mark.cross.is_none() && mark.limit.is_none() {
         return None;
     }
@@ -64,16 +64,16 @@ pub(super) fn labels(mark: &LinkMark, live: Option<&Live>) -> Option<Html> {
     );
     let target = Target::Link(mark.a, mark.b);
     let opener = |opens: bool, inner: Html| {
-        let onclick = live
-            .filter(|_| opens)
-            .map(|live| live.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target)));
+        let onclick = handle.filter(|_| opens).map(|handle| {
+            handle.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))
+        });
         html! { <g data-menu={onclick.is_some().then(|| mark.id.clone())} {onclick}>{ inner }</g> }
     };
     Some(html! {
         <g key={format!("label-{}", mark.id)} {class} aria-hidden="true">
             if let Some(at) = mark.cross { { circle("cross-ground", at, 12.0) }{ symbol("cut-cross", CROSS, at, 1.0) } }
             if let Some((at, words)) = &mark.label { { opener(mark.is_cable, text("trip", at.x, at.y + 5.0, words)) } }
-            if let Some(limit) = &mark.limit { { limit_label(limit, live.map(|_| &opener as _)) } }
+            if let Some(limit) = &mark.limit { { limit_label(limit, handle.map(|_| &opener as _)) } }
         </g>
     })
 }

@@ -1,7 +1,7 @@
 //! The menu of a node, a client or a link, beside it on the stage.
 
 use netsplit_lab::geometry::{Point, Size};
-use netsplit_lab::map::menu::model::{Does, Item, Menu};
+use netsplit_lab::map::menu::model::{Command, Item, Menu};
 use netsplit_lab::setup::topology;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_sim::action::Action;
@@ -10,7 +10,7 @@ use netsplit_sim::setup::Position;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use crate::browser::platform::{element_id, stage_scale};
+use crate::browser::platform::{element_id, map_scale};
 use crate::setup::controls::control_row;
 use crate::widgets::fields::{Press, name_field, options, set_lengths, typed, use_drawn};
 use crate::widgets::handle::act;
@@ -19,9 +19,9 @@ use crate::widgets::prelude::*;
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]
-pub(crate) fn MenuView(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn MenuView(HandleProps { handle }: &HandleProps) -> Html {
     let card = use_node_ref();
-    let drawn = live.look(|lab, side| menu(lab, side, &card, live));
+    let drawn = handle.look(|lab, side| menu(lab, side, &card, handle));
     let (shown, html) = drawn.unzip();
     let (target, place) = shown.unzip();
     use_drawn(&card, target, |card: &HtmlElement, _| {
@@ -42,7 +42,7 @@ type Place = (Point, f64, Size, usize);
 
 /// On the side with more room, and never beyond the edges of the stage.
 fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
-    let scale = card.parent_element().map_or(1.0, |stage| stage_scale(&stage));
+    let scale = card.parent_element().map_or(1.0, |stage| map_scale(&stage));
     let (at, reach) = (Point::new(at.x * scale, at.y * scale), reach * scale);
     let size = Size { width: size.width * scale, height: size.height * scale };
     let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
@@ -53,44 +53,44 @@ fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
     set_lengths(card, &[("--left", left), ("--top", top)]);
 }
 
-fn menu(lab: &Lab, side: Side, card: &NodeRef, live: &Live) -> Option<((Target, Place), Html)> {
+fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Target, Place), Html)> {
     let target = lab.maps[side].menu()?;
     let mut menu = lab.map(side).menu_of(target)?;
     let middle = |endpoint| lab.map(side).point_of(endpoint);
     let (at, reach) = match target {
         Target::Endpoint(endpoint) => (middle(endpoint), lab.map(side).footprint(endpoint).half_width),
-        Target::Site(site) => lab.map(side).plate(site).map(|plate| (plate.centre, plate.half_width))?,
+        Target::Site(site) => lab.map(side).card(site).map(|card| (card.centre, card.half_width))?,
         Target::Link(a, b) => (middle(a).towards(middle(b), 0.5), 6.0),
         Target::Message(message) => (lab.map(side).place_of_message(message)?, 10.0),
     };
     let lines = menu.facts.len() + menu.items.len() + menu.groups.len();
     let leading: Vec<_> = menu.facts.drain(..menu.leading_facts).collect();
     let places = lab.map(side).places_for(target);
-    let escape = live.keys(|sign, _| {
+    let escape = handle.keys(|sign, _| {
         if sign == "Escape" { act(|lab, side| lab.maps[side].close_menu(&mut lab.workspace)) } else { None }
     });
     let html = html! {
         <div class="menu" ref={card.clone()} data-menu-of={element_id(target)} role="dialog" aria-label={menu.title.clone()} onkeydown={escape}>
             <header>
                 if let Some(name) = lab.map(side).name_of(target) {
-                    { name_field("name", texts::RENAME, name, live.to(To::Each).enter(move |lab, side, name| topology::rename(&mut lab.workspace, side, target, &name))) }
+                    { name_field("name", texts::RENAME, name, handle.to(To::Each).enter(move |lab, side, name| topology::rename(&mut lab.workspace, side, target, &name))) }
                 } else { <h2>{ menu.title }</h2> }
-                { closer(None, live.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
+                { closer(None, handle.press(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))) }
             </header>
             if !leading.is_empty() { <div class="replica-facts">{ facts(leading) }</div> }
-            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, live)) }</div>
+            <div class="items">{ for menu.items.into_iter().map(|one| item(lab, one, handle)) }</div>
             if !places.is_empty() {
-                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={live.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
+                <select data-control="move-to" aria-label={texts::MOVE_TO} onchange={handle.enter(move |lab, side, place| lab.move_to(side, target, &place))}>
                     { options([(String::new(), texts::MOVE_TO.to_owned())].into_iter().chain(places), "") }
                 </select>
-                <div class="items">{ item(lab, lab.map(side).cable_lengths(), live) }</div>
+                <div class="items">{ item(lab, lab.map(side).cable_lengths(), handle) }</div>
             }
-            { for menu.groups.into_iter().map(|one| group(lab, one, target, live)) }
+            { for menu.groups.into_iter().map(|one| group(lab, one, target, handle)) }
             { facts(menu.facts) }
-            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || lab.page().is_simple() && lab.run(side).is_theatre()) {
+            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || lab.page().is_simple() && lab.run(side).is_from_scene()) {
                 <div class="place">
-                    { coordinate(lab, endpoint, false, live) }
-                    { coordinate(lab, endpoint, true, live) }
+                    { coordinate(lab, endpoint, false, handle) }
+                    { coordinate(lab, endpoint, true, handle) }
                 </div>
             }
         </div>
@@ -102,15 +102,18 @@ pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
     html! { <dl>{ for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }
 
-pub(crate) fn item(lab: &Lab, item: Item, live: &Live) -> Html {
-    let side = live.side(lab);
+pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
+    let side = handle.side(lab);
     let Item { name, text, hint, does } = item;
     let locked = does.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
-    let press = |does: Does| live.press(move |lab, side| lab.run_command(side, &does));
+    let press = |does: Command| handle.press(move |lab, side| lab.run_command(side, &does));
     match does {
-        Does::OneOf(of) if !locked => {
-            choices(name, text, hint, of.into_iter().map(|(words, action)| (words, press(Does::One(action)))))
-        }
+        Command::OneOf(of) if !locked => choices(
+            name,
+            text,
+            hint,
+            of.into_iter().map(|(words, action)| (words, press(Command::One(action)))),
+        ),
         does => single(name, text, if locked { REASON.to_owned() } else { hint }, locked, press(does)),
     }
 }
@@ -138,8 +141,8 @@ pub(crate) fn choices(
 }
 
 /// Folded, because it is rarely needed.
-pub(crate) fn group(lab: &Lab, group: Menu, of: Target, live: &Live) -> Html {
-    let side = live.side(lab);
+pub(crate) fn group(lab: &Lab, group: Menu, of: Target, handle: &Handle) -> Html {
+    let side = handle.side(lab);
     let Menu { name, title, now, items, fields, .. } = group;
     let locked = !fields.is_empty() && lab.run(side).is_locked(Lock::Protocol);
     let now = if locked { REASON.to_owned() } else { now };
@@ -148,16 +151,16 @@ pub(crate) fn group(lab: &Lab, group: Menu, of: Target, live: &Live) -> Html {
             <summary>{ title }
                 if !now.is_empty() { <span class="now">{ now }</span> }
             </summary>
-            if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, live)) }</div> }
-            { for fields.into_iter().filter(|_| !locked).map(|control| control_row(control, Some(of), false, live)) }
+            if !items.is_empty() { <div class="items">{ for items.into_iter().map(|one| item(lab, one, handle)) }</div> }
+            { for fields.into_iter().filter(|_| !locked).map(|control| control_row(control, Some(of), false, handle)) }
         </details>
     }
 }
 
-fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, live: &Live) -> Html {
-    let side = live.side(lab);
+fn coordinate(lab: &Lab, endpoint: Endpoint, south: bool, handle: &Handle) -> Html {
+    let side = handle.side(lab);
     let Position { x_km, y_km } = lab.run(side).place_of(endpoint);
-    let set = live.enter(move |lab, side, km| {
+    let set = handle.enter(move |lab, side, km| {
         let km = km.parse().map_or(0, |km: f64| km.clamp(-20_000.0, 20_000.0) as i32);
         let place = lab.run(side).place_of(endpoint);
         let place = if south { Position { y_km: km, ..place } } else { Position { x_km: km, ..place } };

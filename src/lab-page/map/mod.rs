@@ -13,23 +13,24 @@ pub(crate) mod shapes;
 use std::rc::Rc;
 
 use netsplit_lab::geometry::Point;
-use netsplit_lab::map::picture::{LABELLED_LINKS, MoveMark, Stage};
-
-pub(crate) use shapes::px;
+use netsplit_lab::map::picture::{LABELLED_LINKS, MapPicture, MoveMark};
 
 use crate::browser::pinch::ZOOM;
-use crate::map::background::{ghost, ground, plate};
+use crate::map::background::{ghost, ground};
 use crate::widgets::fields::{options, press};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
+use background::site_card;
 use client::client;
 use link::link;
 use node::node;
 
+pub(crate) use shapes::px;
+
 #[derive(Properties, PartialEq)]
-pub(crate) struct StageProps {
-    pub(crate) stage: Rc<Stage>,
-    pub(crate) live: Live,
+pub(crate) struct MapProps {
+    pub(crate) stage: Rc<MapPicture>,
+    pub(crate) handle: Handle,
     pub(crate) canvas: NodeRef,
     pub(crate) ground: NodeRef,
     /// In front of every id: the second stage of a comparison needs its own.
@@ -42,20 +43,20 @@ pub(crate) struct StageProps {
 }
 
 #[component]
-pub(crate) fn StageView(props: &StageProps) -> Html {
-    let (size, live) = (props.stage.size, &props.live);
+pub(crate) fn MapView(props: &MapProps) -> Html {
+    let (size, handle) = (props.stage.size, &props.handle);
     // Newcomers zoom with two fingers or the wheel. The button to undo that appears when it is needed.
-    let (calm, fitted) = live.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
+    let (calm, fitted) = handle.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
     let view_box = format!("0 0 {:.0} {:.0}", size.width, size.height);
-    let fit = live.press(|lab, side| lab.maps[side].fit(&lab.workspace));
+    let fit = handle.press(|lab, side| lab.maps[side].fit(&lab.workspace));
     let middle = Point::new(size.width / 2.0, size.height / 2.0);
-    let closer = live.press(move |lab, side| lab.maps[side].zoom(middle, ZOOM));
-    let further = live.press(move |lab, side| lab.maps[side].zoom(middle, 1.0 / ZOOM));
+    let closer = handle.press(move |lab, side| lab.maps[side].zoom(middle, ZOOM));
+    let further = handle.press(move |lab, side| lab.maps[side].zoom(middle, 1.0 / ZOOM));
     let prefix = props.prefix;
     html! {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
-            if !calm { <WatchedKey live={live.clone()} /> }
+            if !calm { <WatchedKey handle={handle.clone()} /> }
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::STAGE}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.stage) }</svg>
@@ -67,10 +68,10 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 </svg>
                 <canvas class="layer" ref={props.canvas.clone()} aria-hidden="true"></canvas>
                 <svg class="layer sites" viewBox={view_box} role="group" aria-label={texts::NODES_AND_CLIENTS}>
-                    { endpoints(&props.stage, prefix, Some(live)) }
+                    { endpoints(&props.stage, prefix, Some(handle)) }
                 </svg>
                 if let Some(site) = &props.stage.inside {
-                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, live.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
+                    <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, handle.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
                 }
                 if !props.stage.leaderless.is_empty() { <p class="leaderless">{ props.stage.leaderless.clone() }</p> }
                 if !calm {
@@ -83,7 +84,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
                 <button type="button" class="quiet fit" data-control="fit" title={texts::SHOW_EVERYTHING}
                     aria-label={texts::SHOW_EVERYTHING} onclick={fit}>{ icon(Icon::FIT) }</button>
                 }
-                <crate::map::keys::MembershipButtons live={live.clone()} />
+                <crate::map::keys::MembershipButtons handle={handle.clone()} />
                 { props.children.clone() }
             </div>
         </section>
@@ -91,7 +92,7 @@ pub(crate) fn StageView(props: &StageProps) -> Html {
 }
 
 /// What is drawn below the messages.
-pub(crate) fn ways(stage: &Stage, prefix: &str) -> Html {
+pub(crate) fn ways(stage: &MapPicture, prefix: &str) -> Html {
     html! {
         <>
             // Both stages of a comparison use these.
@@ -108,7 +109,7 @@ pub(crate) fn ways(stage: &Stage, prefix: &str) -> Html {
             }
             <g>{ for stage.ghost.iter().map(ghost) }</g>
             { for stage.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
-            { for stage.plates.iter().map(|one| plate(one, prefix)) }
+            { for stage.cards.iter().map(|one| site_card(one, prefix)) }
             <g class={(stage.links.len() > LABELLED_LINKS).then_some("dense")}>
                 { for stage.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
             </g>
@@ -117,17 +118,17 @@ pub(crate) fn ways(stage: &Stage, prefix: &str) -> Html {
     }
 }
 
-/// What is drawn above the messages. A saved picture has no menu buttons, so it passes no `live`.
-pub(crate) fn endpoints(stage: &Stage, prefix: &str, live: Option<&Live>) -> Html {
+/// What is drawn above the messages. A saved picture has no menu buttons, so it passes no `handle`.
+pub(crate) fn endpoints(stage: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
     html! {
         <>
-            { for stage.links.iter().filter_map(|mark| link::labels(mark, live)) }
-            { for stage.clients.iter().map(|mark| client(mark, stage.detail, prefix, live)) }
-            { for stage.nodes.iter().map(|mark| node(mark, stage, prefix, live)) }
+            { for stage.links.iter().filter_map(|mark| link::labels(mark, handle)) }
+            { for stage.clients.iter().map(|mark| client(mark, stage.detail, prefix, handle)) }
+            { for stage.nodes.iter().map(|mark| node(mark, stage, prefix, handle)) }
             { crate::map::keys::overlay(stage) }
             { shapes::text("map-hint", stage.size.width / 2.0, stage.size.height - 10.0, stage.hint) }
             // A map of the world has no scale that is right everywhere.
-            if stage.plates.is_empty() || stage.inside.is_some() { { scale(stage) } }
+            if stage.cards.is_empty() || stage.inside.is_some() { { scale(stage) } }
         </>
     }
 }
@@ -139,9 +140,9 @@ fn moving(mark: &MoveMark) -> Html {
     }
 }
 
-fn menu_button(target: Target, name: &str, at: Point, live: &Live) -> Html {
+fn menu_button(target: Target, name: &str, at: Point, handle: &Handle) -> Html {
     let (onclick, onkeydown) =
-        live.press_or_push(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target));
+        handle.press_or_key(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target));
     html! {
         <g class="menu-button" role="button" tabindex="0" data-menu={name.to_owned()}
             aria-label={texts::menu_of(name)} aria-haspopup="dialog" {onclick} {onkeydown}
@@ -153,7 +154,7 @@ fn menu_button(target: Target, name: &str, at: Point, live: &Live) -> Html {
     }
 }
 
-fn scale(stage: &Stage) -> Html {
+fn scale(stage: &MapPicture) -> Html {
     let (length, text) = &stage.scale;
     let y = stage.size.height - 18.0;
     let path = format!("M16 {}v6h{}v-6", px(y - 6.0), px(*length));
@@ -167,11 +168,11 @@ fn scale(stage: &Stage) -> Html {
 
 /// Chooses the key that a client's menu reads and writes.
 #[component]
-fn WatchedKey(LiveProps { live }: &LiveProps) -> Html {
+fn WatchedKey(HandleProps { handle }: &HandleProps) -> Html {
     let (keys, watched) =
-        live.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
+        handle.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
     // Both stages of a comparison use the same key.
-    let choose = live.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
+    let choose = handle.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
     html! {
         if keys > 1 {
             <label class="watched">

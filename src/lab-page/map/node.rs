@@ -2,9 +2,9 @@
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::ReplicaState;
+use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
-use netsplit_lab::map::layout::plates::SIGN;
-use netsplit_lab::map::picture::{BLOCK, Housing, NodeMark, Stage, joined};
+use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
 use netsplit_lab::sharding::ShardCopy;
 
 use super::shapes::{circle, fitted, rect, symbol, text, translate};
@@ -21,7 +21,7 @@ const PAUSE: &str = "M-5-9v18M5-9v18";
 const AWNING: &str = "M-53-1a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0z";
 const CENTRE: Point = Point { x: 0.0, y: 0.0 };
 
-pub(super) fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&Live>) -> Html {
+pub(super) fn node(mark: &NodeMark, stage: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
     let (endpoint, radius) = (&mark.endpoint, stage.detail.radius());
     let class = classes!(
         "site",
@@ -65,8 +65,8 @@ pub(super) fn node(mark: &NodeMark, stage: &Stage, prefix: &str, live: Option<&L
                     if stage.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
                 </g>
             }
-            if let Some(live) = live.filter(|_| endpoint.selected && !endpoint.moving) {
-                { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, Point::new(radius + 20.0, 8.0 - radius), live) }
+            if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
+                { menu_button(Target::Endpoint(mark.node.into()), &endpoint.name, Point::new(radius + 20.0, 8.0 - radius), handle) }
             }
         </g>
     }
@@ -99,7 +99,7 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
     }
 }
 
-fn words(mark: &NodeMark, stage: &Stage) -> Html {
+fn words(mark: &NodeMark, stage: &MapPicture) -> Html {
     let (name, Extent { side, above, .. }) = (mark.endpoint.name.as_str(), mark.cell);
     let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
     if stage.detail != Detail::Cards {

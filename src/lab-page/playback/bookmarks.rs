@@ -9,20 +9,20 @@ use crate::widgets::fields::{press, typed};
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Story>(Panel::STORY, texts::STORY_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<BookmarksPanel>(Panel::BOOKMARKS, texts::STORY_TAB);
 
 #[component]
-fn Story(LiveProps { live }: &LiveProps) -> Html {
+fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
     let field = use_node_ref();
     // In a comparison they belong to run A.
-    let live = &live.to(To::A);
-    let lab = &*live.read();
+    let handle = &handle.to(To::A);
+    let lab = &*handle.read();
     let now = lab.shown_run().session.seek_target();
     let bookmarks = &lab.shown_run().session.scenario().bookmarks;
     let branches = lab.workspace.branches().tree();
     let keep = {
         let field = field.clone();
-        live.on(move |lab, _, text: String| bookmarks::set_caption(&mut lab.workspace, now, &text)).reform(
+        handle.on(move |lab, _, text: String| bookmarks::set_caption(&mut lab.workspace, now, &text)).reform(
             move |event: SubmitEvent| {
                 event.prevent_default();
                 let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
@@ -49,10 +49,10 @@ fn Story(LiveProps { live }: &LiveProps) -> Html {
                 if bookmarks.is_empty() {
                     <p class="nothing">{ texts::NONE_YET }</p>
                 } else {
-                    <ol class="story-bookmarks">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, live)) }</ol>
+                    <ol class="story-bookmarks">{ for bookmarks.iter().map(|one| bookmark(one, one.at == now, handle)) }</ol>
                     <p class="story-leap">
-                        { press("bookmark-before", texts::PREVIOUS_BOOKMARK, live.press(|lab, _| bookmarks::jump(&mut lab.workspace, false))) }
-                        { press("bookmark-next", texts::NEXT_BOOKMARK, live.press(|lab, _| bookmarks::jump(&mut lab.workspace, true))) }
+                        { press("bookmark-before", texts::PREVIOUS_BOOKMARK, handle.press(|lab, _| bookmarks::jump(&mut lab.workspace, false))) }
+                        { press("bookmark-next", texts::NEXT_BOOKMARK, handle.press(|lab, _| bookmarks::jump(&mut lab.workspace, true))) }
                     </p>
                 }
             </section>
@@ -62,29 +62,29 @@ fn Story(LiveProps { live }: &LiveProps) -> Html {
                     <p class="nothing">{ texts::NO_BRANCHES }</p>
                 } else {
                     <p class="small">{ texts::BRANCHES_SAY }</p>
-                    <ol class="story-branches">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, live)) }</ol>
+                    <ol class="story-branches">{ for branches.iter().map(|(one, depth)| branch(lab, one, *depth, handle)) }</ol>
                 }
             </section>
         </div>
     }
 }
 
-fn bookmark(Bookmark { at, caption: text }: &Bookmark, here: bool, live: &Live) -> Html {
+fn bookmark(Bookmark { at, caption: text }: &Bookmark, here: bool, handle: &Handle) -> Html {
     let (at, when) = (*at, units::playhead(*at));
     html! {
         <li key={at.0} class={here.then_some("here")} aria-current={here.then_some("true")} data-bookmark={at.0.to_string()}>
             <button type="button" class="text" data-control="go-bookmark"
-                onclick={live.press(move |lab, side| playback::scrub_anywhere(&mut lab.workspace, side, at))}>{ when.clone() }</button>
+                onclick={handle.press(move |lab, side| playback::scrub_anywhere(&mut lab.workspace, side, at))}>{ when.clone() }</button>
             { typed(html! {
                 <input type="text" maxlength="280" aria-label={texts::caption_at(when)} value={text.clone()}
-                    onchange={live.enter(move |lab, _, text| bookmarks::set_caption(&mut lab.workspace, at, &text))} />
+                    onchange={handle.enter(move |lab, _, text| bookmarks::set_caption(&mut lab.workspace, at, &text))} />
             }) }
-            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, live.press(move |lab, _| bookmarks::set_caption(&mut lab.workspace, at, ""))) }
+            { button(Icon::CLOSE, texts::REMOVE_BOOKMARK, "drop-bookmark", false, handle.press(move |lab, _| bookmarks::set_caption(&mut lab.workspace, at, ""))) }
         </li>
     }
 }
 
-fn branch(lab: &Lab, branch: &Branch, depth: usize, live: &Live) -> Html {
+fn branch(lab: &Lab, branch: &Branch, depth: usize, handle: &Handle) -> Html {
     let (number, session) = (branch.number, &lab.shown_run().session);
     let is_here = |branch: &Branch| branch.number == lab.workspace.branches().current;
     let end =
@@ -99,15 +99,15 @@ fn branch(lab: &Lab, branch: &Branch, depth: usize, live: &Live) -> Html {
     };
     let from = began / longest * 100.0;
     let to = (end(branch) / longest * 100.0).max(from + 1.0);
-    let drop = live.press(move |lab, _| branches::remove(&mut lab.workspace, number));
+    let drop = handle.press(move |lab, _| branches::remove(&mut lab.workspace, number));
     html! {
         <li key={number} class={classes!("story-branch", format!("depth-{}", depth.min(5)), here.then_some("here"))}
             aria-current={here.then_some("true")} data-branch={number.to_string()}>
             <button type="button" data-control={format!("branch-{number}")} disabled={here}
-                onclick={live.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
+                onclick={handle.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
             { typed(html! {
                 <input type="text" maxlength="40" aria-label={texts::BRANCH_NAME} value={branch.name.clone()}
-                    onchange={live.enter(move |lab, _, name| branches::rename(&mut lab.workspace, number, &name))} />
+                    onchange={handle.enter(move |lab, _, name| branches::rename(&mut lab.workspace, number, &name))} />
             }) }
             <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
                 <path d={format!("M{from:.1} 0V6H{to:.1}")} vector-effect="non-scaling-stroke" />

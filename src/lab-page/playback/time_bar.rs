@@ -13,7 +13,7 @@ use crate::widgets::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BarProps {
-    pub(crate) live: Live,
+    pub(crate) handle: Handle,
     pub(crate) moving: Moving,
 }
 
@@ -64,21 +64,21 @@ fn ms(at: Time) -> String {
 
 #[component]
 pub(crate) fn TimeBar(props: &BarProps) -> Html {
-    let lab = &*props.live.read();
+    let lab = &*props.handle.read();
     let (playing, speed, stride) = (lab.clock().playing, lab.clock().speed, lab.clock().stride);
     let locked = lab.shown_run().is_locked(Lock::Time);
     let reason = locked.then_some(REASON);
     // Both runs of a comparison share their time.
-    let live = props.live.to(To::A);
+    let handle = props.handle.to(To::A);
     let value =
         |event: &InputEvent| event.target_unchecked_into::<HtmlInputElement>().value_as_number().max(0.0);
-    let scrubbed = live
+    let scrubbed = handle
         .on(|lab, side, to| playback::scrub(&mut lab.workspace, side, to))
         .reform(move |event| Time((value(&event) * 1e6) as u64));
-    let chose = live
+    let chose = handle
         .on(|lab, _, speed| lab.workspace.clock.choose_speed(speed))
         .reform(move |event| value(&event) as usize);
-    let chose_stride = live.enter(|lab, _, name| {
+    let chose_stride = handle.enter(|lab, _, name| {
         let stride = Stride::ALL.into_iter().find(|one| stride_name(*one) == name);
         lab.workspace.clock.stride = stride.unwrap_or_default();
     });
@@ -87,7 +87,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let words = units::speed(SPEEDS[speed]);
     // A newcomer needs only play and the slider.
     let few = lab.page().is_simple() && !lab.page().steps
-        || lab.present.on && !lab.present.showing.stops.is_empty();
+        || lab.present.is_on() && !lab.present.showing().stops.is_empty();
     html! {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">
@@ -102,17 +102,17 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
             </div>
             <div class="transport">
                 if !few {
-                    { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, live.press(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO))) }
-                    { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, live.press(|lab, side| playback::step_back(&mut lab.workspace, side))) }
+                    { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, handle.press(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO))) }
+                    { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, handle.press(|lab, side| playback::step_back(&mut lab.workspace, side))) }
                 }
                 <button type="button" class="play" data-control="play"
                     aria-label={if playing { texts::PAUSE } else { texts::PLAY }}
                     title={if playing { texts::PAUSE_WITH_KEY } else { texts::PLAY_WITH_KEY }}
-                    onclick={live.press(|lab, _| lab.workspace.clock.toggle_play())}>
+                    onclick={handle.press(|lab, _| lab.workspace.clock.toggle_play())}>
                     { icon(if playing { Icon::PAUSE } else { Icon::PLAY }) }
                 </button>
                 if !few {
-                    { button(Icon::STEP, texts::STEP_ON, "step", false, live.press(|lab, _| playback::step(&mut lab.workspace))) }
+                    { button(Icon::STEP, texts::STEP_ON, "step", false, handle.press(|lab, _| playback::step(&mut lab.workspace))) }
                     <select class="stride" data-control="stride" aria-label={texts::STEP_SIZE} onchange={chose_stride}>
                         { options(Stride::ALL.map(|one| (stride_name(one), stride_name(one))), stride_name(stride)) }
                     </select>
@@ -127,12 +127,12 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     </div>
                     <button type="button" class="quiet" data-control="ease" aria-pressed={lab.clock().easing.on.to_string()}
                         title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}
-                        onclick={live.press(|lab, _| lab.workspace.clock.easing.toggle())}>{ icon(Icon::EASE) }</button>
+                        onclick={handle.press(|lab, _| lab.workspace.clock.easing.toggle())}>{ icon(Icon::EASE) }</button>
                 }
                 if !few || lab.workspace.runs.can_undo() || lab.workspace.runs.can_redo() {
                     <div class="history">
-                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.workspace.runs.can_undo(), live.press(|lab, _| lab.workspace.undo())) }
-                        { button(Icon::REDO, texts::REDO, "redo", !lab.workspace.runs.can_redo(), live.press(|lab, _| lab.workspace.redo())) }
+                        { button(Icon::UNDO, texts::UNDO, "undo", !lab.workspace.runs.can_undo(), handle.press(|lab, _| lab.workspace.undo())) }
+                        { button(Icon::REDO, texts::REDO, "redo", !lab.workspace.runs.can_redo(), handle.press(|lab, _| lab.workspace.redo())) }
                     </div>
                 }
             </div>

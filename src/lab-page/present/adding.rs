@@ -11,7 +11,7 @@ use crate::widgets::fields::options;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
+pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
     let (offered, pasted, chosen) = (use_state(Rc::<[Offer]>::default), use_node_ref(), use_node_ref());
     use_effect_with((), {
         let offered = offered.setter();
@@ -29,7 +29,7 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
     // A button adds, and not the choice itself: on some systems every arrow key is a choice.
     let add = |field: &NodeRef| {
         let (field, offered) = (field.clone(), Rc::clone(&offered));
-        live.hear(move |live, event: SubmitEvent| {
+        handle.listen(move |handle, event: SubmitEvent| {
             event.prevent_default();
             // A list is no input, but its value is read the same way.
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
@@ -37,10 +37,10 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
             field.set_value("");
             match offered.iter().find(|offer| address.ends_with(&offer.address)).and_then(Offer::slide) {
                 Some(slide) => {
-                    live.act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())))
+                    handle.act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())))
                 }
                 None if address.is_empty() => {}
-                None => live
+                None => handle
                     .act(move |lab, _| lab.present.add_address(&mut lab.workspace.out, Ok(address.clone()))),
             }
         })
@@ -50,10 +50,10 @@ pub(super) fn Adding(LiveProps { live }: &LiveProps) -> Html {
         let all = options(on_it.map(|offer| (offer.address.clone(), offer.title.clone())), "");
         html! { <optgroup label={texts::SHELVES[shelf as usize]}>{ all }</optgroup> }
     };
-    let is_full = live.read().present.list.len() >= RUNS;
+    let is_full = handle.read().present.list().len() >= RUNS;
     html! {
         <>
-            <p class="exports"><button type="button" data-control="present-add" disabled={is_full} onclick={live.press(|lab, _| lab.present.add_open_run(&mut lab.workspace, &lab.guided))}>{ texts::ADD_THIS_RUN }</button></p>
+            <p class="exports"><button type="button" data-control="present-add" disabled={is_full} onclick={handle.press(|lab, _| lab.present.add_open_run(&mut lab.workspace, &lab.guided))}>{ texts::ADD_THIS_RUN }</button></p>
             <form class="row" onsubmit={add(&chosen)}>
                 <select ref={chosen.clone()} data-control="present-offers" aria-label={texts::FROM_THE_SHELVES}>
                     { options([("", texts::FROM_THE_SHELVES)], "") }

@@ -18,7 +18,7 @@ use crate::widgets::icons::{Icon, button, closer, sign};
 use crate::widgets::prelude::*;
 
 pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<fn(&mut Lab, Side)> {
-    let (presents, prepares) = (lab.present.on, lab.present.preparing);
+    let (presents, prepares) = (lab.present.is_on(), lab.present.is_preparing());
     if lab.page().help || !(presents || prepares) {
         return None;
     }
@@ -44,11 +44,11 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "5" if lab.present.is_scene_shown() => {
                 Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(4)))
             }
-            "0" if presents && !types && lab.present.showing.tally != [0; ANSWERS] => {
+            "0" if presents && !types && lab.present.showing().tally != [0; ANSWERS] => {
                 Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, None))
             }
             "F5" if presents => Some(|lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided)),
-            "PageDown" if lab.present.lent => {
+            "PageDown" if lab.present.is_from_link() => {
                 Some(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided))
             }
             "F5" => Some(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided)),
@@ -62,24 +62,24 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
 }
 
 #[component]
-pub(crate) fn PresentView(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &*live.read();
+pub(crate) fn PresentView(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
     match &lab.present {
-        present if present.on => html! { <>{ bar(lab, live) }{ scene::frame(lab, live) }</> },
-        present if present.preparing => html! { <Preparation live={live.clone()} /> },
+        present if present.is_on() => html! { <>{ bar(lab, handle) }{ scene::frame(lab, handle) }</> },
+        present if present.is_preparing() => html! { <Preparation handle={handle.clone()} /> },
         _ => html! {},
     }
 }
 
-fn bar(lab: &Lab, live: &Live) -> Html {
+fn bar(lab: &Lab, handle: &Handle) -> Html {
     let present = &lab.present;
-    let (at, question) = (present.at, present.question());
+    let (at, question) = (present.at(), present.question());
     let title = present.entry().map_or(&lab.shown_run().session.scenario().title, |entry| &entry.title);
     let is_last = lab.present.is_decided(&lab.workspace, &lab.guided) && present.next_run().is_none();
     let (step, is_scene) =
-        (["hidden", "asked", "revealed"][present.step as usize], lab.present.is_scene_shown());
-    let forward = match present.step {
-        _ if present.showing.is_live => texts::BACK_TO_THE_LESSON,
+        (["hidden", "asked", "revealed"][present.step() as usize], lab.present.is_scene_shown());
+    let forward = match present.step() {
+        _ if present.showing().is_live => texts::BACK_TO_THE_LESSON,
         _ if is_last => texts::THE_END,
         _ if lab.present.is_decided(&lab.workspace, &lab.guided) => texts::NEXT_RUN,
         _ if is_scene => texts::PLAY_ON,
@@ -88,66 +88,66 @@ fn bar(lab: &Lab, live: &Live) -> Html {
         _ => texts::PLAY_ON,
     };
     let view = present.entry().map(|slide| slide.view).filter(|view| *view != View::Cluster);
-    let other = view.map(|view| if view == present.showing.view { View::Cluster } else { view });
-    let is_start = present.step == present.first_step() && at.is_none_or(|at| at == 0);
+    let other = view.map(|view| if view == present.showing().view { View::Cluster } else { view });
+    let is_start = present.step() == present.first_step() && at.is_none_or(|at| at == 0);
     html! {
-        <section class="present-bar" aria-label={texts::PRESENTATION} data-step={step} data-blank={present.blank.to_string()}>
+        <section class="present-bar" aria-label={texts::PRESENTATION} data-step={step} data-blank={present.is_blank().to_string()}>
             <h1>{ if title.is_empty() { texts::THIS_RUN } else { title } }
-                if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list.len()) }</span> }
+                if let Some(at) = at { <span class="present-place">{ texts::place_of(at + 1, present.list().len()) }</span> }
             </h1>
-            if present.step == Step::Hidden && !present.has_bet() && present.kind() == Kind::Runs {
-                { words_field(live, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, at, &text)) }
+            if present.step() == Step::Hidden && !present.has_bet() && present.kind() == Kind::Runs {
+                { words_field(handle, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, at, &text)) }
             }
             <div class="present-keys">
-                { for other.map(|view| press("present-view", texts::WALL_VIEWS[view as usize], live.press(|lab, _| lab.present.toggle_view()))) }
-                <button type="button" data-control="present-back" disabled={is_start} onclick={live.press(|lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided))}>{ texts::BACK }</button>
+                { for other.map(|view| press("present-view", texts::WALL_VIEWS[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
+                <button type="button" data-control="present-back" disabled={is_start} onclick={handle.press(|lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided))}>{ texts::BACK }</button>
                 <button type="button" class="present-next" data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
-                    onclick={live.press(|lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided))}>{ forward }</button>
-                { press("present-blank", texts::BLACK, live.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))) }
-                { press("present-fullscreen", texts::FULL_SCREEN, live.press(|lab, _| lab.workspace.out.push(Effect::FullScreen))) }
-                { button(Icon::CLOSE, texts::STOP_PRESENTING, "present-leave", false, live.press(|lab, _| lab.present.stop_presenting(&mut lab.workspace))) }
+                    onclick={handle.press(|lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided))}>{ forward }</button>
+                { press("present-blank", texts::BLACK, handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))) }
+                { press("present-fullscreen", texts::FULL_SCREEN, handle.press(|lab, _| lab.workspace.out.push(Effect::FullScreen))) }
+                { button(Icon::CLOSE, texts::STOP_PRESENTING, "present-leave", false, handle.press(|lab, _| lab.present.stop_presenting(&mut lab.workspace))) }
             </div>
             // A caption takes the question's place above the answers.
             if (is_scene || present.has_bet() && lab.present.caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
-            if present.blank {
-                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={live.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
+            if present.is_blank() {
+                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
             }
         </section>
     }
 }
 
 #[component]
-fn Preparation(LiveProps { live }: &LiveProps) -> Html {
+fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
     let panel = use_node_ref();
     use_drawn(&panel, (), |panel: &HtmlElement, ()| {
         let _ = panel.focus();
     });
-    let lab = live.read();
-    let list = &lab.present.list;
+    let lab = handle.read();
+    let list = lab.present.list();
     let address = format!("{}{}", lab.page().base, Route::Present(list::write(list)).print());
     let copy = {
         let address = address.clone();
-        live.press(move |lab, _| lab.workspace.out.push(Effect::Copy(address.clone())))
+        handle.press(move |lab, _| lab.workspace.out.push(Effect::Copy(address.clone())))
     };
     html! {
         <section class="share present-panel" ref={panel} role="dialog" tabindex="-1" aria-label={texts::PRESENT}>
             <div class="share-head">
                 <h2>{ texts::PRESENT }</h2>
-                { closer(Some("present-close"), live.press(|lab, _| lab.present.toggle_preparing())) }
+                { closer(Some("present-close"), handle.press(|lab, _| lab.present.toggle_preparing())) }
             </div>
             <p class="small">{ texts::PRESENT_SAYS }</p>
             <p class="exports">
-                { press("present-run", texts::PRESENT_RUN, live.press(|lab, _| lab.present.start(&mut lab.workspace))) }
-                <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={live.press(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided))}>{ texts::PRESENT_LIST }</button>
+                { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }
+                <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided))}>{ texts::PRESENT_LIST }</button>
             </p>
             <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a>
                 <a href="offline.html">{ texts::WITHOUT_A_NETWORK }</a>
-                { press("set-task", texts::SET_A_TASK, live.press(|lab, _| lab.edit_assignment())) }
-                if lab.present.lent { { press("present-keep", texts::ADD_TO_MY_LIST, live.press(|lab, _| lab.present.keep_linked_list(&mut lab.workspace.out))) } }</p>
+                { press("set-task", texts::SET_A_TASK, handle.press(|lab, _| lab.edit_assignment())) }
+                if lab.present.is_from_link() { { press("present-keep", texts::ADD_TO_MY_LIST, handle.press(|lab, _| lab.present.keep_linked_list(&mut lab.workspace.out))) } }</p>
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
-            <ol class="present-list">{ for list.iter().enumerate().map(|(index, one)| row(index, list.len(), one, live)) }</ol>
-            <adding::Adding live={live.clone()} />
+            <ol class="present-list">{ for list.iter().enumerate().map(|(index, one)| row(index, list.len(), one, handle)) }</ol>
+            <adding::Adding handle={handle.clone()} />
             if !list.is_empty() {
                 <p class="small">{ texts::LIST_SAYS }</p>
                 <p class="exports">
@@ -159,42 +159,42 @@ fn Preparation(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn row(index: usize, of: usize, entry: &Slide, live: &Live) -> Html {
+fn row(index: usize, of: usize, entry: &Slide, handle: &Handle) -> Html {
     let (place, address) = (index + 1, list::address(entry));
     html! {
         <li key={format!("{index}-{address}")} data-entry={place.to_string()}>
-            { words_field(live, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, _, text| lab.present.set_title(&mut lab.workspace.out, index, &text)) }
-            { words_field(live, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, Some(index), &text)) }
-            if matches!(entry.kind(), Kind::Runs | Kind::Three) { { details(index, entry, live) } }
+            { words_field(handle, ("entry-title", texts::title_of_run(place), &entry.title), move |lab, _, text| lab.present.set_title(&mut lab.workspace.out, index, &text)) }
+            { words_field(handle, ("entry-question", texts::question_about_run(place), &entry.question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, Some(index), &text)) }
+            if matches!(entry.kind(), Kind::Runs | Kind::Three) { { details(index, entry, handle) } }
             <div class="present-tools">
-                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, live.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
-                { sign("↓".into(), texts::move_down(place), "entry-down", place == of, live.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index))) }
+                { sign("↑".into(), texts::move_up(place), "entry-up", index == 0, handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index.saturating_sub(1)))) }
+                { sign("↓".into(), texts::move_down(place), "entry-down", place == of, handle.press(move |lab, _| lab.present.swap(&mut lab.workspace.out, index))) }
                 <a href={address} data-control="entry-open" aria-label={texts::open_run(place)}>{ texts::OPEN }</a>
-                { button(Icon::CLOSE, texts::remove_run(place), "entry-remove", false, live.press(move |lab, _| lab.present.remove(&mut lab.workspace.out, index))) }
+                { button(Icon::CLOSE, texts::remove_run(place), "entry-remove", false, handle.press(move |lab, _| lab.present.remove(&mut lab.workspace.out, index))) }
             </div>
         </li>
     }
 }
 
-fn details(index: usize, entry: &Slide, live: &Live) -> Html {
+fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     let answer = |(number, text): (usize, &String)| {
         let write = move |lab: &mut Lab, _, text: String| {
             lab.present.change_entry(&mut lab.workspace.out, index, |slide| {
                 slide.answers[number] = list::shortened(&text)
             });
         };
-        let mark = live.press(move |lab, _| {
+        let mark = handle.press(move |lab, _| {
             lab.present.change_entry(&mut lab.workspace.out, index, |slide| {
                 slide.right = Some(number).filter(|_| slide.right != Some(number));
             });
         });
         html! {
-            <p class="row">{ words_field(live, ("entry-answer", texts::answer_number(number + 1), text), write) }
+            <p class="row">{ words_field(handle, ("entry-answer", texts::answer_number(number + 1), text), write) }
                 { toggle("entry-right", texts::IS_RIGHT, entry.right == Some(number), mark) }</p>
         }
     };
     let choice = |name: &'static str, label: &'static str, options: Html, set: fn(&mut Slide, &str)| {
-        let choose = live.enter(move |lab, _, text| {
+        let choose = handle.enter(move |lab, _, text| {
             lab.present.change_entry(&mut lab.workspace.out, index, |slide| set(slide, &text))
         });
         html! { <label>{ label }<select data-control={name} onchange={choose}>{ options }</select></label> }

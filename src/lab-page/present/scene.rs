@@ -9,21 +9,21 @@ use web_sys::{Element, MessageEvent, Window};
 
 use crate::widgets::prelude::*;
 
-pub(super) fn frame(lab: &Lab, live: &Live) -> Html {
+pub(super) fn frame(lab: &Lab, handle: &Handle) -> Html {
     match lab.present.kind() {
         // A frame that changed its address would add a step to the browser's history.
         Kind::Scene(_) => {
-            html! { <div class="wall-scene"><Frame key={lab.present.shown} live={live.clone()} /></div> }
+            html! { <div class="wall-scene"><Frame key={lab.present.entries_shown()} handle={handle.clone()} /></div> }
         }
         _ => Html::default(),
     }
 }
 
 #[component]
-fn Frame(LiveProps { live }: &LiveProps) -> Html {
+fn Frame(HandleProps { handle }: &HandleProps) -> Html {
     let (frame, sent) = (use_node_ref(), use_mut_ref(|| 0));
     use_effect_with((), {
-        let (frame, live) = (frame.clone(), live.clone());
+        let (frame, handle) = (frame.clone(), handle.clone());
         move |()| {
             let listener = EventListener::new(&window(), "message", move |event| {
                 let message: &MessageEvent = event.unchecked_ref();
@@ -31,14 +31,14 @@ fn Frame(LiveProps { live }: &LiveProps) -> Html {
                 if let Some(what) =
                     message.data().as_string().filter(|_| is_own).and_then(|word| meant(&word))
                 {
-                    live.act(what);
+                    handle.act(what);
                 }
             });
             move || drop(listener)
         }
     });
-    let lab = live.read();
-    use_effect_with(lab.present.showing.scene_keys.clone(), {
+    let lab = handle.read();
+    use_effect_with(lab.present.showing().scene_keys.clone(), {
         let frame = frame.clone();
         move |keys| {
             let Some(theatre) = theatre(&frame) else { return };

@@ -4,46 +4,46 @@ use std::rc::Rc;
 
 use netsplit_lab::charts::latency::latency;
 use netsplit_lab::charts::visibility::strips;
-use netsplit_lab::results::checks::{Figure, changed, highlighted_operations};
+use netsplit_lab::results::checks::{MetricRow, changed, highlighted_operations};
 use netsplit_lab::share::files;
 use netsplit_scenario::metrics::Series;
 
-use crate::charts::Chart;
-use crate::results::checks::Lamps;
+use crate::charts::ChartView;
+use crate::results::checks::CheckList;
 use crate::widgets::fields::{head, link};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Clients>(Panel::CLIENTS, texts::CLIENTS_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<ResultsPanel>(Panel::RESULTS, texts::CLIENTS_TAB);
 
 #[component]
-fn Clients(LiveProps { live }: &LiveProps) -> Html {
-    let lit = live.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
-    let lab = &*live.read();
+fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
+    let lit = handle.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
+    let lab = &*handle.read();
     let figures = changed(lab.shown_run());
     let has_charts_below = lab.page().is_docked(Panel::CHARTS);
-    let select = live.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
+    let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
     let save = |name: &'static str, data: Series| {
-        live.press(move |lab, side| {
+        handle.press(move |lab, side| {
             files::save_csv(&mut lab.workspace.runs[side], name, data, &mut lab.workspace.out)
         })
     };
     html! {
         <>
-            <Lamps live={live.clone()} />
+            <CheckList handle={handle.clone()} />
             if !has_charts_below {
-                <Chart figure={Rc::new(latency(lab.shown_run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
-                <Chart figure={Rc::new(strips(lab.shown_run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
-                <p>{ link("more-charts", texts::MORE_CHARTS, live.press(|lab, _| lab.workspace.page.toggle_view(Panel::CHARTS))) }</p>
+                <ChartView figure={Rc::new(latency(lab.shown_run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
+                <ChartView figure={Rc::new(strips(lab.shown_run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
+                <p>{ link("more-charts", texts::MORE_CHARTS, handle.press(|lab, _| lab.workspace.page.toggle_view(Panel::CHARTS))) }</p>
             }
             { self::figures(&figures) }
         </>
     }
 }
 
-fn figures(figures: &[Figure]) -> Html {
+fn figures(figures: &[MetricRow]) -> Html {
     let table = |first: bool| {
         let rows = figures.iter().filter(|figure| figure.first == first);
-        let row = |figure: &Figure| html! { <FigureRow key={figure.metric.name.clone()} figure={figure.clone()} /> };
+        let row = |figure: &MetricRow| html! { <MetricLine key={figure.metric.name.clone()} figure={figure.clone()} /> };
         html! { <table>{ head(texts::FIGURE, &[texts::SINCE_LAST_CHANGE, texts::WHOLE_RUN]) }<tbody>{ for rows.map(row) }</tbody></table> }
     };
     html! {
@@ -60,12 +60,12 @@ fn figures(figures: &[Figure]) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct FigureProps {
-    figure: Figure,
+struct MetricProps {
+    figure: MetricRow,
 }
 
 #[component]
-fn FigureRow(props: &FigureProps) -> Html {
+fn MetricLine(props: &MetricProps) -> Html {
     let figure = &props.figure;
     let open = use_state(|| false);
     let (is_open, set_open) = (*open, open.setter());

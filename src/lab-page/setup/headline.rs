@@ -1,6 +1,6 @@
 //! The sentence that describes the cluster. Each underlined phrase opens a menu that floats over the map.
 
-use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Word};
+use netsplit_lab::setup::headline::{self, Choice, FOCUSED_CHOICE, Part, Phrase};
 
 use crate::widgets::prelude::*;
 
@@ -8,30 +8,30 @@ use crate::widgets::prelude::*;
 const LONG: usize = 75;
 
 #[component]
-pub(crate) fn Headline(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &*live.read();
+pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
     let (parts, open) = (headline::parts(lab.shown_run(), lab.page()), lab.headline.open_menu());
     let length: usize = parts.iter().map(|part| part.text.chars().count() + part.end.len() + 1).sum();
     html! {
         <div class={classes!("headline", (length > LONG).then_some("long"), open.map(|_| "open"))}>
-            <h1>{ for parts.into_iter().map(|part| phrase(part, open, live)) }</h1>
+            <h1>{ for parts.into_iter().map(|part| phrase(part, open, handle)) }</h1>
             if let Some(word) = open {
                 // It takes the click that closes the menu, which would otherwise cut a link below.
-                <div class="backdrop" onclick={live.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
+                <div class="backdrop" onclick={handle.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
                 <ul data-word={word.name()} aria-labelledby={word.name()}>
-                    { for headline::choices(lab.shown_run(), word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, live)) }
+                    { for headline::choices(lab.shown_run(), word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, handle)) }
                 </ul>
             }
-            { crate::setup::revision::offer(lab, live) }
+            { crate::setup::revision::offer(lab, handle) }
         </div>
     }
 }
 
-fn phrase(Part { text, word, end }: Part, open: Option<Word>, live: &Live) -> Html {
+fn phrase(Part { text, word, end }: Part, open: Option<Phrase>, handle: &Handle) -> Html {
     let text = match word {
         None => html! { { text } },
         Some(word) => {
-            let (onclick, onkeydown) = live.press_or_push(move |lab, _| lab.toggle_phrase(word));
+            let (onclick, onkeydown) = handle.press_or_key(move |lab, _| lab.toggle_phrase(word));
             html! {
                 <span class="choose" role="button" tabindex="0" id={word.name()} aria-expanded={(open == Some(word)).to_string()}
                     {onclick} {onkeydown}>{ text }</span>
@@ -41,11 +41,11 @@ fn phrase(Part { text, word, end }: Part, open: Option<Word>, live: &Live) -> Ht
     html! { <><span class="phrase">{ text }{ end }</span>{ " " }</> }
 }
 
-fn entry(word: Word, number: usize, choice: Choice, live: &Live) -> Html {
+fn entry(word: Phrase, number: usize, choice: Choice, handle: &Handle) -> Html {
     html! {
         <li>
             <button type="button" id={choice.is_chosen.then_some(FOCUSED_CHOICE)} data-choice={choice.id}
-                aria-pressed={choice.is_chosen.to_string()} onclick={live.press(move |lab, _| lab.choose_phrase(word, number))}>
+                aria-pressed={choice.is_chosen.to_string()} onclick={handle.press(move |lab, _| lab.choose_phrase(word, number))}>
                 <b>{ choice.says }</b><small>{ choice.system }</small><span>{ choice.explains }</span>
             </button>
         </li>

@@ -1,13 +1,13 @@
 //! The choice of protocols, and what the chosen one promises. The protocols describe themselves; nothing here knows one.
 
-use netsplit_lab::results::checks::Lamp;
+use netsplit_lab::results::checks::CheckResult;
 use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
 use crate::widgets::fields::word;
 use crate::widgets::prelude::*;
 
-pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
+pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
     let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());
     html! {
         <div class="gallery" id="protocol" tabindex="-1" role="group" aria-label={texts::PROTOCOL}>
@@ -16,14 +16,14 @@ pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
                     <p class="kicker">{ texts::PROTOCOL }</p>
                     <h2 data-protocol-chosen={chosen.id}>{ word(chosen.id, chosen.title) }</h2>
                 </div>
-                <button type="button" data-control="protocol" onclick={live.press(|lab, _| lab.setup.list_protocols(!lab.setup.lists_protocols()))}
+                <button type="button" data-control="protocol" onclick={handle.press(|lab, _| lab.setup.list_protocols(!lab.setup.lists_protocols()))}
                     aria-expanded={choosing.to_string()} aria-controls="protocols">
                     { if choosing { texts::KEEP_PROTOCOL } else { texts::CHOOSE_PROTOCOL } }
                 </button>
             </header>
             if choosing {
                 <p class="small">{ texts::SAME_CLUSTER }</p>
-                <ul id="protocols">{ for lab.shown_run().protocols().map(|entry| card(entry, lab, live)) }</ul>
+                <ul id="protocols">{ for lab.shown_run().protocols().map(|entry| card(entry, lab, handle)) }</ul>
             } else {
                 <p class="summary">{ chosen.summary }</p>
                 <p class="small paper">{ texts::BASED_ON }{ chosen.paper }</p>
@@ -33,7 +33,7 @@ pub(crate) fn gallery(lab: &Lab, live: &Live) -> Html {
 }
 
 /// The chosen protocol has its settings, the others their defaults.
-fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
+fn card(entry: &netsplit_protocols::Entry, lab: &Lab, handle: &Handle) -> Html {
     let (about, nodes) = ((entry.about)(), lab.shown_run().session.scenario().group_size());
     let id = about.id;
     let is_chosen = id == lab.shown_run().session.about().id;
@@ -46,7 +46,7 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
     html! {
         <li key={id}>
             <button type="button" class="pick" data-protocol={id}
-                onclick={live.to(To::Chosen).press(move |lab, side| lab.choose_protocol(side, id))}
+                onclick={handle.to(To::Chosen).press(move |lab, side| lab.choose_protocol(side, id))}
                 aria-pressed={is_chosen.to_string()}>
                 <span class="head"><b>{ about.title }</b><i>{ consistency(&contract) }</i></span>
                 <span>{ about.summary }</span>
@@ -56,7 +56,7 @@ fn card(entry: &netsplit_protocols::Entry, lab: &Lab, live: &Live) -> Html {
     }
 }
 
-pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
+pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
     let (contract, nodes) =
         (lab.shown_run().session.contract(), lab.shown_run().session.scenario().group_size());
     html! {
@@ -71,7 +71,7 @@ pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
             <table class="promises">
                 <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::MADE }</th>
                     <th scope="col">{ texts::SO_FAR }</th></tr></thead>
-                <tbody>{ for lamps.iter().map(promise) }</tbody>
+                <tbody>{ for results.iter().map(promise) }</tbody>
             </table>
             <details>
                 <summary>{ survived(&contract, nodes) }</summary>
@@ -85,12 +85,12 @@ pub(crate) fn contract(lab: &Lab, lamps: &[Lamp]) -> Html {
     }
 }
 
-fn promise(lamp: &Lamp) -> Html {
+fn promise(check: &CheckResult) -> Html {
     html! {
-        <tr class={classes!(lamp.kind.name(), lamp.promised.then_some("made"))} data-promise={lamp.name} title={lamp.explanation}>
-            <th scope="row">{ word(lamp.name, lamp.title) }</th>
-            <td>{ if lamp.promised { texts::YES } else { texts::NO } }</td>
-            <td class="so-far">{ lamp.kind.name() }</td>
+        <tr class={classes!(check.kind.name(), check.promised.then_some("made"))} data-promise={check.name} title={check.explanation}>
+            <th scope="row">{ word(check.name, check.title) }</th>
+            <td>{ if check.promised { texts::YES } else { texts::NO } }</td>
+            <td class="so-far">{ check.kind.name() }</td>
         </tr>
     }
 }

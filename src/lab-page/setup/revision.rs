@@ -5,12 +5,12 @@ use netsplit_lab::setup::revision::{offers_fixes, rerun_with_fixes};
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;
 
-pub(crate) fn offer(lab: &Lab, live: &Live) -> Html {
+pub(crate) fn offer(lab: &Lab, handle: &Handle) -> Html {
     html! {
         if offers_fixes(&lab.workspace) {
             <p class="small old-revision">
                 { texts::OLD_REVISION }{ " " }
-                { press("rerun-with-fixes", texts::RERUN_WITH_FIXES, live.to(To::Each).press(|lab, side| rerun_with_fixes(&mut lab.workspace, side))) }
+                { press("rerun-with-fixes", texts::RERUN_WITH_FIXES, handle.to(To::Each).press(|lab, side| rerun_with_fixes(&mut lab.workspace, side))) }
             </p>
         }
     }

@@ -36,7 +36,7 @@ pub(super) struct Drag {
     moves: bool,
 }
 
-pub(super) fn down(held: &mut Option<Drag>, event: &PointerEvent, _: &Live) {
+pub(super) fn down(held: &mut Option<Drag>, event: &PointerEvent, _: &Handle) {
     if event.button() != 0 || held.as_ref().is_some_and(|drag| drag.moves) {
         return;
     }
@@ -49,7 +49,7 @@ pub(super) fn down(held: &mut Option<Drag>, event: &PointerEvent, _: &Live) {
     *held = thing.map(|thing| Drag { thing, pointer, began, moves: false });
 }
 
-pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) {
+pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
     let Some(drag) = held.as_mut().filter(|drag| drag.pointer == event.pointer_id()) else { return };
     let at = place_of(event);
     if !drag.moves {
@@ -64,43 +64,43 @@ pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) 
         }
     }
     if let Thing::Split(from) = drag.thing {
-        hold(live, from, at.x);
+        hold(handle, from, at.x);
     } else {
         show(Some(at));
         mark(under(at).map(|(element, _)| element).as_ref());
     }
 }
 
-pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) {
+pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
     let Some(Drag { thing, moves: true, .. }) = let_go(held, event) else { return };
     let at = place_of(event);
     if let Thing::Split(from) = thing {
-        hold(live, from, at.x);
-        return live.act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side));
+        hold(handle, from, at.x);
+        return handle.act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side));
     }
     let copies = event.shift_key() || event.alt_key();
     if let Some((_, place)) = under(at) {
-        live.act(move |lab, side| lab.sharding.drop_on(&mut lab.workspace, side, thing, place, copies));
+        handle.act(move |lab, side| lab.sharding.drop_on(&mut lab.workspace, side, thing, place, copies));
     }
 }
 
-pub(super) fn cancel(held: &mut Option<Drag>, event: &PointerEvent, live: &Live) {
+pub(super) fn cancel(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
     if let Some(Drag { thing: Thing::Split(_), .. }) = let_go(held, event) {
-        live.act(|lab, side| lab.sharding.cancel_drag(side));
+        handle.act(|lab, side| lab.sharding.cancel_drag(side));
     }
 }
 
-pub(super) fn cut(live: &Live, event: MouseEvent) {
+pub(super) fn cut(handle: &Handle, event: MouseEvent) {
     if touched(&event, ".space[data-splits]").is_some()
-        && let Some(key) = border_under(live, event.client_x().into())
+        && let Some(key) = border_under(handle, event.client_x().into())
     {
-        live.act(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Split(key)));
+        handle.act(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, Reshape::Split(key)));
     }
 }
 
-fn hold(live: &Live, from: Key, x: f64) {
-    if let Some(to) = border_under(live, x) {
-        live.act(move |lab, side| lab.sharding.drag_split_point(&mut lab.workspace, side, from, to, false));
+fn hold(handle: &Handle, from: Key, x: f64) {
+    if let Some(to) = border_under(handle, x) {
+        handle.act(move |lab, side| lab.sharding.drag_split_point(&mut lab.workspace, side, from, to, false));
     }
 }
 
@@ -120,9 +120,9 @@ fn touched(event: &MouseEvent, which: &str) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(which).ok()?
 }
 
-fn border_under(live: &Live, x: f64) -> Option<Key> {
+fn border_under(handle: &Handle, x: f64) -> Option<Key> {
     let bar = document().query_selector("[data-bar]").ok()??.get_bounding_client_rect();
-    let keys = live.read().shown_run().session.scenario().keys;
+    let keys = handle.read().shown_run().session.scenario().keys;
     (bar.width() > 0.0).then(|| border_at((x - bar.left()) / bar.width(), keys))
 }
 

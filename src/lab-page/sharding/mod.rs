@@ -7,7 +7,7 @@ use netsplit_lab::queries;
 use netsplit_lab::results::checks;
 use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::{Piece, Shape, Space, Tick, points};
-use netsplit_lab::sharding::{Labelled, Load, ShardCopy, Split};
+use netsplit_lab::sharding::{Labelled, Load, ShardCopy, Shards};
 use netsplit_lab::workspace::editing::Reach;
 use netsplit_sim::action::Reshape;
 use netsplit_sim::frame::{NodeFrame, Status};
@@ -18,14 +18,14 @@ use netsplit_sim::sorting::InOrder;
 use self::drag::Drag;
 use crate::map::menu::{choices, facts, item, single};
 use crate::map::px;
-use crate::results::checks::Lamps;
+use crate::results::checks::CheckList;
 use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab = Tab {
     is_there: |lab| lab.shown_run().shows_shards(),
-    ..Tab::new::<SplitPanel>(Panel::SPLIT, texts::SPLIT_TAB)
+    ..Tab::new::<ShardingPanel>(Panel::SHARDING, texts::SPLIT_TAB)
 };
 
 /// In pixels: the ring's square and its circles, the bar and its tallest tick, the narrowest panel, and about one letter.
@@ -40,28 +40,28 @@ const LETTER: f64 = 7.5;
 const BLOCKS: usize = 8;
 const MOVES: usize = 6;
 
-struct SplitView<'a> {
-    live: &'a Live,
+struct ShardingView<'a> {
+    handle: &'a Handle,
     lab: &'a Lab,
-    split: Split<'a>,
+    split: Shards<'a>,
     load: Load,
     space: Space,
 }
 
 #[component]
-fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
+fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
     let held = use_mut_ref(|| None::<Drag>);
-    let hand = |does: fn(&mut Option<Drag>, &PointerEvent, &Live)| {
+    let hand = |does: fn(&mut Option<Drag>, &PointerEvent, &Handle)| {
         let held = held.clone();
-        live.hear(move |live, event| does(&mut held.borrow_mut(), &event, live))
+        handle.listen(move |handle, event| does(&mut held.borrow_mut(), &event, handle))
     };
-    let lab = &*live.read();
-    let (Some(split), Some(about)) = (Split::shown(lab.shown_run()), lab.shown_run().scheme()) else {
+    let lab = &*handle.read();
+    let (Some(split), Some(about)) = (Shards::shown(lab.shown_run()), lab.shown_run().scheme()) else {
         return html! {};
     };
     let load = Load::of(lab.shown_run().session.cluster().history(), split.map, lab.shown_run().frame.now);
     let space = Space::of(split.map, about.ordered, &load);
-    let shown = SplitView { live, lab, split, load, space };
+    let shown = ShardingView { handle, lab, split, load, space };
     let (shape, caption) = match shown.space.shape {
         Shape::Ranges => ("ranges", texts::RANGES),
         Shape::Ring => ("ring", texts::RING),
@@ -71,25 +71,25 @@ fn SplitPanel(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <div class="split" data-map-version={version.to_string()} data-space={shape}
             onpointerdown={hand(drag::down)} onpointermove={hand(drag::moved)} onpointerup={hand(drag::up)}
-            onpointercancel={hand(drag::cancel)} ondblclick={live.hear(drag::cut)}>
+            onpointercancel={hand(drag::cancel)} ondblclick={handle.listen(drag::cut)}>
             <p class="split-head"><b>{ about.title }</b><span class="unit">{ texts::map_version(version) }</span></p>
             if shown.space.shape == Shape::Ring { { shown.ring() } } else { { shown.bar() } }
             <p class="small">{ caption }</p>
             { heat(shown.load.most) }
-            <Lamps live={live.clone()} brief=true />
+            <CheckList handle={handle.clone()} brief=true />
             if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
             { for shown.split.shards.iter().filter(|shard| shown.split.is_chosen(shard)).map(|shard| shown.card(shard)) }
             { shown.nodes() }
             { shown.moves() }
             { figures(lab) }
-            { asks(lab, live) }
+            { asks(lab, handle) }
             <div class="ghost" aria-hidden="true" hidden=true></div>
         </div>
     }
 }
 
-fn point<E: Clone + 'static>(live: &Live, key: Option<Key>) -> Callback<E> {
-    live.on(move |lab, side, _| lab.run_mut(side).pointed.shard = key)
+fn point<E: Clone + 'static>(handle: &Handle, key: Option<Key>) -> Callback<E> {
+    handle.on(move |lab, side, _| lab.run_mut(side).pointed.shard = key)
 }
 
 fn at(share: f64) -> String {
@@ -127,7 +127,7 @@ fn heat(most: f64) -> Html {
     }
 }
 
-impl SplitView<'_> {
+impl ShardingView<'_> {
     fn names(&self, nodes: &[NodeId]) -> String {
         let names: Vec<&str> = nodes.iter().map(|node| self.lab.shown_run().names.node(*node)).collect();
         names.join(", ")
@@ -135,7 +135,7 @@ impl SplitView<'_> {
 
     /// Bar and ring draw a shard differently; everything else is here.
     fn shard(&self, shard: &Labelled<'_>, drawing: Html) -> Html {
-        let Self { live, split, load, .. } = self;
+        let Self { handle, split, load, .. } = self;
         let (key, members) = (shard.first, &shard.shard.members);
         let (owners, up) = (self.names(members), self.running(shard));
         let (reach, running) = match up {
@@ -159,13 +159,13 @@ impl SplitView<'_> {
             (up == 0).then_some("unreadable"),
         );
         let (onclick, onkeydown) =
-            live.press_or_push(move |lab, side| toggle_shard_card(lab.run_mut(side), key));
+            handle.press_or_key(move |lab, side| toggle_shard_card(lab.run_mut(side), key));
         html! {
             <g key={shard.shard.id.0} {class} role="button" tabindex="0" aria-label={spoken}
                 aria-pressed={chosen.to_string()} data-shard={shard.label.clone()}
                 data-owner={owners} data-keys={shard.keys.to_string()} data-reach={reach}
                 data-drag={format!("shard:{}", key.0)}
-                onpointerenter={point(live, Some(key))} onpointerleave={point(live, None)} onfocus={point(live, Some(key))} onblur={point(live, None)}
+                onpointerenter={point(handle, Some(key))} onpointerleave={point(handle, None)} onfocus={point(handle, Some(key))} onblur={point(handle, None)}
                 {onclick} {onkeydown}>
                 { drawing }
             </g>
@@ -224,7 +224,7 @@ impl SplitView<'_> {
     }
 
     fn split_point(&self, shard: &Labelled<'_>) -> Html {
-        let Self { live, lab, split, .. } = self;
+        let Self { handle, lab, split, .. } = self;
         let key = shard.first;
         let held = lab.sharding.drag(lab.shown_side()).filter(|shift| shift.from == key);
         let now = held.map_or(key, |shift| shift.to);
@@ -232,7 +232,7 @@ impl SplitView<'_> {
         let before = split.holder(Key(key.0 - 1)).map_or("", |before| &before.label);
         let spoken = texts::split_point(&shard.label, describe::key(now), before);
         let x = at(f64::from(now.0) / split.map.owners.len() as f64);
-        let onkeydown = live.keys(move |sign, shift| {
+        let onkeydown = handle.keys(move |sign, shift| {
             let far = if shift { 10 } else { 1 };
             match sign {
                 "ArrowLeft" | "ArrowDown" => {
@@ -255,7 +255,7 @@ impl SplitView<'_> {
                 aria-valuemin={(least.0 + 1).to_string()} aria-valuemax={(most.0 + 1).to_string()}
                 aria-valuetext={texts::begins_at(describe::key(now))}
                 data-split={(key.0 + 1).to_string()} data-drag={format!("split:{}", key.0)} {onkeydown}
-                onblur={live.on(|lab, side, _: FocusEvent| lab.sharding.drop_split_point(&mut lab.workspace, side))}>
+                onblur={handle.on(|lab, side, _: FocusEvent| lab.sharding.drop_split_point(&mut lab.workspace, side))}>
                 <line class="reach" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
                 <line class="cut-line" x1={x.clone()} x2={x.clone()} y1="0" y2={px(BAR + 2.0)} />
                 if held.is_some() { <text class="held-at" x={x} y={px(BAR + TALL + 6.0)}>{ describe::key(now) }</text> }
@@ -311,7 +311,7 @@ impl SplitView<'_> {
 
     /// Everything that can be done to a shard, for people who would rather not drag.
     fn card(&self, shard: &Labelled<'_>) -> Html {
-        let Self { live, split, load, space, .. } = self;
+        let Self { handle, split, load, space, .. } = self;
         let (key, members, up) = (shard.first, &shard.shard.members, self.running(shard));
         let keys: Vec<Key> = split.map.held(shard.shard.id).collect();
         let others: Vec<NodeId> =
@@ -323,7 +323,7 @@ impl SplitView<'_> {
                 text.to_owned(),
                 hint,
                 false,
-                live.press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, change.clone())),
+                handle.press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, change.clone())),
             )
         };
         let mut told = vec![
@@ -344,7 +344,7 @@ impl SplitView<'_> {
         html! {
             <section class="chosen-shard" aria-label={texts::shard(&shard.label)} data-chosen={shard.label.clone()}>
                 <header><h3>{ texts::shard(&shard.label) }</h3>
-                    { closer(None, live.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))) }</header>
+                    { closer(None, handle.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))) }</header>
                 { facts(told) }
                 <div class="items">
                     { for members.iter().copied().map(move_from) }
@@ -369,7 +369,7 @@ impl SplitView<'_> {
         does: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
     ) -> Html {
         let choice =
-            |&node: &NodeId| (self.names(&[node]), self.live.press(move |lab, side| does(lab, side, node)));
+            |&node: &NodeId| (self.names(&[node]), self.handle.press(move |lab, side| does(lab, side, node)));
         if nodes.is_empty() {
             html! {}
         } else {
@@ -378,7 +378,7 @@ impl SplitView<'_> {
     }
 
     fn nodes(&self) -> Html {
-        let Self { live, lab, split, space, .. } = self;
+        let Self { handle, lab, split, space, .. } = self;
         let large = split.shards.len() <= BLOCKS && space.shape == Shape::Ranges;
         let is_inside = |node: &NodeFrame| split.map.nodes.contains(&node.id);
         let zone = |inside: bool| {
@@ -393,7 +393,7 @@ impl SplitView<'_> {
                 <div class="zone-head">
                     <h3>{ texts::IN_THE_CLUSTER }</h3>
                     <button type="button" class="text" data-control="copying" aria-pressed={lab.sharding.is_copying().to_string()}
-                        onclick={live.press(|lab, _| lab.sharding.set_copying(!lab.sharding.is_copying()))}>
+                        onclick={handle.press(|lab, _| lab.sharding.set_copying(!lab.sharding.is_copying()))}>
                         { if lab.sharding.is_copying() { texts::DRAGGING_COPIES } else { texts::DRAGGING_MOVES } }</button>
                 </div>
                 <div class={if large { "zone blocks" } else { "zone" }} data-inside="true" data-drop="inside"
@@ -408,7 +408,7 @@ impl SplitView<'_> {
     }
 
     fn node(&self, frame: &NodeFrame, inside: bool, large: bool) -> Html {
-        let Self { live, lab, split, .. } = self;
+        let Self { handle, lab, split, .. } = self;
         let (node, name) = (frame.id, lab.shown_run().names.node(frame.id).to_owned());
         let view = frame.replica.sharding.as_ref();
         let keeps_map = view.is_some_and(|view| view.keeps_map);
@@ -433,7 +433,7 @@ impl SplitView<'_> {
             split.is_node_lit(node).then_some("lit"),
             (frame.status != Status::Up).then_some("down")
         );
-        let point = |node| live.on(move |lab, side, _: PointerEvent| lab.run_mut(side).pointed.node = node);
+        let point = |node| handle.on(move |lab, side, _: PointerEvent| lab.run_mut(side).pointed.node = node);
         html! {
             <div key={node.0} {class} data-drop={format!("node:{}", node.0)} data-card={name.clone()}
                 onpointerenter={point(Some(node))} onpointerleave={point(None)}>
@@ -442,7 +442,7 @@ impl SplitView<'_> {
                         if !state.is_empty() { <span class="unit">{ " " }{ state }</span> }</span>
                     if !keeps_map {
                         <button type="button" data-reshape={reshape} data-of={name.clone()} aria-label={format!("{verb}: {name}")}
-                            onclick={live.press(move |lab, side| lab.sharding.set_membership(&mut lab.workspace, side, Reach::BothRuns, node, !inside))}>{ verb }</button>
+                            onclick={handle.press(move |lab, side| lab.sharding.set_membership(&mut lab.workspace, side, Reach::BothRuns, node, !inside))}>{ verb }</button>
                     }
                 </div>
                 <div class="copies">
@@ -461,7 +461,7 @@ impl SplitView<'_> {
 
     /// A node's replica of a shard.
     fn copy(&self, copy: &ShardCopy, node: NodeId, large: bool) -> Html {
-        let Self { live, split, load, .. } = self;
+        let Self { handle, split, load, .. } = self;
         let (key, share, owner) = (copy.key, copy.share, self.names(&[node]));
         let class = classes!(
             "copy-block",
@@ -492,9 +492,9 @@ impl SplitView<'_> {
             <button type="button" key={copy.id.0} {class} data-copy={copy.state} data-shard={copy.label.clone()} data-owner={owner.clone()}
                 data-drag={can_move.then(|| format!("shard:{}:{}", key.0, node.0))}
                 aria-label={texts::spoken_on(&spoken, &owner)} title={spoken}
-                onpointerenter={point(live, Some(key))} onpointerleave={point(live, None)} onfocus={point(live, Some(key))} onblur={point(live, None)}
-                onclick={live.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))}
-                onkeydown={live.keys(drop)}>
+                onpointerenter={point(handle, Some(key))} onpointerleave={point(handle, None)} onfocus={point(handle, Some(key))} onblur={point(handle, None)}
+                onclick={handle.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))}
+                onkeydown={handle.keys(drop)}>
                 { copy.label.clone() }
                 if let Some(share) = share {
                     <svg class="progress" width="100%" height="3" aria-hidden="true"><rect x="0" y="0" height="3" width={at(share)} /></svg>
@@ -592,7 +592,7 @@ fn figures(lab: &Lab) -> Html {
     }
 }
 
-fn asks(lab: &Lab, live: &Live) -> Html {
+fn asks(lab: &Lab, handle: &Handle) -> Html {
     let side = lab.shown_side();
     let client = lab.setup.client(side).unwrap_or(ClientId(0));
     let history = lab.shown_run().session.cluster().history();
@@ -609,7 +609,7 @@ fn asks(lab: &Lab, live: &Live) -> Html {
     html! {
         <div class="asks">
             <h3>{ texts::QUERY_KEYS }</h3>
-            <div class="items">{ for lab.map(side).queries(client).into_iter().map(|one| item(lab, one, live)) }</div>
+            <div class="items">{ for lab.map(side).queries(client).into_iter().map(|one| item(lab, one, handle)) }</div>
             if latest.is_empty() { <p class="nothing">{ texts::NO_QUERIES }</p> }
             <ol>{ for latest.iter().map(row) }</ol>
         </div>

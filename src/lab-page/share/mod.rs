@@ -24,18 +24,18 @@ use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     let field = use_node_ref();
     // Only when the card opens: locking something further down must not scroll back up here.
     use_drawn(&field, (), |field: &HtmlInputElement, ()| {
         let _ = field.focus();
         field.select();
     });
-    let lab = live.read();
+    let lab = handle.read();
     let Some(card) = lab.share.card() else { return html! {} };
-    let stage = |form: &'static str| live.press(move |lab, side| lab.save_map(side, form, picture::svg));
+    let stage = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
     let diagram = |form: &'static str| {
-        live.press(move |lab, side| {
+        handle.press(move |lab, side| {
             pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form)
         })
     };
@@ -43,14 +43,14 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
                 <h2>{ texts::SHARE_THIS_RUN }</h2>
-                { closer(Some("share-close"), live.press(|lab, _| lab.share.close())) }
+                { closer(Some("share-close"), handle.press(|lab, _| lab.share.close())) }
             </div>
             <section class="share-part" aria-label={texts::LINK}>
                 <p role="status">{ card.said }</p>
                 if !card.address.is_empty() {
                     <div class="row">
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
-                        { press("copy-link", texts::COPY, copy(live, &card.address)) }
+                        { press("copy-link", texts::COPY, copy(handle, &card.address)) }
                     </div>
                 }
                 <p class="small">{ card.opens.clone() }{ for only_here(&card.address).map(|warning| format!(" {warning}")) }</p>
@@ -63,14 +63,14 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                             { squares(code) }
                             <div>
                                 <p class="small">{ code.words.clone() }</p>
-                                { press("show-code", texts::SHOW_FULL_SCREEN, live.press(|lab, _| lab.share.show_code(true))) }
+                                { press("show-code", texts::SHOW_FULL_SCREEN, handle.press(|lab, _| lab.share.show_code(true))) }
                             </div>
                         </div>
                     },
                     Err(why) => html! { <p data-refused="true">{ why.clone() }</p> },
                 } }
             </details>
-            if let Some(snippet) = lab.snippet(lab.shown_side()) { { embed(&lab, card, &snippet, live) } }
+            if let Some(snippet) = lab.snippet(lab.shown_side()) { { embed(&lab, card, &snippet, handle) } }
             if card.run.is_some() {
                 <details class="share-part" name="share">
                     <summary data-control="share-locks">{ texts::LOCKS }</summary>
@@ -78,7 +78,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                     { for Lock::ALL.into_iter().map(|lock| html! {
                         <label class="check" key={lock.id()}>
                             <input type="checkbox" data-control={format!("lock-{}", lock.id())} checked={card.locks.contains(&lock)}
-                                onchange={live.on(move |lab, side, _| lab.share.toggle_lock(&lab.workspace.runs[side], &lab.workspace.page, lock))} />
+                                onchange={handle.on(move |lab, side, _| lab.share.toggle_lock(&lab.workspace.runs[side], &lab.workspace.page, lock))} />
                             <span>{ texts::lock(title(lock)) }</span>
                         </label>
                     }) }
@@ -86,7 +86,7 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
             }
             <details class="share-part" name="share">
                 <summary data-control="share-files">{ texts::FILES }</summary>
-                { saves(live) }
+                { saves(handle) }
             </details>
             <details class="share-part" name="share">
                 <summary data-control="share-pictures">{ texts::PICTURES }</summary>
@@ -98,20 +98,20 @@ pub(crate) fn ShareCard(LiveProps { live }: &LiveProps) -> Html {
                     { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
                 </p>
             </details>
-            <p class="share-part">{ press("handout", texts::HANDOUT, live.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }</p>
-            if card.showing { <FullScreenCode live={live.clone()} /> }
+            <p class="share-part">{ press("handout", texts::HANDOUT, handle.press(|lab, side| lab.save_handout(side, picture::svg, texts::MARKS))) }</p>
+            if card.showing { <FullScreenCode handle={handle.clone()} /> }
         </section>
     }
 }
 
-fn copy(live: &Live, text: &str) -> Callback<MouseEvent> {
+fn copy(handle: &Handle, text: &str) -> Callback<MouseEvent> {
     let text = text.to_owned();
-    live.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))
+    handle.press(move |lab, _| lab.workspace.out.push(Effect::Copy(text.clone())))
 }
 
-fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
+fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
     let host = card.embed.host;
-    let choose = live.on(|lab, _, name: String| {
+    let choose = handle.on(|lab, _, name: String| {
         let host = Host::ALL.into_iter().find(|host| host.name() == name);
         lab.share.choose_embed(|embed| embed.host = host.unwrap_or_default());
     });
@@ -130,13 +130,13 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, live: &Live) -> Html {
             if !lab.page().route.is_chapter() {
                 <label class="check">
                     <input type="checkbox" data-control="embed-clients" checked={card.embed.shows_clients}
-                        onchange={live.on(|lab, _, _| lab.share.choose_embed(|embed| embed.shows_clients ^= true))} />
+                        onchange={handle.on(|lab, _, _| lab.share.choose_embed(|embed| embed.shows_clients ^= true))} />
                     <span>{ texts::EMBED_CLIENTS }</span>
                 </label>
             }
             <p class="small">{ host.instructions() }</p>
             { field("embed", texts::EMBED_HTML, snippet.to_owned()) }
-            { press("copy-embed", texts::COPY_HTML, copy(live, snippet)) }
+            { press("copy-embed", texts::COPY_HTML, copy(handle, snippet)) }
             if let Some(file) = host.file() { { field("embed-file", texts::EMBED_FILE, file) } }
         </details>
     }
@@ -153,12 +153,12 @@ pub(crate) fn squares(code: &Code) -> Html {
     }
 }
 
-fn saves(live: &Live) -> Html {
-    let chosen = live.hear(|live, file| {
-        read(live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+fn saves(handle: &Handle) -> Html {
+    let chosen = handle.listen(|handle, file| {
+        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
     });
     let export = |form: &'static str| {
-        live.press(move |lab, side| {
+        handle.press(move |lab, side| {
             share::files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out)
         })
     };
@@ -166,13 +166,13 @@ fn saves(live: &Live) -> Html {
         <>
             <p class="small">{ texts::SCENARIO_SAYS }</p>
             <p class="exports">
-                { press("save-scenario", texts::SAVE_SCENARIO, live.press(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
+                { press("save-scenario", texts::SAVE_SCENARIO, handle.press(|lab, side| share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out))) }
                 { file("scenario-file", Some(".toml,.txt,text/plain"), texts::OPEN_SCENARIO, chosen) }
             </p>
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
-                { press("save-figures", texts::FIGURES_AS_CSV, live.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
+                { press("save-figures", texts::FIGURES_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">
@@ -184,14 +184,14 @@ fn saves(live: &Live) -> Html {
 
 /// The code full screen, as the browser's own modal dialog.
 #[component]
-fn FullScreenCode(LiveProps { live }: &LiveProps) -> Html {
+fn FullScreenCode(HandleProps { handle }: &HandleProps) -> Html {
     let dialog = use_node_ref();
     use_drawn(&dialog, (), |dialog: &HtmlDialogElement, ()| {
         let _ = dialog.show_modal();
     });
-    let lab = live.read();
+    let lab = handle.read();
     let Some(Card { code: Ok(code), address, .. }) = lab.share.card() else { return html! {} };
-    let hide = live.on(|lab, _, ()| lab.share.show_code(false));
+    let hide = handle.on(|lab, _, ()| lab.share.show_code(false));
     let closed = hide.reform(|event: Event| event.stop_propagation());
     html! {
         <dialog class="share-wall" ref={dialog} aria-label={texts::QR_CODE_OF_LINK} onclose={closed}>
@@ -204,8 +204,8 @@ fn FullScreenCode(LiveProps { live }: &LiveProps) -> Html {
 }
 
 #[component]
-pub(crate) fn LockedLine(LiveProps { live }: &LiveProps) -> Html {
-    let lab = live.read();
+pub(crate) fn LockedLine(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
     let words: Vec<&str> = lab.shown_run().locks().iter().map(|lock| title(*lock)).collect();
     let what = match words.as_slice() {
         [] => return html! {},
@@ -230,9 +230,9 @@ pub(crate) fn embed_foot(lab: &Lab) -> Option<Html> {
 }
 
 /// Scenario files can be dropped anywhere on the lab.
-pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
+pub(crate) fn drops(handle: &Handle) -> impl Iterator<Item = EventListener> {
     ["dragover", "dragleave", "drop"].into_iter().map(|name| {
-        let (live, options) = (live.clone(), EventListenerOptions::enable_prevent_default());
+        let (handle, options) = (handle.clone(), EventListenerOptions::enable_prevent_default());
         EventListener::new_with_options(&window(), name, options, move |event| {
             let Some(event) = event.dyn_ref::<DragEvent>() else { return };
             // The event also comes when the pointer moves from one element to another; only at the window's edge there is no
@@ -240,7 +240,7 @@ pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
             if name == "dragleave" && event.related_target().is_some() {
                 return;
             }
-            let data = event.data_transfer().filter(|_| live.read().page().route.is_lab());
+            let data = event.data_transfer().filter(|_| handle.read().page().route.is_lab());
             let files = data.filter(|data| data.types().includes(&"Files".into(), 0));
             let is_over = name == "dragover" && files.is_some();
             if let Some(root) = document().document_element() {
@@ -253,9 +253,9 @@ pub(crate) fn drops(live: &Live) -> impl Iterator<Item = EventListener> {
             event.prevent_default();
             let Some(files) = files.and_then(|data| data.files()).filter(|_| name == "drop") else { return };
             // Only one scenario can be open, but submissions may come as one file per student.
-            let count = if live.read().assignment().is_some() { files.length() } else { 1 };
+            let count = if handle.read().assignment().is_some() { files.length() } else { 1 };
             for file in (0..count).filter_map(|place| files.get(place)) {
-                read(&live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
+                read(&handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
             }
         })
     })

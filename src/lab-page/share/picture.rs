@@ -3,7 +3,7 @@
 
 use netsplit_lab::geometry::Size;
 use netsplit_lab::map::flights::Flight;
-use netsplit_lab::map::picture::Stage;
+use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::views::spacetime::drawing::{COLOURS, PAPER, drawn};
 use yew::virtual_dom::VNode;
@@ -44,9 +44,9 @@ fn style() -> String {
     })
 }
 
-pub(super) fn svg(stage: &Stage, flights: &[Flight]) -> String {
+pub(super) fn svg(stage: &MapPicture, flights: &[Flight]) -> String {
     // The map is a file of its own, which the picture could not fetch.
-    let stage = &Stage { map: None, ..stage.clone() };
+    let stage = &MapPicture { map: None, ..stage.clone() };
     let Size { width, height } = stage.size;
     let style = style();
     let mut out = format!(

@@ -6,13 +6,13 @@ use yew::prelude::*;
 const SAY_EVERY_MS: f64 = 900.0;
 
 #[derive(Default)]
-pub(crate) struct Voice {
+pub(crate) struct LiveRegion {
     region: NodeRef,
     last_ms: f64,
     pub(crate) unsaid: Option<String>,
 }
 
-impl Voice {
+impl LiveRegion {
     pub(crate) fn view(&self) -> Html {
         html! { <p class="unseen" role="status" aria-live="polite" ref={self.region.clone()}></p> }
     }

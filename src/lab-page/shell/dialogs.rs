@@ -1,7 +1,7 @@
 //! The help, and notices.
 
 use gloo::timers::callback::Interval;
-use netsplit_lab::page::announcer::Telling;
+use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::page::outbox::{Notice, Tone};
 use web_sys::{Element, HtmlDialogElement};
 
@@ -11,10 +11,10 @@ use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn Notices(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn Notices(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section class="notices" aria-label={texts::NOTICES}>
-            { for live.read().workspace.out.notices().iter().map(|notice| html! { <OneNotice key={notice.number} notice={notice.clone()} live={live.clone()} /> }) }
+            { for handle.read().workspace.out.notices().iter().map(|notice| html! { <OneNotice key={notice.number} notice={notice.clone()} handle={handle.clone()} /> }) }
         </section>
     }
 }
@@ -22,7 +22,7 @@ pub(crate) fn Notices(LiveProps { live }: &LiveProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct OneNoticeProps {
     notice: Notice,
-    live: Live,
+    handle: Handle,
 }
 
 /// How long a slow reader needs for a word, and to notice it.
@@ -32,9 +32,9 @@ const LOOK_MS: u32 = 4_000;
 /// It goes once it can have been read, but not from under a pointer or the focus.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
-    let (place, notice, live) = (use_node_ref(), &props.notice, &props.live);
+    let (place, notice, handle) = (use_node_ref(), &props.notice, &props.handle);
     let number = notice.number;
-    let away = live.on(move |lab, _, ()| lab.dismiss_notice(number));
+    let away = handle.on(move |lab, _, ()| lab.dismiss_notice(number));
     {
         let (place, away) = (place.clone(), away.clone());
         let words = notice.text.split_whitespace().count() as u32;
@@ -60,15 +60,15 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     html! {
         <div ref={place} class={classes!("notice", tone)} data-notice={tone} role={if tone == "bad" { "alert" } else { "note" }}>
             <p>{ notice.text.clone() }</p>
-            if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Retry) { { press("try-again", texts::TRY_AGAIN, live.press(tools.try_again)) } }
+            if let Some(tools) = lazy::here().filter(|_| notice.tone == Tone::Retry) { { press("try-again", texts::TRY_AGAIN, handle.press(tools.try_again)) } }
             <button type="button" class="quiet" aria-label={texts::DISMISS} onclick={away.reform(|_| ())}>{ icon(Icon::CLOSE) }</button>
         </div>
     }
 }
 
 #[component]
-pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
-    let lab = live.read();
+pub(crate) fn Help(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
     let dialog = use_node_ref();
     use_drawn(&dialog, lab.page().help, |dialog: &HtmlDialogElement, open| {
         if *open && !dialog.open() {
@@ -78,9 +78,10 @@ pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
         }
     });
     // Escape closes the dialog without asking the lab.
-    let close = live.on(|lab, _, ()| lab.workspace.page.help = false);
-    let choose_telling = live.enter(|lab, _, name| lab.announcer.choose_level(name, &mut lab.workspace.out));
-    let chosen = Telling::ALL.into_iter().find(|(level, ..)| *level == lab.announcer.level());
+    let close = handle.on(|lab, _, ()| lab.workspace.page.help = false);
+    let choose_telling =
+        handle.enter(|lab, _, name| lab.announcer.choose_level(name, &mut lab.workspace.out));
+    let chosen = Verbosity::ALL.into_iter().find(|(level, ..)| *level == lab.announcer.level());
     html! {
         <dialog class="help-dialog" ref={dialog} aria-labelledby="help-title" onclose={close.reform(|_: Event| ())}>
             <header>
@@ -95,10 +96,10 @@ pub(crate) fn Help(LiveProps { live }: &LiveProps) -> Html {
                 }) }</tbody>
             </table>
             <label class="check"><input type="checkbox" data-control="shortcuts" checked={lab.page().shortcuts}
-                onchange={live.on(|lab, _, _| lab.workspace.page.toggle_shortcuts(&mut lab.workspace.out))} />{ texts::SHORTCUTS }</label>
+                onchange={handle.on(|lab, _, _| lab.workspace.page.toggle_shortcuts(&mut lab.workspace.out))} />{ texts::SHORTCUTS }</label>
             <label class="check telling">{ texts::SCREEN_READER }
                 <select data-control="telling" onchange={choose_telling}>
-                    { options(Telling::ALL.map(|(_, name, title)| (name, title)), chosen.map_or("", |(_, name, _)| name)) }
+                    { options(Verbosity::ALL.map(|(_, name, title)| (name, title)), chosen.map_or("", |(_, name, _)| name)) }
                 </select></label>
         </dialog>
     }

@@ -7,7 +7,7 @@ use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use netsplit_lab::geometry::Point;
-use netsplit_lab::page::keystroke::StageKey;
+use netsplit_lab::page::keystroke::MapKey;
 use netsplit_lab::playback::{self, bookmarks, branches};
 use netsplit_lab::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
@@ -16,14 +16,14 @@ use web_sys::{Element, HtmlInputElement, WheelEvent};
 use crate::browser::diagram_input::{self, keystroke, listen};
 use crate::browser::pinch::{Moved, Pinch, ZOOM};
 use crate::browser::{platform, touch};
-use crate::widgets::handle::Command;
+use crate::widgets::handle::Request;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
 /// If they have changed: writing a run as links takes some milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;
 
-pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
+pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     let on = event.target_dyn_into::<Element>();
     let tag = on.as_ref().map(Element::tag_name).unwrap_or_default().to_lowercase();
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
@@ -52,7 +52,7 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
         && let Some(pushed) = key.find(|sign| stage_key(sign, key.shift))
     {
         let fine = key.shift;
-        return Some(Command::new(if of_b { To::B } else { To::A }, move |lab, side| {
+        return Some(Request::new(if of_b { To::B } else { To::A }, move |lab, side| {
             lab.maps[side].press_key(&mut lab.workspace, on, pushed, fine);
         }));
     }
@@ -80,12 +80,12 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
         " " if presses && !focus_is_visible(on.as_ref()) => does(|lab, _| lab.workspace.clock.toggle_play()),
         "." => does(|lab, _| playback::step(&mut lab.workspace)),
         "," => does(|lab, side| playback::step_back(&mut lab.workspace, side)),
-        "f" => Some(Command::new(To::Each, |lab, side| branches::fork(&mut lab.workspace, side))),
+        "f" => Some(Request::new(To::Each, |lab, side| branches::fork(&mut lab.workspace, side))),
         "b" => does(|lab, _| bookmarks::begin(&mut lab.workspace)),
         "n" => does(|lab, _| bookmarks::jump(&mut lab.workspace, true)),
         "p" => does(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
-        "i" => does(|lab, _| lab.workspace.page.panel = Panel::INSIDE),
-        "c" => does(|lab, _| lab.workspace.page.panel = Panel::CLIENTS),
+        "i" => does(|lab, _| lab.workspace.page.panel = Panel::NODE_STATE),
+        "c" => does(|lab, _| lab.workspace.page.panel = Panel::RESULTS),
         "s" => does(|lab, _| lab.share.open(&mut lab.workspace)),
         "+" | "=" => does(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
         "-" => does(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
@@ -101,8 +101,8 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Command> {
     })
 }
 
-fn does(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Command> {
-    Some(Command::new(To::A, what))
+fn does(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Request> {
+    Some(Request::new(To::A, what))
 }
 
 /// In the order of the tabs.
@@ -111,18 +111,18 @@ fn view_of(key: &str) -> Option<Panel> {
     lazy::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
 }
 
-fn stage_key(key: &str, shift: bool) -> Option<StageKey> {
+fn stage_key(key: &str, shift: bool) -> Option<MapKey> {
     Some(match key {
-        "ArrowLeft" => StageKey::Left,
-        "ArrowRight" => StageKey::Right,
-        "ArrowUp" => StageKey::Up,
-        "ArrowDown" => StageKey::Down,
-        "Enter" => StageKey::Enter,
-        "Escape" => StageKey::Escape,
-        "ContextMenu" | "m" => StageKey::Menu,
-        "F10" if shift => StageKey::Menu,
-        "Home" => StageKey::First,
-        "End" => StageKey::Last,
+        "ArrowLeft" => MapKey::Left,
+        "ArrowRight" => MapKey::Right,
+        "ArrowUp" => MapKey::Up,
+        "ArrowDown" => MapKey::Down,
+        "Enter" => MapKey::Enter,
+        "Escape" => MapKey::Escape,
+        "ContextMenu" | "m" => MapKey::Menu,
+        "F10" if shift => MapKey::Menu,
+        "Home" => MapKey::First,
+        "End" => MapKey::Last,
         _ => return None,
     })
 }
@@ -151,7 +151,7 @@ pub(crate) enum BrowserEvent {
     Restyled,
 }
 
-pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<EventListener> {
+pub(crate) fn listeners(tell: &Callback<BrowserEvent>, handle: &Handle) -> Vec<EventListener> {
     let on_window = |name: &'static str, told: BrowserEvent| {
         let tell = tell.clone();
         EventListener::new(&window(), name, move |_| tell.emit(told.clone()))
@@ -163,7 +163,7 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<Event
             of_keys.emit(BrowserEvent::Key(event.clone()));
         }
     });
-    let to_page = live.clone();
+    let to_page = handle.clone();
     let navigated = EventListener::new(&window(), "hashchange", move |_| {
         let (hash, number) = (platform::hash(), platform::run_number());
         to_page.act(move |lab, _| {
@@ -171,7 +171,7 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<Event
             platform::arrived(&hash);
         });
     });
-    let to_store = live.clone();
+    let to_store = handle.clone();
     let store = move || {
         let runs = to_store.try_write().and_then(|mut lab| lab.workspace.runs_to_store());
         if let Some(runs) = runs {
@@ -205,39 +205,40 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, live: &Live) -> Vec<Event
     listeners
 }
 
-struct Stage {
+struct MapEvents {
     element: Element,
-    live: Live,
+    handle: Handle,
     pinch: RefCell<Pinch>,
 }
 
-impl Stage {
+impl MapEvents {
     /// In the stage's own pixels, which a projector enlarges.
     fn place(&self, event: &MouseEvent) -> Point {
         let at = diagram_input::place(&self.element, event);
-        let scale = platform::stage_scale(&self.element);
+        let scale = platform::map_scale(&self.element);
         Point::new(at.x / scale, at.y / scale)
     }
 
     fn left(&self, event: &PointerEvent, left: fn(&mut Lab, Side, Point)) {
         if self.pinch.borrow_mut().up(event.pointer_id()) {
             let at = self.place(event);
-            self.live.act(move |lab, side| left(lab, side, at));
+            self.handle.act(move |lab, side| left(lab, side, at));
         }
     }
 }
 
-pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListener> {
-    let stage = Rc::new(Stage { element: element.clone(), live: live.clone(), pinch: RefCell::default() });
+pub(crate) fn map_listeners(element: &Element, handle: &Handle) -> Vec<EventListener> {
+    let stage =
+        Rc::new(MapEvents { element: element.clone(), handle: handle.clone(), pinch: RefCell::default() });
     vec![
         listen(element, "pointerdown", &stage, down),
         listen(element, "pointermove", &stage, |stage, event: &PointerEvent| {
             let at = stage.place(event);
             match stage.pinch.borrow_mut().moved(event.pointer_id(), at) {
                 Some(Moved::Pointer(at)) => {
-                    stage.live.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at))
+                    stage.handle.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at))
                 }
-                Some(Moved::Fingers { push, around, closer }) => stage.live.act(move |lab, side| {
+                Some(Moved::Fingers { push, around, closer }) => stage.handle.act(move |lab, side| {
                     lab.maps[side].pan(push);
                     lab.maps[side].zoom(around, closer);
                 }),
@@ -256,12 +257,12 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
             if let Some(touched) = touched.filter(|on| matches!(on.closest(".menu"), Ok(None))) {
                 event.prevent_default();
                 let (on, at) = (target_under(&touched), stage.place(event));
-                stage.live.act(move |lab, side| lab.maps[side].open_menu_at(&mut lab.workspace, on, at));
+                stage.handle.act(move |lab, side| lab.maps[side].open_menu_at(&mut lab.workspace, on, at));
             }
         }),
         listen(element, "focusin", &stage, |stage, event: &FocusEvent| {
             if let Some(target) = event.target_dyn_into().as_ref().and_then(target_under) {
-                stage.live.act(move |lab, side| lab.maps[side].focus(&mut lab.workspace, target));
+                stage.handle.act(move |lab, side| lab.maps[side].focus(&mut lab.workspace, target));
             }
         }),
         // A trackpad reports two fingers as a wheel with Ctrl.
@@ -272,7 +273,7 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
                 let notches = (-diagram_input::scrolled(event).y / 100.0).clamp(-3.0, 3.0);
                 let closer = 1.0 + notches.abs() * (ZOOM - 1.0);
                 let (at, closer) = (stage.place(event), if notches >= 0.0 { closer } else { 1.0 / closer });
-                stage.live.act(move |lab, side| lab.maps[side].zoom(at, closer));
+                stage.handle.act(move |lab, side| lab.maps[side].zoom(at, closer));
             }
         }),
         // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
@@ -298,7 +299,7 @@ pub(crate) fn stage_listeners(element: &Element, live: &Live) -> Vec<EventListen
     ]
 }
 
-fn down(stage: &Stage, event: &PointerEvent) {
+fn down(stage: &MapEvents, event: &PointerEvent) {
     // Buttons on the stage handle presses themselves; other mouse buttons open menus.
     let Some(touched) = event.target_dyn_into().filter(|on| !presses_itself(on) && event.button() == 0)
     else {
@@ -307,12 +308,12 @@ fn down(stage: &Stage, event: &PointerEvent) {
     let at = stage.place(event);
     let is_finger = event.pointer_type() == "touch";
     if is_finger && stage.pinch.borrow_mut().down(event.pointer_id(), at) > 1 {
-        return stage.live.act(|lab, side| lab.maps[side].cancel(&mut lab.workspace));
+        return stage.handle.act(|lab, side| lab.maps[side].cancel(&mut lab.workspace));
     }
     // Refused if the pointer is gone already.
     let _ = stage.element.set_pointer_capture(event.pointer_id());
     let (on, touch) = (target_under(&touched), event.pointer_type() != "mouse");
-    stage.live.act(move |lab, side| lab.press_map(side, on, at, touch));
+    stage.handle.act(move |lab, side| lab.press_map(side, on, at, touch));
 }
 
 fn presses_itself(element: &Element) -> bool {

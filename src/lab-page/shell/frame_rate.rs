@@ -9,7 +9,7 @@ const SETTLE_FRAMES: u32 = 3;
 /// How long a hand has to rest before the figures of a long run are summed up again.
 const HAND_RESTS_MS: f64 = 250.0;
 
-pub(crate) struct Pace {
+pub(crate) struct FrameRate {
     pub(crate) dirty: bool,
     settle: u32,
     frame_ms: f64,
@@ -19,7 +19,7 @@ pub(crate) struct Pace {
     held_until_ms: Option<f64>,
 }
 
-impl Pace {
+impl FrameRate {
     pub(crate) fn new(now_ms: f64) -> Self {
         let (settle, panels_every_ms) = (SETTLE_FRAMES, PANELS_EVERY_MS);
         Self {
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn panels_that_were_held_back_are_drawn_without_another_press() {
-        let mut pace = Pace::new(0.0);
+        let mut pace = FrameRate::new(0.0);
         pace.hold(0.0);
         let mut frames = (0..).map(|frame| f64::from(frame) * 10.0);
         let drawn = frames.find(|at| {

@@ -7,10 +7,10 @@ use crate::widgets::lazy::{self, Tools};
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &*live.read();
-    let compare = live.to(To::A).press(|lab, _| compare::start(&mut lab.workspace));
-    let set_up = live.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out));
+pub(crate) fn Overview(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
+    let compare = handle.to(To::A).press(|lab, _| compare::start(&mut lab.workspace));
+    let set_up = handle.press(|lab, _| lab.workspace.page.open_panel(Panel::SETUP, &mut lab.workspace.out));
     let onkeydown = |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close_menu();
@@ -18,14 +18,14 @@ pub(crate) fn Overview(LiveProps { live }: &LiveProps) -> Html {
     };
     html! {
         <section class="overview" aria-label={texts::THIS_RUN}>
-            if lab.assignment().is_none() { <label for="example">{ texts::EXAMPLES }</label>{ example_menu(lab, live) } }
+            if lab.assignment().is_none() { <label for="example">{ texts::EXAMPLES }</label>{ example_menu(lab, handle) } }
             <button type="button" class="way" data-control="open-compare" title={texts::COMPARE_SAYS} onclick={compare}>{ texts::COMPARE }</button>
             <details class="closer-look" id="closer" data-control="look-closer" {onkeydown}>
                 <summary class="way">{ texts::LOOK_CLOSER }</summary>
                 <div onclick={|_| close_menu()}>
                     <button type="button" class="way" data-control="panel-setup" onclick={set_up}>{ texts::CHANGE_SET_UP }</button>
-                    if let Some(all) = lazy::here() { <ul>{ for tools(all, lab, live) }</ul> } else { { lazy::stand_in() } }
-                    { link("tools", texts::SHOW_TOOLS, live.press(|lab, _| lab.workspace.page.toggle_tools(&mut lab.workspace.out))) }
+                    if let Some(all) = lazy::here() { <ul>{ for tools(all, lab, handle) }</ul> } else { { lazy::placeholder() } }
+                    { link("tools", texts::SHOW_TOOLS, handle.press(|lab, _| lab.workspace.page.toggle_tools(&mut lab.workspace.out))) }
                 </div>
             </details>
         </section>
@@ -40,7 +40,7 @@ fn close_menu() {
     }
 }
 
-fn tools(all: &Tools, lab: &Lab, live: &Live) -> Vec<Html> {
+fn tools(all: &Tools, lab: &Lab, handle: &Handle) -> Vec<Html> {
     let tool = |name: &str, title: &'static str, says: &'static str, onclick: Callback<MouseEvent>| {
         html! {
             <li><button type="button" data-control={format!("open-{name}")} {onclick}><b>{ title }</b><span>{ says }</span></button></li>
@@ -48,9 +48,9 @@ fn tools(all: &Tools, lab: &Lab, live: &Live) -> Vec<Html> {
     };
     let of_tab = |tab: &Tab, open: fn(&mut Lab, Side, Panel)| {
         let panel = tab.panel;
-        tool(panel.0, tab.shows, tab.says, live.press(move |lab, side| open(lab, side, panel)))
+        tool(panel.0, tab.shows, tab.says, handle.press(move |lab, side| open(lab, side, panel)))
     };
-    let steps = live.press(|lab, _| lab.workspace.page.steps = true);
+    let steps = handle.press(|lab, _| lab.workspace.page.steps = true);
     let beside =
         all.beside.iter().filter(|tab| (tab.is_there)(lab)).map(|tab| {
             of_tab(tab, |lab, _, panel| lab.workspace.page.open_panel(panel, &mut lab.workspace.out))

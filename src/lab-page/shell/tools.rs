@@ -15,7 +15,7 @@ use crate::setup::controls;
 use crate::shell::dialogs;
 use crate::shell::panels::{BELOW, BESIDE};
 use crate::views::spacetime::Diagram;
-use crate::widgets::lazy::{self, Backstage, State, Tools};
+use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::prelude::*;
 use crate::widgets::tab::view;
 use crate::{compare, guided, history, present, share};
@@ -23,13 +23,13 @@ use crate::{compare, guided, history, present, share};
 pub(crate) static TOOLS: Tools = Tools {
     beside: BESIDE,
     below: BELOW,
-    controls: view::<controls::LabControls>,
+    controls: view::<controls::SettingsPanel>,
     compare_bar: view::<compare::CompareBar>,
     share: view::<share::ShareCard>,
     present: view::<present::PresentView>,
-    wall: view::<views::WallView>,
-    talk: |live| views::talk(&live.read(), live),
-    task: |live| student::card(&live.read(), live),
+    wall: view::<views::PresentationView>,
+    talk: |handle| views::talk(&handle.read(), handle),
+    task: |handle| student::card(&handle.read(), handle),
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
     history: view::<history::HistoryView>,
@@ -38,11 +38,11 @@ pub(crate) static TOOLS: Tools = Tools {
     why_badges: view::<crate::results::why::WhyBadges>,
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
     try_again: |lab, side| lab.retry_jobs(side),
-    backstage: |live| {
-        Box::new(Behind {
-            workers: Workers::new(live.clone()),
+    services: |handle| {
+        Box::new(ToolServices {
+            workers: Workers::new(handle.clone()),
             diagram: Diagram::default(),
-            live: live.clone(),
+            handle: handle.clone(),
         })
     },
 };
@@ -59,7 +59,7 @@ async fn second_module() -> Result<&'static Tools, ()> {
 }
 
 /// A program in one piece has them from the start.
-pub(crate) fn take_if_built_in() {
+pub(crate) fn load_if_built_in() {
     #[cfg(any(test, not(feature = "in-two")))]
     lazy::set(State::Here(&TOOLS));
 }
@@ -75,21 +75,21 @@ pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
     }
 }
 
-struct Behind {
+struct ToolServices {
     workers: Workers,
     diagram: Diagram,
-    live: Live,
+    handle: Handle,
 }
 
-impl Backstage for Behind {
+impl Services for ToolServices {
     fn perform(&mut self, effect: Effect) {
         match effect {
-            Effect::Work(desk, task) => self.workers.give(desk, task),
-            Effect::Stop(desk) => self.workers.stop(desk),
+            Effect::Work(queue, task) => self.workers.give(queue, task),
+            Effect::Stop(queue) => self.workers.stop(queue),
             Effect::Fetch(path) => {
                 platform::fetch(
                     &path,
-                    self.live.on(|lab, _, text: Option<String>| {
+                    self.handle.on(|lab, _, text: Option<String>| {
                         lab.guided.receive_scenes(&mut lab.workspace, text.as_deref())
                     }),
                 );
@@ -99,7 +99,7 @@ impl Backstage for Behind {
     }
 
     fn paint(&mut self) {
-        self.diagram.show(&self.live);
+        self.diagram.show(&self.handle);
     }
 
     fn read_colours(&mut self) {

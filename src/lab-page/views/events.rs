@@ -80,13 +80,13 @@ fn steps(key: &str, room: usize) -> Option<isize> {
 }
 
 #[component]
-fn Events(LiveProps { live }: &LiveProps) -> Html {
+fn Events(HandleProps { handle }: &HandleProps) -> Html {
     let (list, tall, window) = (use_node_ref(), use_node_ref(), use_node_ref());
     let viewport = use_state_eq(|| Viewport { top: None, room: 8 });
     let shown = use_mut_ref(|| (None, Filter::default()));
-    let lab = &*live.read();
-    let happened = &lab.shown_views().events;
-    let listed = happened.listed();
+    let lab = &*handle.read();
+    let events = &lab.shown_views().events;
+    let listed = events.listed();
     let rows = viewport.rows(listed.len());
     let selected = selected(lab);
     let place = selected.and_then(|id| listed.binary_search(&id.0).ok());
@@ -100,7 +100,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
             viewport.set(Viewport::of(&list));
         }
     };
-    let drawn = (rows.start, listed.len(), viewport.top.is_none(), happened.filter.clone(), selected, place);
+    let drawn = (rows.start, listed.len(), viewport.top.is_none(), events.filter().clone(), selected, place);
     use_drawn(&list, drawn, {
         let (tall, window, look) = (tall.clone(), window.clone(), look.clone());
         move |list: &HtmlElement, (first, length, follows, filter, selected, row)| {
@@ -121,7 +121,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
         }
     });
     let room = viewport.room;
-    let onkeydown = live.keys(move |key, _| match (key, selected) {
+    let onkeydown = handle.keys(move |key, _| match (key, selected) {
         ("Enter", Some(id)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, id)),
         _ => steps(key, room).and_then(|by| {
             act(move |lab, side| lab.views[side].events.move_selection(&mut lab.workspace.runs[side], by))
@@ -132,11 +132,11 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <div class="happened">
             <div class="happened-head">
-                { filters(lab, live) }
+                { filters(lab, handle) }
                 <p class="happened-count">
-                    <span data-metric="events" data-value={happened.matches.len().to_string()} data-of={of.to_string()}>{ happened.count(of) }</span>
-                    if happened.filter != (Filter { eyes: happened.filter.eyes, ..Filter::default() }) {
-                        { link("events-clear", texts::SHOW_ALL, live.press(|lab, side| lab.views[side].events.clear_filter())) }
+                    <span data-metric="events" data-value={events.matches().len().to_string()} data-of={of.to_string()}>{ events.count(of) }</span>
+                    if *events.filter() != (Filter { eyes: events.filter().eyes, ..Filter::default() }) {
+                        { link("events-clear", texts::SHOW_ALL, handle.press(|lab, side| lab.views[side].events.clear_filter())) }
                     }
                     if viewport.top.is_some() {
                         { link("events-follow", texts::TO_NEWEST, { let look = look.clone(); Callback::from(move |_| look(true)) }) }
@@ -147,7 +147,7 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
                 aria-activedescendant={active.map(|id| format!("event-{}", id.0))} data-control="events-list" onscroll={move |_| look(false)} {onkeydown}>
                 <div class="happened-tall" role="presentation" ref={tall}></div>
                 <div class="happened-window" role="presentation" ref={window}>
-                    { for rows.filter_map(|place| row(lab, place, live)) }
+                    { for rows.filter_map(|place| row(lab, place, handle)) }
                 </div>
             </div>
             if listed.is_empty() {
@@ -163,10 +163,10 @@ fn Events(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn filters(lab: &Lab, live: &Live) -> Html {
-    let (filter, names) = (&lab.shown_views().events.filter, &lab.shown_run().names);
-    let search = live.enter(|lab, side, text| lab.views[side].events.search(text));
-    let choose = live
+fn filters(lab: &Lab, handle: &Handle) -> Html {
+    let (filter, names) = (lab.shown_views().events.filter(), &lab.shown_run().names);
+    let search = handle.enter(|lab, side, text| lab.views[side].events.search(text));
+    let choose = handle
         .enter(|lab, side, name| lab.views[side].events.filter_by_endpoint(&lab.workspace.runs[side], &name));
     let chosen = filter.endpoint.map_or(texts::ALL_ENDPOINTS, |endpoint| names.endpoint(endpoint));
     let endpoints = [texts::ALL_ENDPOINTS]
@@ -174,7 +174,7 @@ fn filters(lab: &Lab, live: &Live) -> Html {
         .chain(names.nodes.iter().chain(&names.clients).map(String::as_str));
     let kind = |(name, title): &(&'static str, &'static str)| {
         let name = *name;
-        let hide = live.press(move |lab, side| lab.views[side].events.toggle_kind(name));
+        let hide = handle.press(move |lab, side| lab.views[side].events.toggle_kind(name));
         toggle(format!("events-{name}"), *title, !filter.hidden.contains(name), hide)
     };
     html! {
@@ -191,7 +191,7 @@ fn filters(lab: &Lab, live: &Live) -> Html {
 }
 
 /// `None` if the record was cut since the list was made.
-fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
+fn row(lab: &Lab, place: usize, handle: &Handle) -> Option<Html> {
     let listed = lab.shown_views().events.listed();
     let id = EventId(*listed.get(place)?);
     let machine = lab.shown_run().session.cluster();
@@ -203,10 +203,10 @@ fn row(lab: &Lab, place: usize, live: &Live) -> Option<Html> {
             aria-selected={is_selected.to_string()} aria-current={is_selected.then_some("true")}
             aria-posinset={(place + 1).to_string()} aria-setsize={listed.len().to_string()}
             data-event={id.0.to_string()} data-kind={kind(event.kind)}
-            onclick={live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))))} ondblclick={live.press(move |lab, side| playback::go_to(&mut lab.workspace, side, id))}>
+            onclick={handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))))} ondblclick={handle.press(move |lab, side| playback::go_to(&mut lab.workspace, side, id))}>
             <span class="happened-at">{ units::playhead(event.at) }</span>
             <span class="happened-site">{ endpoint.map(|endpoint| lab.shown_run().names.endpoint(endpoint).to_owned()) }</span>
-            <span class="happened-words">{ lab.shown_run().event_words(id) }</span>
+            <span class="happened-words">{ lab.shown_run().describe_event(id) }</span>
         </div>
     })
 }
@@ -229,7 +229,7 @@ mod tests {
     #[test]
     fn only_a_few_rows_are_drawn_and_the_newest_is_the_last() {
         let lab = opened();
-        let length = lab.views[Side::A].events.matches.len();
+        let length = lab.views[Side::A].events.matches().len();
         assert!(length > 100);
         let (_, html) = picture(lab, "events");
         assert!(html.matches("role=\"option\"").count() < 40);

@@ -3,11 +3,11 @@
 use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Words>(Panel("words"), texts::WORDS_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<Glossary>(Panel("words"), texts::WORDS_TAB);
 
 #[component]
-fn Words(LiveProps { live }: &LiveProps) -> Html {
-    let of_protocol = live.look(|lab, side| lab.run(side).session.profile().glossary);
+fn Glossary(HandleProps { handle }: &HandleProps) -> Html {
+    let of_protocol = handle.look(|lab, side| lab.run(side).session.profile().glossary);
     let known = texts::WORDS.iter().chain(of_protocol);
     html! {
         <div class="contract">

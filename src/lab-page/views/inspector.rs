@@ -1,7 +1,7 @@
 //! Whatever is selected, in full. Nodes, clients, links and messages show the content of their menus; operations and events say
 //! what caused them and what they caused.
 
-use netsplit_lab::map::menu::model::{Does, Menu};
+use netsplit_lab::map::menu::model::{Command, Menu};
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
@@ -14,8 +14,8 @@ const EFFECTS: usize = 4;
 const STAGES: usize = 8;
 
 #[component]
-pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &*live.read();
+pub(crate) fn Inspector(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
     let Some(mut shown) = inspected(lab) else {
         return html! { <p class="nothing inspector-empty">{ texts::SELECT_SOMETHING }</p> };
     };
@@ -28,7 +28,7 @@ pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
     if target.is_some() && lab.maps[lab.shown_side()].menu() == target {
         (shown.items, shown.groups) = Default::default();
     }
-    let away = live.press(|lab, side| lab.run_mut(side).select(None));
+    let away = handle.press(|lab, side| lab.run_mut(side).select(None));
     html! {
         <section class="inspector menu-like" aria-label={texts::SELECTED} data-inspector="true">
             <header>
@@ -36,8 +36,8 @@ pub(crate) fn Inspector(LiveProps { live }: &LiveProps) -> Html {
                 { button(Icon::CLOSE, texts::SELECT_NOTHING, "select-nothing", false, away) }
             </header>
             { facts(shown.facts) }
-            <div class="items">{ for shown.items.into_iter().map(|one| item(lab, one, live)) }</div>
-            if let Some(of) = target { { for shown.groups.into_iter().map(|one| group(lab, one, of, live)) } }
+            <div class="items">{ for shown.items.into_iter().map(|one| item(lab, one, handle)) }</div>
+            if let Some(of) = target { { for shown.groups.into_iter().map(|one| group(lab, one, of, handle)) } }
         </section>
     }
 }
@@ -78,8 +78,8 @@ fn message(lab: &Lab, message: MessageId) -> Option<Menu> {
             EventKind::Dropped { .. } => texts::GO_TO_LOSS,
             _ => texts::GO_THERE,
         };
-        menu.fact(&at, lab.shown_run().event_words(id));
-        menu.item("go", what, at, Does::GoTo(id));
+        menu.fact(&at, lab.shown_run().describe_event(id));
+        menu.item("go", what, at, Command::GoTo(id));
     }
     Some(menu).filter(|menu| !menu.facts.is_empty())
 }
@@ -93,11 +93,11 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     menu.fact(texts::ASKED, asked.clone());
     let nobody = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
     menu.fact(texts::ASKED_NODE, operation.node.map_or(nobody, |node| names.node(node)));
-    menu.item("go-call", texts::GO_TO_CALL, asked, Does::GoTo(operation.invoked_event));
+    menu.item("go-call", texts::GO_TO_CALL, asked, Command::GoTo(operation.invoked_event));
     if let Some(at) = operation.returned {
         menu.fact(texts::ANSWERED, units::playhead(at));
         menu.fact(texts::TOOK, units::span(at.since(operation.invoked)));
-        let there = Does::GoTo(operation.returned_event);
+        let there = Command::GoTo(operation.returned_event);
         menu.item("go-return", texts::GO_TO_ANSWER, units::playhead(at), there);
     } else {
         menu.fact(texts::ANSWERED, texts::NOT_YET);
@@ -108,22 +108,22 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
 
 fn event(lab: &Lab) -> Option<Menu> {
     let (id, event) =
-        lab.shown_run().selected_event().filter(|(_, event)| lab.shown_run().is_in_sight(event))?;
+        lab.shown_run().selected_event().filter(|(_, event)| lab.shown_run().is_visible(event))?;
     let trace = lab.shown_run().session.cluster().trace();
-    let mut menu = Menu::new(lab.shown_run().event_words(id));
+    let mut menu = Menu::new(lab.shown_run().describe_event(id));
     menu.fact(texts::WHEN, units::playhead(event.at));
     menu.fact(texts::NUMBER, (id.0 + 1).to_string());
-    menu.item("go", texts::GO_THERE, texts::RIGHT_AFTER, Does::GoTo(id));
-    if let Some(cause) = trace.get(event.cause.index()).filter(|cause| lab.shown_run().is_in_sight(cause)) {
-        menu.fact(texts::CAUSE, lab.shown_run().event_words(event.cause));
-        let there = Does::GoTo(event.cause);
+    menu.item("go", texts::GO_THERE, texts::RIGHT_AFTER, Command::GoTo(id));
+    if let Some(cause) = trace.get(event.cause.index()).filter(|cause| lab.shown_run().is_visible(cause)) {
+        menu.fact(texts::CAUSE, lab.shown_run().describe_event(event.cause));
+        let there = Command::GoTo(event.cause);
         menu.item("go-cause", texts::GO_TO_CAUSE, units::playhead(cause.at), there);
     }
     let later = trace.numbered(id.index() + 1).take(LOOK_AHEAD);
-    let led_to = later.filter(|(_, other)| other.cause == id && lab.shown_run().is_in_sight(other));
+    let led_to = later.filter(|(_, other)| other.cause == id && lab.shown_run().is_visible(other));
     for (effect, other) in led_to.take(EFFECTS) {
-        menu.fact(texts::EFFECT, lab.shown_run().event_words(effect));
-        menu.item("go-effect", texts::GO_TO_EFFECT, units::playhead(other.at), Does::GoTo(effect));
+        menu.fact(texts::EFFECT, lab.shown_run().describe_event(effect));
+        menu.item("go-effect", texts::GO_TO_EFFECT, units::playhead(other.at), Command::GoTo(effect));
     }
     Some(menu)
 }

@@ -2,7 +2,7 @@
 //! protocol.
 
 use netsplit_lab::map::messages::LISTED;
-use netsplit_lab::page::announcer::state_words;
+use netsplit_lab::page::announcer::describe_state;
 use netsplit_lab::views::selected_write;
 use netsplit_sim::frame::{EntryView, FlightFrame, KeyView, LogView, NodeFrame, Status, TableView};
 use netsplit_sim::trace::EventKind;
@@ -13,7 +13,7 @@ use crate::widgets::fields::{all_or_one, moment};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Inside>(Panel::INSIDE, texts::INSIDE_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
 
 const MOST: usize = 12;
 /// The view of the data has them all.
@@ -21,38 +21,38 @@ const ENTRIES: usize = 48;
 const HAPPENED: usize = 16;
 
 #[component]
-fn Inside(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &*live.read();
+fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &*handle.read();
     let frame = &lab.shown_run().frame;
     // Through the eyes of one node, the others and the messages are out of sight.
     let eyes = lab.shown_run().viewpoint;
     let node = eyes.or(lab.shown_run().inspected).and_then(|node| frame.nodes.get(node.index()));
     let chosen = node.map(|node| node.id);
     let (listed, more) = lab.shown_run().listed(frame.nodes.iter().map(|node| node.id));
-    let choose = live.enter(|lab, side, node| lab.inspect_node(side, node.parse().ok().map(NodeId)));
+    let choose = handle.enter(|lab, side, node| lab.inspect_node(side, node.parse().ok().map(NodeId)));
     html! {
         <>
-        <Inspector live={live.clone()} />
+        <Inspector handle={handle.clone()} />
         <div class="inside">
             { all_or_one(["inside-of", "inside-of", texts::SHOW, texts::WHOLE_CLUSTER], &lab.shown_run().names.nodes, chosen.map(|node| node.0), choose) }
-            if let Some(node) = node { { replica(lab, node, live) } } else {
-                <ul class="roles">{ for listed.iter().map(|node| role(lab, &frame.nodes[node.index()], live)) }</ul>
+            if let Some(node) = node { { replica(lab, node, handle) } } else {
+                <ul class="roles">{ for listed.iter().map(|node| role(lab, &frame.nodes[node.index()], handle)) }</ul>
                 { for more.map(|more| html! { <p class="small">{ more }</p> }) }
                 if let Some(why) = frame.leaderless { <p class="small">{ describe::leaderless(why, &lab.shown_run().names) }</p> }
             }
-            { messages(lab, chosen, live) }
-            { happened(lab, chosen, live) }
+            { messages(lab, chosen, handle) }
+            { events(lab, chosen, handle) }
         </div>
         </>
     }
 }
 
-fn role(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
+fn role(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
     let id = node.id;
     html! {
-        <li><button type="button" class="text" onclick={live.press(move |lab, side| lab.inspect_node(side, Some(id)))}>
-            <b>{ lab.shown_run().names.node(id).to_owned() }</b>{ " " }{ crown(node) }{ state_words(node) }
-            if let Some(term) = node.replica.term { <span class="unit">{ format!(" · {}", lab.shown_run().term_words(term)) }</span> }
+        <li><button type="button" class="text" onclick={handle.press(move |lab, side| lab.inspect_node(side, Some(id)))}>
+            <b>{ lab.shown_run().names.node(id).to_owned() }</b>{ " " }{ crown(node) }{ describe_state(node) }
+            if let Some(term) = node.replica.term { <span class="unit">{ format!(" · {}", lab.shown_run().describe_term(term)) }</span> }
         </button></li>
     }
 }
@@ -62,9 +62,9 @@ fn crown(node: &NodeFrame) -> Html {
     if leads { icon(Icon::CROWN) } else { Html::default() }
 }
 
-fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
+fn replica(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
     let inspection = lab.shown_run().session.inspect(node.id);
-    let state = state_words(node);
+    let state = describe_state(node);
     // The term is shown already.
     let badge = |name: &str, value: &str| {
         matches!(name, "term" | "epoch") && node.replica.term.is_some_and(|term| term.to_string() == value)
@@ -77,22 +77,22 @@ fn replica(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
         <>
             <p class="who" data-role={state.clone()}>
                 { crown(node) }<b>{ lab.shown_run().names.node(node.id).to_owned() }</b>{ texts::IS }{ state }
-                if let Some(term) = node.replica.term { <span class="term">{ lab.shown_run().term_words(term) }</span> }
+                if let Some(term) = node.replica.term { <span class="term">{ lab.shown_run().describe_term(term) }</span> }
             </p>
             if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
             <dl class="fields">
                 { for fields.chain(clock).map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }
             </dl>
-            if lab.page().is_docked(Panel::DATA) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
-                { keys(lab, node, live) }
-                { for inspection.log.iter().map(|view| log(lab, view, live)) }
+            if lab.page().is_docked(Panel::REPLICAS) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
+                { keys(lab, node, handle) }
+                { for inspection.log.iter().map(|view| log(lab, view, handle)) }
             }
             { for inspection.tables.iter().map(table) }
         </>
     }
 }
 
-fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
+fn keys(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
     let held = &node.replica.keys;
     let keys: Vec<&[KeyView]> = held.chunk_by(|one, next| one.key == next.key).collect();
     let points_here = held.iter().any(|held| lab.shown_run().pointed_write == Some(held.op));
@@ -101,14 +101,14 @@ fn keys(lab: &Lab, node: &NodeFrame, live: &Live) -> Html {
         <>
             <h3>{ texts::ITS_DATA }</h3>
             if keys.is_empty() { <p class="nothing">{ texts::NOTHING_WRITTEN }</p> }
-            <dl class="copy-of">{ for keys.iter().take(MOST).map(|values| key(lab, values, live)) }</dl>
+            <dl class="copy-of">{ for keys.iter().take(MOST).map(|values| key(lab, values, handle)) }</dl>
             if keys.len() > MOST { <p class="small">{ texts::more_keys(keys.len() - MOST) }</p> }
             <div role="status">{ for told.into_iter().map(|text| html! { <p class="told">{ text }</p> }) }</div>
         </>
     }
 }
 
-fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
+fn key(lab: &Lab, values: &[KeyView], handle: &Handle) -> Html {
     let name = describe::key(values[0].key);
     let chip = |held: &KeyView| {
         let value = describe::stored_value(lab.shown_run().session.cluster().history(), held.key, held.value);
@@ -116,7 +116,7 @@ fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
         let chosen = lab.shown_run().pointed_write == Some(op);
         html! {
             <button type="button" class={format!("chip version-{}", lab.shown_run().versions.hue(op))} data-value={value.clone()}
-                aria-pressed={chosen.to_string()} title={texts::SHOW_WRITE} onclick={point(op, live)}>{ value }</button>
+                aria-pressed={chosen.to_string()} title={texts::SHOW_WRITE} onclick={point(op, handle)}>{ value }</button>
         }
     };
     html! {
@@ -130,16 +130,16 @@ fn key(lab: &Lab, values: &[KeyView], live: &Live) -> Html {
     }
 }
 
-fn point(op: OpId, live: &Live) -> Callback<MouseEvent> {
-    live.press(move |lab, side| {
+fn point(op: OpId, handle: &Handle) -> Callback<MouseEvent> {
+    handle.press(move |lab, side| {
         selected_write::toggle(&mut lab.workspace.runs[side], op, &mut lab.workspace.out)
     })
 }
 
-fn log(lab: &Lab, view: &LogView, live: &Live) -> Html {
+fn log(lab: &Lab, view: &LogView, handle: &Handle) -> Html {
     let lit = selected_write::highlighted(lab.shown_run(), lab.page());
     let entries = &view.entries[view.entries.len().saturating_sub(ENTRIES)..];
-    let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, live)).collect();
+    let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, handle)).collect();
     // The place after the last entry, if something points there.
     let next = view.entries.last().map_or(view.compacted, |entry| entry.index) + 1;
     if view.marks.iter().any(|(_, index)| *index == next) {
@@ -168,7 +168,7 @@ fn log(lab: &Lab, view: &LogView, live: &Live) -> Html {
     }
 }
 
-fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live) -> Html {
+fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], handle: &Handle) -> Html {
     let (committed, applied) = (entry.index <= view.committed, entry.index <= view.applied);
     let class = classes!(
         "cell",
@@ -185,7 +185,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live)
     let words = html! {
         <>
             <span class="index">{ entry.index.to_string() }if applied { { " ✓" } }
-                if let Some(term) = entry.term { <i>{ lab.shown_run().term_words(term) }</i> }</span>
+                if let Some(term) = entry.term { <i>{ lab.shown_run().describe_term(term) }</i> }</span>
             <span class="says">{ entry.text.clone() }</span>
             <span class="unseen">{ state }</span>
         </>
@@ -193,7 +193,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], live: &Live)
     html! {
         <li>
             if let Some(op) = entry.op {
-                <button type="button" {class} onclick={point(op, live)}>{ words }</button>
+                <button type="button" {class} onclick={point(op, handle)}>{ words }</button>
             } else {
                 <span {class}>{ words }</span>
             }
@@ -225,7 +225,7 @@ fn table(table: &TableView) -> Html {
     }
 }
 
-fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
+fn messages(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
     let flights = lab.shown_run().messages_of(of);
     let message = |(place, flight): (usize, &&FlightFrame)| {
         // The copies of a duplicated message have the same id, but keys and element ids have to be unique.
@@ -236,8 +236,8 @@ fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
             <li key={format!("{}-{copy}", flight.message.0)}>
                 <button type="button" id={(copy == 0).then(|| element_id(target))} data-message={flight.message.0.to_string()}
                     data-held={flight.held.is_some().to_string()} aria-haspopup="dialog"
-                    onclick={live.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
-                    <span><b>{ lab.shown_run().message_words(flight) }</b><i>{
+                    onclick={handle.press(move |lab, side| lab.maps[side].open_menu(&mut lab.workspace, target))}>
+                    <span><b>{ lab.shown_run().describe_message(flight) }</b><i>{
                         if carried.is_empty() { arrival } else { format!("{carried} · {arrival}") }
                     }</i></span>
                 </button>
@@ -254,15 +254,15 @@ fn messages(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
     }
 }
 
-fn happened(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
+fn events(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
     let machine = lab.shown_run().session.cluster();
     let mine = |kind: EventKind| match (kind, of) {
         (EventKind::Noted { node, .. }, Some(of)) => node == of,
         _ => true,
     };
-    let latest = lab.shown_run().moments.latest(machine.trace());
+    let latest = lab.shown_run().markers.latest(machine.trace());
     let latest: Vec<_> = latest
-        .filter(|(_, event)| mine(event.kind) && lab.shown_run().is_in_sight(event))
+        .filter(|(_, event)| mine(event.kind) && lab.shown_run().is_visible(event))
         .take(HAPPENED)
         .collect();
     html! {
@@ -272,7 +272,7 @@ fn happened(lab: &Lab, of: Option<NodeId>, live: &Live) -> Html {
             <ol class="happened" data-happened={latest.len().to_string()}>
                 { for latest.iter().map(|(id, event)| {
                     let words = describe::event(*id, machine, lab.shown_run().session.about(), &lab.shown_run().names);
-                    html! { <li>{ moment(event.at, words, live) }</li> }
+                    html! { <li>{ moment(event.at, words, handle) }</li> }
                 }) }
             </ol>
         </>

@@ -25,10 +25,10 @@ const LETTER: (f64, f64) = (6.3, 8.0);
 const TOLD: usize = 60;
 
 #[component]
-fn Operations(LiveProps { live }: &LiveProps) -> Html {
+fn Operations(HandleProps { handle }: &HandleProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
     let width = use_state_eq(|| 600.0);
-    let look = live
+    let look = handle
         .on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent));
     let (moved, sized) = (look.clone(), width.setter());
     let gesture = move |gesture| match gesture {
@@ -38,9 +38,9 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
         _ => {}
     };
     use_gestures(&frame, &ground, gesture.into());
-    live.look(|lab, side| lab.views[side].lay_out_operations(&mut lab.workspace.runs[side], *width));
-    let lab = &*live.read();
-    let window = &lab.shown_views().spacetime.window;
+    handle.look(|lab, side| lab.views[side].lay_out_operations(&mut lab.workspace.runs[side], *width));
+    let lab = &*handle.read();
+    let window = lab.shown_views().spacetime.window();
     let history = lab.shown_run().session.cluster().history();
     let selected = lab.shown_run().selected_operation();
     let drawn = match lab.shown_run().viewpoint {
@@ -56,7 +56,7 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
         Some(_) => operation.returned_event,
         None => operation.invoked_event,
     });
-    let onkeydown = live.keys(move |sign, shift| means(sign, shift, goes_to));
+    let onkeydown = handle.keys(move |sign, shift| means(sign, shift, goes_to));
     let points = drawn.bars.iter().filter(|bar| bar.point.is_some()).count();
     let told = drawn.bars.iter().take(TOLD).map(|bar| &history.operations[bar.op.index()]);
     html! {
@@ -75,10 +75,10 @@ fn Operations(LiveProps { live }: &LiveProps) -> Html {
                         aria-describedby="op-summary op-keys" {onkeydown}
                         data-bars={drawn.bars.len().to_string()} data-points={points.to_string()}
                         data-follows={window.follow.to_string()}>
-                        { drawing(lab, &drawn, live) }
+                        { drawing(lab, &drawn, handle) }
                     </div>
                 </div>
-                { for selected.map(|operation| card(lab, operation, live)) }
+                { for selected.map(|operation| card(lab, operation, handle)) }
             </div>
             <p class="unseen" id="op-summary">
                 { texts::drawn(window.words(), units::count(drawn.bars.len() as u64, "operation")) }
@@ -148,8 +148,8 @@ fn notes(lab: &Lab, left_out: usize) -> String {
         ("", texts::NO_REQUESTS.to_owned())
     } else {
         let operations = &lab.shown_views().operations;
-        let verdict = match operations.linearizable {
-            Some(true) if operations.points.is_empty() => texts::TOO_LONG_FOR_TICKS,
+        let verdict = match operations.linearizable() {
+            Some(true) if operations.points().is_empty() => texts::TOO_LONG_FOR_TICKS,
             Some(true) => texts::LINEARIZABLE_TICKS,
             Some(false) => texts::NOT_LINEARIZABLE,
             None => "",
@@ -161,8 +161,8 @@ fn notes(lab: &Lab, left_out: usize) -> String {
     format!("{verdict} {note}")
 }
 
-fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
-    let (window, now) = (&lab.shown_views().spacetime.window, lab.shown_run().session.now());
+fn drawing(lab: &Lab, drawn: &Bars, handle: &Handle) -> Html {
+    let (window, now) = (lab.shown_views().spacetime.window(), lab.shown_run().session.now());
     let (left, right, axis) = (window.left, window.right(), drawn.axis);
     let (width, height) = (right + MARGIN, axis + AXIS);
     let in_view = |band: &FaultSpan| band.from <= now && band.to >= window.from() && band.from <= window.to();
@@ -188,13 +188,13 @@ fn drawing(lab: &Lab, drawn: &Bars, live: &Live) -> Html {
                     <path class="op-lane" d={format!("M{left:.1} {:.1}H{right:.1}", bottom + 4.0)} />
                 </>
             }) }
-            { for drawn.bars.iter().map(|one| bar(lab, one, live)) }
+            { for drawn.bars.iter().map(|one| bar(lab, one, handle)) }
             if (left..=right).contains(&window.x(now)) { <path class="op-now" d={format!("M{:.1} 0V{axis:.1}", window.x(now))} /> }
         </svg>
     }
 }
 
-fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
+fn bar(lab: &Lab, bar: &Bar, handle: &Handle) -> Html {
     let (op, history) = (bar.op, lab.shown_run().session.cluster().history());
     let operation = &history.operations[op.index()];
     let state = match operation.outcome {
@@ -217,7 +217,7 @@ fn bar(lab: &Lab, bar: &Bar, live: &Live) -> Html {
     html! {
         <g key={op.0} {class} data-op={op.0.to_string()} data-state={state} data-witness={is_witness.to_string()}
             data-from={format!("{:.1}", bar.from)} data-to={format!("{:.1}", bar.to)}
-            onclick={live.press(move |lab, side| operations::select(&mut lab.workspace.runs[side], op, &mut lab.workspace.out))}>
+            onclick={handle.press(move |lab, side| operations::select(&mut lab.workspace.runs[side], op, &mut lab.workspace.out))}>
             <title>{ sentence(lab, operation) }</title>
             <rect x={px(bar.from)} y={px(y)} width={px(width)} height={px(height)} rx="2" />
             if state == "pending" {
@@ -265,16 +265,16 @@ fn short(operation: &Operation, history: &History) -> String {
     }
 }
 
-fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
+fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
     let (lines, source) = explained(lab.shown_run(), operation);
-    let broken = &lab.shown_views().operations.broken;
+    let broken = lab.shown_views().operations.broken();
     let broken = broken.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));
-    let go = |event: EventId| live.press(move |lab, side| playback::go_to(&mut lab.workspace, side, event));
+    let go = |event: EventId| handle.press(move |lab, side| playback::go_to(&mut lab.workspace, side, event));
     html! {
         <section class="op-card" aria-label={texts::SELECTED_OPERATION} tabindex="0" data-op={operation.id.0.to_string()}>
             <header>
                 <p class="op-title">{ format!("{}: {}", lab.shown_run().names.client(operation.client), describe::call(operation.call)) }</p>
-                { closer(Some("operation-close"), live.press(|lab, side| lab.run_mut(side).select(None))) }
+                { closer(Some("operation-close"), handle.press(|lab, side| lab.run_mut(side).select(None))) }
             </header>
             { for broken.map(|(title, witness)| html! {
                 <p class="op-broken"><b>{ texts::promise_broken(title) }</b>{ witness.sentence.clone() }</p>
@@ -285,7 +285,7 @@ fn card(lab: &Lab, operation: &Operation, live: &Live) -> Html {
                 if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_ANSWER, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {
                     { link("operation-source", texts::show_that_write(describe::call(call)),
-                        live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(id))))) }
+                        handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(id))))) }
                 }
             </p>
         </section>
@@ -312,7 +312,7 @@ mod tests {
         let (mut lab, html) = picture(lab, "operations");
         assert!(html.contains("Not linearizable") && html.contains("op-band down"));
         assert!(html.contains("data-witness=\"true\"") && !html.contains("op-card"));
-        let witness = lab.views[Side::A].operations.broken[0].1.operations[0];
+        let witness = lab.views[Side::A].operations.broken()[0].1.operations[0];
         operations::select(&mut lab.workspace.runs[Side::A], witness, &mut lab.workspace.out);
         let said = lab.dispatch(To::A, &|_, _| ());
         assert!(format!("{said:?}").contains("Called at"), "{said:?}");

@@ -1,7 +1,7 @@
 //! The keys and logs of all replicas as tables that follow the playhead. Cells that differ from the newest replica are marked
 //! with a sign and a word, and so are new ones.
 
-use netsplit_lab::page::announcer::state_words;
+use netsplit_lab::page::announcer::describe_state;
 use netsplit_lab::views::replicas::keys::{Cell, PAGE, Row, State, changed, keys};
 use netsplit_lab::views::replicas::log::{self, Logs, Page};
 use netsplit_sim::frame::{EntryView, KeyView, LogView, NodeFrame, Status};
@@ -13,7 +13,7 @@ use crate::widgets::fields::{link, toggle, typed, use_drawn};
 use crate::widgets::icons::sign;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Data>(Panel::DATA, texts::DATA_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<ReplicasPanel>(Panel::REPLICAS, texts::DATA_TAB);
 
 const VALUES: usize = 4;
 /// While the run plays, changes of the last quarter of a second count as new.
@@ -23,30 +23,30 @@ const MOMENT: f64 = 0.25;
 type Part = [Html; 3];
 
 #[component]
-fn Data(LiveProps { live }: &LiveProps) -> Html {
+fn ReplicasPanel(HandleProps { handle }: &HandleProps) -> Html {
     let scroll = use_node_ref();
-    let lab = &*live.read();
+    let lab = &*handle.read();
     let (session, eyes) = (&lab.shown_run().session, lab.shown_run().viewpoint);
     let nodes = lab.shown_run().frame.nodes.iter().map(|node| node.id);
     let (nodes, more) = lab.shown_run().listed(nodes.filter(|node| eyes.is_none_or(|eyes| eyes == *node)));
     let nodes: Vec<&NodeFrame> =
         nodes.iter().map(|node| &lab.shown_run().frame.nodes[node.index()]).collect();
     let logs = Logs::of(lab.shown_run(), &nodes);
-    let has_logs_open = !logs.is_empty() && lab.shown_views().replicas.logs;
-    let page = logs.page(lab.shown_views().replicas.log_from);
+    let has_logs_open = !logs.is_empty() && lab.shown_views().replicas.shows_logs();
+    let page = logs.page(lab.shown_views().replicas.log_from());
     // Follows the newest entry, unless another page was chosen.
     let top = (page.from, has_logs_open && page.follows, page.follows.then_some(page.listed));
     use_drawn(&scroll, top, |scroll: &Element, (_, follows, _)| {
         scroll.set_scroll_top(if *follows { scroll.scroll_height() } else { 0 });
     });
     let part = |logs: bool, name: &'static str, words: &'static str| {
-        let show = live.press(move |lab, side| lab.views[side].replicas.show_logs(logs));
-        toggle(name, words, lab.shown_views().replicas.logs == logs, show)
+        let show = handle.press(move |lab, side| lab.views[side].replicas.show_logs(logs));
+        toggle(name, words, lab.shown_views().replicas.shows_logs() == logs, show)
     };
     let (name, label, [controls, table, below]) = if has_logs_open {
-        ("logs", texts::LOGS_OF_NODES, log_part(lab, &nodes, &logs, page, live))
+        ("logs", texts::LOGS_OF_NODES, log_part(lab, &nodes, &logs, page, handle))
     } else {
-        ("keys", texts::KEYS_OF_NODES, key_part(lab, &nodes, &logs, live))
+        ("keys", texts::KEYS_OF_NODES, key_part(lab, &nodes, &logs, handle))
     };
     let whose = eyes.map(|eyes| texts::through_eyes(lab.shown_run().names.node(eyes)));
     html! {
@@ -72,7 +72,7 @@ fn head(lab: &Lab, nodes: &[&NodeFrame], corner: &'static str, below: &[String])
         let name = lab.shown_run().names.node(node.id).to_owned();
         html! {
             <th scope="col" data-column={name.clone()}>
-                <b>{ name }</b>{ " " }<span class="small">{ state_words(node) }</span>
+                <b>{ name }</b>{ " " }<span class="small">{ describe_state(node) }</span>
                 if node.status == Status::Down { <span class="data-disk">{ texts::WHAT_ITS_DISK_HOLDS }</span> }
                 if let Some(words) = below.get(place) { <span class="data-disk">{ words.clone() }</span> }
             </th>
@@ -82,11 +82,11 @@ fn head(lab: &Lab, nodes: &[&NodeFrame], corner: &'static str, below: &[String])
 }
 
 /// A press selects the write in every view.
-fn written(lab: &Lab, op: OpId, class: String, words: Html, live: &Live) -> Html {
+fn written(lab: &Lab, op: OpId, class: String, words: Html, handle: &Handle) -> Html {
     let is_selected = selected(lab) == Some(op);
     html! {
         <button type="button" class={classes!(class, is_selected.then_some("selected"))} aria-current={is_selected.then_some("true")}
-            data-operation={op.0.to_string()} onclick={live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))))}>{ words }</button>
+            data-operation={op.0.to_string()} onclick={handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))))}>{ words }</button>
     }
 }
 
@@ -103,8 +103,9 @@ fn selected(lab: &Lab) -> Option<OpId> {
     }
 }
 
-fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
-    let (run, only_differing) = (lab.shown_run(), lab.shown_views().replicas.differing && nodes.len() > 1);
+fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, handle: &Handle) -> Part {
+    let (run, only_differing) =
+        (lab.shown_run(), lab.shown_views().replicas.only_differing() && nodes.len() > 1);
     let keys = keys(nodes, logs, &lab.shown_views().replicas);
     let trace = run.session.cluster().trace().kept();
     let (since, moment) = if lab.clock().playing {
@@ -116,11 +117,11 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     };
     let mut fresh = changed(trace, since);
     fresh.retain(|(node, _)| nodes.iter().any(|shown| shown.id == *node));
-    let only = live.press(|lab, side| lab.views[side].replicas.toggle_differing());
+    let only = handle.press(|lab, side| lab.views[side].replicas.toggle_differing());
     let controls = html! {
         <>
             if nodes.len() > 1 { { toggle("data-differing", texts::ONLY_DIFFERING, only_differing, only) } }
-            { pages(keys.from, keys.listed, |lab, side, from| lab.views[side].replicas.show_keys_from(from), live) }
+            { pages(keys.from, keys.listed, |lab, side, from| lab.views[side].replicas.show_keys_from(from), handle) }
         </>
     };
     let all = if only_differing { texts::KEYS_THAT_DIFFER } else { texts::KEYS_OF_SHARD };
@@ -133,11 +134,10 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
         }
     };
     let row = |row: &Row<'_>| {
-        let cells = row
-            .cells
-            .iter()
-            .zip(nodes)
-            .map(|(cell, node)| key_cell(lab, node.id, *cell, fresh.contains(&(node.id, row.key)), live));
+        let cells =
+            row.cells.iter().zip(nodes).map(|(cell, node)| {
+                key_cell(lab, node.id, *cell, fresh.contains(&(node.id, row.key)), handle)
+            });
         let key = describe::key(row.key);
         html! {
             <tr key={key.clone()} data-key={key.clone()} data-differs={row.differs.to_string()}><th scope="row">{ key }</th>{ for cells }</tr>
@@ -166,15 +166,15 @@ fn key_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, live: &Live) -> Part {
     [controls, table, below]
 }
 
-fn pages(from: usize, listed: usize, go_to: fn(&mut Lab, Side, usize), live: &Live) -> Html {
+fn pages(from: usize, listed: usize, go_to: fn(&mut Lab, Side, usize), handle: &Handle) -> Html {
     if listed <= PAGE {
         return Html::default();
     }
     let last = (listed - 1) / PAGE * PAGE;
     let turn = |to: usize, name, words, shown: &str, off| {
-        sign(shown.into(), words, name, off, live.press(move |lab, side| go_to(lab, side, to)))
+        sign(shown.into(), words, name, off, handle.press(move |lab, side| go_to(lab, side, to)))
     };
-    let go = live.enter(move |lab, side, from| {
+    let go = handle.enter(move |lab, side, from| {
         go_to(lab, side, from.parse().map_or(0, |from: f64| from as usize).saturating_sub(1));
     });
     html! {
@@ -190,16 +190,17 @@ fn pages(from: usize, listed: usize, go_to: fn(&mut Lab, Side, usize), live: &Li
     }
 }
 
-fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, live: &Live) -> Html {
+fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, handle: &Handle) -> Html {
     let is_here = state != State::NotHere;
     let (held, is_fresh) = (if is_here { held } else { &[] }, is_fresh && is_here);
     let (name, sign) = state.words();
-    let sign =
-        sign.map(|(sign, says)| (sign, if state == State::Doomed { lab.shown_run().doom() } else { says }));
+    let sign = sign.map(|(sign, says)| {
+        (sign, if state == State::Doomed { lab.shown_run().discard_label() } else { says })
+    });
     let chip = |view: &KeyView| {
         let class = format!("chip version-{}", lab.shown_run().versions.hue(view.op));
         let value = describe::stored_value(lab.shown_run().session.cluster().history(), view.key, view.value);
-        written(lab, view.op, class, value.into(), live)
+        written(lab, view.op, class, value.into(), handle)
     };
     html! {
         <td class={classes!("data-cell", name, is_fresh.then_some("fresh"))} data-node={lab.shown_run().names.node(node).to_owned()}
@@ -213,20 +214,20 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, li
     }
 }
 
-fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, live: &Live) -> Part {
+fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, handle: &Handle) -> Part {
     let (conflicts, doomed) = logs.disputed();
     let entries = |count: usize| units::count(count as u64, "entry");
     let says = match (logs.part(), doomed) {
         (None, _) => texts::NO_CONFLICTS.to_owned(),
         (Some(index), 0) => texts::logs_part(index, entries(conflicts)),
-        (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.shown_run().doom()),
+        (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.shown_run().discard_label()),
     };
     let controls = html! {
         <>
-            { pages(page.from, page.listed, |lab, side, from| lab.views[side].replicas.show_logs_from(Some(from)), live) }
+            { pages(page.from, page.listed, |lab, side, from| lab.views[side].replicas.show_logs_from(Some(from)), handle) }
             <span class="small" data-conflicts={(conflicts + doomed).to_string()}>{ says }</span>
-            if lab.shown_views().replicas.log_from.is_some() {
-                { link("data-follow", texts::FOLLOW_THE_RUN, live.press(|lab, side| lab.views[side].replicas.show_logs_from(None))) }
+            if lab.shown_views().replicas.log_from().is_some() {
+                { link("data-follow", texts::FOLLOW_THE_RUN, handle.press(|lab, side| lab.views[side].replicas.show_logs_from(None))) }
             }
         </>
     };
@@ -235,7 +236,7 @@ fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, live: &Liv
         let cells = cells.into_iter().zip(logs.each()).zip(nodes).map(|((cell, log), node)| {
             let node = lab.shown_run().names.node(node.id).to_owned();
             match cell {
-                Some((entry, state)) => log_cell(lab, node, log, entry, state, live),
+                Some((entry, state)) => log_cell(lab, node, log, entry, state, handle),
                 None if index <= log.compacted => {
                     html! { <td data-node={node} data-state="compacted" class="small">{ texts::IN_A_SNAPSHOT }</td> }
                 }
@@ -259,13 +260,13 @@ fn log_cell(
     log: &LogView,
     entry: &EntryView,
     against: log::State,
-    live: &Live,
+    handle: &Handle,
 ) -> Html {
     let (committed, applied) = (entry.index <= log.committed, entry.index <= log.applied);
     let sign = match against {
         log::State::Agrees => None,
         log::State::Conflicts => Some((" ≠ ", texts::CONFLICTS)),
-        log::State::Doomed => Some((" ✕ ", lab.shown_run().doom())),
+        log::State::Doomed => Some((" ✕ ", lab.shown_run().discard_label())),
     };
     let class = classes!(
         "data-entry",
@@ -287,7 +288,7 @@ fn log_cell(
     };
     html! {
         <td {class} data-node={node} data-state={state}>
-            if let Some(op) = entry.op { { written(lab, op, "text".to_owned(), words, live) } } else { <span>{ words }</span> }
+            if let Some(op) = entry.op { { written(lab, op, "text".to_owned(), words, handle) } } else { <span>{ words }</span> }
             if applied { <span class="data-applied"><span aria-hidden="true">{ " ✓" }</span><span class="unseen">{ texts::AND_APPLIED }</span></span> }
             if committed && !applied { <span class="unseen">{ texts::AND_COMMITTED }</span> }
             if let Some((sign, says)) = sign { <span class="data-word"><span aria-hidden="true">{ sign }</span>{ says }</span> }

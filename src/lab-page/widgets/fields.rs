@@ -100,7 +100,7 @@ pub(crate) fn typed(field: Html) -> Html {
 
 /// Each letter counts at once: Escape and slide remotes don't take the focus away from the field, so it never reports a change.
 pub(crate) fn words_field(
-    live: &Live,
+    handle: &Handle,
     (name, label, value): (&'static str, String, &str),
     write: impl Fn(&mut Lab, Side, String) + 'static,
 ) -> Html {
@@ -113,7 +113,7 @@ pub(crate) fn words_field(
     };
     html! {
         <input type="text" data-control={name} aria-label={label.clone()} placeholder={label} maxlength={WORDS.to_string()}
-            value={value.to_owned()} oninput={live.enter(write)} {onkeydown} />
+            value={value.to_owned()} oninput={handle.enter(write)} {onkeydown} />
     }
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn file(
 
 /// Passes on the file's name and its text, or what is wrong.
 pub(crate) fn read(
-    live: &Live,
+    handle: &Handle,
     file: &File,
     most_bytes: usize,
     take: fn(&mut Lab, Side, &str, Result<String, String>),
@@ -163,9 +163,9 @@ pub(crate) fn read(
     let name = file.name();
     if file.size() > most_bytes as f64 {
         let why = texts::too_large(&name, most_bytes >> 20);
-        return live.act(move |lab, side| take(lab, side, &name, Err(why.clone())));
+        return handle.act(move |lab, side| take(lab, side, &name, Err(why.clone())));
     }
-    let done = live.on(move |lab, side, text: Option<String>| {
+    let done = handle.on(move |lab, side, text: Option<String>| {
         take(lab, side, &name, text.ok_or_else(|| texts::unreadable(&name)));
     });
     tell_text(file.text(), done);
@@ -191,9 +191,9 @@ pub(crate) fn toggle(
 }
 
 /// An instant of the run with what happened then. A press takes the playhead there.
-pub(crate) fn moment(at: Time, words: String, live: &Live) -> Html {
+pub(crate) fn moment(at: Time, words: String, handle: &Handle) -> Html {
     html! {
-        <button type="button" class="text" onclick={live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>
+        <button type="button" class="text" onclick={handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>
             <span class="mono">{ units::playhead(at) }</span>{ " " }{ words }</button>
     }
 }
@@ -213,10 +213,10 @@ pub(crate) fn use_drawn<E: AsRef<Node> + From<JsValue> + 'static, T: PartialEq +
     });
 }
 
-pub(crate) fn example_menu(lab: &Lab, live: &Live) -> Html {
+pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     let scenario = lab.shown_run().session.scenario();
     let title = if scenario.title.is_empty() { texts::CUSTOM_RUN } else { &scenario.title };
-    let choose = live
+    let choose = handle
         .to(To::A)
         .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
     let (chosen, own) =

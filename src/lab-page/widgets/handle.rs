@@ -19,14 +19,14 @@ pub(crate) fn act(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
 }
 
 #[derive(Clone)]
-pub(crate) struct Command {
+pub(crate) struct Request {
     pub(crate) to: To,
     pub(crate) what: Rc<dyn Fn(&mut Lab, Side)>,
     /// It only follows the pointer, so the panels need not be drawn again.
     pub(crate) follows: bool,
 }
 
-impl Command {
+impl Request {
     pub(crate) fn new(to: To, what: impl Fn(&mut Lab, Side) + 'static) -> Self {
         Self { to, what: Rc::new(what), follows: false }
     }
@@ -34,26 +34,26 @@ impl Command {
 
 /// The lab at one moment. Yew draws a component again when its properties differ, and they differ with each beat.
 #[derive(Clone)]
-pub(crate) struct Live {
+pub(crate) struct Handle {
     lab: Rc<RefCell<Lab>>,
     beat: u64,
     to: To,
-    does: Callback<Command>,
+    does: Callback<Request>,
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct LiveProps {
-    pub(crate) live: Live,
+pub(crate) struct HandleProps {
+    pub(crate) handle: Handle,
 }
 
-impl PartialEq for Live {
+impl PartialEq for Handle {
     fn eq(&self, other: &Self) -> bool {
         self.beat == other.beat && self.to == other.to && Rc::ptr_eq(&self.lab, &other.lab)
     }
 }
 
-impl Live {
-    pub(crate) fn new(lab: Lab, does: Callback<Command>) -> Self {
+impl Handle {
+    pub(crate) fn new(lab: Lab, does: Callback<Request>) -> Self {
         Self { lab: Rc::new(RefCell::new(lab)), beat: 0, to: To::Shown, does }
     }
 
@@ -101,31 +101,31 @@ impl Live {
     }
 
     pub(crate) fn act(&self, what: impl Fn(&mut Lab, Side) + 'static) {
-        self.does.emit(Command::new(self.to, what));
+        self.does.emit(Request::new(self.to, what));
     }
 
     pub(crate) fn follow(&self, what: impl Fn(&mut Lab, Side) + 'static) {
-        self.does.emit(Command { follows: true, ..Command::new(self.to, what) });
+        self.does.emit(Request { follows: true, ..Request::new(self.to, what) });
     }
 
-    /// Use `live.on(…).reform(…)` to read what only the event knows.
+    /// Use `handle.on(…).reform(…)` to read what only the event knows.
     pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, Side, E) + 'static) -> Callback<E> {
         self.on_any(Rc::new(what))
     }
 
     /// Compiled once for each kind of event, not for each handler.
     fn on_any<E: Clone + 'static>(&self, what: Handler<E>) -> Callback<E> {
-        let live = self.clone();
+        let handle = self.clone();
         Callback::from(move |told: E| {
             let what = Rc::clone(&what);
-            live.act(move |lab, side| what(lab, side, told.clone()));
+            handle.act(move |lab, side| what(lab, side, told.clone()));
         })
     }
 
     /// For handlers that have to look at the event first.
-    pub(crate) fn hear<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
-        let live = self.clone();
-        Callback::from(move |told| act(&live, told))
+    pub(crate) fn listen<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let handle = self.clone();
+        Callback::from(move |told| act(&handle, told))
     }
 
     pub(crate) fn press(&self, what: impl Fn(&mut Lab, Side) + 'static) -> Callback<yew::MouseEvent> {
@@ -133,12 +133,12 @@ impl Live {
     }
 
     fn press_any(&self, what: Rc<dyn Fn(&mut Lab, Side)>) -> Callback<yew::MouseEvent> {
-        let command = Command { to: self.to, what, follows: false };
+        let command = Request { to: self.to, what, follows: false };
         self.does.reform(move |_| command.clone())
     }
 
     /// For SVG elements that act as buttons: Enter and Space have to press them too.
-    pub(crate) fn press_or_push(
+    pub(crate) fn press_or_key(
         &self,
         what: impl Fn(&mut Lab, Side) + Clone + 'static,
     ) -> (Callback<yew::MouseEvent>, Callback<KeyboardEvent>) {
@@ -162,12 +162,12 @@ impl Live {
         &self,
         means: impl Fn(&str, bool) -> Option<Act> + 'static,
     ) -> Callback<KeyboardEvent> {
-        self.hear(move |live, event: KeyboardEvent| {
+        self.listen(move |handle, event: KeyboardEvent| {
             let key = keystroke(&event);
             if let Some(act) = key.find(|sign| means(sign, key.shift)) {
                 event.prevent_default();
                 event.stop_propagation();
-                live.act(act);
+                handle.act(act);
             }
         })
     }

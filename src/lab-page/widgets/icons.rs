@@ -40,7 +40,7 @@ pub(crate) fn icon(icon: Icon) -> Html {
     }
 }
 
-pub(crate) fn bulb(kind: VerdictKind) -> Html {
+pub(crate) fn result_icon(kind: VerdictKind) -> Html {
     html! {
         <svg class="bulb" viewBox="0 0 14 14" aria-hidden="true">
             { match kind {

@@ -27,11 +27,11 @@ pub(crate) struct Tools {
     pub(crate) why_badges: View,
     pub(crate) present_key: fn(&Lab, &Keystroke, &KeyboardEvent) -> Option<Act>,
     pub(crate) try_again: fn(&mut Lab, Side),
-    pub(crate) backstage: fn(&Live) -> Box<dyn Backstage>,
+    pub(crate) services: fn(&Handle) -> Box<dyn Services>,
 }
 
 /// What the tools do outside of any component.
-pub(crate) trait Backstage {
+pub(crate) trait Services {
     /// For effects that the shell does not know.
     fn perform(&mut self, effect: Effect);
     fn paint(&mut self);
@@ -73,11 +73,11 @@ pub(crate) fn wanted() -> Option<&'static Tools> {
 }
 
 /// One of the tools, or a line in its place.
-pub(crate) fn show(tool: fn(&Tools) -> View, live: &Live) -> Html {
-    wanted().map_or_else(stand_in, |tools| tool(tools)(live))
+pub(crate) fn show(tool: fn(&Tools) -> View, handle: &Handle) -> Html {
+    wanted().map_or_else(placeholder, |tools| tool(tools)(handle))
 }
 
-pub(crate) fn stand_in() -> Html {
+pub(crate) fn placeholder() -> Html {
     let has_failed = matches!(STATE.get(), State::Failed);
     let (state, words) =
         if has_failed { ("failed", texts::TOOLS_NOT_LOADED) } else { ("coming", texts::LOADING) };

@@ -9,5 +9,5 @@ pub(crate) use netsplit_sim::time::Time;
 pub(crate) use yew::prelude::*;
 
 pub(crate) use crate::texts;
-pub(crate) use crate::widgets::handle::{Live, LiveProps};
+pub(crate) use crate::widgets::handle::{Handle, HandleProps};
 pub(crate) use crate::widgets::tab::Tab;

@@ -5,7 +5,7 @@ use netsplit_lab::page::panels::Panel;
 use yew::{BaseComponent, Html, html};
 
 use crate::texts::TabTexts;
-use crate::widgets::handle::{Live, LiveProps};
+use crate::widgets::handle::{Handle, HandleProps};
 
 pub(crate) struct Tab {
     /// Also its name in `data-control`.
@@ -17,15 +17,15 @@ pub(crate) struct Tab {
     pub(crate) view: View,
 }
 
-pub(crate) type View = fn(&Live) -> Html;
+pub(crate) type View = fn(&Handle) -> Html;
 
-pub(crate) fn view<C: BaseComponent<Properties = LiveProps>>(live: &Live) -> Html {
-    html! { <C live={live.clone()} /> }
+pub(crate) fn view<C: BaseComponent<Properties = HandleProps>>(handle: &Handle) -> Html {
+    html! { <C handle={handle.clone()} /> }
 }
 
 impl Tab {
     /// A panel that is always there.
-    pub(crate) const fn new<C: BaseComponent<Properties = LiveProps>>(
+    pub(crate) const fn new<C: BaseComponent<Properties = HandleProps>>(
         panel: Panel,
         [title, shows, says]: TabTexts,
     ) -> Self {

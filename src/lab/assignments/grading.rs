@@ -9,7 +9,7 @@ use netsplit_experiments::work::{Report, Task};
 use super::Assignments;
 use crate::assignments::{ANSWERS, Marks, UNGRADED};
 use crate::page::effect::Effect;
-use crate::page::job_queue::{Desk, Pile};
+use crate::page::job_queue::{Batch, JobQueue};
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::panels::Panel;
 use crate::texts;
@@ -34,21 +34,21 @@ impl Assignments {
         }
     }
 
-    pub(super) fn submit(&mut self, out: &mut Outbox, pile: Pile, of: usize, answers: Vec<Token>) {
-        let round = self.pile(pile).round + 1;
-        self.piles[pile as usize] = Marks { round, marks: Vec::new(), of };
+    pub(super) fn submit(&mut self, out: &mut Outbox, batch: Batch, of: usize, answers: Vec<Token>) {
+        let round = self.batch(batch).round + 1;
+        self.batches[batch as usize] = Marks { round, marks: Vec::new(), of };
         let task = Task::Mark { round, assignment: self.assignment.clone(), answers };
         out.push(if of == 0 {
-            Effect::Stop(Desk::Marks(pile))
+            Effect::Stop(JobQueue::Grading(batch))
         } else {
-            Effect::Work(Desk::Marks(pile), task)
+            Effect::Work(JobQueue::Grading(batch), task)
         });
     }
 
-    pub(crate) fn on_report(&mut self, out: &mut Outbox, pile: Pile, report: Report) {
-        let pile = &mut self.piles[pile as usize];
+    pub(crate) fn on_report(&mut self, out: &mut Outbox, batch: Batch, report: Report) {
+        let batch = &mut self.batches[batch as usize];
         match report {
-            Report::Marked { round, mark } if round == pile.round => pile.marks.push(mark),
+            Report::Marked { round, mark } if round == batch.round => batch.marks.push(mark),
             Report::Failed(why) => out.notify(Tone::Bad, why),
             _ => {}
         }
@@ -56,12 +56,12 @@ impl Assignments {
 
     /// For the run that was graded last, solved or not. `None` without a name.
     pub fn own_token(&self) -> Option<String> {
-        let own = self.pile(Pile::Own).marks.first().filter(|_| !self.student.trim().is_empty())?;
+        let own = self.batch(Batch::Own).marks.first().filter(|_| !self.student.trim().is_empty())?;
         Some(Token::new(&self.student, &own.link).to_string())
     }
 
     pub fn try_guessing(&mut self, out: &mut Outbox) {
-        self.submit(out, Pile::Guesses, GUESSES.into(), Vec::new());
+        self.submit(out, Batch::Guesses, GUESSES.into(), Vec::new());
     }
 
     /// Adds the tokens in a text to those that are there. `file` is empty for a paste.
@@ -105,7 +105,7 @@ impl Assignments {
         for why in ungraded {
             self.ungraded.extend((!self.ungraded.contains(&why)).then_some(why));
         }
-        workspace.page.panel = Panel::TASK;
+        workspace.page.panel = Panel::ASSIGNMENT;
         self.grade_answers(&mut workspace.out);
     }
 
@@ -128,11 +128,11 @@ impl Assignments {
         if !lines.is_empty() {
             self.store_answers(out, self.assignment.code() + &lines);
         }
-        self.submit(out, Pile::Answers, answers.len(), answers);
+        self.submit(out, Batch::Answers, answers.len(), answers);
     }
 
     pub fn save_marks(&self, out: &mut Outbox) {
-        let text = csv(&self.pile(Pile::Answers).marks);
+        let text = csv(&self.batch(Batch::Answers).marks);
         out.push(Effect::Save { name: "netsplit-marks.csv".to_owned(), text });
     }
 }

@@ -11,7 +11,7 @@ use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_sim::time::Time;
 
 use crate::page::Page;
-use crate::page::job_queue::Pile;
+use crate::page::job_queue::Batch;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::panels::Panel;
 use crate::page::route::Route;
@@ -31,16 +31,16 @@ pub struct Assignments {
     /// It stays when another run is opened, so that its marks are there after the Back button.
     assignment: Assignment,
 
-    pub student: String,
+    student: String,
     /// The tokens that the lecturer has brought.
     answers: Vec<Token>,
     /// A sentence for each file or line that may be a submission and got no mark.
-    pub ungraded: Vec<String>,
+    ungraded: Vec<String>,
     /// What is stored under [`ANSWERS`].
     stored: String,
     /// The run that was sent to the judge last: its number, branch, and count of changes.
     sent: Option<(u64, usize, u64)>,
-    piles: [Marks; 3],
+    batches: [Marks; 3],
 }
 
 #[derive(Default)]
@@ -52,6 +52,14 @@ pub struct Marks {
 }
 
 impl Assignments {
+    pub fn student(&self) -> &str {
+        &self.student
+    }
+
+    pub fn ungraded(&self) -> &[String] {
+        &self.ungraded
+    }
+
     /// The open assignment.
     pub fn current(&self, page: &Page) -> Option<&Assignment> {
         page.assignment().map(|_| &self.assignment)
@@ -96,7 +104,7 @@ impl Assignments {
     /// Discards all marks, and grades everything again.
     pub(crate) fn regrade(&mut self, out: &mut Outbox) {
         self.sent = None;
-        self.submit(out, Pile::Guesses, 0, Vec::new());
+        self.submit(out, Batch::Guesses, 0, Vec::new());
         self.grade_answers(out);
     }
 
@@ -120,13 +128,13 @@ impl Assignments {
         let now = Some((workspace.run_id(), workspace.branches.current, workspace.runs.edit_revision()));
         if workspace.page.assignment().is_some() && std::mem::replace(&mut self.sent, now) != now {
             let link = workspace.runs[Side::A].session.link().unwrap_or_default();
-            self.submit(&mut workspace.out, Pile::Own, 1, vec![Token::new("", &link)]);
+            self.submit(&mut workspace.out, Batch::Own, 1, vec![Token::new("", &link)]);
         }
     }
 
     /// A presentation's entry with the most different solutions, side by side and without names.
     pub(crate) fn solutions_slide(&self) -> Result<Slide, String> {
-        let marks = &self.pile(Pile::Answers).marks;
+        let marks = &self.batch(Batch::Answers).marks;
         let links: Vec<String> = most_different(marks).iter().filter_map(|mark| mark.nameless()).collect();
         let question = if links.len() > 2 { texts::WHICH_SOLUTION } else { "" };
         list::entry(&links.join("!"), texts::YOUR_SOLUTIONS.to_owned(), question.to_owned())
@@ -140,8 +148,8 @@ impl Assignments {
         [words.clone()].into_iter().chain(goals).collect()
     }
 
-    pub fn pile(&self, pile: Pile) -> &Marks {
-        &self.piles[pile as usize]
+    pub fn batch(&self, batch: Batch) -> &Marks {
+        &self.batches[batch as usize]
     }
 }
 

@@ -7,7 +7,7 @@ use netsplit_sim::history::CallKind;
 use netsplit_sim::time::Span;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Chart {
+pub enum ChartKind {
     #[default]
     Latency,
     Distribution,
@@ -22,7 +22,7 @@ pub enum Chart {
     Traffic,
 }
 
-impl Chart {
+impl ChartKind {
     /// Each with its name in the page and in files, and its title.
     pub const ALL: [(Self, &'static str, &'static str); 9] = [
         (Self::Latency, "latency", texts::LATENCY_OVER_TIME),

@@ -13,7 +13,7 @@ use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenes::cluster::curves::{self, Curves};
 
 use crate::charts::chart::axis::Axis;
-use crate::charts::chart::{self, Cell, Figure, Form, Place, Row, Series, Table};
+use crate::charts::chart::{self, Cell, Chart, Form, Place, Row, Series, Table};
 use crate::texts::charts as texts;
 use crate::units;
 
@@ -24,15 +24,15 @@ const INKS: [&str; 4] = ["other-0", "other-1", "other-2", "other-3"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plot {
-    pub figure: Figure,
+    pub figure: Chart,
     pub taken: usize,
     pub of: usize,
 }
 
 impl Plot {
     /// The figure with this name. `empty` says how its points will appear.
-    pub fn named(&self, name: &str, empty: &'static str) -> Rc<Figure> {
-        Rc::new(Figure { name: name.to_owned(), empty, ..self.figure.clone() })
+    pub fn named(&self, name: &str, empty: &'static str) -> Rc<Chart> {
+        Rc::new(Chart { name: name.to_owned(), empty, ..self.figure.clone() })
     }
 }
 
@@ -219,7 +219,7 @@ fn lay_out(
     };
     let places: Vec<Place> = points.filter_map(place).collect();
     let (taken, of) = (places.len(), table.rows.len());
-    let figure = Figure {
+    let figure = Chart {
         title: title.to_owned(),
         about: unit.to_owned(),
         spoken: texts::spoken_plot(title, &across.title, unit, taken, of),
@@ -227,7 +227,7 @@ fn lay_out(
         height: 226.0,
         places,
         table,
-        ..Figure::default()
+        ..Chart::default()
     };
     Plot { figure, taken, of }
 }

@@ -9,7 +9,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::charts::chart::axis::Axis;
-use crate::charts::chart::{Band, Cell, Figure, Form, Place, Plot, Row, Series, Table};
+use crate::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::describe::{self, Names};
 use crate::run::Run;
 use crate::texts::charts as texts;
@@ -124,7 +124,7 @@ fn floors(run: &Run) -> Vec<(String, f64)> {
     floors.into_iter().map(|(names, ms)| (text(names), ms)).collect()
 }
 
-pub fn latency(run: &Run, lit: &[OpId]) -> Figure {
+pub fn latency(run: &Run, lit: &[OpId]) -> Chart {
     let points = latest(run);
     let mut plot = past(run, begin(&[points]), run.session.now());
     let floors = floors(run);
@@ -154,10 +154,10 @@ pub fn latency(run: &Run, lit: &[OpId]) -> Figure {
     figure("latency", plot, places(points, &run.names).collect(), table)
 }
 
-pub(crate) fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -> Figure {
+pub(crate) fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -> Chart {
     let failed = places.iter().filter(|place| place.y == Some(f64::INFINITY)).count();
     let count = places.len();
-    Figure {
+    Chart {
         name: name.to_owned(),
         title: texts::LATENCY.to_owned(),
         about: texts::OF_EACH_OPERATION.to_owned(),
@@ -166,11 +166,11 @@ pub(crate) fn figure(name: &str, plot: Plot, places: Vec<Place>, table: Table) -
         height: 152.0,
         places,
         table,
-        ..Figure::default()
+        ..Chart::default()
     }
 }
 
-pub fn compared(runs: [&Run; 2]) -> Figure {
+pub fn compared(runs: [&Run; 2]) -> Chart {
     let begin = begin(&runs.map(latest));
     let (now, names) = (runs[0].session.now(), ["A", "B"]);
     let points = runs.map(|run| latest(run).iter().filter(|point| point.ended >= begin).collect::<Vec<_>>());

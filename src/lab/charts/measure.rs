@@ -10,7 +10,7 @@ use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
-use super::choice::{Chart, Kinds};
+use super::choice::{ChartKind, Kinds};
 
 const DOTS: usize = 24;
 
@@ -30,7 +30,7 @@ pub(crate) struct Measured {
 /// The windows that are over, for the chart and the run that are shown.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Windows {
-    of: Option<(Chart, Kinds, Span, Vec<NodeId>)>,
+    of: Option<(ChartKind, Kinds, Span, Vec<NodeId>)>,
     windows: BTreeMap<u64, Measured>,
     now: Time,
     /// How many operations had ended, and the last of them. If these are others, the run has another past.
@@ -41,7 +41,7 @@ pub(crate) struct Windows {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Ask<'a> {
-    pub(crate) chart: Chart,
+    pub(crate) chart: ChartKind,
     pub(crate) kinds: Kinds,
     pub(crate) step: Span,
     pub(crate) nodes: Vec<NodeId>,
@@ -53,7 +53,7 @@ pub(crate) struct Ask<'a> {
 }
 
 impl Windows {
-    pub(crate) fn forget(&mut self) {
+    pub(crate) fn invalidate(&mut self) {
         *self = Self { measured: self.measured, ..Self::default() };
     }
 
@@ -64,7 +64,7 @@ impl Windows {
         });
         let of = Some((ask.chart, ask.kinds, ask.step, ask.nodes.clone()));
         if self.of != of || ask.now < self.now || !same_past {
-            self.forget();
+            self.invalidate();
             self.of = of;
         }
         self.now = ask.now;
@@ -106,22 +106,22 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
     measured.count = points.len() as u64;
     let rate = |amount: f64| is_over.then_some(amount / seconds);
     match ask.chart {
-        Chart::Latency => latencies(&points, &mut measured),
-        Chart::Distribution => {}
-        Chart::Throughput => measured.values = vec![rate(succeeded), rate(ended - succeeded)],
-        Chart::Availability => {
+        ChartKind::Latency => latencies(&points, &mut measured),
+        ChartKind::Distribution => {}
+        ChartKind::Throughput => measured.values = vec![rate(succeeded), rate(ended - succeeded)],
+        ChartKind::Availability => {
             // How an operation ends tells how its client was served since the call.
             measured.settled = false;
             let time = ask.felt.between(from, to).availability();
             measured.values =
                 vec![time.map(|share| share * 100.0), (ended > 0.0).then_some(succeeded / ended * 100.0)];
         }
-        Chart::Staleness => staleness(ask, from, to, &mut measured),
-        Chart::Visible => visible(ask, from, to, &mut measured),
-        Chart::Queue | Chart::Utilisation => {
+        ChartKind::Staleness => staleness(ask, from, to, &mut measured),
+        ChartKind::Visible => visible(ask, from, to, &mut measured),
+        ChartKind::Queue | ChartKind::Utilisation => {
             for node in ask.nodes.iter().copied() {
                 let work = ask.metrics.node_work(node, from, to).filter(|_| is_over);
-                if ask.chart == Chart::Queue {
+                if ask.chart == ChartKind::Queue {
                     measured.values.push(work.and_then(|work| work.queue_mean));
                     measured.values.push(work.map(|work| f64::from(work.queue_max)));
                 } else {
@@ -129,7 +129,7 @@ fn measure(ask: &Ask<'_>, from: Time, to: Time) -> Measured {
                 }
             }
         }
-        Chart::Traffic => {
+        ChartKind::Traffic => {
             let sent = ask.metrics.traffic(from, to);
             (measured.count, measured.is_cleared) = (sent.map_or(0, |sent| sent.messages), sent.is_none());
             let rates = sent.map(|sent| [rate(sent.messages as f64), rate(sent.bytes as f64 / 1_000.0)]);

@@ -19,7 +19,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use crate::charts::chart::axis::Axis;
-use crate::charts::chart::{Band, Cell, Figure, Form, Place, Plot, Row, Series, Table};
+use crate::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::charts::latency::{dots, past, places};
 use crate::charts::percentiles::{availability, spread};
 use crate::geometry::nice_at_least;
@@ -29,7 +29,7 @@ use crate::run::Run;
 use crate::run::selection::Selected;
 use crate::texts::charts as texts;
 use crate::units;
-use choice::{Chart, Kinds};
+use choice::{ChartKind, Kinds};
 use measure::{Ask, Measured, Windows};
 use theory::formulas;
 
@@ -47,15 +47,23 @@ struct Column {
 /// The chart panel of one run.
 #[derive(Clone, Debug, Default)]
 pub struct Charts {
-    pub chart: Chart,
-    pub kinds: Kinds,
+    chart: ChartKind,
+    kinds: Kinds,
     /// How much of the run is shown, up to now; `None`: all of it.
-    pub reach: Option<Span>,
+    reach: Option<Span>,
     windows: Windows,
 }
 
 impl Charts {
-    pub fn choose_chart(&mut self, chart: Chart) {
+    pub fn chart(&self) -> ChartKind {
+        self.chart
+    }
+
+    pub fn reach(&self) -> Option<Span> {
+        self.reach
+    }
+
+    pub fn choose_chart(&mut self, chart: ChartKind) {
         self.chart = chart;
     }
 
@@ -77,9 +85,9 @@ impl Charts {
     }
 
     /// The chart to show. Through the eyes of a node, only what it knows of itself.
-    pub fn shown(&self, run: &Run) -> (Chart, Kinds) {
+    pub fn shown(&self, run: &Run) -> (ChartKind, Kinds) {
         let hidden = run.viewpoint.is_some() && !self.chart.is_own();
-        let chart = if hidden { Chart::Queue } else { self.chart };
+        let chart = if hidden { ChartKind::Queue } else { self.chart };
         (chart, if chart.takes_kinds() { self.kinds } else { Kinds::All })
     }
 
@@ -94,13 +102,13 @@ impl Charts {
     }
 
     /// The chosen chart. `of` is the quantity that the distribution shows.
-    pub fn figure(&mut self, run: &mut Run, of: &'static str) -> Figure {
+    pub fn draw(&mut self, run: &mut Run, of: &'static str) -> Chart {
         run.session.metrics();
         let ((chart, kinds), (from, to), now) = (self.shown(run), self.view(run), run.session.now());
         let name = format!("chart-{}", chart.name());
         let scenario = run.session.scenario();
         let mut formulas = formulas(scenario, chart, kinds);
-        if chart == Chart::Distribution {
+        if chart == ChartKind::Distribution {
             let measured = run.session.cached_metrics().distribution(
                 choice::quantity(of),
                 from,
@@ -114,7 +122,7 @@ impl Charts {
                 plot.series.push(Series::level(formula.name, "", "formula", &plot.across, formula.value));
                 figure.notes.push(formula.text);
             }
-            return Figure { name, ..figure };
+            return Chart { name, ..figure };
         }
         let nodes: Vec<NodeId> = (0..run.names.nodes.len()).map(|node| NodeId(node as u16)).collect();
         let (nodes, more) =
@@ -126,7 +134,9 @@ impl Charts {
         let (title, titles, counts, columns) = plan(chart, &names, is_split);
         let metrics = run.session.cached_metrics();
         let felt = match chart {
-            Chart::Availability => metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind)),
+            ChartKind::Availability => {
+                metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind))
+            }
             _ => Outages::default(),
         };
         let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
@@ -161,8 +171,8 @@ impl Charts {
             let values: Vec<f64> = values.chain(formulas.clone().map(|formula| formula.value)).collect();
             let values = values.into_iter();
             let up = match chart {
-                Chart::Latency => Axis::log(values),
-                Chart::Availability | Chart::Utilisation => Axis::from_zero(100.0),
+                ChartKind::Latency => Axis::log(values),
+                ChartKind::Availability | ChartKind::Utilisation => Axis::from_zero(100.0),
                 _ => Axis::from_zero(values.fold(0.0, f64::max)),
             };
             series.extend(lines.iter().filter(|(plot, _)| *plot == place).map(|(_, series)| series.clone()));
@@ -173,12 +183,13 @@ impl Charts {
             plots.push(Plot { title: (*title).to_owned(), up, series, ..axes.clone() });
         }
 
-        let nines = (chart == Chart::Availability).then(|| availability(run));
-        let cleared =
-            run.cleared(from).filter(|_| matches!(chart, Chart::Queue | Chart::Utilisation | Chart::Traffic));
+        let nines = (chart == ChartKind::Availability).then(|| availability(run));
+        let cleared = run
+            .cleared(from)
+            .filter(|_| matches!(chart, ChartKind::Queue | ChartKind::Utilisation | ChartKind::Traffic));
         let mut says = texts::each_point(units::tick(step.as_ms()));
         let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();
-        if chart == Chart::Latency && (operations.len() as u64) < counted {
+        if chart == ChartKind::Latency && (operations.len() as u64) < counted {
             let (dots, all) = (units::grouped(operations.len() as f64), units::grouped(counted as f64));
             says.push_str(&texts::some_dots(&all, &dots));
         }
@@ -205,7 +216,7 @@ impl Charts {
             op: measured.slowest,
             ..Place::column(*number, middle(*number), table.words(row))
         };
-        Figure {
+        Chart {
             name,
             title: title.to_owned(),
             spoken: texts::spoken(title, &says),
@@ -228,7 +239,7 @@ impl Charts {
 
 /// The title of a chart, the titles of its plots, what is counted in each window, and its columns.
 fn plan<'a>(
-    chart: Chart,
+    chart: ChartKind,
     nodes: &[&'a str],
     is_split: bool,
 ) -> (&'static str, Vec<&'a str>, &'static str, Vec<Column>) {
@@ -250,29 +261,31 @@ fn plan<'a>(
     let both = of(&[("p50", "ms", 0, "first"), ("p99", "ms", 0, "second")]);
     match chart {
         // The distribution has no windows.
-        Chart::Latency | Chart::Distribution => (texts::LATENCY_MS, vec![""], texts::OPERATIONS, both),
-        Chart::Throughput => {
+        ChartKind::Latency | ChartKind::Distribution => {
+            (texts::LATENCY_MS, vec![""], texts::OPERATIONS, both)
+        }
+        ChartKind::Throughput => {
             let columns = of(&[(texts::SUCCEEDED, "per s", 0, "first"), (texts::FAILED, "per s", 0, "bad")]);
             (texts::OPERATIONS_PER_S, vec![""], texts::OPERATIONS, columns)
         }
-        Chart::Availability => {
+        ChartKind::Availability => {
             let columns =
                 of(&[(texts::OF_THE_TIME, "%", 0, "first"), (texts::OF_OPERATIONS, "%", 0, "second")]);
             (texts::SERVED, vec![""], texts::OPERATIONS, columns)
         }
-        Chart::Staleness => {
+        ChartKind::Staleness => {
             let behind = [(texts::MEAN, "versions", 0, "first"), (texts::MOST, "versions", 0, "second")];
             let age = [(texts::AGE_P50, "ms", 1, "first"), (texts::AGE_P99, "ms", 1, "second")];
             let plots = vec![texts::VERSIONS_BEHIND, texts::AGE_MS];
             (texts::STALENESS, plots, texts::READS, of(&[behind, age].concat()))
         }
-        Chart::Visible => {
+        ChartKind::Visible => {
             let missing =
                 Column { title: texts::NOT_VISIBLE_YET.to_owned(), key: "", unit: "copies", drawn: None };
             let columns = both.into_iter().chain((!is_split).then_some(missing)).collect();
             (texts::VISIBLE_MS, vec![""], texts::WRITES, columns)
         }
-        Chart::Queue => {
+        ChartKind::Queue => {
             let both = |plot| {
                 [(texts::MEAN, "first"), (texts::MOST, "second")]
                     .map(|(key, ink)| of_node(plot, key, "messages", ink))
@@ -280,11 +293,11 @@ fn plan<'a>(
             let columns = (0..nodes.len()).flat_map(both).collect();
             (texts::WAITING, nodes.to_vec(), "", columns)
         }
-        Chart::Utilisation => {
+        ChartKind::Utilisation => {
             let columns = (0..nodes.len()).map(|plot| of_node(plot, "", "%", "first")).collect();
             (texts::BUSY, nodes.to_vec(), "", columns)
         }
-        Chart::Traffic => {
+        ChartKind::Traffic => {
             let columns = of(&[(texts::SENT, "per s", 0, "first"), (texts::SENT, "kB per s", 1, "first")]);
             (texts::SENT_BY_ALL, vec![texts::MESSAGES_PER_S, texts::KB_PER_S], texts::MESSAGES, columns)
         }

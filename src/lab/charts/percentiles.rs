@@ -5,7 +5,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::charts::chart::axis::Axis;
-use crate::charts::chart::{Cell, Figure, Form, Place, Plot, Row, Series, Table};
+use crate::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::charts::choice::{SPREADS, quantity};
 use crate::run::Run;
 use crate::texts::charts as texts;
@@ -19,7 +19,7 @@ const BESIDES: [(f64, &str); 6] =
     [(0.1, "p10"), (0.25, "p25"), (0.75, "p75"), (0.95, "p95"), (0.995, "p99.5"), (0.9995, "p99.95")];
 
 /// The distribution of a quantity up to now. The names are empty for a single run.
-pub fn of_runs(runs: &[(&str, &Run)], id: &str) -> Figure {
+pub fn of_runs(runs: &[(&str, &Run)], id: &str) -> Chart {
     let measured = |(name, run): &(_, &Run)| {
         let end = Time(run.session.now().0.saturating_add(1));
         (*name, run.session.cached_metrics().distribution(quantity(id), Time::ZERO, end))
@@ -31,7 +31,7 @@ fn nines(share: f64) -> f64 {
     (-libm::log10(1.0 - share)).min(NINES)
 }
 
-pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Figure {
+pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
     let most = runs.iter().filter_map(|(_, measured)| measured.max_ms()).fold(0.0, f64::max);
     let across = Axis::percentiles();
     let mut series = Vec::new();
@@ -77,7 +77,7 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Figure {
         runs.iter().map(|(name, _)| (if name.is_empty() { texts::AT_MOST } else { *name }.to_owned(), "ms")),
     );
     let place = |(row, x): (usize, f64)| Place::column(row as u64, x, table.words(row));
-    Figure {
+    Chart {
         name: if runs.len() > 1 { "compare-spread" } else { "spread" }.to_owned(),
         title: title.to_owned(),
         spoken: texts::spoken_percentiles(title, notes.join("; ")),
@@ -87,7 +87,7 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Figure {
         table,
         about,
         notes,
-        ..Figure::default()
+        ..Chart::default()
     }
 }
 

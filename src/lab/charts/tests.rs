@@ -21,12 +21,12 @@ fn play_to(lab: &mut Lab, ms: u64) {
     lab.apply(|lab| lab.workspace.refresh(Side::A));
 }
 
-fn show(lab: &mut Lab, chart: Chart) -> Figure {
+fn show(lab: &mut Lab, chart: ChartKind) -> Chart {
     lab.views[Side::A].charts.chart = chart;
-    lab.views[Side::A].charts.figure(&mut lab.workspace.runs[Side::A], "read")
+    lab.views[Side::A].charts.draw(&mut lab.workspace.runs[Side::A], "read")
 }
 
-fn column(figure: &Figure, title: &str) -> Vec<Option<f64>> {
+fn column(figure: &Chart, title: &str) -> Vec<Option<f64>> {
     let place = figure.table.columns.iter().position(|(known, _)| known == title).expect("a column");
     let number = |row: &Row| match &row.cells[place] {
         Cell::Number(value) => *value,
@@ -35,7 +35,7 @@ fn column(figure: &Figure, title: &str) -> Vec<Option<f64>> {
     figure.table.rows.iter().map(number).collect()
 }
 
-fn sum(figure: &Figure, title: &str) -> f64 {
+fn sum(figure: &Chart, title: &str) -> f64 {
     column(figure, title).into_iter().flatten().sum()
 }
 
@@ -45,7 +45,7 @@ fn every_chart_is_sound_at_any_width() {
     lab.open_example(1);
     for ms in [0, 1, 700] {
         play_to(&mut lab, ms);
-        for (chart, ..) in Chart::ALL {
+        for (chart, ..) in ChartKind::ALL {
             let figure = show(&mut lab, chart);
             assert!(
                 figure.table.rows.len() <= WINDOWS as usize + 2,
@@ -86,14 +86,14 @@ fn every_chart_is_sound_at_any_width() {
 fn the_windows_add_up_to_the_run() {
     let mut lab = page();
     play_to(&mut lab, 800);
-    let figure = show(&mut lab, Chart::Latency);
+    let figure = show(&mut lab, ChartKind::Latency);
     let points = lab.run_mut(Side::A).session.metrics().points();
     assert_eq!(sum(&figure, "operations"), points.len() as f64);
     let most = column(&figure, "p99").into_iter().flatten().fold(0.0, f64::max);
     let exact =
         points.iter().filter(|point| point.outcome == netsplit_scenario::metrics::PointOutcome::Success);
     assert!((most - exact.map(|point| point.latency_ms).fold(0.0, f64::max)).abs() < 1e-6);
-    let figure = show(&mut lab, Chart::Traffic);
+    let figure = show(&mut lab, ChartKind::Traffic);
     let totals = lab.run(Side::A).session.cluster().totals();
     // A rate and a count have the same name.
     let count = |row: &Row| if let Cell::Number(Some(count)) = row.cells[2] { count } else { 0.0 };
@@ -112,10 +112,10 @@ fn what_is_over_is_measured_once_and_another_past_anew() {
     let mut lab = page();
     lab.views[Side::A].charts.reach = Some(Span::from_s(1));
     play_to(&mut lab, 1_500);
-    let before = show(&mut lab, Chart::Latency);
+    let before = show(&mut lab, ChartKind::Latency);
     let measured = lab.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 1_510);
-    let after = show(&mut lab, Chart::Latency);
+    let after = show(&mut lab, ChartKind::Latency);
     let more = lab.views[Side::A].charts.windows.measured - measured;
     assert!(more <= 3, "{more} windows were measured anew");
     let kept = after.table.rows.iter().filter(|row| before.table.rows.contains(row)).count();
@@ -124,9 +124,9 @@ fn what_is_over_is_measured_once_and_another_past_anew() {
     lab.scrub(Time(1_000_000_000));
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play_to(&mut lab, 1_510);
-    let crashed = show(&mut lab, Chart::Latency);
-    lab.views[Side::A].charts.windows.forget();
-    assert_eq!(show(&mut lab, Chart::Latency), crashed, "as measured from scratch");
+    let crashed = show(&mut lab, ChartKind::Latency);
+    lab.views[Side::A].charts.windows.invalidate();
+    assert_eq!(show(&mut lab, ChartKind::Latency), crashed, "as measured from scratch");
     let told = |row: &Row| row.cells.last() == Some(&Cell::Text("n1 down".to_owned()));
     assert!(crashed.table.rows.iter().any(told));
     assert!(crashed.keys().iter().any(|(.., words)| words == "node down"));
@@ -140,7 +140,7 @@ fn nothing_measured_is_a_gap_and_never_zero() {
         lab.act_by_menu(Action::Crash(NodeId(node)));
     }
     play_to(&mut lab, 900);
-    let figure = show(&mut lab, Chart::Latency);
+    let figure = show(&mut lab, ChartKind::Latency);
     let gap = column(&figure, "operations").iter().position(|count| *count == Some(0.0));
     let gap = gap.expect("a window in which nothing ended");
     assert_eq!((column(&figure, "p50")[gap], column(&figure, "p99")[gap]), (None, None));
@@ -160,7 +160,7 @@ fn nothing_measured_is_a_gap_and_never_zero() {
 fn a_dot_is_read_and_names_its_operation() {
     let mut lab = page();
     play_to(&mut lab, 200);
-    let figure = show(&mut lab, Chart::Latency);
+    let figure = show(&mut lab, ChartKind::Latency);
     let steps = figure.steps();
     let dot = &figure.places[steps + 3];
     assert!(dot.op.is_some() && dot.y.is_some() && dot.words.contains(" ms, at "), "{dot:?}");
@@ -169,7 +169,7 @@ fn a_dot_is_read_and_names_its_operation() {
     assert!(window < steps);
     let slowest = figure.places[window].op.expect("an operation succeeded");
     lab.run_mut(Side::A).select(Some(Selected::Operation(slowest)));
-    let figure = show(&mut lab, Chart::Latency);
+    let figure = show(&mut lab, ChartKind::Latency);
     let lit: Vec<&Series> = figure.plots[0].series.iter().filter(|series| series.ink == "lit").collect();
     assert_eq!((lit.len(), lit[0].points.len()), (1, 1));
 }
@@ -196,11 +196,11 @@ fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
     let mut lab = page();
     assert!(lab.load(queue()));
     play_to(&mut lab, 60_000);
-    let level = |figure: &Figure| {
+    let level = |figure: &Chart| {
         let formula = figure.plots[0].series.iter().find(|series| series.ink == "formula");
         formula.and_then(|series| series.points[0].1)
     };
-    let figure = show(&mut lab, Chart::Queue);
+    let figure = show(&mut lab, ChartKind::Queue);
     let [text] = figure.notes.as_slice() else { panic!("one formula: {:?}", figure.notes) };
     let value = level(&figure).expect("it is drawn");
     assert!((value - 0.36 / 0.4).abs() < 1e-9 && text.contains("M/M/1"), "{text}");
@@ -209,12 +209,12 @@ fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
     let means: Vec<f64> = column(&figure, "n1 mean").into_iter().flatten().collect();
     let mean = means.iter().sum::<f64>() / means.len() as f64;
     assert!((mean / value - 1.0).abs() < 0.35, "{mean} for {value}");
-    for chart in [Chart::Utilisation, Chart::Throughput] {
+    for chart in [ChartKind::Utilisation, ChartKind::Throughput] {
         assert!(level(&show(&mut lab, chart)).is_some_and(|value| (value - 60.0).abs() < 1e-9));
     }
-    assert!(show(&mut lab, Chart::Staleness).notes.is_empty());
+    assert!(show(&mut lab, ChartKind::Staleness).notes.is_empty());
     lab.act_by_menu(Action::Slow(NodeId(0), 2));
-    for (chart, ..) in Chart::ALL.into_iter().filter(|(chart, ..)| *chart != Chart::Distribution) {
+    for (chart, ..) in ChartKind::ALL.into_iter().filter(|(chart, ..)| *chart != ChartKind::Distribution) {
         assert!(
             level(&show(&mut lab, chart)).is_none(),
             "{chart:?}: what was changed is not what they are about"
@@ -229,7 +229,7 @@ fn a_picture_needs_nothing_beside_itself() {
     play_to(&mut lab, 500);
     lab.act_by_menu(Action::Crash(NodeId(1)));
     play_to(&mut lab, 700);
-    for (chart, ..) in Chart::ALL {
+    for (chart, ..) in ChartKind::ALL {
         let figure = show(&mut lab, chart);
         let text = figure.svg();
         assert!(text.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\"") && text.ends_with("</svg>\n"));
@@ -251,8 +251,11 @@ fn through_the_eyes_of_a_node_only_its_own_work_is_seen() {
     let mut lab = page();
     play_to(&mut lab, 300);
     lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
-    let figure = show(&mut lab, Chart::Latency);
-    assert_eq!((lab.views[Side::A].charts.shown(lab.run(Side::A)).0, figure.plots.len()), (Chart::Queue, 1));
+    let figure = show(&mut lab, ChartKind::Latency);
+    assert_eq!(
+        (lab.views[Side::A].charts.shown(lab.run(Side::A)).0, figure.plots.len()),
+        (ChartKind::Queue, 1)
+    );
     assert_eq!(figure.plots[0].title, "n2");
     let titles: Vec<&str> = figure.table.columns.iter().map(|(title, _)| title.as_str()).collect();
     assert_eq!(titles, ["from", "to", "n2 mean", "n2 most", "meanwhile"]);
@@ -267,13 +270,13 @@ fn a_long_run_costs_its_last_window() {
     assert!(lab.load(scenario));
     play_to(&mut lab, 20_000);
     assert!(lab.run_mut(Side::A).session.metrics().points().len() > 35_000);
-    let figure = show(&mut lab, Chart::Latency);
+    let figure = show(&mut lab, ChartKind::Latency);
     let dots = figure.places.len() - figure.steps();
     assert!(dots <= 26 * figure.table.rows.len(), "{dots} dots");
     assert!(figure.about.contains("have a dot"), "{}", figure.about);
     let measured = lab.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 20_100);
-    show(&mut lab, Chart::Latency);
+    show(&mut lab, ChartKind::Latency);
     assert!(lab.views[Side::A].charts.windows.measured <= measured + 2);
 }
 

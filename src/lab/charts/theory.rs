@@ -6,7 +6,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Client;
 use netsplit_sim::setup::Pace;
 
-use super::choice::{Chart, Kinds};
+use super::choice::{ChartKind, Kinds};
 use crate::texts::charts as texts;
 use crate::units;
 
@@ -17,23 +17,25 @@ pub(super) struct Formula {
     pub(super) text: String,
 }
 
-pub(super) fn formulas(scenario: &Scenario, chart: Chart, kinds: Kinds) -> Vec<Formula> {
+pub(super) fn formulas(scenario: &Scenario, chart: ChartKind, kinds: Kinds) -> Vec<Formula> {
     let formula =
         |name, found: Option<(f64, String)>| found.map(|(value, text)| Formula { value, name, text });
     let [first, second] = match chart {
-        Chart::Latency if kinds != Kinds::Other => {
+        ChartKind::Latency if kinds != Kinds::Other => {
             [formula(texts::FLOOR, floor(scenario)), formula(texts::EXPECTED_MEAN, response(scenario))]
         }
-        Chart::Latency | Chart::Distribution => [formula(texts::FLOOR, floor(scenario)), None],
-        Chart::Throughput if kinds == Kinds::All => [formula(texts::OFFERED, offered(scenario)), None],
-        Chart::Availability => [formula(texts::EXPECTED, delivered(scenario)), None],
-        Chart::Utilisation => {
+        ChartKind::Latency | ChartKind::Distribution => [formula(texts::FLOOR, floor(scenario)), None],
+        ChartKind::Throughput if kinds == Kinds::All => [formula(texts::OFFERED, offered(scenario)), None],
+        ChartKind::Availability => [formula(texts::EXPECTED, delivered(scenario)), None],
+        ChartKind::Utilisation => {
             let load =
                 load(scenario).map(|(load, from)| (load * 100.0, texts::load(units::percent(load), &from)));
             [formula(texts::LOAD, load), None]
         }
-        Chart::Queue => [formula(texts::EXPECTED_MEAN, line(scenario)), None],
-        Chart::Throughput | Chart::Staleness | Chart::Visible | Chart::Traffic => [None, None],
+        ChartKind::Queue => [formula(texts::EXPECTED_MEAN, line(scenario)), None],
+        ChartKind::Throughput | ChartKind::Staleness | ChartKind::Visible | ChartKind::Traffic => {
+            [None, None]
+        }
     };
     first.into_iter().chain(second).collect()
 }

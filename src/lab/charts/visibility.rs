@@ -8,7 +8,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::charts::chart::axis::Axis;
-use crate::charts::chart::{Cell, Figure, Form, Place, Plot, Row, Series, Table};
+use crate::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::describe;
 use crate::run::Run;
 use crate::run::value_colours::HUES;
@@ -24,7 +24,7 @@ fn is_seen(write: &&WriteVisibility) -> bool {
     write.acknowledged.is_some() || write.visible.iter().any(Option::is_some)
 }
 
-pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
+pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
     let writes = run.session.cached_metrics().writes();
     let latest: Vec<&WriteVisibility> = writes.iter().rev().filter(is_seen).take(STRIPS).collect();
     let names = &run.names;
@@ -75,7 +75,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
         words: table.words(row),
         op: Some(write.op),
     };
-    Figure {
+    Chart {
         name: "time-to-visible".to_owned(),
         title: texts::VISIBLE.to_owned(),
         about: texts::VISIBLE_ABOUT.to_owned(),
@@ -90,7 +90,7 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Figure {
         height: 34.0 + ROW * latest.len().max(1) as f64,
         places: latest.iter().enumerate().map(place).collect(),
         table,
-        ..Figure::default()
+        ..Chart::default()
     }
 }
 

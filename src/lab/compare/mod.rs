@@ -19,7 +19,7 @@ use crate::workspace::runs::Sides;
 
 pub use differences::Difference;
 pub use presets::{Preset, apply_preset};
-pub use table::{CompareTable, FigureRow, VerdictRow, is_same_run, table};
+pub use table::{CompareTable, MetricComparison, ResultComparison, is_same_run, table};
 pub use titles::Titles;
 
 /// Starts a comparison in which run B is a copy of run A.

@@ -23,12 +23,12 @@ pub struct Preset {
 }
 
 /// On the map and among shops, runs differ by the plain words of the headline.
-pub(super) fn speaks_of_rules(run: &Run) -> bool {
+pub(super) fn uses_modes(run: &Run) -> bool {
     run.has_sites() || run.has_shops()
 }
 
 pub(super) fn presets(run: &Run) -> Vec<Preset> {
-    if speaks_of_rules(run) {
+    if uses_modes(run) {
         let (scenario, own) = (run.session.scenario(), replication_modes::words(&run.session).0);
         let others = replication_modes::offered(scenario).into_iter().filter(|rule| rule.says != own);
         return others

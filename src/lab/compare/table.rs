@@ -5,7 +5,7 @@ use netsplit_checkers::VerdictKind::{Broken, Holds};
 use super::differences::{Difference, differences};
 use super::presets::{Preset, presets};
 use crate::charts::{latency, percentiles};
-use crate::results::checks::{self, Figure, Lamp, Trend};
+use crate::results::checks::{self, CheckResult, MetricRow, Trend};
 use crate::run::Run;
 use crate::workspace::runs::Runs;
 use crate::{texts, units};
@@ -14,22 +14,22 @@ use crate::{texts, units};
 pub struct CompareTable {
     pub presets: Vec<Preset>,
     pub differs: Vec<Difference>,
-    pub verdicts: Vec<VerdictRow>,
-    pub figures: Vec<FigureRow>,
-    pub charts: [crate::charts::chart::Figure; 2],
+    pub verdicts: Vec<ResultComparison>,
+    pub figures: Vec<MetricComparison>,
+    pub charts: [crate::charts::chart::Chart; 2],
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct VerdictRow {
-    pub lamps: [Lamp; 2],
+pub struct ResultComparison {
+    pub results: [CheckResult; 2],
     pub trend: Trend,
     pub word: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct FigureRow {
+pub struct MetricComparison {
     /// Name, unit and meaning, from a run that has it.
-    pub figure: Figure,
+    pub figure: MetricRow,
     /// Of A and B; `None` where nothing was measured.
     pub values: [Option<f64>; 2],
     pub texts: [String; 2],
@@ -54,7 +54,7 @@ const ABOUT: [(&str, f64); 7] = [
 
 impl CompareTable {
     /// The figure that the comparison is about, and its price: the weightiest one that goes the other way.
-    pub fn gist(&self) -> Vec<&FigureRow> {
+    pub fn gist(&self) -> Vec<&MetricComparison> {
         let mut differ = ABOUT.iter().filter_map(|(name, least)| {
             let row = self.figures.iter().find(|row| row.figure.metric.name == *name)?;
             (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
@@ -73,28 +73,28 @@ pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
     let Some(mut runs) = runs.both_mut() else { return CompareTable::default() };
     let [a, b] = runs.each_mut().map(|Run { session, .. }| {
         let metrics = session.metrics().list().to_vec();
-        (checks::lamps(session, None), checks::figures(&metrics, &[]))
+        (checks::check_results(session, None), checks::metric_rows(&metrics, &[]))
     });
     let runs = runs.map(|run| &*run);
     CompareTable {
         presets: presets(runs[0]),
         differs: differences(runs),
-        verdicts: verdict_rows(&a.0, &b.0),
-        figures: figure_rows(&a.1, &b.1),
+        verdicts: result_rows(&a.0, &b.0),
+        figures: metric_rows(&a.1, &b.1),
         charts: [latency::compared(runs), percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], quantity)],
     }
 }
 
-fn verdict_rows(a: &[Lamp], b: &[Lamp]) -> Vec<VerdictRow> {
-    let row = |a: &Lamp| {
-        let b = b.iter().find(|lamp| lamp.name == a.name)?;
+fn result_rows(a: &[CheckResult], b: &[CheckResult]) -> Vec<ResultComparison> {
+    let row = |a: &CheckResult| {
+        let b = b.iter().find(|check| check.name == a.name)?;
         let (trend, word) = match ((a.kind, a.is_qualified), (b.kind, b.is_qualified)) {
             (a, b) if a == b => (Trend::Same, texts::SAME),
             (_, (Broken, _)) | ((Holds, false), (Holds, true)) => (Trend::Worse, texts::WORSE),
             ((Broken | Holds, _), (Holds, false)) => (Trend::Better, texts::BETTER),
             _ => (Trend::Same, texts::CANT_TELL),
         };
-        Some(VerdictRow { lamps: [a.clone(), b.clone()], trend, word })
+        Some(ResultComparison { results: [a.clone(), b.clone()], trend, word })
     };
     a.iter().filter_map(row).collect()
 }
@@ -104,15 +104,15 @@ const FIRST_TOO: [&str; 5] =
     ["moved.keys", "bytes_per_operation", "acknowledged_writes", "thrown_away_writes", "overwritten_writes"];
 
 /// The figures of both runs, in the order of A and then those that only B has.
-fn figure_rows(a: &[Figure], b: &[Figure]) -> Vec<FigureRow> {
-    let row = |figure: &Figure| {
+fn metric_rows(a: &[MetricRow], b: &[MetricRow]) -> Vec<MetricComparison> {
+    let row = |figure: &MetricRow| {
         let name = figure.metric.name.as_str();
         let both = [a, b].map(|all| all.iter().find(|figure| figure.metric.name == name));
         let values = both.map(|figure| figure.and_then(|figure| figure.metric.value));
         let texts = both.map(|figure| figure.map_or(units::NO_SAMPLE, |figure| &figure.texts[1]).to_owned());
         let difference = values[0].zip(values[1]).map(|(a, b)| b - a);
         let (trend, word) = judged(name, figure.metric.unit, difference, values);
-        FigureRow {
+        MetricComparison {
             text: difference
                 .map_or_else(|| units::NO_SAMPLE.to_owned(), |by| signed(by, figure.metric.unit, &texts)),
             difference,

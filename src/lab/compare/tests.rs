@@ -7,8 +7,8 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::Time;
 
 use super::{CompareTable, Side, Sides};
-use crate::charts::chart::Figure;
-use crate::map::menu::model::Does;
+use crate::charts::chart::Chart;
+use crate::map::menu::model::Command;
 use crate::page::outbox::Tone;
 use crate::playback::{self, branches};
 use crate::results::checks::Trend;
@@ -81,7 +81,7 @@ fn a_run_compared_with_itself_shows_no_difference() {
     let mut lab = comparing();
     play(&mut lab, 500);
     lab.dispatch(To::Shown, &|lab, side| {
-        lab.run_command(side, &Does::One(Action::Cut(endpoint(1), endpoint(2))))
+        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))))
     });
     play(&mut lab, 1_000);
     lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
@@ -96,7 +96,7 @@ fn a_run_compared_with_itself_shows_no_difference() {
     assert!(table.figures.iter().all(|row| row.texts[0] == row.texts[1]));
     assert!(table.verdicts.iter().all(|row| row.trend == Trend::Same));
     let [latency, spread] = &table.charts;
-    let points = |figure: &Figure, series: usize| figure.plots[0].series[series].points.clone();
+    let points = |figure: &Chart, series: usize| figure.plots[0].series[series].points.clone();
     assert!(!points(latency, 0).is_empty() && points(latency, 0) == points(latency, 1));
     assert!(!points(spread, 0).is_empty() && points(spread, 0) == points(spread, 1));
 }
@@ -153,10 +153,10 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
     make_b_differ(&mut lab);
     play(&mut lab, 700);
     lab.dispatch(To::Shown, &|lab, side| {
-        lab.run_command(side, &Does::One(Action::Cut(endpoint(1), endpoint(2))))
+        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))))
     });
     play(&mut lab, 700);
-    lab.dispatch(To::B, &|lab, side| lab.run_command(side, &Does::One(Action::Crash(NodeId(2)))));
+    lab.dispatch(To::B, &|lab, side| lab.run_command(side, &Command::One(Action::Crash(NodeId(2)))));
     play(&mut lab, 700);
     does(&mut lab, |lab| lab.undo());
     does(&mut lab, |lab| lab.scrub(Time(20_000_000)));
@@ -179,10 +179,10 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
     let before = hashes(&mut lab);
     let start = steps(&mut lab);
     lab.dispatch(To::Shown, &|lab, side| {
-        lab.run_command(side, &Does::One(Action::Move(endpoint(3), Position { x_km: 900, y_km: 900 })));
+        lab.run_command(side, &Command::One(Action::Move(endpoint(3), Position { x_km: 900, y_km: 900 })));
     });
     lab.dispatch(To::B, &|lab, side| {
-        lab.run_command(side, &Does::One(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })))
+        lab.run_command(side, &Command::One(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })))
     });
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 2));
     for side in Side::BOTH {
@@ -285,7 +285,7 @@ fn what_only_one_side_can_do_is_done_there_and_said() {
     enter(&mut lab, "nodes", 2.0);
     let start = steps(&mut lab);
     does(&mut lab, |lab| lab.choose_sides(Sides::A));
-    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::Crash(NodeId(2)))));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Command::One(Action::Crash(NodeId(2)))));
     assert_eq!(steps(&mut lab), [start[0] + 1, start[1]]);
     let notice = lab.workspace.out.notices().last().expect("it is said").text.clone();
     assert!(notice.starts_with("This worked only in A. It failed in B:"), "{notice}");
@@ -299,7 +299,7 @@ fn what_only_one_side_can_do_is_done_there_and_said() {
     }
     let message = lab.run(Side::A).frame.flights[0].message;
     let start = steps(&mut lab);
-    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::HoldMessage(message))));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Command::One(Action::HoldMessage(message))));
     assert_eq!(steps(&mut lab), [start[0] + 1, start[1]]);
     does(&mut lab, |lab| lab.undo());
     assert_eq!(steps(&mut lab), start);
@@ -310,7 +310,7 @@ fn a_comparison_is_a_link() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 600);
-    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(Action::Isolate(endpoint(1)))));
+    lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Command::One(Action::Isolate(endpoint(1)))));
     play(&mut lab, 600);
     lab.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
     let address = lab.share.card().expect("a link").address.clone();
@@ -393,7 +393,7 @@ fn whatever_is_done_both_stay_together() {
         let (far, by) = (draw(300), draw(20) as i32 - 10);
         let place = Position { x_km: draw(900) as i32, y_km: draw(900) as i32 };
         let act = |lab: &mut Lab, action: Action| {
-            lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Does::One(action.clone())))
+            lab.dispatch(To::Shown, &|lab, side| lab.run_command(side, &Command::One(action.clone())))
         };
         match wish {
             0 => lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace)),
@@ -435,7 +435,7 @@ fn whatever_is_done_both_stay_together() {
                 lab.dispatch(to, &|lab, side| lab.setup.enter(&mut lab.workspace, side, name, &entry, done))
             }
             _ => lab.dispatch(To::B, &|lab, side| {
-                lab.run_command(side, &Does::One(Action::Move(node.into(), place)))
+                lab.run_command(side, &Command::One(Action::Move(node.into(), place)))
             }),
         };
         for _ in 0..draw(4) {

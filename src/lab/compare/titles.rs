@@ -4,7 +4,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::About;
 
 use super::differences::{Difference, differences};
-use super::presets::{in_words, speaks_of_rules};
+use super::presets::{in_words, uses_modes};
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
 use crate::texts;
@@ -39,7 +39,7 @@ impl Titles {
 fn titles(runs: [&Run; 2]) -> [String; 2] {
     let differences = differences(runs);
     let [one, other] = runs.map(|run| replication_modes::words(&run.session).1);
-    if speaks_of_rules(runs[0]) && (one != other || differences.is_empty()) {
+    if uses_modes(runs[0]) && (one != other || differences.is_empty()) {
         return [format!("A: {one}"), format!("B: {other}")];
     }
     let [a, b] = runs.map(|Run { session, .. }| (session.about().clone(), session.parameters(NodeId(0))));

@@ -16,21 +16,37 @@ pub const MEANS: [(&str, &str); 3] =
 
 pub struct FaultSearch {
     /// The name of its verdict.
-    pub promise: String,
+    promise: String,
     /// One of [`MEANS`].
-    pub means: String,
-    pub problem: String,
-    pub chase: Option<Chase>,
+    means: String,
+    problem: String,
+    search: Option<Search>,
 }
 
 impl Default for FaultSearch {
     fn default() -> Self {
         let promise = Promise::NoLostWrites.checker().to_owned();
-        Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), chase: None }
+        Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), search: None }
     }
 }
 
 impl FaultSearch {
+    pub fn search(&self) -> Option<&Search> {
+        self.search.as_ref()
+    }
+
+    pub fn promise(&self) -> &str {
+        &self.promise
+    }
+
+    pub fn means(&self) -> &str {
+        &self.means
+    }
+
+    pub fn problem(&self) -> &str {
+        &self.problem
+    }
+
     pub(crate) fn quarry(&self) -> Quarry {
         let faults = Means::all()
             .filter(|means| self.means == "faults" && means.is_everyday() && *means != Means::ByHand);
@@ -43,7 +59,7 @@ impl FaultSearch {
     }
 }
 
-pub struct Chase {
+pub struct Search {
     pub(crate) link: String,
     pub quarry: Quarry,
     pub tally: Tally,
@@ -51,18 +67,18 @@ pub struct Chase {
     pub title: String,
     /// In how many steps the run on the stage had broken the promise, if it had.
     pub(crate) by_hand: Option<usize>,
-    pub stage: Stage,
+    pub stage: Phase,
 }
 
-pub enum Stage {
+pub enum Phase {
     Searching,
     Answering,
     Done(Box<Answer>),
 }
 
-impl Chase {
+impl Search {
     pub fn answer(&self) -> Option<&Answer> {
-        if let Stage::Done(answer) = &self.stage { Some(answer) } else { None }
+        if let Phase::Done(answer) = &self.stage { Some(answer) } else { None }
     }
 
     pub fn progress(&self) -> String {

@@ -6,10 +6,10 @@ use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::model::Lock;
 
 use super::FaultSearch;
-use crate::fault_search::{Chase, Stage};
+use crate::fault_search::{Phase, Search};
 use crate::page::Page;
 use crate::page::effect::Effect;
-use crate::page::job_queue::{Desk, WORKERS};
+use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::page::route::Route;
@@ -75,21 +75,21 @@ impl FaultSearch {
                 first: first.into(),
                 of: workers.into(),
             };
-            out.push(Effect::Work(Desk::Hunt(first), task));
+            out.push(Effect::Work(JobQueue::FaultSearch(first), task));
         }
         let (steps, is_broken) = self.steps_by_hand(run);
         let (title, by_hand) =
             (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_broken && !was_shown));
-        self.chase =
-            Some(Chase { link, quarry, tally: Tally::default(), title, by_hand, stage: Stage::Searching });
+        self.search =
+            Some(Search { link, quarry, tally: Tally::default(), title, by_hand, stage: Phase::Searching });
         // The workers need the cores.
         workspace.clock.pause();
     }
 
     /// While it searches, the runs so far are its answer.
     pub fn stop(&mut self, out: &mut Outbox) {
-        match &self.chase {
-            Some(Chase { stage: Stage::Searching, tally, .. }) if tally.counted() > 0 => {
+        match &self.search {
+            Some(Search { stage: Phase::Searching, tally, .. }) if tally.counted() > 0 => {
                 self.request_answer(out);
             }
             _ => self.cancel(out),
@@ -98,38 +98,38 @@ impl FaultSearch {
 
     fn cancel(&mut self, out: &mut Outbox) {
         self.problem.clear();
-        if self.chase.take().is_some() {
-            out.extend((0..WORKERS).map(|worker| Effect::Stop(Desk::Hunt(worker))));
+        if self.search.take().is_some() {
+            out.extend((0..WORKERS).map(|worker| Effect::Stop(JobQueue::FaultSearch(worker))));
         }
     }
 
     /// The first worker stays, with its module warm.
     fn request_answer(&mut self, out: &mut Outbox) {
-        let Some(chase) = &mut self.chase else { return };
-        chase.stage = Stage::Answering;
+        let Some(search) = &mut self.search else { return };
+        search.stage = Phase::Answering;
         let task = Task::Answer {
-            link: chase.link.clone(),
-            quarry: chase.quarry.clone(),
-            tally: chase.tally.clone(),
+            link: search.link.clone(),
+            quarry: search.quarry.clone(),
+            tally: search.tally.clone(),
         };
-        out.extend((1..WORKERS).map(|worker| Effect::Stop(Desk::Hunt(worker))));
-        out.push(Effect::Work(Desk::Hunt(0), task));
+        out.extend((1..WORKERS).map(|worker| Effect::Stop(JobQueue::FaultSearch(worker))));
+        out.push(Effect::Work(JobQueue::FaultSearch(0), task));
     }
 
     pub(crate) fn on_report(&mut self, out: &mut Outbox, page: &Page, report: Report) {
-        let Some(chase) = &mut self.chase else { return };
-        match (report, &chase.stage) {
-            (Report::Hunted { run, outcome }, Stage::Searching) => {
-                chase.tally.add(run, outcome);
-                if chase.tally.catch().is_some() || chase.tally.counted() == chase.quarry.runs {
+        let Some(search) = &mut self.search else { return };
+        match (report, &search.stage) {
+            (Report::Hunted { run, outcome }, Phase::Searching) => {
+                search.tally.add(run, outcome);
+                if search.tally.catch().is_some() || search.tally.counted() == search.quarry.runs {
                     self.request_answer(out);
                 }
             }
-            (Report::Answered(answer), Stage::Answering) => {
+            (Report::Answered(answer), Phase::Answering) => {
                 let says = answer.says.clone();
-                chase.stage = Stage::Done(answer);
+                search.stage = Phase::Done(answer);
                 out.announce(says);
-                out.extend((page.panel == Panel::HUNT).then_some(Effect::Show("catch")));
+                out.extend((page.panel == Panel::FAULT_SEARCH).then_some(Effect::Show("catch")));
             }
             (Report::Failed(why), _) => {
                 self.cancel(out);
@@ -140,11 +140,11 @@ impl FaultSearch {
     }
 
     fn failure_route(&self) -> Option<Route> {
-        Some(Route::Run(self.chase.as_ref()?.answer()?.found.as_ref()?.link.clone()))
+        Some(Route::Run(self.search.as_ref()?.answer()?.found.as_ref()?.link.clone()))
     }
 
     pub fn shows_failure(&self, run: &Run) -> bool {
-        let answer = self.chase.as_ref().and_then(Chase::answer);
+        let answer = self.search.as_ref().and_then(Search::answer);
         answer.is_some_and(|answer| answer.says == run.session.scenario().note)
     }
 

@@ -9,7 +9,7 @@ use super::*;
 use crate::Preferences;
 use crate::examples::place_of;
 use crate::page::effect::Effect;
-use crate::page::job_queue::{Desk, WORKERS};
+use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::run::side::Side;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
@@ -26,8 +26,8 @@ fn work(lab: &mut Lab, slices: usize) {
     for _ in 0..slices {
         for effect in lab.workspace.out.take_effects() {
             match effect {
-                Effect::Work(Desk::Hunt(worker), task) => benches[usize::from(worker)].begin(task),
-                Effect::Stop(Desk::Hunt(worker)) => benches[usize::from(worker)].cancel(),
+                Effect::Work(JobQueue::FaultSearch(worker), task) => benches[usize::from(worker)].begin(task),
+                Effect::Stop(JobQueue::FaultSearch(worker)) => benches[usize::from(worker)].cancel(),
                 _ => {}
             }
         }
@@ -35,13 +35,13 @@ fn work(lab: &mut Lab, slices: usize) {
             benches[usize::from(worker)]
                 .work()
                 .into_iter()
-                .for_each(|report| lab.on_report(Desk::Hunt(worker), report));
+                .for_each(|report| lab.on_report(JobQueue::FaultSearch(worker), report));
         }
     }
 }
 
-fn chase(lab: &Lab) -> &Chase {
-    lab.fault_search.chase.as_ref().expect("there is a hunt")
+fn search(lab: &Lab) -> &Search {
+    lab.fault_search.search.as_ref().expect("there is a hunt")
 }
 
 #[test]
@@ -75,9 +75,9 @@ fn the_reader_tries_first_and_the_hunt_shows_its_own() {
     );
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 1_000);
-    let found = chase(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
+    let found = search(&lab).answer().and_then(|answer| answer.found.clone()).expect("it is found");
     assert!(found.steps.len() <= 2, "{found:?}");
-    assert_eq!(chase(&lab).score(), Some(texts::you_took(5)));
+    assert_eq!(search(&lab).score(), Some(texts::you_took(5)));
     lab.apply(|lab| lab.fault_search.open_failure(&mut lab.workspace));
     assert!(
         lab.fault_search.shows_failure(lab.run(Side::A)) && lab.workspace.out.notices().is_empty(),
@@ -93,7 +93,7 @@ fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
     lab.fault_search.choose_faults(&mut lab.workspace.out, "faults".to_owned());
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 30);
-    assert_eq!((chase(&lab).tally.catch(), chase(&lab).tally.counted()), (None, 90));
+    assert_eq!((search(&lab).tally.catch(), search(&lab).tally.counted()), (None, 90));
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn a_hunt_that_is_stopped_says_how_far_it_held() {
     work(&mut lab, 4);
     lab.fault_search.stop(&mut lab.workspace.out);
     work(&mut lab, 2);
-    assert_eq!(chase(&lab).answer().map(|answer| &*answer.says), Some("It held in 12 runs."));
+    assert_eq!(search(&lab).answer().map(|answer| &*answer.says), Some("It held in 12 runs."));
 }
 
 #[test]
@@ -114,6 +114,6 @@ fn what_is_not_promised_has_no_contract_to_break() {
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 2);
     assert!(
-        lab.fault_search.chase.is_none() && lab.fault_search.problem.contains("don’t promise linearizable")
+        lab.fault_search.search.is_none() && lab.fault_search.problem.contains("don’t promise linearizable")
     );
 }

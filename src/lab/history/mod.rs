@@ -5,7 +5,7 @@ use netsplit_experiments::files::{Opened, Unclear};
 use netsplit_experiments::work::{Report, Task};
 
 use crate::page::effect::Effect;
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::page::outbox::Outbox;
 use crate::texts;
 
@@ -13,15 +13,15 @@ pub const FILE_BYTES: usize = 64 << 20;
 
 #[derive(Default)]
 pub struct History {
-    pub opened: Option<Box<Opened>>,
-    pub reading: String,
-    pub problem: String,
+    opened: Option<Box<Opened>>,
+    reading: String,
+    problem: String,
     /// A table whose columns somebody has to name.
-    pub unclear: Option<Box<Unclear>>,
+    unclear: Option<Box<Unclear>>,
     /// The initial value of registers in the next file; empty for none.
-    pub initial: String,
-    pub key: String,
-    pub model: String,
+    initial: String,
+    key: String,
+    model: String,
 }
 
 /// An example: x is read as `new`, and later as `old` again.
@@ -34,6 +34,30 @@ const EXAMPLE: &str = r#"{"process":0,"f":"write","key":"x","value":"old","out":
 "#;
 
 impl History {
+    pub fn problem(&self) -> &str {
+        &self.problem
+    }
+
+    pub fn reading(&self) -> &str {
+        &self.reading
+    }
+
+    pub fn unclear(&self) -> Option<&Unclear> {
+        self.unclear.as_deref()
+    }
+
+    pub fn opened(&self) -> Option<&Opened> {
+        self.opened.as_deref()
+    }
+
+    pub fn key(&self) -> &str {
+        &self.key
+    }
+
+    pub fn model(&self) -> &str {
+        &self.model
+    }
+
     pub fn show_example(&mut self, out: &mut Outbox) {
         self.check(out, "example.jsonl".to_owned(), EXAMPLE.to_owned(), String::new());
     }
@@ -77,7 +101,7 @@ impl History {
         self.unclear = None;
         self.reading.clone_from(&name);
         let initial = self.initial.trim().to_owned();
-        out.push(Effect::Work(Desk::History, Task::Open { name, text, initial, columns }));
+        out.push(Effect::Work(JobQueue::History, Task::Open { name, text, initial, columns }));
     }
 
     pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {

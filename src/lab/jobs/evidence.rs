@@ -6,19 +6,31 @@ use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
 use netsplit_experiments::work::{Report, Task};
 
 use crate::page::effect::Effect;
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::page::outbox::{Outbox, Tone};
 use crate::{texts, units};
 
 #[derive(Default)]
 pub struct Evidence {
-    pub full: bool,
+    full: bool,
     /// The groups to measure; the first one is being measured.
-    pub queue: Vec<Heading>,
-    pub figures: BTreeMap<&'static str, Vec<Figure>>,
+    queue: Vec<Heading>,
+    figures: BTreeMap<&'static str, Vec<Figure>>,
 }
 
 impl Evidence {
+    pub fn figures(&self) -> &BTreeMap<&'static str, Vec<Figure>> {
+        &self.figures
+    }
+
+    pub fn queue(&self) -> &[Heading] {
+        &self.queue
+    }
+
+    pub fn is_full(&self) -> bool {
+        self.full
+    }
+
     pub fn toggle_full(&mut self) {
         self.full = !self.full;
     }
@@ -38,12 +50,12 @@ impl Evidence {
 
     fn measure_first(&self, out: &mut Outbox) {
         let first = self.tasks().next();
-        out.extend(first.map(|task| Effect::Work(Desk::Figures, task)));
+        out.extend(first.map(|task| Effect::Work(JobQueue::Evidence, task)));
     }
 
     pub fn stop(&mut self, out: &mut Outbox) {
         self.queue.clear();
-        out.push(Effect::Stop(Desk::Figures));
+        out.push(Effect::Stop(JobQueue::Evidence));
     }
 
     pub fn save(&self, out: &mut Outbox) {

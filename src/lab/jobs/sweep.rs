@@ -7,7 +7,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
 use crate::page::effect::Effect;
-use crate::page::job_queue::{Desk, WORKERS};
+use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::page::outbox::{Outbox, Tone};
 use crate::run::Run;
 use crate::texts;
@@ -34,19 +34,19 @@ const ALSO: [&str; 11] = [
 pub struct ParameterSweep {
     /// The scenario that the form fits.
     of: Option<Scenario>,
-    pub knobs: Vec<Knob>,
+    knobs: Vec<Knob>,
     /// Name, title and unit of all measures.
-    pub measures: Vec<(String, String, &'static str)>,
-    pub knob: String,
-    pub values: String,
+    measures: Vec<(String, String, &'static str)>,
+    knob: String,
+    values: String,
     /// The second knob, with a line for each value; empty for none.
-    pub second: String,
-    pub second_values: String,
-    pub measure: String,
-    pub seeds: String,
-    pub seconds: String,
-    pub problem: String,
-    pub runs: Option<SweepRuns>,
+    second: String,
+    second_values: String,
+    measure: String,
+    seeds: String,
+    seconds: String,
+    problem: String,
+    runs: Option<SweepRuns>,
 }
 
 pub struct SweepRuns {
@@ -61,6 +61,50 @@ pub struct SweepRuns {
 }
 
 impl ParameterSweep {
+    pub fn runs(&self) -> Option<&SweepRuns> {
+        self.runs.as_ref()
+    }
+
+    pub fn knobs(&self) -> &[Knob] {
+        &self.knobs
+    }
+
+    pub fn measures(&self) -> &[(String, String, &'static str)] {
+        &self.measures
+    }
+
+    pub fn knob(&self) -> &str {
+        &self.knob
+    }
+
+    pub fn values(&self) -> &str {
+        &self.values
+    }
+
+    pub fn second(&self) -> &str {
+        &self.second
+    }
+
+    pub fn second_values(&self) -> &str {
+        &self.second_values
+    }
+
+    pub fn measure(&self) -> &str {
+        &self.measure
+    }
+
+    pub fn seeds(&self) -> &str {
+        &self.seeds
+    }
+
+    pub fn seconds(&self) -> &str {
+        &self.seconds
+    }
+
+    pub fn problem(&self) -> &str {
+        &self.problem
+    }
+
     /// Fits the form to the current scenario. The script stays, so it happens in every run.
     pub fn fit(&mut self, session: &Session) {
         if self.of.as_ref() == Some(session.scenario()) {
@@ -75,10 +119,10 @@ impl ParameterSweep {
             (self.seeds, self.measure) = ("10".to_owned(), "write.p50_ms".to_owned());
         }
         if self.find(&self.knob).is_none() {
-            self.turn(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
+            self.choose_knob(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
         }
         if self.find(&self.second).is_none() {
-            self.turn_too(String::new());
+            self.choose_second_knob(String::new());
         }
         if !self.measures.iter().any(|(name, ..)| *name == self.measure) {
             self.measure = "availability_by_time".to_owned();
@@ -90,12 +134,12 @@ impl ParameterSweep {
     }
 
     /// Chooses the first knob, with suggested values.
-    pub(crate) fn turn(&mut self, knob: String) {
+    pub(crate) fn choose_knob(&mut self, knob: String) {
         self.values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
         self.knob = knob;
     }
 
-    pub(crate) fn turn_too(&mut self, knob: String) {
+    pub(crate) fn choose_second_knob(&mut self, knob: String) {
         self.second_values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
         self.second = knob;
     }
@@ -104,9 +148,9 @@ impl ParameterSweep {
         self.fit(&run.session);
         self.problem.clear();
         match field {
-            "sweep-knob" => self.turn(text),
+            "sweep-knob" => self.choose_knob(text),
             "sweep-values" => self.values = text,
-            "sweep-second" => self.turn_too(text),
+            "sweep-second" => self.choose_second_knob(text),
             "sweep-second-values" => self.second_values = text,
             "sweep-measure" => self.measure = text,
             "sweep-seeds" => self.seeds = text,
@@ -133,7 +177,7 @@ impl ParameterSweep {
         for first in 0..busy {
             let (link, plan) = (link.clone(), sweep.plan().clone());
             let share = Task::Sweep { link, plan, first: first.into(), of: busy.into() };
-            out.push(Effect::Work(Desk::Sweep(first), share));
+            out.push(Effect::Work(JobQueue::Sweep(first), share));
         }
         out.announce(texts::runs_start(sweep.jobs()));
         self.problem.clear();
@@ -144,7 +188,7 @@ impl ParameterSweep {
     pub fn stop(&mut self, out: &mut Outbox) {
         if let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) {
             runs.busy = 0;
-            out.extend((0..WORKERS).map(|worker| Effect::Stop(Desk::Sweep(worker))));
+            out.extend((0..WORKERS).map(|worker| Effect::Stop(JobQueue::Sweep(worker))));
         }
     }
 

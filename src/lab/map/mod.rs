@@ -29,8 +29,8 @@ use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 use health::Health;
-use input::state::{Dropped, Hold};
-use layout::plates::Layout;
+use input::state::{Dropped, Gesture};
+use layout::cards::Layout;
 
 /// The size until the page has measured the map.
 const DEFAULT_SIZE: Size = Size { width: 600.0, height: 480.0 };
@@ -44,7 +44,7 @@ pub struct MapState {
     fitted: bool,
     /// The site that fills the map, instead of the world.
     inside: Option<SiteId>,
-    hold: Hold,
+    hold: Gesture,
     dropped: Option<Dropped>,
     /// The endpoint that is being moved, and where it is now.
     moving: Option<(Endpoint, Position)>,
@@ -87,7 +87,7 @@ impl MapState {
             view: View::default(),
             fitted: true,
             inside: None,
-            hold: Hold::Nothing,
+            hold: Gesture::Nothing,
             dropped: None,
             moving: None,
             carries_site: false,
@@ -146,7 +146,7 @@ impl MapState {
 
     /// Whether the user holds anything. A resting finger counts, because it may be about to open a menu.
     pub(crate) fn is_held(&self) -> bool {
-        self.moving.is_some() || matches!(self.hold, Hold::Press { touch: true, .. })
+        self.moving.is_some() || matches!(self.hold, Gesture::Press { touch: true, .. })
     }
 
     pub fn read<'a>(&'a self, workspace: &'a Workspace) -> Map<'a> {
@@ -164,14 +164,14 @@ impl MapState {
         self.follow(run, workspace.clock.playing);
         if let Some(Target::Message(message)) = self.menu
             && !workspace.clock.rebuilding
-            && !run.is_under_way(message)
+            && !run.is_in_flight(message)
         {
             self.close_menu(workspace);
         }
     }
 
     pub(crate) fn follow(&mut self, run: &mut Run, is_playing: bool) {
-        self.hovered = self.hovered.filter(|message| run.is_under_way(*message));
+        self.hovered = self.hovered.filter(|message| run.is_in_flight(*message));
         self.endpoint_stop = self.endpoint_stop.or_else(|| Some(NodeId(0).into()));
         self.link_stop = self.link_stop.or_else(|| run.frame.links.first().map(|link| (link.a, link.b)));
         self.health.update(run, is_playing);
@@ -186,7 +186,7 @@ impl MapState {
         self.endpoint_stop = self.endpoint_stop.filter(|endpoint| run.has(Target::Endpoint(*endpoint)));
         self.link_stop = self.link_stop.filter(|(a, b)| run.has(Target::Link(*a, *b)));
         if self.moving.is_some_and(|(endpoint, _)| !run.has(Target::Endpoint(endpoint))) {
-            (self.moving, self.grabbed, self.hold) = (None, false, Hold::Nothing);
+            (self.moving, self.grabbed, self.hold) = (None, false, Gesture::Nothing);
         }
         self.menu = self.menu.filter(|target| run.has(*target));
     }

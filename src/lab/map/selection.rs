@@ -7,7 +7,7 @@ use crate::{describe, units};
 
 impl Map<'_> {
     /// A short name of what is selected, for the button that shows it.
-    pub fn selected_words(&self) -> Option<String> {
+    pub fn describe_selection(&self) -> Option<String> {
         let machine = self.run.session.cluster();
         Some(match self.run.selected? {
             Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),

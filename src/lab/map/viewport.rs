@@ -19,7 +19,7 @@ const CLOSEST_MAP: f64 = 0.45;
 fn margin(map: Map<'_>) -> Margin {
     let (Size { width, height }, has_cards) = (map.state.size, map.detail() == Detail::Cards);
     let below = if map.run.shows_shard_letters() { 18.0 } else { 0.0 };
-    match (map.is_on_the_map(), has_cards) {
+    match (map.shows_world(), has_cards) {
         (true, true) => Margin { side: (width * 0.3 - 90.0).max(66.0), top: 105.0, bottom: 105.0 + below },
         (true, false) => Margin { side: (width * 0.1).max(50.0), top: 50.0, bottom: 50.0 },
         (false, true) => Margin { side: (width * 0.12).clamp(66.0, 100.0), top: 84.0, bottom: 84.0 + below },
@@ -96,7 +96,7 @@ impl MapState {
             run.frame.clients.iter().filter(|client| run.is_placed(client)).map(|client| client.id.into());
         let places = nodes.chain(clients).filter(|one| map.is_drawn(*one)).map(|one| run.place_of(one));
         let mut view = View::fit(places, self.size, map.with_room_for_keys(margin(map)));
-        if map.is_on_the_map() {
+        if map.shows_world() {
             view.scale = view.scale.min(CLOSEST_MAP);
         }
         (self.view, self.fitted) = (view, true);

@@ -15,7 +15,7 @@ use crate::describe::{self, Names};
 use crate::texts;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Telling {
+pub enum Verbosity {
     /// Only what the person does.
     #[default]
     Own,
@@ -26,7 +26,7 @@ pub enum Telling {
     Everything,
 }
 
-impl Telling {
+impl Verbosity {
     /// From little to much, each with its name in storage and its text.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Own, "own", texts::TELL_OWN),
@@ -47,7 +47,7 @@ const LOOK: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
-    level: Telling,
+    level: Verbosity,
     /// The length of the record at the last look.
     seen: usize,
     said_ms: f64,
@@ -57,16 +57,16 @@ pub struct Announcer {
 }
 
 impl Announcer {
-    pub(crate) fn new(level: Telling) -> Self {
+    pub(crate) fn new(level: Verbosity) -> Self {
         Self { level, ..Self::default() }
     }
 
-    pub fn level(&self) -> Telling {
+    pub fn level(&self) -> Verbosity {
         self.level
     }
 
     pub fn choose_level(&mut self, name: String, out: &mut Outbox) {
-        self.level = Telling::find(&name);
+        self.level = Verbosity::find(&name);
         out.push(Effect::Store("netsplit.telling", name));
     }
 
@@ -84,13 +84,13 @@ impl Announcer {
         let trace = machine.trace();
         let from = self.seen.max(trace.len().saturating_sub(LOOK));
         self.seen = trace.len();
-        if level == Telling::Own || !plays || from >= trace.len() {
+        if level == Verbosity::Own || !plays || from >= trace.len() {
             return None;
         }
         for (id, event) in trace.numbered(from) {
             let returned = matches!(event.kind, EventKind::Returned { .. });
-            let worth = level == Telling::Everything
-                || (level == Telling::Operations && returned)
+            let worth = level == Verbosity::Everything
+                || (level == Verbosity::Operations && returned)
                 || is_remarkable(event.kind, machine.history());
             if !worth || !eyes.is_none_or(|eyes| measure::is_visible_to(event, eyes)) {
                 continue;
@@ -104,7 +104,7 @@ impl Announcer {
         if clock_ms - self.said_ms < EVERY_MS {
             return None;
         }
-        self.tell_verdicts(session);
+        self.announce_violations(session);
         let mut sentences = std::mem::take(&mut self.sentences);
         if self.more > 0 {
             sentences.push(texts::runs::more(std::mem::take(&mut self.more)));
@@ -116,7 +116,7 @@ impl Announcer {
         Some(sentences.join(". "))
     }
 
-    fn tell_verdicts(&mut self, session: &mut Session) {
+    fn announce_violations(&mut self, session: &mut Session) {
         let before = std::mem::take(&mut self.broken);
         for (name, verdict) in
             session.check_results().iter().filter(|(_, verdict)| verdict.kind() == VerdictKind::Broken)
@@ -143,7 +143,7 @@ pub(crate) fn is_remarkable(kind: EventKind, history: &History) -> bool {
     }
 }
 
-pub fn state_words(node: &NodeFrame) -> String {
+pub fn describe_state(node: &NodeFrame) -> String {
     let mut words = vec![node.replica.role.to_owned()];
     match node.status {
         Status::Up => {}

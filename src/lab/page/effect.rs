@@ -2,7 +2,7 @@
 
 use netsplit_experiments::work::Task;
 
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 
@@ -16,9 +16,9 @@ pub enum Effect {
     Show(&'static str),
     Apply(Theme),
     Store(&'static str, String),
-    Work(Desk, Task),
+    Work(JobQueue, Task),
     /// End this worker, whatever it is doing.
-    Stop(Desk),
+    Stop(JobQueue),
     Fetch(String),
     Save {
         name: String,

@@ -5,20 +5,20 @@
 pub(crate) const WORKERS: u8 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Desk {
+pub enum JobQueue {
     Models,
     Sweep(u8),
-    Hunt(u8),
-    Figures,
+    FaultSearch(u8),
+    Evidence,
     History,
     Export,
     Scenario,
-    Marks(Pile),
+    Grading(Batch),
 }
 
 /// What is held to an assignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Pile {
+pub enum Batch {
     /// The run on the stage.
     Own,
     Guesses,

@@ -64,7 +64,7 @@ fn place(code: &str) -> Option<char> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StageKey {
+pub enum MapKey {
     Left,
     Right,
     Up,

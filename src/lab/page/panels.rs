@@ -7,22 +7,22 @@ pub struct Panel(pub &'static str);
 impl Panel {
     pub const OVERVIEW: Self = Self("overview");
     pub const SETUP: Self = Self("setup");
-    pub const CLIENTS: Self = Self("clients");
-    pub const INSIDE: Self = Self("inside");
-    pub const SPLIT: Self = Self("split");
+    pub const RESULTS: Self = Self("clients");
+    pub const NODE_STATE: Self = Self("inside");
+    pub const SHARDING: Self = Self("split");
     /// Which consistency models the run kept.
     pub const MODELS: Self = Self("models");
-    pub const RUNS: Self = Self("runs");
-    pub const HUNT: Self = Self("hunt");
-    pub const TASK: Self = Self("task");
+    pub const SWEEP: Self = Self("runs");
+    pub const FAULT_SEARCH: Self = Self("hunt");
+    pub const ASSIGNMENT: Self = Self("task");
     pub const COMPARE: Self = Self("compare");
 
     pub const SPACE_TIME: Self = Self("spacetime");
     pub const OPERATIONS: Self = Self("operations");
     pub const EVENTS: Self = Self("events");
-    pub const DATA: Self = Self("data");
+    pub const REPLICAS: Self = Self("data");
     /// The code that handled the selected event.
     pub const CODE: Self = Self("code");
     pub const CHARTS: Self = Self("charts");
-    pub const STORY: Self = Self("story");
+    pub const BOOKMARKS: Self = Self("story");
 }

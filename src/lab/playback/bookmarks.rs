@@ -12,7 +12,7 @@ use crate::workspace::locks::Lock;
 
 pub fn begin(workspace: &mut Workspace) {
     workspace.clock.playing = false;
-    workspace.page.dock = Some(Panel::STORY);
+    workspace.page.dock = Some(Panel::BOOKMARKS);
     workspace.out.push(Effect::Show("bookmark-caption"));
 }
 

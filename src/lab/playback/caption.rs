@@ -38,7 +38,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
             carried if carried.is_empty() => String::new(),
             carried => texts::runs::carrying(&carried),
         };
-        return texts::runs::message(run.message_words(flight), &carried, run.arrival(flight));
+        return texts::runs::message(run.describe_message(flight), &carried, run.arrival(flight));
     }
     let machine = run.session.cluster();
     if workspace.clock.playing && SPEEDS[workspace.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
@@ -58,9 +58,9 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         .numbered(0)
         .rev()
         .take(2_000)
-        .find(|(_, event)| is_notable(event.kind) && run.is_in_sight(event));
+        .find(|(_, event)| is_notable(event.kind) && run.is_visible(event));
     let Some((id, event)) = event else { return texts::runs::NOTHING_YET.to_owned() };
-    let mut text = run.event_words(id);
+    let mut text = run.describe_event(id);
     // Other events start with the name of a node or client, which keeps its case.
     if let (EventKind::Acted { .. }, Some(first)) = (event.kind, text.get_mut(..1)) {
         first.make_ascii_uppercase();

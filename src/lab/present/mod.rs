@@ -19,7 +19,7 @@ use netsplit_sim::time::Time;
 pub const STORED: &str = "netsplit.present";
 /// The key of what is on the wall, which this tab keeps for a reload: the place in the list, a space, and the list. Without a
 /// list: a dash and the beginning in nanoseconds, a space, and the question.
-pub const ON_THE_WALL: &str = "netsplit.wall";
+pub const STORED_SCREEN: &str = "netsplit.wall";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Step {
@@ -32,21 +32,21 @@ pub enum Step {
 
 #[derive(Clone, Debug, Default)]
 pub struct Present {
-    pub preparing: bool,
-    pub list: Vec<Slide>,
+    preparing: bool,
+    list: Vec<Slide>,
     /// Whether the list came with a link and is unchanged, so that the stored list is another one.
-    pub lent: bool,
+    lent: bool,
     /// The list as it is stored.
-    pub(crate) stored: String,
-    pub on: bool,
-    pub at: Option<usize>,
-    pub step: Step,
+    stored: String,
+    on: bool,
+    at: Option<usize>,
+    step: Step,
     /// The question about a run that is on no list.
-    pub question: String,
-    pub blank: bool,
-    pub showing: Showing,
+    question: String,
+    blank: bool,
+    showing: Showing,
     /// Counts the entries that were put on the wall: a scene that begins again gets a new frame.
-    pub shown: u32,
+    shown: u32,
 }
 
 /// How far the run on the wall has got.
@@ -69,10 +69,46 @@ pub struct Showing {
     pub(crate) owners: [Vec<NodeId>; 2],
     /// A scene plays in the theatre's page: the keys that were passed on to it, and whether it has told of its end.
     pub scene_keys: Vec<&'static str>,
-    pub(crate) is_scene_through: bool,
+    pub(crate) is_scene_finished: bool,
 }
 
 impl Present {
+    pub fn is_on(&self) -> bool {
+        self.on
+    }
+
+    pub fn showing(&self) -> &Showing {
+        &self.showing
+    }
+
+    pub fn list(&self) -> &[Slide] {
+        &self.list
+    }
+
+    pub fn entries_shown(&self) -> u32 {
+        self.shown
+    }
+
+    pub fn step(&self) -> Step {
+        self.step
+    }
+
+    pub fn is_preparing(&self) -> bool {
+        self.preparing
+    }
+
+    pub fn is_from_link(&self) -> bool {
+        self.lent
+    }
+
+    pub fn at(&self) -> Option<usize> {
+        self.at
+    }
+
+    pub fn is_blank(&self) -> bool {
+        self.blank
+    }
+
     /// Whether the reveal is still to come.
     pub fn waits(&self) -> bool {
         self.on && self.step != Step::Revealed
@@ -109,12 +145,12 @@ impl Present {
     }
 
     /// Whether the question stands beside the stage.
-    pub fn talks(&self) -> bool {
+    pub fn shows_question(&self) -> bool {
         self.waits() || self.is_scripted()
     }
 
     /// Whether what the clients saw stands there.
-    pub fn tells_outcome(&self) -> bool {
+    pub fn shows_outcome(&self) -> bool {
         !self.hides() && (self.showing.is_live || !self.is_scripted())
     }
 

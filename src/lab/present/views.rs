@@ -11,7 +11,7 @@ use crate::geometry::Point;
 use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
-use crate::sharding::Split;
+use crate::sharding::Shards;
 use crate::sharding::space::{points, turn};
 use crate::texts;
 use crate::views::replicas::log::{Logs, Page, State};
@@ -67,7 +67,7 @@ pub struct Keys {
 }
 
 fn owners(run: &Run) -> Vec<NodeId> {
-    let Some(Split { map, .. }) = Split::of(&run.frame, Pointed::default()) else { return Vec::new() };
+    let Some(Shards { map, .. }) = Shards::of(&run.frame, Pointed::default()) else { return Vec::new() };
     let owner = |shard: &u16| map.shards.get(usize::from(*shard))?.members.first().copied();
     map.owners.iter().map(|shard| owner(shard).unwrap_or(NodeId(0))).collect()
 }
@@ -81,7 +81,7 @@ fn head(run: &Run, node: &NodeFrame) -> Head {
         node: run.names.node(node.id).to_owned(),
         site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
         role: if node.status == Status::Down { texts::runs::CRASHED } else { node.replica.role },
-        term: node.replica.term.map(|term| run.term_words(term)),
+        term: node.replica.term.map(|term| run.describe_term(term)),
         side: run.side_of(node.id.into()),
     }
 }
@@ -122,7 +122,7 @@ impl Present {
 
     /// `None` if the data isn't sharded.
     pub fn keys(&self, runs: &Runs, side: Side) -> Option<Keys> {
-        let map = Split::of(&runs[side].frame, Pointed::default())?.map;
+        let map = Shards::of(&runs[side].frame, Pointed::default())?.map;
         let (now, before) = (owners(&runs[side]), &self.showing.owners[side as usize]);
         let on_ring = |share: f64| Point::new(libm::sin(TAU * share), -libm::cos(TAU * share));
         let columns = (libm::ceil(libm::sqrt(now.len() as f64)) as usize).max(2);

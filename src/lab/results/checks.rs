@@ -14,7 +14,7 @@ use crate::views::selected_write;
 use crate::workspace::Workspace;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lamp {
+pub struct CheckResult {
     /// Its stable name, such as `read-your-writes-by-clock`.
     pub name: &'static str,
     pub title: &'static str,
@@ -33,7 +33,7 @@ pub struct Lamp {
     pub open: bool,
 }
 
-impl Lamp {
+impl CheckResult {
     /// The result as the page draws it. A qualified one gets neither the sign for “holds” nor the one for “broken”.
     pub fn sign(&self) -> VerdictKind {
         if self.is_qualified { VerdictKind::Unknown } else { self.kind }
@@ -50,14 +50,14 @@ impl Lamp {
 }
 
 /// All verdicts. `open` is the one whose witness is shown.
-pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<Lamp> {
+pub(crate) fn check_results(session: &mut Session, open: Option<&'static str>) -> Vec<CheckResult> {
     let terms = session.guarantee_status();
     let has_overwritten = !session.lost_writes().overwritten.is_empty();
-    let lamp = |(name, verdict): &(&'static str, Verdict)| {
+    let check = |(name, verdict): &(&'static str, Verdict)| {
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == *name)?;
         let (promised, terms) = terms(name);
         let witness = if let Verdict::Broken(witness) = verdict { Some(witness) } else { None };
-        Some(Lamp {
+        Some(CheckResult {
             name,
             title: checker.title,
             explanation: checker.explanation,
@@ -71,11 +71,11 @@ pub(crate) fn lamps(session: &mut Session, open: Option<&'static str>) -> Vec<La
             open: open == Some(name),
         })
     };
-    session.check_results().iter().filter_map(lamp).collect()
+    session.check_results().iter().filter_map(check).collect()
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Figure {
+pub struct MetricRow {
     pub metric: Metric,
     /// The unit behind the label; empty if the value has it.
     pub unit: &'static str,
@@ -118,7 +118,7 @@ fn rank(name: &str) -> Option<usize> {
 }
 
 /// Joins the figures of the whole run with those since the last change.
-pub fn figures(whole: &[Metric], recent: &[Metric]) -> Vec<Figure> {
+pub fn metric_rows(whole: &[Metric], recent: &[Metric]) -> Vec<MetricRow> {
     // Kinds of operations that nobody used would only fill the table with dashes.
     let rare = ["cas.", "add.", "insert.", "remove."];
     // Old names of figures that are listed under new ones.
@@ -128,12 +128,12 @@ pub fn figures(whole: &[Metric], recent: &[Metric]) -> Vec<Figure> {
             || rare.iter().any(|kind| metric.name.starts_with(kind))
                 && metric.value.is_none_or(|value| value == 0.0)
     };
-    let mut figures: Vec<Figure> = whole
+    let mut figures: Vec<MetricRow> = whole
         .iter()
         .filter(|metric| !unused(metric))
         .map(|metric| {
             let now = recent.iter().find(|other| other.name == metric.name).and_then(|other| other.value);
-            Figure {
+            MetricRow {
                 unit: match metric.unit {
                     unit @ ("ms" | "bytes" | "per s" | "per hour" | "per million") => unit,
                     _ => "",
@@ -147,7 +147,7 @@ pub fn figures(whole: &[Metric], recent: &[Metric]) -> Vec<Figure> {
         .collect();
     // The sort is stable: figures of one rank keep their order.
     figures.put_in_order_by(|a, b| {
-        let place = |figure: &Figure| rank(&figure.metric.name).unwrap_or(FIRST.len());
+        let place = |figure: &MetricRow| rank(&figure.metric.name).unwrap_or(FIRST.len());
         place(a).cmp(&place(b))
     });
     figures
@@ -167,11 +167,11 @@ pub enum Trend {
 }
 
 /// The metrics of the whole run, beside those since its last change.
-pub fn changed(run: &Run) -> Vec<Figure> {
+pub fn changed(run: &Run) -> Vec<MetricRow> {
     let (now, metrics) = (run.session.now(), run.session.cached_metrics());
     let changed = run.marks().iter().map(|mark| mark.at).rfind(|at| *at <= now).unwrap_or(Time::ZERO);
     // A window excludes its end, but what happens now counts.
-    figures(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
+    metric_rows(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
 }
 
 /// The check whose evidence is unfolded in the list of results.
@@ -181,8 +181,8 @@ pub struct Checks {
 }
 
 impl Checks {
-    pub fn results(&self, run: &mut Run) -> Vec<Lamp> {
-        lamps(&mut run.session, self.unfolded)
+    pub fn results(&self, run: &mut Run) -> Vec<CheckResult> {
+        check_results(&mut run.session, self.unfolded)
     }
 
     pub fn toggle(&mut self, name: &'static str) {
@@ -194,8 +194,8 @@ impl Checks {
 pub fn highlighted_operations(checks: &Checks, workspace: &mut Workspace, side: Side) -> Vec<OpId> {
     let run = &mut workspace.runs[side];
     run.session.metrics();
-    let open = checks.results(run).into_iter().filter(|lamp| lamp.open);
-    let mut operations: Vec<OpId> = open.flat_map(|lamp| lamp.operations).collect();
+    let open = checks.results(run).into_iter().filter(|check| check.open);
+    let mut operations: Vec<OpId> = open.flat_map(|check| check.operations).collect();
     operations.extend(selected_write::highlighted(run, &workspace.page));
     operations.extend(run.selected_operation().map(|operation| operation.id));
     operations
@@ -212,7 +212,7 @@ mod tests {
     #[test]
     fn a_figure_without_sample_is_a_dash_and_not_a_zero() {
         let whole = [metric("write.p50_ms", "ms", Some(12.34)), metric("cas.p50_ms", "ms", None)];
-        let rows = figures(&whole, &[]);
+        let rows = metric_rows(&whole, &[]);
         assert_eq!(rows.len(), 1, "nobody asked for a compare-and-set");
         assert_eq!(rows[0].texts, ["–".to_owned(), "12.3".to_owned()]);
     }
@@ -226,8 +226,9 @@ mod tests {
             .expect("valid");
         let mut look = |at: Time| {
             session.advance(at, u64::MAX);
-            let lamp = lamps(&mut session, None).into_iter().find(|lamp| lamp.name == "no-lost-writes");
-            lamp.map(|lamp| (lamp.kind.name(), lamp.look().0))
+            let check =
+                check_results(&mut session, None).into_iter().find(|check| check.name == "no-lost-writes");
+            check.map(|check| (check.kind.name(), check.look().0))
         };
         assert_eq!(look(Time::ZERO), Some(("holds", "holds")));
         assert_eq!(look(Time(5_000_000_000)), Some(("holds", "qualified")));
@@ -237,10 +238,10 @@ mod tests {
     fn every_checker_has_a_lamp() {
         let mut session = Session::new(crate::examples::ALL[1].scenario()).expect("a scenario");
         let promises = session.guarantees();
-        let lamps = lamps(&mut session, Some("converges"));
-        assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
-        let promised = lamps.iter().filter(|lamp| lamp.promised).count();
-        assert!(promised > 0 && promised <= promises.len() && promised < lamps.len());
-        assert_eq!(lamps.iter().filter(|lamp| lamp.open).count(), 1);
+        let results = check_results(&mut session, Some("converges"));
+        assert_eq!(results.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
+        let promised = results.iter().filter(|check| check.promised).count();
+        assert!(promised > 0 && promised <= promises.len() && promised < results.len());
+        assert_eq!(results.iter().filter(|check| check.open).count(), 1);
     }
 }

@@ -6,20 +6,48 @@ use netsplit_sim::time::Time;
 
 #[derive(Default)]
 pub struct Models {
-    pub chosen: Option<&'static str>,
+    chosen: Option<&'static str>,
     /// The run that was checked, by its hash and instant.
-    pub judged: Option<(u64, Time)>,
-    pub found: Vec<Judgement>,
+    judged: Option<(u64, Time)>,
+    found: Vec<Judgement>,
     /// What is wrong with each model's small history.
-    pub small: Vec<Judgement>,
-    pub asked: Option<(u64, Time)>,
+    small: Vec<Judgement>,
+    asked: Option<(u64, Time)>,
     /// Why it could not be checked; empty if it could.
-    pub problem: String,
+    problem: String,
     /// Whether the worker did not load. Then a person has to ask again.
-    pub waits: bool,
+    waits: bool,
 }
 
 impl Models {
+    pub fn chosen(&self) -> Option<&'static str> {
+        self.chosen
+    }
+
+    pub fn judged(&self) -> Option<(u64, Time)> {
+        self.judged
+    }
+
+    pub fn problem(&self) -> &str {
+        &self.problem
+    }
+
+    pub fn asked(&self) -> Option<(u64, Time)> {
+        self.asked
+    }
+
+    pub fn waits_for_retry(&self) -> bool {
+        self.waits
+    }
+
+    pub fn found(&self) -> &[Judgement] {
+        &self.found
+    }
+
+    pub fn small(&self) -> &[Judgement] {
+        &self.small
+    }
+
     /// A task for the worker, if the run has changed. There is one at a time, so the answers follow as fast as the
     /// worker can.
     pub(crate) fn next_task(&mut self, session: &Session) -> Option<Task> {

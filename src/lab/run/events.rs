@@ -13,12 +13,12 @@ use crate::describe;
 use crate::texts::runs as texts;
 
 impl Run {
-    pub fn event_words(&self, id: EventId) -> String {
-        event_words(id, &self.session, &self.names)
+    pub fn describe_event(&self, id: EventId) -> String {
+        describe_event(id, &self.session, &self.names)
     }
 
     /// Whether an event may be shown. Through the eyes of a node, only what that node notices.
-    pub fn is_in_sight(&self, event: &Event) -> bool {
+    pub fn is_visible(&self, event: &Event) -> bool {
         self.viewpoint.is_none_or(|eyes| is_visible_to(event, eyes))
     }
 
@@ -37,7 +37,7 @@ impl Run {
 
     pub fn noted(&self) -> Vec<StepMarker> {
         let machine = self.session.cluster();
-        let latest = self.moments.latest(machine.trace()).filter(|(_, event)| self.is_in_sight(event));
+        let latest = self.markers.latest(machine.trace()).filter(|(_, event)| self.is_visible(event));
         let mark = |(id, event): (EventId, &Event)| StepMarker {
             at: event.at,
             text: match event.kind {
@@ -57,7 +57,7 @@ impl Run {
     }
 }
 
-pub(crate) fn event_words(id: EventId, session: &Session, names: &Names) -> String {
+pub(crate) fn describe_event(id: EventId, session: &Session, names: &Names) -> String {
     let machine = session.cluster();
     if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)

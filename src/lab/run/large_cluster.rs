@@ -42,7 +42,7 @@ pub(crate) fn links_of(session: &Session, endpoint: Endpoint) -> Vec<LinkFrame> 
 }
 
 /// The longest way of a message, or the longest from the first node if the frame does not have every link.
-pub(crate) fn longest_way(session: &Session, frame: &Frame) -> Span {
+pub(crate) fn longest_delay(session: &Session, frame: &Frame) -> Span {
     let longest = |links: &[LinkFrame]| links.iter().map(|link| link.floor).max().unwrap_or_default();
     if frame.all_links { longest(&frame.links) } else { longest(&links_of(session, NodeId(0).into())) }
 }

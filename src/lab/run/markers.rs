@@ -8,12 +8,12 @@ pub const NOTES: usize = 150;
 
 /// Where these events are in the record: notes of the protocol, and messages that were held or released.
 #[derive(Clone, Debug, Default)]
-pub struct Moments {
+pub struct Markers {
     seen: usize,
     found: Vec<usize>,
 }
 
-impl Moments {
+impl Markers {
     /// Takes in what is new. If the record got shorter, so does this.
     pub fn follow(&mut self, trace: &Trace) {
         if trace.len() < self.seen {

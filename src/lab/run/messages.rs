@@ -15,7 +15,7 @@ impl Run {
     }
 
     /// Such as `Append from n1 to n2`.
-    pub fn message_words(&self, flight: &FlightFrame) -> String {
+    pub fn describe_message(&self, flight: &FlightFrame) -> String {
         let kind = describe::message_kind(flight.label, self.session.about());
         texts::message_from_to(kind, self.names.endpoint(flight.from), self.names.endpoint(flight.to))
     }
@@ -51,7 +51,7 @@ impl Run {
         flights
     }
 
-    pub(crate) fn is_under_way(&self, message: MessageId) -> bool {
+    pub(crate) fn is_in_flight(&self, message: MessageId) -> bool {
         self.frame.flights.iter().any(|flight| flight.message == message)
     }
 }

@@ -31,12 +31,12 @@ use netsplit_sim::time::{Span, Time};
 
 use crate::describe::Names;
 use crate::run::large_cluster::{IN_FULL, is_crowd};
-use crate::run::partition::Sides;
+use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
-use crate::run::value_colours::{Versions, held_writes};
+use crate::run::value_colours::{ValueColours, held_writes};
 use crate::texts::runs as texts;
 use key_owners::Owners;
-use markers::Moments;
+use markers::Markers;
 use previous_protocol::PreviousProtocol;
 use selection::Pointed;
 
@@ -48,10 +48,10 @@ pub struct Run {
     pub session: Session,
     pub frame: Frame,
     pub names: Names,
-    pub versions: Versions,
-    pub(crate) sides: Sides,
+    pub versions: ValueColours,
+    pub(crate) sides: Partition,
     /// The events that are marked on the time bar.
-    pub moments: Moments,
+    pub markers: Markers,
     /// The node that has each key, if the cluster is sharded.
     pub(crate) owners: Option<Owners>,
     /// Whether the cluster was sharded at the last update.
@@ -82,9 +82,9 @@ impl Run {
             frame: Frame { all_links: draws_all_links(session.scenario()), ..Frame::default() },
             axis_span: time_scale::axis_span(session.scenario()),
             session: session.with_thinning(),
-            versions: Versions::default(),
-            sides: Sides::default(),
-            moments: Moments::default(),
+            versions: ValueColours::default(),
+            sides: Partition::default(),
+            markers: Markers::default(),
             owners: None,
             was_sharded: false,
             previous_protocol: None,
@@ -103,20 +103,20 @@ impl Run {
         self.session.frame(&mut self.frame);
         self.project_sites();
         self.follow_owners();
-        self.sides = Sides::of(&self.frame);
+        self.sides = Partition::of(&self.frame);
         let (cluster, cast) = (self.session.cluster(), self.cast());
         self.versions.follow(cluster.history(), &cast);
         // The characters of a scene keep their colours.
         if cast.is_empty() {
-            self.versions.tell_apart(&held_writes(&self.frame, watched));
+            self.versions.make_distinct(&held_writes(&self.frame, watched));
         }
-        self.moments.follow(cluster.trace());
+        self.markers.follow(cluster.trace());
     }
 
     /// Drops the derived data, because the run now has a different past.
     pub(crate) fn invalidate(&mut self) {
-        self.versions = Versions::default();
-        self.moments = Moments::default();
+        self.versions = ValueColours::default();
+        self.markers = Markers::default();
         self.axis_span = time_scale::axis_span(self.session.scenario());
         self.names = Names::of(self.session.scenario());
         (self.owners, self.pointed_write, self.pointed) = (None, None, Pointed::default());
@@ -204,7 +204,7 @@ impl Run {
         if has_epochs { crate::texts::runs::EPOCH } else { crate::texts::runs::TERM }
     }
 
-    pub fn term_words(&self, term: u64) -> String {
+    pub fn describe_term(&self, term: u64) -> String {
         format!("{} {term}", self.term_word())
     }
 

@@ -5,9 +5,9 @@ use netsplit_sim::ids::NodeId;
 
 /// For each node its side, counted in the order of their first nodes. Empty while the cluster hangs together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Sides(Vec<u8>);
+pub(crate) struct Partition(Vec<u8>);
 
-impl Sides {
+impl Partition {
     /// Nodes are on one side if news can pass between them, even one way or by a detour.
     pub(crate) fn of(frame: &Frame) -> Self {
         let cut = frame.links.iter().filter(|link| link.cut_forward && link.cut_back);

@@ -12,7 +12,7 @@ const EARTH_KM: f64 = 6_371.0;
 /// From the middle to the place opposite, where the map ends.
 pub(crate) const EDGE_KM: i32 = 20_015;
 
-pub(crate) fn on_the_map(at: Coordinates) -> Position {
+pub(crate) fn project(at: Coordinates) -> Position {
     let (up, middle) = (at.latitude.to_radians(), MIDDLE.latitude.to_radians());
     let turn = (at.longitude - MIDDLE.longitude).to_radians();
     let (out, level) = (libm::cos(up) * libm::cos(turn), libm::sin(up));
@@ -26,7 +26,7 @@ pub(crate) fn on_the_map(at: Coordinates) -> Position {
 }
 
 /// To a tenth of a degree, which keeps links short.
-pub(crate) fn on_the_globe(at: Position) -> Coordinates {
+pub(crate) fn unproject(at: Position) -> Coordinates {
     let (east, north, middle) = (f64::from(at.x_km), -f64::from(at.y_km), MIDDLE.latitude.to_radians());
     let km = libm::hypot(east, north);
     if km < 1.0 {
@@ -62,19 +62,18 @@ mod tests {
     #[test]
     fn every_city_is_found_again() {
         for city in CITIES {
-            let found = on_the_globe(on_the_map(city.place));
+            let found = unproject(project(city.place));
             // A tenth of a degree is 11 km.
             assert!(found.distance_km(city.place) < 12.0, "{}: {found:?}", city.name);
         }
-        assert_eq!(on_the_globe(on_the_map(MIDDLE)), MIDDLE);
+        assert_eq!(unproject(project(MIDDLE)), MIDDLE);
     }
 
     #[test]
     fn ways_from_the_middle_are_true() {
         let origin = Position::default();
         for city in CITIES {
-            let (drawn, true_km) =
-                (on_the_map(city.place).distance_km(origin), city.place.distance_km(MIDDLE));
+            let (drawn, true_km) = (project(city.place).distance_km(origin), city.place.distance_km(MIDDLE));
             assert!((drawn - true_km).abs() < 2.0, "{}: {drawn} and not {true_km}", city.name);
         }
     }

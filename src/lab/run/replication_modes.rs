@@ -14,7 +14,7 @@ use netsplit_sim::sorting::InOrder;
 
 /// A [`Preset`] together with its protocol.
 #[derive(Debug)]
-pub(crate) struct Rule {
+pub(crate) struct ReplicationMode {
     /// The value of `data-choice` in the menu.
     pub(crate) id: &'static str,
     pub(crate) protocol: &'static str,
@@ -30,13 +30,13 @@ pub(crate) struct Rule {
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
-pub(crate) static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+pub(crate) static RULES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
     let mut entries: Vec<&Entry> = netsplit_protocols::ALL.iter().collect();
     entries.put_in_order_by_key(|entry| entry.profile().menu_rank);
     let mut rules = Vec::new();
     for entry in entries {
         let protocol = (entry.about)().id;
-        rules.extend(entry.profile().presets.iter().map(|preset| Rule::new(protocol, preset)));
+        rules.extend(entry.profile().presets.iter().map(|preset| ReplicationMode::new(protocol, preset)));
     }
     rules
 });
@@ -67,7 +67,7 @@ fn replicas(scenario: &Scenario, n: Option<u64>) -> u64 {
     asked.unwrap_or(u64::MAX).min(scenario.group_size().into())
 }
 
-impl Rule {
+impl ReplicationMode {
     fn new(protocol: &'static str, preset: &Preset) -> Self {
         Self {
             id: preset.id,
@@ -140,8 +140,8 @@ pub(crate) fn initial_nodes(scenario: &Scenario) -> usize {
 }
 
 /// With a single node all settings of a protocol are the same, and one of them is enough.
-pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static Rule> {
-    let mut offered: Vec<&Rule> = RULES.iter().filter(|rule| rule.is_offered(scenario)).collect();
+pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
+    let mut offered: Vec<&ReplicationMode> = RULES.iter().filter(|rule| rule.is_offered(scenario)).collect();
     if initial_nodes(scenario) == 1 {
         offered.dedup_by_key(|rule| rule.protocol);
     }
@@ -162,7 +162,7 @@ pub(crate) fn replication_factor(session: &Session) -> u64 {
     }
 }
 
-pub(crate) fn current(session: &Session) -> Option<&'static Rule> {
+pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
     let (about, nodes, replicas) = (session.about(), session.group_size(), replication_factor(session));
     let is_set = |(id, to): &(&str, PresetValue)| {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);

@@ -19,13 +19,13 @@ const SHOPS: usize = 6;
 const COUNTER_KM: f64 = 50.0;
 
 impl Run {
-    pub fn is_theatre(&self) -> bool {
+    pub fn is_from_scene(&self) -> bool {
         self.session.scenario().seat.is_some()
     }
 
     /// Whether nodes have signs, as far as there is room for them.
     pub(crate) fn has_shops(&self) -> bool {
-        self.is_theatre() && self.frame.nodes.len() <= SHOPS
+        self.is_from_scene() && self.frame.nodes.len() <= SHOPS
     }
 
     /// The key that the stage shows first.
@@ -34,14 +34,14 @@ impl Run {
     }
 
     /// The client that owns all seats sold in advance is nobody that people know.
-    pub fn is_on_stage(&self, client: ClientId) -> bool {
-        !self.is_theatre() || self.names.client(client) != OTHERS
+    pub fn is_client_shown(&self, client: ClientId) -> bool {
+        !self.is_from_scene() || self.names.client(client) != OTHERS
     }
 
     /// The hue of each client; empty for any other run.
     pub(crate) fn cast(&self) -> Vec<u8> {
         let of = |name: &String| CAST.iter().find(|(known, _)| known == name).map_or(3, |(_, hue)| *hue);
-        if self.is_theatre() { self.names.clients.iter().map(of).collect() } else { Vec::new() }
+        if self.is_from_scene() { self.names.clients.iter().map(of).collect() } else { Vec::new() }
     }
 
     /// Who has a seat that this write sold.
@@ -51,7 +51,7 @@ impl Run {
             // Where the data is split, another machine has the seat.
             None if self.session.is_sharded() => units::NO_SAMPLE.to_owned(),
             None => texts::FREE.to_owned(),
-            Some(client) if self.is_on_stage(client) => self.names.client(client).to_owned(),
+            Some(client) if self.is_client_shown(client) => self.names.client(client).to_owned(),
             Some(_) => texts::SOLD.to_owned(),
         }
     }
@@ -59,7 +59,7 @@ impl Run {
     /// Whether somebody has a place of their own on the map, and doesn’t just stand at a shop.
     pub(crate) fn is_placed(&self, client: &ClientFrame) -> bool {
         let shop = self.place_of(client.home.into());
-        !self.is_theatre() || client.position.distance_km(shop) > COUNTER_KM
+        !self.is_from_scene() || client.position.distance_km(shop) > COUNTER_KM
     }
 
     /// Such as “seat 7”.

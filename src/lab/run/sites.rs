@@ -6,7 +6,7 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
 use super::Run;
-use super::projection::{on_the_map, sum};
+use super::projection::{project, sum};
 use crate::texts::runs as texts;
 
 /// A site within this distance of a city counts as being there. It is 5 ms of round trip.
@@ -30,7 +30,7 @@ impl Run {
             let name = self.site_name(site, self.frame.sites[site.index()]).0;
             self.names.sites[site.index()] = name;
         }
-        let middles: Vec<Position> = self.frame.sites.iter().map(|site| on_the_map(*site)).collect();
+        let middles: Vec<Position> = self.frame.sites.iter().map(|site| project(*site)).collect();
         let scenario = self.session.scenario();
         let nodes = self.frame.nodes.iter_mut().map(|node| &mut node.position);
         let clients = self.frame.clients.iter_mut().map(|client| &mut client.position);

@@ -16,7 +16,7 @@ pub const HUES: u8 = 7;
 const LOOK_BACK: usize = 400;
 
 #[derive(Clone, Debug, Default)]
-pub struct Versions {
+pub struct ValueColours {
     seen: usize,
     ordinals: Vec<u16>,
     writes: BTreeMap<Key, u16>,
@@ -25,7 +25,7 @@ pub struct Versions {
     moved: BTreeMap<OpId, u8>,
 }
 
-impl Versions {
+impl ValueColours {
     /// Takes in new operations. If the history got shorter, it is read from its start. `cast` has a hue for each client whose
     /// writes all have that.
     pub fn follow(&mut self, history: &History, cast: &[u8]) {
@@ -57,7 +57,7 @@ impl Versions {
     }
 
     /// Gives these writes different hues, as far as there are enough. The first have priority.
-    pub fn tell_apart(&mut self, shown: &[OpId]) {
+    pub fn make_distinct(&mut self, shown: &[OpId]) {
         let usual: BTreeSet<u8> = shown.iter().map(|op| self.hue(*op)).collect();
         let mut taken = BTreeMap::new();
         for &op in shown {
@@ -167,7 +167,7 @@ mod tests {
         history.operations.push(write(1, 1, 2));
         history.operations.push(op(2, Call::Read { key: Key(0) }, Outcome::Read(Some(Value(1)))));
         history.operations.push(write(3, 0, 4));
-        let mut versions = Versions::default();
+        let mut versions = ValueColours::default();
         versions.follow(&history, &[]);
         assert_eq!([0, 1, 3].map(|op| versions.hue(OpId(op))), [0, 0, 1]);
         assert_eq!(versions.writer(Key(0), Value(4)), Some(OpId(3)));

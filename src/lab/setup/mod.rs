@@ -22,7 +22,7 @@ use crate::run::side::{PerSide, Side};
 use crate::workspace::Workspace;
 use crate::{texts, units};
 use controls::{Control, Entry, Takes, enter};
-use random_faults::Plan;
+use random_faults::FaultForm;
 use settings::Settings;
 
 /// How often a dragged slider takes effect while the run plays.
@@ -32,7 +32,7 @@ const COMMIT_EVERY_MS: f64 = 250.0;
 #[derive(Default)]
 pub struct Setup {
     forms: PerSide<Form>,
-    faults: Plan,
+    faults: FaultForm,
     /// Whether the list of protocols is open.
     lists_protocols: bool,
 }
@@ -63,7 +63,7 @@ impl Setup {
         self.forms[side].client = client;
     }
 
-    pub fn faults(&self) -> &Plan {
+    pub fn faults(&self) -> &FaultForm {
         &self.faults
     }
 
@@ -79,7 +79,7 @@ impl Setup {
     pub(crate) fn reset(&mut self, side: Side) {
         self.forms[side] = Form::default();
         if side == Side::A {
-            self.faults = Plan::default();
+            self.faults = FaultForm::default();
         }
     }
 
@@ -177,7 +177,7 @@ impl Setup {
             }
         }
         if has_added {
-            self.faults.sow();
+            self.faults.next_seed();
         }
     }
 }

@@ -5,7 +5,7 @@ use netsplit_scenario::model::names::Names;
 use netsplit_sim::protocol::About;
 
 use crate::page::outbox::Tone;
-use crate::run::replication_modes::Rule;
+use crate::run::replication_modes::ReplicationMode;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::{describe, examples, texts};
@@ -24,7 +24,7 @@ pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
 }
 
 /// Like [`choose`], for a protocol with the settings that people know it by.
-pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, rule: &Rule) -> bool {
+pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, rule: &ReplicationMode) -> bool {
     let session = &workspace.runs[side].session;
     let (before, (mut scenario, dropped)) = (session.about().clone(), rule.over(session.scenario()));
     // An example's description is no longer true. A description that the user wrote stays.

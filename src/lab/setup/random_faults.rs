@@ -12,8 +12,8 @@ use crate::texts::menus as texts;
 use crate::units;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plan {
-    pub chosen: Vec<Fault>,
+pub struct FaultForm {
+    chosen: Vec<Fault>,
     per_minute: f64,
     lasting: Span,
     /// `None`: now.
@@ -26,7 +26,7 @@ pub struct Plan {
     regions: Breakdowns,
 }
 
-impl Default for Plan {
+impl Default for FaultForm {
     fn default() -> Self {
         Self {
             chosen: vec![Fault::Cut, Fault::Crash],
@@ -41,7 +41,11 @@ impl Default for Plan {
     }
 }
 
-impl Plan {
+impl FaultForm {
+    pub fn chosen(&self) -> &[Fault] {
+        &self.chosen
+    }
+
     pub fn settings(&mut self, now: Time, form: &mut Form<'_>) {
         self.faults(now, form);
         self.wear(form);
@@ -100,7 +104,7 @@ impl Plan {
     }
 
     /// The next press adds other faults.
-    pub(crate) fn sow(&mut self) {
+    pub(crate) fn next_seed(&mut self) {
         self.seed = (self.seed + 1).min(limits::WHOLE);
     }
 
@@ -117,7 +121,7 @@ impl Plan {
         )
     }
 
-    pub fn wear_comes_to(&self, now: Time) -> String {
+    pub fn wear_summary(&self, now: Time) -> String {
         let wear = self.wear_plan(now);
         let regions = if wear.regions.mtbf == Span::ZERO { "" } else { texts::TIMES_ITS_REGION };
         texts::about_wear(

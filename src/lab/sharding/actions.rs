@@ -11,7 +11,7 @@ use netsplit_sim::trace::{Event, EventKind};
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
-use crate::sharding::{Labelled, Split};
+use crate::sharding::{Labelled, Shards};
 use crate::workspace::Workspace;
 use crate::workspace::editing::Reach;
 use crate::workspace::locks::Lock;
@@ -142,7 +142,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some((least, most)) = Split::shown(&workspace.runs[side]).map(|split| split.room(from)) else {
+        let Some((least, most)) = Shards::shown(&workspace.runs[side]).map(|split| split.room(from)) else {
             return;
         };
         let to = to.clamp(least, most);
@@ -202,8 +202,8 @@ impl Sharding {
             }
             // Dropping on a node means dropping in its zone.
             (Thing::Node(node), Place::Node(other)) => {
-                let inside =
-                    Split::shown(&workspace.runs[side]).is_some_and(|split| split.map.nodes.contains(&other));
+                let inside = Shards::shown(&workspace.runs[side])
+                    .is_some_and(|split| split.map.nodes.contains(&other));
                 self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
             (Thing::Shard(..), Place::Zone(_)) | (Thing::Split(_), _) => {}
@@ -223,7 +223,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(split) = Split::shown(&workspace.runs[side]) else { return };
+        let Some(split) = Shards::shown(&workspace.runs[side]) else { return };
         let Some(held) = split.holder(key) else { return };
         let name = workspace.runs[side].names.node(to);
         let mut owners = held.shard.members.clone();
@@ -247,7 +247,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(split) = Split::shown(&workspace.runs[side]) else { return };
+        let Some(split) = Shards::shown(&workspace.runs[side]) else { return };
         let Some(held) = split.holder(key) else { return };
         let mut rest = held.shard.members.clone();
         rest.retain(|node| *node != gone);
@@ -267,7 +267,7 @@ impl Sharding {
         inside: bool,
     ) {
         if !workspace.allows(side, Lock::Protocol)
-            || Split::shown(&workspace.runs[side])
+            || Shards::shown(&workspace.runs[side])
                 .is_none_or(|split| split.map.nodes.contains(&node) == inside)
         {
             return;
@@ -295,13 +295,13 @@ impl Sharding {
 /// Opens or closes the card of the shard that has a key.
 pub fn toggle_shard_card(run: &mut Run, key: Key) {
     let is_open =
-        Split::shown(run).is_some_and(|split| split.holder(key).is_some_and(|shard| split.is_chosen(shard)));
+        Shards::shown(run).is_some_and(|split| split.holder(key).is_some_and(|shard| split.is_chosen(shard)));
     run.pointed.chosen = (!is_open).then_some(key);
 }
 
 /// The current layout, as far as it decides what can be done.
 fn layout_now(run: &Run) -> Option<Layout> {
-    let (split, about) = (Split::shown(run)?, run.scheme()?);
+    let (split, about) = (Shards::shown(run)?, run.scheme()?);
     let mut layout = run.session.layout()?;
     layout.nodes.clone_from(&split.map.nodes);
     if about.ordered {

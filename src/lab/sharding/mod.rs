@@ -23,7 +23,7 @@ const STEPS: u8 = 5;
 const WINDOW: Span = Span::from_s(1);
 const LOOK_BACK: usize = 20_000;
 
-pub struct Split<'a> {
+pub struct Shards<'a> {
     frame: &'a Frame,
     pub map: &'a ShardMap,
     pub shards: Vec<Labelled<'a>>,
@@ -62,7 +62,7 @@ fn label(map: &ShardMap, shard: &Shard) -> String {
     if has_letters { char::from(b'A' + number as u8).to_string() } else { (number + 1).to_string() }
 }
 
-impl<'a> Split<'a> {
+impl<'a> Shards<'a> {
     /// `None` without sharding, and from the viewpoint of one node.
     pub fn shown(run: &'a Run) -> Option<Self> {
         Self::of(&run.frame, run.pointed).filter(|_| run.shows_shards())

@@ -117,8 +117,8 @@ fn reads(keys: &[u32], from_ms: u64) -> History {
     history
 }
 
-fn split(frame: &Frame, pointed: Pointed) -> Split<'_> {
-    Split::of(frame, pointed).expect("it is split")
+fn split(frame: &Frame, pointed: Pointed) -> Shards<'_> {
+    Shards::of(frame, pointed).expect("it is split")
 }
 
 fn labels(map: &ShardMap) -> Vec<String> {

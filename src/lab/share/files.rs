@@ -6,7 +6,7 @@ use netsplit_scenario::metrics::csv::Series;
 use netsplit_sim::time::Time;
 
 use crate::page::effect::Effect;
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Route;
 use crate::run::Run;
@@ -44,7 +44,7 @@ pub fn export(run: &Run, format: &str, out: &mut Outbox) {
     match run.session.link() {
         Ok(link) => {
             let task = Task::Export { link, until_ns: run.session.now().0, format: format.to_owned() };
-            out.push(Effect::Work(Desk::Export, task));
+            out.push(Effect::Work(JobQueue::Export, task));
         }
         Err(problem) => out.report(&[problem]),
     }
@@ -68,7 +68,7 @@ pub(crate) fn read_scenario(name: &str, text: Result<String, String>, out: &mut 
     match text {
         Ok(text) => {
             out.announce(texts::reading(name));
-            out.push(Effect::Work(Desk::Scenario, Task::ReadScenario { name: name.to_owned(), text }));
+            out.push(Effect::Work(JobQueue::Scenario, Task::ReadScenario { name: name.to_owned(), text }));
         }
         Err(why) => out.notify(Tone::Bad, texts::nothing_changed(&why)),
     }

@@ -8,7 +8,7 @@ use super::files::file_name;
 use super::pictures::{DrawMap, diagram_svg};
 use super::qr_code::code;
 use crate::map::MapState;
-use crate::map::picture::Stage;
+use crate::map::picture::MapPicture;
 use crate::markup::escaped;
 use crate::page::Page;
 use crate::page::effect::Effect;
@@ -52,7 +52,7 @@ impl Handout<'_> {
         Some(self.of_run(&run, &picture, &mut SpaceTime::default()))
     }
 
-    pub(crate) fn of_run(self, run: &Run, map: &Stage, spacetime: &mut SpaceTime) -> Effect {
+    pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &mut SpaceTime) -> Effect {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
         // As images, so that their style sheets stay separate.

@@ -4,7 +4,7 @@ use super::captioned::captioned;
 use super::files::file_name;
 use crate::geometry::Size;
 use crate::map::flights::Flight;
-use crate::map::picture::Stage;
+use crate::map::picture::MapPicture;
 use crate::page::effect::Effect;
 use crate::run::Run;
 use crate::run::side::Side;
@@ -14,7 +14,7 @@ use crate::workspace::Workspace;
 use crate::{texts, units};
 
 /// Draws the map and its messages as SVG. The page provides it, because the page has the styles.
-pub type DrawMap = fn(&Stage, &[Flight]) -> String;
+pub type DrawMap = fn(&MapPicture, &[Flight]) -> String;
 
 /// The diagram as SVG, with its description, and its size.
 pub(super) fn diagram_svg(run: &Run, spacetime: &mut SpaceTime) -> (String, Size) {

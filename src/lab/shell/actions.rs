@@ -5,15 +5,15 @@ use netsplit_sim::ids::NodeId;
 
 use super::Lab;
 use crate::geometry::Point;
-use crate::map::menu::model::Does;
+use crate::map::menu::model::Command;
 use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
-use crate::run::replication_modes::Rule;
+use crate::run::replication_modes::ReplicationMode;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
-use crate::setup::headline::Word;
+use crate::setup::headline::Phrase;
 use crate::setup::{protocol, settings, topology};
 use crate::share::handout::{self, Handout};
 use crate::share::pictures::{self, DrawMap};
@@ -29,20 +29,22 @@ impl Lab {
     }
 
     /// Performs the command of a menu item. For an item with several choices, the page passes the chosen one.
-    pub fn run_command(&mut self, side: Side, command: &Does) {
+    pub fn run_command(&mut self, side: Side, command: &Command) {
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
-        if let Does::One(_) | Does::All(_) = command {
+        if let Command::One(_) | Command::All(_) = command {
             map.close_menu(workspace);
         }
         match command {
-            Does::One(Action::Reshape(change)) => self.sharding.reshape(workspace, side, change.clone()),
-            Does::One(action) => _ = workspace.act(side, action.clone()),
-            Does::All(actions) => workspace.act_all(side, actions.clone()),
-            Does::LookInto(node) => self.inspect_node(side, Some(*node)),
-            Does::GoInside(site) => map.go_inside(workspace, Some(*site)),
-            Does::AddNode(site) => topology::change(workspace, side, &|scenario| scenario.add_node_at(*site)),
-            Does::GoTo(event) => playback::go_to(workspace, side, *event),
-            Does::OneOf(_) => {}
+            Command::One(Action::Reshape(change)) => self.sharding.reshape(workspace, side, change.clone()),
+            Command::One(action) => _ = workspace.act(side, action.clone()),
+            Command::All(actions) => workspace.act_all(side, actions.clone()),
+            Command::Inspect(node) => self.inspect_node(side, Some(*node)),
+            Command::GoInside(site) => map.go_inside(workspace, Some(*site)),
+            Command::AddNode(site) => {
+                topology::change(workspace, side, &|scenario| scenario.add_node_at(*site))
+            }
+            Command::GoTo(event) => playback::go_to(workspace, side, *event),
+            Command::OneOf(_) => {}
         }
     }
 
@@ -53,8 +55,8 @@ impl Lab {
             compare::show_side(workspace, side);
         }
         map.dismiss_menu(&mut workspace.clock);
-        if workspace.page.panel != Panel::INSIDE {
-            workspace.page.open_panel(Panel::INSIDE, &mut workspace.out);
+        if workspace.page.panel != Panel::NODE_STATE {
+            workspace.page.open_panel(Panel::NODE_STATE, &mut workspace.out);
         }
         workspace.runs[side].inspected = node;
     }
@@ -72,19 +74,19 @@ impl Lab {
     }
 
     /// Opens or closes the menu of a phrase of the sentence.
-    pub fn toggle_phrase(&mut self, word: Word) {
+    pub fn toggle_phrase(&mut self, word: Phrase) {
         if self.headline.toggle_menu(word, &mut self.workspace.out) {
             self.maps[Side::A].dismiss_menu(&mut self.workspace.clock);
         }
     }
 
-    pub fn choose_phrase(&mut self, word: Word, number: usize) {
+    pub fn choose_phrase(&mut self, word: Phrase, number: usize) {
         if let Some(rule) = self.headline.choose(&mut self.workspace, word, number) {
             self.replay_under(rule);
         }
     }
 
-    pub(crate) fn replay_under(&mut self, rule: &Rule) {
+    pub(crate) fn replay_under(&mut self, rule: &ReplicationMode) {
         let switch = |workspace: &mut Workspace| protocol::choose_mode(workspace, Side::A, rule);
         self.replay.after_switch(&mut self.workspace, &mut self.why, &switch);
     }

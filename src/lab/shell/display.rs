@@ -4,7 +4,7 @@ use netsplit_experiments::assignment::Assignment;
 
 use super::Lab;
 use crate::map::Map;
-use crate::map::picture::Stage;
+use crate::map::picture::MapPicture;
 use crate::page::Page;
 use crate::playback::caption;
 use crate::results::meters::MetersView;
@@ -57,7 +57,7 @@ impl Lab {
     }
 
     /// The map as the page draws it.
-    pub fn picture(&self, side: Side) -> Stage {
+    pub fn picture(&self, side: Side) -> MapPicture {
         self.map(side).picture(self.meters.latencies_ms(side))
     }
 
@@ -75,7 +75,7 @@ impl Lab {
 
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
     pub fn shows_meters(&self) -> bool {
-        let is_other_view = self.present.has_other_view() && !self.present.tells_outcome();
+        let is_other_view = self.present.has_other_view() && !self.present.shows_outcome();
         self.workspace.shows_results(self.shown_side()) && !self.page().route.is_page() && !is_other_view
     }
 

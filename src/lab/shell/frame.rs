@@ -4,7 +4,7 @@ use netsplit_sim::time::Time;
 
 use super::Lab;
 use crate::page::effect::Effect;
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::page::panels::Panel;
 use crate::playback::{self, Limits};
 use crate::run::side::Side;
@@ -69,7 +69,7 @@ impl Lab {
         let side = runs.shown_side();
         if page.panel == Panel::MODELS && !page.route.is_page() && !clock.rebuilding {
             out.extend(
-                self.models.next_task(&runs[side].session).map(|task| Effect::Work(Desk::Models, task)),
+                self.models.next_task(&runs[side].session).map(|task| Effect::Work(JobQueue::Models, task)),
             );
         }
         if page.is_docked(Panel::EVENTS) {

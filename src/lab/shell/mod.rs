@@ -22,7 +22,7 @@ use crate::jobs::Jobs;
 use crate::jobs::evidence::Evidence;
 use crate::jobs::sweep::ParameterSweep;
 use crate::map::MapState;
-use crate::page::announcer::{Announcer, Telling};
+use crate::page::announcer::{Announcer, Verbosity};
 use crate::page::effect::{Effect, Theme};
 use crate::page::panels::Panel;
 use crate::page::route::Route;
@@ -73,7 +73,7 @@ pub struct Preferences {
     pub theme: Theme,
     pub no_shortcuts: bool,
     pub all_tools: bool,
-    pub telling: Telling,
+    pub telling: Verbosity,
     /// Whether the system asks for less motion. Then nothing plays by itself.
     pub reduced_motion: bool,
     pub cores: u8,

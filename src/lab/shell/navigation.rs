@@ -57,7 +57,7 @@ impl Lab {
             }
         }
         self.present.set_preparing(false);
-        self.workspace.page.open_panel(Panel::TASK, &mut self.workspace.out);
+        self.workspace.page.open_panel(Panel::ASSIGNMENT, &mut self.workspace.out);
     }
 
     /// Plays a student's run.

@@ -5,7 +5,7 @@ use netsplit_experiments::work::{Report, Task};
 
 use super::Lab;
 use crate::page::effect::Effect;
-use crate::page::job_queue::Desk;
+use crate::page::job_queue::JobQueue;
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
 use crate::share::files;
@@ -13,17 +13,17 @@ use crate::texts;
 use crate::workspace::Workspace;
 
 impl Lab {
-    pub fn on_report(&mut self, queue: Desk, report: Report) {
+    pub fn on_report(&mut self, queue: JobQueue, report: Report) {
         let Workspace { clock, page, out, .. } = &mut self.workspace;
         match queue {
-            Desk::Models => self.models.on_report(report),
-            Desk::Sweep(_) => self.sweep.on_report(report, clock.clock_ms, out),
-            Desk::Hunt(_) => self.fault_search.on_report(out, page, report),
-            Desk::Figures => self.evidence.on_report(out, report),
-            Desk::History => self.history.on_report(out, report),
-            Desk::Marks(pile) => self.assignments.on_report(out, pile, report),
-            Desk::Export => files::on_export_report(report, out),
-            Desk::Scenario => {
+            JobQueue::Models => self.models.on_report(report),
+            JobQueue::Sweep(_) => self.sweep.on_report(report, clock.clock_ms, out),
+            JobQueue::FaultSearch(_) => self.fault_search.on_report(out, page, report),
+            JobQueue::Evidence => self.evidence.on_report(out, report),
+            JobQueue::History => self.history.on_report(out, report),
+            JobQueue::Grading(batch) => self.assignments.on_report(out, batch, report),
+            JobQueue::Export => files::on_export_report(report, out),
+            JobQueue::Scenario => {
                 if let Some((name, route)) = files::on_scenario_report(report, out) {
                     self.go_to(&route);
                     files::confirm_opened(&name, &mut self.workspace.out);
@@ -34,14 +34,14 @@ impl Lab {
     }
 
     /// A worker ended too early. `unstarted` has its tasks if it never loaded.
-    pub fn on_worker_lost(&mut self, queue: Desk, unstarted: Vec<Task>) {
+    pub fn on_worker_lost(&mut self, queue: JobQueue, unstarted: Vec<Task>) {
         self.workspace.out.push(Effect::Stop(queue));
         if unstarted.is_empty() {
             return self.on_report(queue, Report::Failed(texts::BROKE_OFF.to_owned()));
         }
         match queue {
-            Desk::Models => self.models.wait_for_retry(),
-            Desk::Figures => self.jobs.retry_later(self.evidence.tasks()),
+            JobQueue::Models => self.models.wait_for_retry(),
+            JobQueue::Evidence => self.jobs.retry_later(self.evidence.tasks()),
             _ => self.jobs.retry_later(unstarted),
         }
         self.on_report(queue, Report::Failed(texts::NOT_LOADED.to_owned()));
@@ -64,8 +64,8 @@ impl Lab {
                     self.evidence.measure(out, HEADINGS.into_iter().filter(|heading| heading.id == group));
                 }
                 Task::Open { name, text, columns, .. } => self.history.check(out, name, text, columns),
-                Task::ReadScenario { .. } => out.push(Effect::Work(Desk::Scenario, task)),
-                Task::Export { .. } => out.push(Effect::Work(Desk::Export, task)),
+                Task::ReadScenario { .. } => out.push(Effect::Work(JobQueue::Scenario, task)),
+                Task::Export { .. } => out.push(Effect::Work(JobQueue::Export, task)),
                 Task::Mark { .. } => self.assignments.regrade(out),
                 // The next frame asks again.
                 Task::Judge { .. } => {}

@@ -12,9 +12,9 @@ pub mod time_window;
 use crate::charts::Charts;
 use crate::run::Run;
 use code::Code;
-use events::Happened;
+use events::EventLog;
 use operations::Operations;
-use replicas::Data;
+use replicas::Replicas;
 use spacetime::SpaceTime;
 
 /// The views of one run. Their settings survive when the run is replaced.
@@ -22,8 +22,8 @@ use spacetime::SpaceTime;
 pub struct Views {
     pub spacetime: SpaceTime,
     pub operations: Operations,
-    pub events: Happened,
-    pub replicas: Data,
+    pub events: EventLog,
+    pub replicas: Replicas,
     pub code: Code,
     pub charts: Charts,
 }
@@ -39,15 +39,15 @@ impl Views {
     pub(crate) fn update(&mut self, run: &Run) {
         let cluster = run.session.cluster();
         self.spacetime.truncate(cluster.trace());
-        self.events.saw(cluster.trace());
-        self.operations.saw(cluster.history());
+        self.events.truncate(cluster.trace());
+        self.operations.truncate(cluster.history());
     }
 
     /// Drops whatever refers to the run's old past.
     pub(crate) fn invalidate(&mut self) {
-        self.spacetime.forget();
-        self.operations.forget();
-        self.events.forget();
-        self.code.forget();
+        self.spacetime.invalidate();
+        self.operations.invalidate();
+        self.events.invalidate();
+        self.code.invalidate();
     }
 }

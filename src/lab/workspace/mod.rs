@@ -25,7 +25,7 @@ use crate::page::Page;
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::run::Run;
-use crate::run::large_cluster::longest_way;
+use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
 use branches::Branches;
 use clock::{Clock, SEEK};
@@ -167,8 +167,8 @@ impl Workspace {
         let is_sharded = self.runs[side].shows_shards();
         if is_sharded != std::mem::replace(&mut self.runs[side].was_sharded, is_sharded) {
             if is_sharded && !self.page.is_simple() {
-                self.page.panel = Panel::SPLIT;
-            } else if self.page.panel == Panel::SPLIT {
+                self.page.panel = Panel::SHARDING;
+            } else if self.page.panel == Panel::SHARDING {
                 self.page.panel = Panel::OVERVIEW;
             }
         }
@@ -230,7 +230,8 @@ impl Workspace {
         let example = examples::origin(run.session.scenario());
         // The world map plays twice as fast, because there the meters matter more than single messages.
         let delays_per_second = if run.has_sites() { 8.0 } else { 4.0 };
-        let by_distance = (delays_per_second * longest_way(&run.session, &run.frame).as_ms()).max(SLOWEST_MS);
+        let by_distance =
+            (delays_per_second * longest_delay(&run.session, &run.frame).as_ms()).max(SLOWEST_MS);
         self.clock.play_at(example.map_or(by_distance, |example| example.ms_per_second as f64) / 1_000.0);
     }
 

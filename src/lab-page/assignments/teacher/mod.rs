@@ -4,7 +4,7 @@ use netsplit_experiments::assignment::guessing::TRIES;
 use netsplit_experiments::assignment::marks::{Mark, by_way};
 use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
 use netsplit_lab::assignments::{self, Assignments, Marks};
-use netsplit_lab::page::job_queue::Pile;
+use netsplit_lab::page::job_queue::Batch;
 use netsplit_lab::share::only_here;
 use netsplit_scenario::model::limits;
 
@@ -12,12 +12,14 @@ use crate::assignments::student::{goals, to_copy};
 use crate::widgets::fields::{file, link, options, press, read, toggle, words_field};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab =
-    Tab { is_there: |lab| lab.assignment().is_some(), ..Tab::new::<TaskPanel>(Panel::TASK, texts::TASK_TAB) };
+pub(crate) const PANEL: Tab = Tab {
+    is_there: |lab| lab.assignment().is_some(),
+    ..Tab::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::TASK_TAB)
+};
 
 #[component]
-fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
-    let (lab, live) = (&*live.read(), &live.to(To::A));
+fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
+    let (lab, handle) = (&*handle.read(), &handle.to(To::A));
     let Some(Terms { words, free, goals: wanted }) = lab.assignment().map(|task| &task.terms) else {
         return Html::default();
     };
@@ -30,39 +32,39 @@ fn TaskPanel(LiveProps { live }: &LiveProps) -> Html {
             "task-free",
             part.words(),
             free.contains(&part),
-            live.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &turn)),
+            handle.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &turn)),
         )
     };
-    let chosen = live.hear(|live, file| {
-        read(live, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+    let chosen = handle.listen(|handle, file| {
+        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
     });
     html! {
         <div class="task">
             <textarea rows="3" data-control="task-words" aria-label={texts::YOUR_TASK} maxlength={WORDS.0.to_string()} value={words.clone()}
-                oninput={live.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
+                oninput={handle.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
             { goals(lab) }
             <details data-control="task-goals">
                 <summary>{ texts::CHANGE_GOALS }</summary>
                 <p class="exports">{ texts::STUDENTS_MAY_CHANGE }{ for Part::ALL.map(part) }</p>
-                { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, live)) }
-                if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, live.press(|lab, _| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals.push(Goal::default())))) } }
+                { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, handle)) }
+                if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, handle.press(|lab, _| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals.push(Goal::default())))) } }
             </details>
-            { guesses(lab.assignments.pile(Pile::Guesses), wanted.len(), live) }
-            { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), live) }
+            { guesses(lab.assignments.batch(Batch::Guesses), wanted.len(), handle) }
+            { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
             if let Some(warning) = only_here(&lab.page().base) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
-                oninput={live.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
+                oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
             <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
             // Above the marks, because a long list of them would push it out of sight.
-            { ungraded(&lab.assignments, live) }
-            { marks(lab.assignments.pile(Pile::Answers), live) }
-            <p>{ link("task-leave", texts::LEAVE_THE_TASK, live.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
+            { ungraded(&lab.assignments, handle) }
+            { marks(lab.assignments.batch(Batch::Answers), handle) }
+            <p>{ link("task-leave", texts::LEAVE_THE_TASK, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
         </div>
     }
 }
 
-fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
+fn goal(place: usize, goal: &Goal, handle: &Handle) -> Html {
     let set = |set: fn(&mut Goal, String)| {
         move |lab: &mut Lab, _, text: String| {
             lab.assignments.change_terms(&mut lab.workspace, &|terms| {
@@ -76,26 +78,26 @@ fn goal(place: usize, goal: &Goal, live: &Live) -> Html {
     let remove = move |terms: &mut Terms| _ = (place < terms.goals.len()).then(|| terms.goals.remove(place));
     html! {
         <fieldset>
-            { words_field(live, ("goal-says", texts::GOAL_IN_WORDS.to_owned(), &goal.says), set(|goal, text| goal.says = text)) }
-            { words_field(live, ("goal-condition", texts::GOAL_AS_CONDITION.to_owned(), &goal.condition), set(|goal, text| goal.condition = text)) }
-            <select data-control="goal-trial" aria-label={texts::GOAL_TRIAL} onchange={live.enter(choose)}>
+            { words_field(handle, ("goal-says", texts::GOAL_IN_WORDS.to_owned(), &goal.says), set(|goal, text| goal.says = text)) }
+            { words_field(handle, ("goal-condition", texts::GOAL_AS_CONDITION.to_owned(), &goal.condition), set(|goal, text| goal.condition = text)) }
+            <select data-control="goal-trial" aria-label={texts::GOAL_TRIAL} onchange={handle.enter(choose)}>
                 { options(Trial::ALL.map(|trial| (trial.words(), trial.words())), goal.trial.words()) }
             </select>
-            { " " }{ link("goal-remove", texts::REMOVE_GOAL, live.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &remove))) }
+            { " " }{ link("goal-remove", texts::REMOVE_GOAL, handle.press(move |lab, _| lab.assignments.change_terms(&mut lab.workspace, &remove))) }
         </fieldset>
     }
 }
 
-fn open(mark: &Mark, live: &Live) -> Html {
+fn open(mark: &Mark, handle: &Handle) -> Html {
     let (words, code) = (mark.name.clone(), mark.link.clone());
     if code.is_empty() {
         words.into()
     } else {
-        link("answer", words, live.press(move |lab, _| lab.open_submission(&code)))
+        link("answer", words, handle.press(move |lab, _| lab.open_submission(&code)))
     }
 }
 
-fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, live: &Live) -> Html {
+fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, handle: &Handle) -> Html {
     // Students can open this panel too, so it shows no solution.
     let (guessed, searched) = marks.split_at(marks.len().min(*of));
     let says = match guessed.iter().filter(|mark| mark.is_solved()).count() {
@@ -106,38 +108,38 @@ fn guesses(Marks { marks, of, .. }: &Marks, goals: usize, live: &Live) -> Html {
     };
     html! {
         <p data-guessed={guessed.len().to_string()}>
-            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, live.press(|lab, _| lab.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
+            if *of == 0 { { press("task-guess", texts::CAN_IT_BE_SOLVED, handle.press(|lab, _| lab.assignments.try_guessing(&mut lab.workspace.out))) } } else { { says } }
         </p>
     }
 }
 
-fn ungraded(homework: &Assignments, live: &Live) -> Html {
+fn ungraded(assignments: &Assignments, handle: &Handle) -> Html {
     html! {
-        if !homework.ungraded.is_empty() {
+        if !assignments.ungraded().is_empty() {
             <h3>{ texts::NOT_GRADED }</h3>
-            <ul data-control="ungraded">{ for homework.ungraded.iter().map(|why| html! { <li>{ why.clone() }</li> }) }</ul>
+            <ul data-control="ungraded">{ for assignments.ungraded().iter().map(|why| html! { <li>{ why.clone() }</li> }) }</ul>
             // Otherwise this button is beside the marks.
-            if homework.pile(Pile::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, live.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }</p> }
+            if assignments.batch(Batch::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }</p> }
         }
     }
 }
 
-fn marks(Marks { marks, of, .. }: &Marks, live: &Live) -> Html {
+fn marks(Marks { marks, of, .. }: &Marks, handle: &Handle) -> Html {
     let solved = marks.iter().filter(|mark| mark.is_solved()).count();
     let way = |way: Vec<&Mark>| {
         let missed: Vec<String> = way[0].missed().map(|goal| goal.to_string()).collect();
         html! {
             <li data-way={way.len().to_string()} data-reached={way[0].is_solved().to_string()}>
                 <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ way[0].how() }if !missed.is_empty() { { texts::misses_goals(missed.join(", ")) } }
-                <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, live) }</span> }) }</small>
+                <small class="names">{ for way.iter().map(|mark| html! { <span>{ open(mark, handle) }</span> }) }</small>
             </li>
         }
     };
     html! {
         if marks.len() < *of { <p role="status">{ texts::marked_so_far(marks.len(), of) }</p> } else if *of > 0 {
             <h3 data-marked={of.to_string()}>{ texts::solved_it(solved, of) }</h3>
-            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, live.press(|lab, _| lab.assignments.save_marks(&mut lab.workspace.out))) }{ press("marks-clear", texts::CLEAR_MARKS, live.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }
-                if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, live.press(|lab, _| lab.present_solutions())) } }</p>
+            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, handle.press(|lab, _| lab.assignments.save_marks(&mut lab.workspace.out))) }{ press("marks-clear", texts::CLEAR_MARKS, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }
+                if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, handle.press(|lab, _| lab.present_solutions())) } }</p>
             <ul>{ for by_way(marks).into_iter().map(way) }</ul>
         }
     }

@@ -7,39 +7,39 @@ use crate::widgets::fields::{link, press};
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn EvidenceView(LiveProps { live }: &LiveProps) -> Html {
-    let lab = live.read();
+pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
     let evidence = &lab.evidence;
-    let full = live.on(|lab, _, _: Event| lab.evidence.toggle_full());
-    let all = evidence.figures.values().flatten();
+    let full = handle.on(|lab, _, _: Event| lab.evidence.toggle_full());
+    let all = evidence.figures().values().flatten();
     let (count, agree) = (all.clone().count(), all.filter(|figure| figure.agrees()).count());
     html! {
         <main class="page evidence">
             <h2>{ texts::HOW_DO_WE_KNOW }</h2>
             <p>{ texts::EVIDENCE_SAYS }</p>
             <p class="buttons">
-                if evidence.queue.is_empty() {
+                if evidence.queue().is_empty() {
                     <button type="button" class="primary" data-control="evidence-all"
-                        onclick={live.press(|lab, _| lab.evidence.measure(&mut lab.workspace.out, HEADINGS))}>{ texts::MEASURE_ALL }</button>
+                        onclick={handle.press(|lab, _| lab.evidence.measure(&mut lab.workspace.out, HEADINGS))}>{ texts::MEASURE_ALL }</button>
                 } else {
-                    { press("evidence-stop", texts::STOP, live.press(|lab, _| lab.evidence.stop(&mut lab.workspace.out))) }
+                    { press("evidence-stop", texts::STOP, handle.press(|lab, _| lab.evidence.stop(&mut lab.workspace.out))) }
                 }
-                <label class="check"><input type="checkbox" data-control="evidence-full" checked={evidence.full} onchange={full} />
+                <label class="check"><input type="checkbox" data-control="evidence-full" checked={evidence.is_full()} onchange={full} />
                     { texts::MORE_TRIALS }</label>
-                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, live.press(|lab, _| lab.evidence.save(&mut lab.workspace.out))) } }
+                if count > 0 { { link("evidence-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.evidence.save(&mut lab.workspace.out))) } }
             </p>
             <p role="status" class="small">
                 if count == 0 { { texts::NOT_MEASURED } } else { { texts::measured(count, agree) } }
             </p>
-            { for HEADINGS.into_iter().map(|heading| group(evidence, heading, live)) }
+            { for HEADINGS.into_iter().map(|heading| group(evidence, heading, handle)) }
             <p class="small">{ texts::ON_COMMAND_LINE }<code>{ "netsplit figures --full" }</code></p>
         </main>
     }
 }
 
-fn group(evidence: &Evidence, heading: Heading, live: &Live) -> Html {
-    let place = evidence.queue.iter().position(|waiting| waiting.id == heading.id);
-    let figures = evidence.figures.get(heading.id).map_or(&[][..], Vec::as_slice);
+fn group(evidence: &Evidence, heading: Heading, handle: &Handle) -> Html {
+    let place = evidence.queue().iter().position(|waiting| waiting.id == heading.id);
+    let figures = evidence.figures().get(heading.id).map_or(&[][..], Vec::as_slice);
     let (state, words) = match place {
         Some(0) => ("busy", texts::MEASURING),
         Some(_) => ("waiting", texts::WAITING),
@@ -51,7 +51,7 @@ fn group(evidence: &Evidence, heading: Heading, live: &Live) -> Html {
             <header>
                 <h3>{ heading.title }</h3>
                 <button type="button" disabled={place.is_some()}
-                    onclick={live.press(move |lab, _| lab.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
+                    onclick={handle.press(move |lab, _| lab.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
             </header>
             <p>{ heading.about }</p>
             <p class="small">{ heading.source }</p>

@@ -4,22 +4,22 @@ use netsplit_experiments::knob::Knob;
 use netsplit_lab::charts::formula_plot::{self, Plot};
 use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
 
-use crate::charts::Chart;
+use crate::charts::ChartView;
 use crate::widgets::fields::{head, link, options, press};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<ManyRuns>(Panel::RUNS, texts::RUNS_TAB);
+pub(crate) const PANEL: Tab = Tab::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
 
 #[component]
-fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
-    live.look(|lab, side| lab.sweep.fit(&lab.workspace.runs[side].session));
-    let lab = live.read();
+fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
+    handle.look(|lab, side| lab.sweep.fit(&lab.workspace.runs[side].session));
+    let lab = handle.read();
     let form = &lab.sweep;
-    let runs = form.runs.as_ref();
+    let runs = form.runs();
     let (done, of, running) =
         runs.map_or((0, 0, false), |runs| (runs.results.done(), runs.sweep.jobs(), runs.busy > 0));
     // Enter in a field submits the form even while the button says Stop.
-    let submit = live
+    let submit = handle
         .on(move |lab, side, ()| {
             if !running {
                 lab.sweep.start(
@@ -35,10 +35,10 @@ fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
         let unit = if knob.unit.is_empty() { String::new() } else { format!(" ({})", knob.unit) };
         (knob.id.clone(), format!("{}{unit}", knob.title))
     };
-    let knobs: Vec<(String, String)> = form.knobs.iter().map(knob).collect();
+    let knobs: Vec<(String, String)> = form.knobs().iter().map(knob).collect();
     let measures: Vec<(String, String)> =
-        form.measures.iter().map(|(name, title, _)| (name.clone(), title.clone())).collect();
-    let help = form.find(&form.knob).map_or_else(String::new, |knob| match knob.bounds {
+        form.measures().iter().map(|(name, title, _)| (name.clone(), title.clone())).collect();
+    let help = form.find(form.knob()).map_or_else(String::new, |knob| match knob.bounds {
         (least, most) if knob.choices.is_empty() => texts::from_to(least, most),
         _ => texts::any_of(knob.choices.join(", ")),
     });
@@ -46,33 +46,33 @@ fn ManyRuns(LiveProps { live }: &LiveProps) -> Html {
         <section class="runs" data-running={running.to_string()} data-done={done.to_string()} data-of={of.to_string()}>
             <p class="small">{ texts::RUNS_SAY }</p>
             <form onsubmit={submit}>
-                { select(live, "sweep-knob", texts::VARY, &knobs, &form.knob, None) }
-                { text(live, "sweep-values", texts::VALUES, &form.values, &help) }
-                { select(live, "sweep-second", texts::AND_VARY, &knobs, &form.second, Some(texts::NOTHING_ELSE)) }
-                if !form.second.is_empty() {
-                    { text(live, "sweep-second-values", texts::VALUES, &form.second_values, texts::UP_TO_FOUR) }
+                { select(handle, "sweep-knob", texts::VARY, &knobs, form.knob(), None) }
+                { text(handle, "sweep-values", texts::VALUES, form.values(), &help) }
+                { select(handle, "sweep-second", texts::AND_VARY, &knobs, form.second(), Some(texts::NOTHING_ELSE)) }
+                if !form.second().is_empty() {
+                    { text(handle, "sweep-second-values", texts::VALUES, form.second_values(), texts::UP_TO_FOUR) }
                 }
-                { select(live, "sweep-measure", texts::MEASURE, &measures, &form.measure, None) }
+                { select(handle, "sweep-measure", texts::MEASURE, &measures, form.measure(), None) }
                 <div class="pair">
-                    { text(live, "sweep-seeds", texts::SEEDS, &form.seeds, texts::SEEDS_SAY) }
-                    { text(live, "sweep-seconds", texts::SECONDS, &form.seconds, texts::SECONDS_SAY) }
+                    { text(handle, "sweep-seeds", texts::SEEDS, form.seeds(), texts::SEEDS_SAY) }
+                    { text(handle, "sweep-seconds", texts::SECONDS, form.seconds(), texts::SECONDS_SAY) }
                 </div>
                 <p class="buttons">
                     if running {
-                        { press("sweep-stop", texts::STOP, live.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
+                        { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
                     } else {
                         <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN }</button>
                     }
-                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, live.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
+                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
                 </p>
             </form>
-            if !form.problem.is_empty() { <p class="problem" role="alert">{ form.problem.clone() }</p> }
-            if let Some(runs) = &form.runs { { self::runs(live, form, runs) } }
+            if !form.problem().is_empty() { <p class="problem" role="alert">{ form.problem().to_owned() }</p> }
+            if let Some(runs) = form.runs() { { self::runs(handle, form, runs) } }
         </section>
     }
 }
 
-fn runs(live: &Live, form: &ParameterSweep, runs: &SweepRuns) -> Html {
+fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
     let (done, of) = (runs.results.done(), runs.sweep.jobs());
     let mut status = if runs.busy > 0 {
         texts::runs_done(done, of)
@@ -91,19 +91,19 @@ fn runs(live: &Live, form: &ParameterSweep, runs: &SweepRuns) -> Html {
         <>
             <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress>
             <p class="small" data-control="sweep-status">{ status }</p>
-            { for plot.map(|plot| html! { <Chart key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
-            { broken(live, runs) }
+            { for plot.map(|plot| html! { <ChartView key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
+            { broken(handle, runs) }
         </>
     }
 }
 
 /// For each value, the first run that lost a write or broke a promise.
-fn broken(live: &Live, runs: &SweepRuns) -> Html {
+fn broken(handle: &Handle, runs: &SweepRuns) -> Html {
     let row = |cell| {
         let (job, verdict) = runs.results.broke(cell)?;
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == verdict);
         let verdict = checker.map_or(verdict, |checker| checker.title).to_owned();
-        let open = live.press(move |lab, _| lab.sweep.open_job(&mut lab.workspace, job));
+        let open = handle.press(move |lab, _| lab.sweep.open_job(&mut lab.workspace, job));
         let seed = texts::open_seed(runs.sweep.scenario_of_job(job).seed);
         Some(html! {
             <tr key={cell}><td>{ runs.sweep.words(cell) }</td><td>{ verdict }</td>
@@ -125,14 +125,14 @@ fn broken(live: &Live, runs: &SweepRuns) -> Html {
 
 /// A measure that was chosen after the runs has no chart until they are run again.
 fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
-    let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure)?;
-    let known = form.measures.iter().find(|(name, ..)| *name == form.measure);
+    let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure())?;
+    let known = form.measures().iter().find(|(name, ..)| *name == form.measure());
     let (title, unit) = known.map_or(("", ""), |(_, title, unit)| (title, unit));
     Some(formula_plot::of_sweep(&runs.sweep, &runs.results, place, title, unit, &runs.title))
 }
 
 fn select(
-    live: &Live,
+    handle: &Handle,
     name: &'static str,
     label: &'static str,
     of: &[(String, String)],
@@ -142,16 +142,16 @@ fn select(
     let of = none.map(|none| (String::new(), none.to_owned())).into_iter().chain(of.iter().cloned());
     html! {
         <label class="field"><span>{ label }</span>
-            <select data-control={name} onchange={live.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
+            <select data-control={name} onchange={handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text))}>
                 { options(of, chosen) }
             </select>
         </label>
     }
 }
 
-fn text(live: &Live, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
+fn text(handle: &Handle, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
     // At every key, or the next drawing would put the old text back.
-    let oninput = live.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text));
+    let oninput = handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text));
     html! {
         <label class="field"><span>{ label }</span>
             <input type="text" data-control={name} value={value.to_owned()} title={help.to_owned()} autocomplete="off" {oninput} />

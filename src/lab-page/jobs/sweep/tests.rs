@@ -4,7 +4,7 @@ use netsplit_checkers::VerdictKind;
 use netsplit_experiments::sweep::Outcome;
 use netsplit_experiments::work::Report;
 use netsplit_lab::charts::chart::Form;
-use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::shell::To;
 use netsplit_lab::{Lab, playback};
@@ -24,14 +24,14 @@ fn fill(lab: &mut Lab, fields: &[(&str, &str)]) {
 }
 
 fn done(lab: &Lab) -> usize {
-    lab.sweep.runs.as_ref().map_or(0, |runs| runs.results.done())
+    lab.sweep.runs().map_or(0, |runs| runs.results.done())
 }
 
 #[test]
 fn many_runs_fill_a_chart() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(fresh(), "runs");
-    assert!(!lab.sweep.knobs.is_empty() && !lab.sweep.values.is_empty());
+    assert!(!lab.sweep.knobs().is_empty() && !lab.sweep.values().is_empty());
     assert!(html.contains("data-of=\"0\"") && !html.contains("data-chart"));
     fill(
         &mut lab,
@@ -57,7 +57,7 @@ fn many_runs_fill_a_chart() {
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\" data-done=\"12\""));
-    let of = |lab: &Lab| plot(&lab.sweep, lab.sweep.runs.as_ref()?);
+    let of = |lab: &Lab| plot(&lab.sweep, lab.sweep.runs()?);
     let drawn = of(&lab).expect("there is a chart");
     assert_eq!((drawn.taken, drawn.of), (6, 6));
     let of_form = |wanted: fn(&Form) -> bool| {
@@ -101,7 +101,7 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
         }));
         let html;
         (lab, html) = picture(lab, "runs");
-        assert!(html.contains("role=\"alert\"") && html.contains(complaint), "{}", lab.sweep.problem);
+        assert!(html.contains("role=\"alert\"") && html.contains(complaint), "{}", lab.sweep.problem());
         assert!(workers.tasks.is_empty() && html.contains("data-running=\"false\""));
     }
     fill(&mut lab, &[("second", ""), ("values", "0, 1"), ("seeds", "50")]);
@@ -123,7 +123,7 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
     // Results that come too late don't count.
     let before = done(&lab);
     let late = Report::Job { job: 99, outcome: Outcome::default() };
-    lab.dispatch(To::A, &|lab, _| lab.on_report(Desk::Sweep(0), late.clone()));
+    lab.dispatch(To::A, &|lab, _| lab.on_report(JobQueue::Sweep(0), late.clone()));
     assert_eq!(done(&lab), before);
 }
 
@@ -153,7 +153,7 @@ fn a_run_that_broke_something_opens_in_the_lab() {
         1,
         "only with no acknowledgement: {html}"
     );
-    let runs = lab.sweep.runs.as_ref().expect("they are there");
+    let runs = lab.sweep.runs().expect("they are there");
     let (job, verdict) = runs.results.broke(0).expect("a write is lost");
     let (verdict, scenario) = (verdict.to_owned(), runs.sweep.scenario_of_job(job));
     assert!(html.contains(&format!("Open seed {}", scenario.seed)));
@@ -162,6 +162,6 @@ fn a_run_that_broke_something_opens_in_the_lab() {
     let session = &lab.run(Side::A).session;
     assert_eq!((session.scenario(), session.now()), (&scenario, Time(2_000_000_000)));
     let found =
-        lab.checks.results(&mut lab.workspace.runs[Side::A]).into_iter().find(|lamp| lamp.name == verdict);
-    assert!(found.is_some_and(|lamp| lamp.kind == VerdictKind::Broken));
+        lab.checks.results(&mut lab.workspace.runs[Side::A]).into_iter().find(|check| check.name == verdict);
+    assert!(found.is_some_and(|check| check.kind == VerdictKind::Broken));
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, Uint8Array};
 use netsplit_experiments::work::{Report, Task, report_of, task_bytes};
-use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::job_queue::JobQueue;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{MessageEvent, Worker};
@@ -30,23 +30,23 @@ struct Running {
 }
 
 pub(crate) struct Workers {
-    running: BTreeMap<Desk, Running>,
-    live: Live,
+    running: BTreeMap<JobQueue, Running>,
+    handle: Handle,
 }
 
 impl Workers {
-    pub(crate) fn new(live: Live) -> Self {
-        Self { running: BTreeMap::new(), live }
+    pub(crate) fn new(handle: Handle) -> Self {
+        Self { running: BTreeMap::new(), handle }
     }
 
-    pub(crate) fn give(&mut self, desk: Desk, task: Task) {
-        if !self.running.contains_key(&desk)
-            && let Some(running) = Running::new(desk, &self.live)
+    pub(crate) fn give(&mut self, queue: JobQueue, task: Task) {
+        if !self.running.contains_key(&queue)
+            && let Some(running) = Running::new(queue, &self.handle)
         {
-            self.running.insert(desk, running);
+            self.running.insert(queue, running);
         }
-        let Some(running) = self.running.get(&desk) else {
-            return self.live.act(move |lab, _| lab.on_worker_lost(desk, vec![task.clone()]));
+        let Some(running) = self.running.get(&queue) else {
+            return self.handle.act(move |lab, _| lab.on_worker_lost(queue, vec![task.clone()]));
         };
         match &mut *running.waiting.borrow_mut() {
             Some(waiting) => waiting.push(task),
@@ -54,8 +54,8 @@ impl Workers {
         }
     }
 
-    pub(crate) fn stop(&mut self, desk: Desk) {
-        if let Some(running) = self.running.remove(&desk) {
+    pub(crate) fn stop(&mut self, queue: JobQueue) {
+        if let Some(running) = self.running.remove(&queue) {
             running.worker.set_onmessage(None);
             running.worker.set_onerror(None);
             running.worker.terminate();
@@ -69,11 +69,11 @@ fn post(worker: &Worker, task: &Task) {
 }
 
 impl Running {
-    fn new(desk: Desk, live: &Live) -> Option<Self> {
+    fn new(queue: JobQueue, handle: &Handle) -> Option<Self> {
         let worker = Worker::new(&file_address(SCRIPT)).ok()?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let heard = {
-            let (live, waiting, worker) = (live.clone(), Rc::clone(&waiting), worker.clone());
+            let (handle, waiting, worker) = (handle.clone(), Rc::clone(&waiting), worker.clone());
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
                 // Its first message says that the module has loaded.
                 for task in waiting.take().into_iter().flatten() {
@@ -82,15 +82,15 @@ impl Running {
                 for report in Array::from(&event.data()).iter() {
                     let report = report_of(&Uint8Array::new(&report).to_vec())
                         .unwrap_or_else(|| Report::Failed(texts::OTHER_VERSION.to_owned()));
-                    live.act(move |lab, _| lab.on_report(desk, report.clone()));
+                    handle.act(move |lab, _| lab.on_report(queue, report.clone()));
                 }
             })
         };
         let broke = {
-            let (live, waiting) = (live.clone(), Rc::clone(&waiting));
+            let (handle, waiting) = (handle.clone(), Rc::clone(&waiting));
             move || {
                 let undone = waiting.take().unwrap_or_default();
-                live.act(move |lab, _| lab.on_worker_lost(desk, undone.clone()));
+                handle.act(move |lab, _| lab.on_worker_lost(queue, undone.clone()));
             }
         };
         let late = {

@@ -2,7 +2,7 @@
 
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_experiments::work::Task;
-use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::share::files;
@@ -12,9 +12,9 @@ use netsplit_lab::{Effect, Lab};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, play};
 
-fn asked(effects: &[Effect]) -> Vec<(Desk, Task)> {
+fn asked(effects: &[Effect]) -> Vec<(JobQueue, Task)> {
     let work = |effect: &Effect| match effect {
-        Effect::Work(desk, task) => Some((*desk, task.clone())),
+        Effect::Work(queue, task) => Some((*queue, task.clone())),
         _ => None,
     };
     effects.iter().filter_map(work).collect()
@@ -26,9 +26,9 @@ fn what_no_worker_came_for_rests_until_a_person_asks_again() {
     lab.toggle_play();
     lab.workspace.page.panel = Panel::MODELS;
     let first = asked(&lab.tick(10.0, &mut || true));
-    let [(Desk::Models, judge)] = first.as_slice() else { panic!("{first:?}") };
-    let lost = lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(Desk::Models, vec![judge.clone()]));
-    assert!(lost.contains(&Effect::Stop(Desk::Models)));
+    let [(JobQueue::Models, judge)] = first.as_slice() else { panic!("{first:?}") };
+    let lost = lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(JobQueue::Models, vec![judge.clone()]));
+    assert!(lost.contains(&Effect::Stop(JobQueue::Models)));
     let number = lab.workspace.out.notices().last().expect("it says so").number;
     // The run goes on; nothing is asked of a worker that is not there, not even when the notice is gone.
     assert!(asked(&lab.tick(50.0, &mut || true)).is_empty());
@@ -59,8 +59,8 @@ fn everything_else_is_asked_again_at_once() {
         },
     ] {
         let before = asked(&lab.dispatch(To::A, &|lab, _| begin(lab)));
-        let (desk, task) = before[0].clone();
-        lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(desk, vec![task.clone()]));
+        let (queue, task) = before[0].clone();
+        lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(queue, vec![task.clone()]));
         assert_eq!(lab.workspace.out.notices().len(), 1);
         assert_eq!(asked(&lab.dispatch(To::A, &|lab, side| lab.retry_jobs(side))), before);
         assert!(lab.workspace.out.notices().is_empty());

@@ -6,7 +6,7 @@ use netsplit_lab::geometry::Point;
 use netsplit_lab::map::keys::KeysOverlay;
 use netsplit_lab::map::keys::dots::Dot;
 use netsplit_lab::map::keys::ring::{Arc, Ring};
-use netsplit_lab::map::picture::Stage;
+use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::sharding::membership::can_change_membership;
 
 use crate::map::shapes::px;
@@ -18,7 +18,7 @@ pub(crate) const PICTURE_STYLE: &str = ".key-dot{fill:var(--ink-3);opacity:.7}.k
 .key-route,.key-origin,.ring-line,.ring-arc{fill:none;stroke:var(--ink-3)}.key-origin{stroke-dasharray:2 2}.ring-ground{fill:var(--paper)}\
 .ring-arc{stroke-width:5}.ring-arc.marked{stroke:var(--ink);stroke-width:9}.keys text{fill:var(--ink)}.ring text{font-size:13px;text-anchor:middle}.keys-title{font-weight:600}";
 
-pub(crate) fn overlay(stage: &Stage) -> Html {
+pub(crate) fn overlay(stage: &MapPicture) -> Html {
     let Some(keys) = &stage.keys else { return Html::default() };
     let radius = px(keys.dot_radius);
     html! {
@@ -51,7 +51,7 @@ fn route(dot: &Dot, radius: &str) -> Option<Html> {
 }
 
 /// The count, its comparison, and what the dots mean, as far as there is room.
-fn summary(keys: &KeysOverlay, stage: &Stage) -> Html {
+fn summary(keys: &KeysOverlay, stage: &MapPicture) -> Html {
     let large = (stage.size.width / 22.0).min(stage.size.height / 12.0).clamp(18.0, 38.0);
     let (title, comparison) =
         keys.summary.as_ref().map_or((&keys.total, ""), |summary| (&summary.title, &summary.comparison));
@@ -107,13 +107,13 @@ fn arc(ring: &Ring, arc: &Arc) -> Html {
 
 /// In a comparison the buttons change both runs.
 #[component]
-pub(crate) fn MembershipButtons(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn MembershipButtons(HandleProps { handle }: &HandleProps) -> Html {
     let (can_change, summary) =
-        live.look(|lab, side| (can_change_membership(&lab.workspace, side), lab.map(side).keys_summary()));
+        handle.look(|lab, side| (can_change_membership(&lab.workspace, side), lab.map(side).keys_summary()));
     let spoken = summary
         .filter(|summary| summary.is_done)
         .map(|summary| format!("{}. {}", summary.title, summary.comparison));
-    let both = live.to(To::Each);
+    let both = handle.to(To::Each);
     html! {
         if can_change {
             <div class="membership">

@@ -16,16 +16,16 @@ use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 
 /// Beside the stage: nothing that answers before the run does.
-pub(crate) fn talk(lab: &Lab, live: &Live) -> Html {
+pub(crate) fn talk(lab: &Lab, handle: &Handle) -> Html {
     let present = &lab.present;
     let bet = present.entry().filter(|slide| slide.has_bet());
     html! {
         <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
-            if present.step == Step::Hidden {
+            if present.step() == Step::Hidden {
                 if bet.is_some() { <TicketCode base={lab.page().base.clone()} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
-            } else if !present.showing.is_live {
+            } else if !present.showing().is_live {
                 <p class="present-question">{ lab.present.caption(&lab.workspace).unwrap_or(present.question()) }</p>
-                { for bet.map(|slide| tickets(lab, slide, live)) }
+                { for bet.map(|slide| tickets(lab, slide, handle)) }
                 if bet.is_some() && present.waits() { <p>{ texts::HOLD_IT_UP }</p> }
             }
         </div>
@@ -45,16 +45,16 @@ fn TicketCode(CodeProps { base }: &CodeProps) -> Html {
     html! { <>{ for code.as_ref().map(squares) }<p>{ texts::GET_A_TICKET }</p></> }
 }
 
-fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
+fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
     let (tally, right) = (
-        lab.present.showing.tally,
+        lab.present.showing().tally,
         slide.right.filter(|_| lab.present.is_decided(&lab.workspace, &lab.guided)),
     );
     let hands: u32 = tally.into_iter().map(u32::from).sum();
     let ticket = |(place, answer): (usize, &String)| {
         html! {
             <button type="button" class="ticket" data-ticket={(place + 1).to_string()} data-right={right.map(|right| (right == place).to_string())}
-                onclick={live.to(To::A).press(move |lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(place)))}>
+                onclick={handle.to(To::A).press(move |lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(place)))}>
                 <b>{ place + 1 }</b><span>{ answer }{ if right == Some(place) { "\u{a0}✓" } else { "" } }</span>
                 if hands > 0 {
                     <svg role="img" aria-label={texts::place_of(tally[place], hands)}><rect height="100%" width={format!("{}%", 100 * u32::from(tally[place]) / hands)} /></svg>
@@ -67,8 +67,8 @@ fn tickets(lab: &Lab, slide: &Slide, live: &Live) -> Html {
 
 /// In place of the stages, or below two of them.
 #[component]
-pub(crate) fn WallView(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &mut *live.write();
+pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &mut *handle.write();
     match (lab.present.kind(), lab.present.entry()) {
         (Kind::Runs, _) => {}
         (Kind::Three, Some(slide)) => {
@@ -77,7 +77,7 @@ pub(crate) fn WallView(LiveProps { live }: &LiveProps) -> Html {
         _ => return Html::default(),
     }
     let titles = lab.side_titles();
-    let draw = match lab.present.showing.view {
+    let draw = match lab.present.showing().view {
         View::Logs => logs,
         View::Keys => keys,
         View::Votes => votes,

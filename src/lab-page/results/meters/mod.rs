@@ -14,9 +14,9 @@ use web_sys::Element;
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn Meters(LiveProps { live }: &LiveProps) -> Html {
-    let MetersView { ticks, flags, meters, counts, spoken, .. } = live.write().meters_view();
-    let is_comparing = live.read().is_comparing();
+pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
+    let MetersView { ticks, flags, meters, counts, spoken, .. } = handle.write().meters_view();
+    let is_comparing = handle.read().is_comparing();
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
@@ -28,7 +28,7 @@ pub(crate) fn Meters(LiveProps { live }: &LiveProps) -> Html {
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
-                { for meters.into_iter().map(|one| meter(one, &counts, is_comparing, live)) }
+                { for meters.into_iter().map(|one| meter(one, &counts, is_comparing, handle)) }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>
@@ -55,8 +55,9 @@ fn flag(Flag { x, title, label, is_election, is_raised }: Flag) -> Html {
     }
 }
 
-fn explain(live: &Live, (side, subject): (Side, Subject)) {
-    live.to(if side == Side::A { To::A } else { To::B })
+fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
+    handle
+        .to(if side == Side::A { To::A } else { To::B })
         .act(move |lab, side| lab.why.open(&mut lab.workspace, side, subject));
 }
 
@@ -71,14 +72,19 @@ fn number(number: &Number, role: &'static str) -> Html {
     }
 }
 
-fn meter(Meter { kind, headline, strip }: Meter, counts: &[Count], is_comparing: bool, live: &Live) -> Html {
+fn meter(
+    Meter { kind, headline, strip }: Meter,
+    counts: &[Count],
+    is_comparing: bool,
+    handle: &Handle,
+) -> Html {
     let [name, title, subtitle] = kind.words();
     let Headline { number: now, other, status, is_measuring, warning, why, .. } = headline;
     let count = |count: &Count| {
         let why = (count.side, count.why);
         html! {
             <button type="button" class="meter-count" title={texts::WHY} data-metric={count.metric} data-window="meter"
-                data-value={count.count.to_string()} onclick={live.hear(move |live, _| explain(live, why))}>
+                data-value={count.count.to_string()} onclick={handle.listen(move |handle, _| explain(handle, why))}>
                 if is_comparing { { count.side.letter() }{ ": " } }{ count.text.clone() }<span>{ texts::SO_FAR }</span>
             </button>
         }
@@ -94,7 +100,7 @@ fn meter(Meter { kind, headline, strip }: Meter, counts: &[Count], is_comparing:
             <p class="meter-subtitle">
                 if let Kind::Latency { .. } = kind {
                     <button type="button" class="text" data-control="meter-reads" title={texts::SWAP}
-                        onclick={live.to(To::A).press(|lab, _| lab.meters.swap_latency(&lab.workspace.runs))}>{ subtitle }</button>
+                        onclick={handle.to(To::A).press(|lab, _| lab.meters.swap_latency(&lab.workspace.runs))}>{ subtitle }</button>
                 } else { { subtitle } }
             </p>
             <p class="meter-numbers">
@@ -109,17 +115,17 @@ fn meter(Meter { kind, headline, strip }: Meter, counts: &[Count], is_comparing:
                     { number(&now, "meter") }<i>{ now.unit }</i>
                     if let Some(why) = why {
                         <button type="button" data-control={format!("why-{name}")} title={texts::WHY} aria-label={texts::why_of(title)}
-                            onclick={live.hear(move |live, _| explain(live, why))} />
+                            onclick={handle.listen(move |handle, _| explain(handle, why))} />
                     }
                 </span>
             </p>
             <p class="meter-warning">{ warning }{ for counts.iter().map(count) }</p>
-            { self::strip(strip, live) }
+            { self::strip(strip, handle) }
         </div>
     }
 }
 
-fn strip(strip: Strip, live: &Live) -> Html {
+fn strip(strip: Strip, handle: &Handle) -> Html {
     let label = |Label { y, name, number: value }: &Label| {
         html! {
             <text class="label" x="100%" dx="0.4em" y={percent(*y)}>{ name.clone() }{ " " }{ for value.iter().map(|value| number(value, "client")) }</text>
@@ -127,11 +133,11 @@ fn strip(strip: Strip, live: &Live) -> Html {
     };
     let strip = Rc::new(strip);
     let marks = Rc::clone(&strip);
-    let onclick = live.hear(move |live, event: MouseEvent| {
+    let onclick = handle.listen(move |handle, event: MouseEvent| {
         let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
         let x = 100.0 * (f64::from(event.client_x()) - area.left()) / area.width();
         let y = 100.0 * (f64::from(event.client_y()) - area.top()) / area.height();
-        marks.mark_at(x, y).into_iter().for_each(|why| explain(live, why));
+        marks.mark_at(x, y).into_iter().for_each(|why| explain(handle, why));
     });
     html! {
         <svg class={classes!("meter-strip", (strip.labels.len() > 4).then_some("dense"))} aria-hidden="true">

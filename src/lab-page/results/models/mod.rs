@@ -9,7 +9,7 @@ use netsplit_lab::results::models::Models;
 
 use crate::map::px;
 use crate::widgets::fields::{link, word};
-use crate::widgets::icons::bulb;
+use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::timeline::{Scale, Timeline};
 
@@ -37,36 +37,36 @@ const PLACES: [(&str, f64, f64, &str); 13] = [
 const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, at: 0.2, rest: 0.0 };
 
 #[component]
-fn ModelsPanel(LiveProps { live }: &LiveProps) -> Html {
-    let lab = live.read();
+fn ModelsPanel(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = handle.read();
     let models = &lab.models;
     // Begins with the strongest model that is broken.
     let broken = || {
         PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == Some(VerdictKind::Broken))
     };
-    let chosen = models.chosen.or_else(broken).unwrap_or(PLACES[0].0);
-    let status = match models.judged {
-        _ if !models.problem.is_empty() => models.problem.clone(),
+    let chosen = models.chosen().or_else(broken).unwrap_or(PLACES[0].0);
+    let status = match models.judged() {
+        _ if !models.problem().is_empty() => models.problem().to_owned(),
         None => texts::JUDGING.to_owned(),
         Some((_, at)) => texts::judged_up_to(units::playhead(at)),
     };
     html! {
-        <section class="models" data-busy={models.asked.is_some().to_string()}>
+        <section class="models" data-busy={models.asked().is_some().to_string()}>
             <p class="small">{ texts::MODELS_SAY }</p>
             <svg class="lattice" viewBox="0 0 256 318" role="group" aria-label={texts::MODELS_STRONGEST_FIRST}>
                 { for MODELS.iter().map(implied) }
-                { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, live)) }
+                { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, handle)) }
             </svg>
             <p class="keys small">
-                <span>{ bulb(VerdictKind::Holds) }{ texts::MODEL_KEPT }</span><span>{ bulb(VerdictKind::Broken) }{ texts::MODEL_BROKEN }</span><span>{ bulb(VerdictKind::Unknown) }{ texts::MODEL_UNKNOWN }</span>
+                <span>{ result_icon(VerdictKind::Holds) }{ texts::MODEL_KEPT }</span><span>{ result_icon(VerdictKind::Broken) }{ texts::MODEL_BROKEN }</span><span>{ result_icon(VerdictKind::Unknown) }{ texts::MODEL_UNKNOWN }</span>
                 { for [("none", texts::NOT_IN_PARTITION), ("sticky", texts::IF_STICKY), ("total", texts::ALWAYS)].map(|(class, words)| html! {
                     <span><svg viewBox="0 0 20 12" aria-hidden="true"><rect {class} x="1" y="1" width="18" height="10" rx="2" /></svg>{ words }</span>
                 }) }
             </p>
             <p class="small" data-control="models-status">{ status }
-                if models.waits { { " " }{ link("models-again", texts::TRY_AGAIN, live.press(|lab, side| lab.retry_jobs(side))) } }
+                if models.waits_for_retry() { { " " }{ link("models-again", texts::TRY_AGAIN, handle.press(|lab, side| lab.retry_jobs(side))) } }
             </p>
-            { for find(chosen).map(|model| card(models, model, live)) }
+            { for find(chosen).map(|model| card(models, model, handle)) }
         </section>
     }
 }
@@ -82,7 +82,7 @@ fn judgement<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
 /// `holds`, `broken`, `unknown` or `new`.
 /// `None` until the worker has checked the run.
 fn state(models: &Models, name: &str) -> Option<VerdictKind> {
-    judgement(&models.found, name).map(|found| found.kind)
+    judgement(models.found(), name).map(|found| found.kind)
 }
 
 fn state_name(state: Option<VerdictKind>) -> &'static str {
@@ -112,11 +112,11 @@ fn model(
     place: &(&'static str, f64, f64, &'static str),
     state: Option<VerdictKind>,
     chosen: bool,
-    live: &Live,
+    handle: &Handle,
 ) -> Html {
     let &(name, middle, y, title) = place;
     let Some(model) = find(name) else { return Html::default() };
-    let (onclick, onkeydown) = live.press_or_push(move |lab, _| lab.models.choose(name));
+    let (onclick, onkeydown) = handle.press_or_key(move |lab, _| lab.models.choose(name));
     let words = match state {
         Some(VerdictKind::Holds) => texts::KEPT_BY_THIS_RUN,
         Some(VerdictKind::Broken) => texts::BROKEN_BY_THIS_RUN,
@@ -150,8 +150,8 @@ fn model(
     }
 }
 
-fn card(models: &Models, model: &Model, live: &Live) -> Html {
-    let found = judgement(&models.found, model.checker);
+fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
+    let found = judgement(models.found(), model.checker);
     let state = state(models, model.checker);
     let implies: Vec<&str> =
         model.implies.iter().filter_map(|name| find(name)).map(|model| model.title).collect();
@@ -162,7 +162,7 @@ fn card(models: &Models, model: &Model, live: &Live) -> Html {
             <p class="small">{ availability(model).1 }{ " " }{ model.availability_note }</p>
             if !implies.is_empty() { <p class="small">{ texts::IMPLIES }{ implies.join(", ") }{ "." }</p> }
             <p class={classes!("found", state_name(state))}>
-                { bulb(state.unwrap_or(VerdictKind::Unknown)) }
+                { result_icon(state.unwrap_or(VerdictKind::Unknown)) }
                 { match state {
                     Some(VerdictKind::Holds) => texts::RUN_KEPT_IT,
                     Some(VerdictKind::Broken) => texts::RUN_BROKE_IT,
@@ -171,11 +171,11 @@ fn card(models: &Models, model: &Model, live: &Live) -> Html {
                 } }
                 { found.map_or("", |found| &found.sentence).to_owned() }
                 if let Some(at) = found.and_then(|found| found.at_ns) {
-                    { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, live.press(move |lab, side| playback::scrub(&mut lab.workspace, side, Time(at)))) }
+                    { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, Time(at)))) }
                 }
             </p>
             <h4>{ texts::SMALLEST_BREAK }</h4>
-            { tiny(model, judgement(&models.small, model.checker)) }
+            { tiny(model, judgement(models.small(), model.checker)) }
         </div>
     }
 }

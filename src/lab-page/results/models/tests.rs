@@ -33,9 +33,9 @@ fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
     assert!(!values(&html, "data-state").contains(&"new"));
     // The live verdict agrees.
     let (mut lab, clients) = picture(lab, "clients");
-    let lamp = values(&clients, "data-verdict").into_iter().zip(values(&clients, "data-state"));
-    let lamp = lamp.into_iter().find(|(name, _)| *name == "linearizable").expect("it is there").1;
-    assert!(html.contains(&format!("data-model=\"linearizable\" data-state=\"{lamp}\"")), "{lamp}");
+    let check = values(&clients, "data-verdict").into_iter().zip(values(&clients, "data-state"));
+    let check = check.into_iter().find(|(name, _)| *name == "linearizable").expect("it is there").1;
+    assert!(html.contains(&format!("data-model=\"linearizable\" data-state=\"{check}\"")), "{check}");
     let asked = workers.tasks.len();
     lab.workspace.clock.pause();
     for _ in 0..10 {

@@ -14,22 +14,22 @@ use crate::widgets::prelude::*;
 
 /// In a comparison there is one sentence for each run.
 #[component]
-pub(crate) fn StatusLine(LiveProps { live }: &LiveProps) -> Html {
-    let lab = &mut *live.write();
+pub(crate) fn StatusLine(HandleProps { handle }: &HandleProps) -> Html {
+    let lab = &mut *handle.write();
     let side = lab.shown_side();
     if lab.why.subject().is_some() || !lab.workspace.shows_results(side) {
         return Html::default();
     }
 
-    let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, live)).collect();
-    let heal = live.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
+    let each: Html = lab.workspace.runs.sides().iter().map(|side| sentence(lab, *side, handle)).collect();
+    let heal = handle.press(|lab, side| _ = lab.workspace.act(side, Action::HealAll));
     html! {
         <section class={classes!("status", status::is_tall(lab.run(side)).then_some("tall"), status::can_heal(lab.run(side)).then_some("can-heal"))} id="status" tabindex="-1" aria-label={texts::STATUS}>
             if let Some(note) = status::long_note(&lab.workspace) { <p class="note">{ note }</p> }
             <div class="status-row">
                 { each }
                 if reset::can_reset(&lab.workspace) {
-                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={live.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
+                    <button type="button" class="pill" data-control="reset" title={texts::RESET_SAYS} onclick={handle.press(|lab, _| reset::reset(&mut lab.workspace))}>{ texts::RESET }</button>
                 }
                 if status::can_heal(lab.run(side)) {
                     <button type="button" class="pill" data-control="mend" title={texts::HEAL_SAYS} onclick={heal}>{ texts::HEAL }</button>
@@ -39,7 +39,7 @@ pub(crate) fn StatusLine(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
+fn sentence(lab: &mut Lab, side: Side, handle: &Handle) -> Html {
     let Status { text, tone, why } = lab.status(side).unwrap_or_default();
     let tone = match tone {
         Tone::Plain => "plain",
@@ -51,7 +51,7 @@ fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
     let lost =
         Some(lost_writes::count(lab.run_mut(side))).filter(|count| *count > 0).map(|count| count.to_string());
     let open = why.map(|subject| {
-        acting_on(side, live).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
+        for_side(side, handle).press(move |lab, side| lab.why.open_here(&mut lab.workspace, side, subject))
     });
     html! {
         <>
@@ -64,8 +64,8 @@ fn sentence(lab: &mut Lab, side: Side, live: &Live) -> Html {
     }
 }
 
-pub(crate) fn acting_on(side: Side, live: &Live) -> Live {
-    live.to(if side == Side::A { To::A } else { To::B })
+pub(crate) fn for_side(side: Side, handle: &Handle) -> Handle {
+    handle.to(if side == Side::A { To::A } else { To::B })
 }
 
 pub(crate) fn why_button(onclick: Callback<MouseEvent>) -> Html {
@@ -87,20 +87,20 @@ pub(crate) fn marked(text: &str) -> Html {
 
 /// Its content comes with the tools, so that the first screen loads without it.
 #[component]
-pub(crate) fn WhyPanel(LiveProps { live }: &LiveProps) -> Html {
-    let Some(side) = live.read().why.side() else { return Html::default() };
+pub(crate) fn WhyPanel(HandleProps { handle }: &HandleProps) -> Html {
+    let Some(side) = handle.read().why.side() else { return Html::default() };
     html! {
         <section class="why-panel" id="why" tabindex="-1" aria-label={texts::WHY}>
-            { button(Icon::CLOSE, texts::CLOSE, "why-close", false, live.press(|lab, side| lab.why.close(&mut lab.workspace, side))) }
-            { lazy::show(|tools| tools.why, &acting_on(side, live)) }
+            { button(Icon::CLOSE, texts::CLOSE, "why-close", false, handle.press(|lab, side| lab.why.close(&mut lab.workspace, side))) }
+            { lazy::show(|tools| tools.why, &for_side(side, handle)) }
         </section>
     }
 }
 
 /// The numbers of the panel's bars, on the map.
-pub(crate) fn why_badges(live: &Live) -> Html {
+pub(crate) fn why_badges(handle: &Handle) -> Html {
     lazy::here()
-        .filter(|_| live.read().why.side().is_some())
-        .map(|tools| (tools.why_badges)(live))
+        .filter(|_| handle.read().why.side().is_some())
+        .map(|tools| (tools.why_badges)(handle))
         .unwrap_or_default()
 }

@@ -1,6 +1,6 @@
 //! Below the explanation: the list of lost or overwritten writes, and two logs that diverge.
 
-use netsplit_lab::results::why::log_divergence::{Entry, Parting};
+use netsplit_lab::results::why::log_divergence::{Entry, LogDivergence};
 use netsplit_lab::results::why::lost_writes;
 use netsplit_lab::run::causes::Subject;
 
@@ -31,11 +31,11 @@ pub(super) fn details(lab: &mut Lab, side: Side) -> Html {
 }
 
 fn two_logs(lab: &mut Lab, side: Side) -> Html {
-    let Some(Parting { says, logs }) = lab.why.log_divergence(&lab.workspace, side) else {
+    let Some(LogDivergence { says, logs }) = lab.why.log_divergence(&lab.workspace, side) else {
         return Html::default();
     };
     let entry = |Entry { term, value, is_doomed }| {
-        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| lab.run(side).term_words(term)) }</small>{ value }</td> }
+        html! { <td class={is_doomed.then_some("doomed")}><small>{ term.map(|term| lab.run(side).describe_term(term)) }</small>{ value }</td> }
     };
     html! {
         <table class="two-logs">

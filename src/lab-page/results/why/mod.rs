@@ -12,14 +12,14 @@ use crate::results::status::{marked, texts};
 use crate::widgets::prelude::*;
 
 #[component]
-pub(crate) fn WhyContent(LiveProps { live }: &LiveProps) -> Html {
-    let (explanation, offer) = live.look(|lab, side| {
+pub(crate) fn WhyContent(HandleProps { handle }: &HandleProps) -> Html {
+    let (explanation, offer) = handle.look(|lab, side| {
         (lab.why.explanation(&mut lab.workspace, side), lab.why.offer(&mut lab.workspace, side))
     });
     let Some(Explanation { title, bars, says, terms, .. }) = explanation else {
-        return html! { if !live.read().clock().rebuilding { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
+        return html! { if !handle.read().clock().rebuilding { <p>{ texts::NOTHING_TO_EXPLAIN }</p> } };
     };
-    let side = live.read().why.side().filter(|_| live.read().is_comparing());
+    let side = handle.read().why.side().filter(|_| handle.read().is_comparing());
     let tick = |(position, time): (f64, String)| html! { <span class="tick" ~style={format!("left:{:.1}%", 100.0 * position)}>{ time }</span> };
     html! {
         <>
@@ -32,12 +32,12 @@ pub(crate) fn WhyContent(LiveProps { live }: &LiveProps) -> Html {
                 <p>{ marked(&says) }{ " " }{ terms }</p>
                 if let Some(offer) = offer {
                     <p class="offer">
-                        <button type="button" class="pill" data-control="replay" onclick={live.press(|lab, side| lab.accept_offer(side))}>{ offer.label }</button>
+                        <button type="button" class="pill" data-control="replay" onclick={handle.press(|lab, side| lab.accept_offer(side))}>{ offer.label }</button>
                         <small>{ offer.price }</small>
                     </p>
                 }
             </div>
-            { live.look(details::details) }
+            { handle.look(details::details) }
         </>
     }
 }
@@ -64,8 +64,8 @@ fn bar(number: usize, bar: &Bar) -> Html {
 }
 
 #[component]
-pub(crate) fn WhyBadges(LiveProps { live }: &LiveProps) -> Html {
-    let (size, badges) = live
+pub(crate) fn WhyBadges(HandleProps { handle }: &HandleProps) -> Html {
+    let (size, badges) = handle
         .look(|lab, side| (lab.maps[side].size(), lab.why.badges(&mut lab.workspace, side, &lab.maps[side])));
     let badge = |(number, point): (usize, Point)| {
         html! { <g transform={format!("translate({:.0} {:.0})", point.x, point.y)}><circle r="13" /><text y="6">{ number }</text></g> }

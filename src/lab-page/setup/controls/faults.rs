@@ -8,7 +8,7 @@ use super::{row, why};
 
 use crate::widgets::prelude::*;
 
-pub(super) fn faults(lab: &Lab, live: &Live) -> Html {
+pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
     let (now, mut plan) = (lab.shown_run().session.now(), lab.setup.faults().clone());
     let tolerances = lab.shown_run().session.contract().tolerances;
     let kind = |&fault: &Fault| {
@@ -16,15 +16,15 @@ pub(super) fn faults(lab: &Lab, live: &Live) -> Html {
         let outside = tolerance.is_some_and(|tolerance| tolerance.survives == Survives::None);
         html! {
             <label class="check">
-                <input type="checkbox" data-fault={fault.id()} checked={plan.chosen.contains(&fault)}
-                    onchange={live.on(move |lab, _, _: Event| lab.setup.toggle_fault(fault))} />
+                <input type="checkbox" data-fault={fault.id()} checked={plan.chosen().contains(&fault)}
+                    onchange={handle.on(move |lab, _, _: Event| lab.setup.toggle_fault(fault))} />
                 <span>{ fault.title() }
                     if outside { <span class="unit">{ texts::NOT_SURVIVED }</span> }</span>
             </label>
         }
     };
     let kinds: Html = Fault::ALL.iter().filter(|fault| **fault != Fault::Retry).map(kind).collect();
-    let row = |control| row(lab, control, live);
+    let row = |control| row(lab, control, handle);
     html! {
         <details class="group plan">
             <summary>{ texts::RANDOM_FAULTS }</summary>
@@ -35,12 +35,12 @@ pub(super) fn faults(lab: &Lab, live: &Live) -> Html {
             </fieldset>
             { for list(Takes::Now, |form| plan.faults(now, form)).into_iter().map(row) }
             <p class="small" role="status">{ plan.comes_to(now) }</p>
-            <button type="button" data-control="add-faults" disabled={plan.chosen.is_empty()}
-                onclick={live.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
+            <button type="button" data-control="add-faults" disabled={plan.chosen().is_empty()}
+                onclick={handle.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
             <h4 class="kicker">{ texts::OR_WEAR }</h4>
             { for list(Takes::Now, |form| plan.wear(form)).into_iter().map(row) }
-            <p class="small">{ plan.wear_comes_to(now) }</p>
-            <button type="button" data-control="add-wear" onclick={live.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
+            <p class="small">{ plan.wear_summary(now) }</p>
+            <button type="button" data-control="add-wear" onclick={handle.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
         </details>
     }
 }

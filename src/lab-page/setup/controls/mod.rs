@@ -16,18 +16,18 @@ use crate::widgets::prelude::*;
 pub(crate) use row::control_row;
 
 #[component]
-pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
+pub(crate) fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let explained = use_state(|| false);
     let (is_explained, explain) = (*explained, explained.setter());
-    let lamps = live.look(|lab, side| lab.checks.results(&mut lab.workspace.runs[side]));
-    let lab = &*live.read();
+    let results = handle.look(|lab, side| lab.checks.results(&mut lab.workspace.runs[side]));
+    let lab = &*handle.read();
     let at_start = lab.shown_run().session.now() == Time::ZERO;
-    let row = |control: Control| row(lab, control, live);
+    let row = |control: Control| row(lab, control, handle);
     let rows = |of| settings::controls(lab.shown_run(), of).into_iter().map(row).collect::<Html>();
     let split = settings::controls(lab.shown_run(), Settings::Split);
     html! {
         <section class={classes!("controls", is_explained.then_some("explained"))} aria-label={texts::SET_UP}>
-            if !lab.page().is_simple() { { examples(lab, live) } }
+            if !lab.page().is_simple() { { examples(lab, handle) } }
             <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
             { why(lab, Lock::Protocol) }
             <section class="group splitting">
@@ -48,9 +48,9 @@ pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
                 }
             </section>
             <section class="group">
-                { gallery(lab, live) }
+                { gallery(lab, handle) }
                 <div class="parameters">{ rows(Settings::Protocol) }</div>
-                { contract(lab, &lamps) }
+                { contract(lab, &results) }
             </section>
             </fieldset>
             <div class="explain">
@@ -67,30 +67,30 @@ pub(crate) fn LabControls(LiveProps { live }: &LiveProps) -> Html {
             </fieldset>
             <details class="group">
                 <summary>{ texts::CLIENTS }</summary>
-                { client_picker(lab, live) }
+                { client_picker(lab, handle) }
                 { why(lab, Lock::Workload) }
-                <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Workload)}>{ workload(lab, live) }</fieldset>
+                <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Workload)}>{ workload(lab, handle) }</fieldset>
             </details>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Faults)}>{ faults::faults(lab, live) }</fieldset>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Faults)}>{ faults::faults(lab, handle) }</fieldset>
             <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
                 <details class="group">
                     <summary>{ texts::CLUSTER }</summary>
                     { rows(Settings::Cluster) }
                 </details>
             </fieldset>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Time)}>{ script(lab, live) }</fieldset>
+            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Time)}>{ script(lab, handle) }</fieldset>
         </section>
     }
 }
 
 /// While its slider is dragged, it shows the slider's value.
-fn row(lab: &Lab, mut control: Control, live: &Live) -> Html {
+fn row(lab: &Lab, mut control: Control, handle: &Handle) -> Html {
     if let (Some(Entry::Number(draft)), Field::Number { value, .. }) =
         (lab.setup.draft(lab.shown_side(), &control.name), &mut control.field)
     {
         *value = *draft;
     }
-    control_row(control, None, lab.shown_run().session.now() != Time::ZERO, live)
+    control_row(control, None, lab.shown_run().session.now() != Time::ZERO, handle)
 }
 
 fn why(lab: &Lab, lock: Lock) -> Html {
@@ -98,19 +98,19 @@ fn why(lab: &Lab, lock: Lock) -> Html {
     if lab.shown_run().is_locked(lock) { words } else { Html::default() }
 }
 
-fn examples(lab: &Lab, live: &Live) -> Html {
+fn examples(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <div class="try">
             <label class="kicker" for="example">{ texts::TRY }</label>
-            { crate::widgets::fields::example_menu(lab, live) }
+            { crate::widgets::fields::example_menu(lab, handle) }
             <p class="note">{ headline::note(lab.shown_run()) }</p>
-            { crate::setup::revision::offer(lab, live) }
+            { crate::setup::revision::offer(lab, handle) }
         </div>
     }
 }
 
-fn client_picker(lab: &Lab, live: &Live) -> Html {
-    let choose = live
+fn client_picker(lab: &Lab, handle: &Handle) -> Html {
+    let choose = handle
         .to(To::Each)
         .enter(|lab, side, client| lab.setup.choose_client(side, client.parse().ok().map(ClientId)));
     let chosen = lab.setup.client(lab.shown_side()).map(|client| client.0);
@@ -119,7 +119,7 @@ fn client_picker(lab: &Lab, live: &Live) -> Html {
 }
 
 /// Operations that the protocol refuses are folded, with the reason.
-fn workload(lab: &Lab, live: &Live) -> Html {
+fn workload(lab: &Lab, handle: &Handle) -> Html {
     let Some(client) = lab.setup.clients(lab.shown_side(), lab.shown_run()).first().copied() else {
         return Html::default();
     };
@@ -131,7 +131,7 @@ fn workload(lab: &Lab, live: &Live) -> Html {
         all.map(|control| control.title.to_lowercase()).collect::<Vec<_>>().join(", ")
     };
     let asked = names(&mut refused.iter().filter(|control| control.value() != Entry::Number(0.0)));
-    let row = |control| row(lab, control, live);
+    let row = |control| row(lab, control, handle);
     html! {
         <>
             { for kept.into_iter().map(row) }
@@ -150,7 +150,7 @@ fn workload(lab: &Lab, live: &Live) -> Html {
 }
 
 /// The time bar's marks as a list, for people who can't see or hit them.
-fn script(lab: &Lab, live: &Live) -> Html {
+fn script(lab: &Lab, handle: &Handle) -> Html {
     let marks = lab.shown_run().marks();
     if marks.is_empty() {
         return Html::default();
@@ -160,7 +160,7 @@ fn script(lab: &Lab, live: &Live) -> Html {
             <summary>{ texts::changes_made(marks.len()) }</summary>
             <ol>
                 { for marks.into_iter().map(|mark| html! {
-                    <li>{ moment(mark.at, mark.text, &live.to(To::A)) }</li>
+                    <li>{ moment(mark.at, mark.text, &handle.to(To::A)) }</li>
                 }) }
             </ol>
         </details>

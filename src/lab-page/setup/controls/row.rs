@@ -8,7 +8,7 @@ use crate::widgets::fields::{options, typed};
 use crate::widgets::prelude::*;
 
 /// `of`: a node or a link; `None` for the whole run.
-pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, live: &Live) -> Html {
+pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, handle: &Handle) -> Html {
     let Control { name, title, help, field, takes } = &control;
     let id = match of {
         Some(target) => format!("control-{name}-{}", element_id(target)),
@@ -17,16 +17,15 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
     let help_id = format!("{id}-help");
     let entered = {
         // Both runs of a comparison need the same seed, or chance could explain every difference.
-        let live = live.to(if of.is_some() || name == "seed" { To::Each } else { To::Chosen });
+        let handle = handle.to(if of.is_some() || name == "seed" { To::Each } else { To::Chosen });
         let name = name.clone();
         Callback::from(move |(entry, done): (Entry, bool)| {
             let name = name.clone();
             match of {
-                None => {
-                    live.act(move |lab, side| lab.setup.enter(&mut lab.workspace, side, &name, &entry, done))
-                }
+                None => handle
+                    .act(move |lab, side| lab.setup.enter(&mut lab.workspace, side, &name, &entry, done)),
                 Some(target) if done => {
-                    live.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry))
+                    handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry))
                 }
                 Some(_) => {}
             }

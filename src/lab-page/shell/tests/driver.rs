@@ -1,7 +1,7 @@
 //! Shorthands for the actions on run A that many tests need.
 
 use netsplit_lab::geometry::Size;
-use netsplit_lab::map::menu::model::Does;
+use netsplit_lab::map::menu::model::Command;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::setup;
 use netsplit_lab::shell::Lab;
@@ -12,7 +12,7 @@ pub(crate) trait Driver {
     fn apply<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T;
 
     fn act_by_menu(&mut self, action: Action) {
-        self.apply(|lab| lab.run_command(Side::A, &Does::One(action)));
+        self.apply(|lab| lab.run_command(Side::A, &Command::One(action)));
     }
 
     fn open_example(&mut self, number: usize) {

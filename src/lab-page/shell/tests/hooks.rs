@@ -100,7 +100,7 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
         play(&mut lab, 4);
         after = html(&mut lab, "split");
         assert!(
-            !tags(&after, "data-verdict=").iter().any(|lamp| lamp.contains(r#"data-state="broken""#)),
+            !tags(&after, "data-verdict=").iter().any(|check| check.contains(r#"data-state="broken""#)),
             "{after}"
         );
         moves = moves.max(number(&after, "data-moves=", "data-moves"));
@@ -138,11 +138,11 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     // The workload goes on, over what has moved.
     lab.choose_speed(15);
     play(&mut lab, 200);
-    lab.workspace.page.panel = Panel::CLIENTS;
-    let clients = html(&mut lab, Panel::CLIENTS.0);
+    lab.workspace.page.panel = Panel::RESULTS;
+    let clients = html(&mut lab, Panel::RESULTS.0);
     for promise in ["no-lost-writes", "linearizable"] {
-        let lamp = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
-        assert_eq!(value(lamp, "data-state"), "holds", "{promise}");
+        let check = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
+        assert_eq!(value(check, "data-state"), "holds", "{promise}");
     }
     for name in ["availability", "availability.c1", "availability.c2"] {
         let served = number(&clients, &format!(r#"data-metric="{name}""#), "data-value");
@@ -299,7 +299,7 @@ fn without_epochs_a_cut_makes_two_primaries_and_the_page_names_what_that_breaks(
     play_until(&mut lab, "two nodes lead", |lab| leaders(lab) == 2);
     play(&mut lab, 50);
     assert_eq!(leaders(&mut lab), 2, "both go on");
-    lab.workspace.page.panel = Panel::CLIENTS;
-    let clients = html(&mut lab, Panel::CLIENTS.0);
+    lab.workspace.page.panel = Panel::RESULTS;
+    let clients = html(&mut lab, Panel::RESULTS.0);
     assert_eq!(value(tags(&clients, r#"data-verdict="linearizable""#)[0], "data-state"), "broken");
 }

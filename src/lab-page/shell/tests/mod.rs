@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use netsplit_experiments::work::{Bench, Task};
 use netsplit_lab::geometry::Size;
-use netsplit_lab::page::job_queue::Desk;
+use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::selection::Target;
@@ -26,17 +26,17 @@ use crate::compare::CompareBar;
 use crate::guided::Strip;
 use crate::history::HistoryView;
 use crate::jobs::evidence::EvidenceView;
-use crate::map::host::StageHost;
+use crate::map::host::MapHost;
 use crate::map::menu::MenuView;
 use crate::playback::time_bar::TimeBar;
 use crate::present::PresentView;
-use crate::setup::controls::LabControls;
+use crate::setup::controls::SettingsPanel;
 use crate::share::{LockedLine, ShareCard};
 use crate::shell::dialogs::{Help, Notices};
-use crate::shell::layout::{Below, Beside, Caption, Top};
+use crate::shell::layout::{Caption, Dock, Header, ToolPanels};
 use crate::shell::panels::{BELOW, BESIDE, find};
 use crate::shell::tests::driver::Driver;
-use crate::widgets::handle::Live;
+use crate::widgets::handle::Handle;
 
 pub(crate) fn fresh() -> Lab {
     page("#/lab")
@@ -74,7 +74,7 @@ pub(crate) fn play(lab: &mut Lab, frames: u32) {
 /// Workers that do at once what they are asked.
 #[derive(Default)]
 pub(crate) struct TestWorkers {
-    benches: BTreeMap<Desk, Bench>,
+    benches: BTreeMap<JobQueue, Bench>,
     pub(crate) tasks: Vec<Task>,
     /// Names and texts.
     pub(crate) saved: Vec<(String, String)>,
@@ -84,12 +84,12 @@ impl TestWorkers {
     pub(crate) fn take(&mut self, effects: Vec<Effect>) {
         for effect in effects {
             match effect {
-                Effect::Work(desk, task) => {
+                Effect::Work(queue, task) => {
                     self.tasks.push(task.clone());
-                    self.benches.entry(desk).or_default().begin(task);
+                    self.benches.entry(queue).or_default().begin(task);
                 }
-                Effect::Stop(desk) => {
-                    self.benches.remove(&desk);
+                Effect::Stop(queue) => {
+                    self.benches.remove(&queue);
                 }
                 Effect::Save { name, text } => self.saved.push((name, text)),
                 _ => {}
@@ -99,12 +99,12 @@ impl TestWorkers {
 
     /// Each busy worker does one slice. Returns whether any was busy.
     pub(crate) fn slice(&mut self, lab: &mut Lab) -> bool {
-        let busy: Vec<Desk> =
-            self.benches.iter().filter(|(_, bench)| bench.is_busy()).map(|(desk, _)| *desk).collect();
-        for desk in &busy {
-            let reports = self.benches.get_mut(desk).map(Bench::work).unwrap_or_default();
+        let busy: Vec<JobQueue> =
+            self.benches.iter().filter(|(_, bench)| bench.is_busy()).map(|(queue, _)| *queue).collect();
+        for queue in &busy {
+            let reports = self.benches.get_mut(queue).map(Bench::work).unwrap_or_default();
             for report in reports {
-                let hear = |lab: &mut Lab, _| lab.on_report(*desk, report.clone());
+                let hear = |lab: &mut Lab, _| lab.on_report(*queue, report.clone());
                 let effects = lab.dispatch(To::A, &hear);
                 self.take(effects);
             }
@@ -119,50 +119,50 @@ impl TestWorkers {
 
 #[derive(Properties, PartialEq)]
 struct PictureProps {
-    live: Live,
+    handle: Handle,
     of: &'static str,
 }
 
-type Draw = fn(&Live) -> Html;
+type Draw = fn(&Handle) -> Html;
 
 /// What the page shows besides panels.
 const PARTS: &[(&str, Draw)] = &[
-    ("top", |live| html! { <Top live={live.to(To::A)} /> }),
-    ("dock", |live| html! { <Below live={live.clone()} /> }),
-    ("beside", |live| html! { <Beside live={live.clone()} /> }),
-    ("caption", |live| html! { <Caption live={live.clone()} /> }),
-    ("status", |live| html! { <crate::results::status::StatusLine live={live.to(To::A)} /> }),
-    ("why", |live| html! { <crate::results::status::WhyPanel live={live.to(To::A)} /> }),
-    ("controls", |live| html! { <LabControls live={live.clone()} /> }),
+    ("top", |handle| html! { <Header handle={handle.to(To::A)} /> }),
+    ("dock", |handle| html! { <Dock handle={handle.clone()} /> }),
+    ("beside", |handle| html! { <ToolPanels handle={handle.clone()} /> }),
+    ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
+    ("status", |handle| html! { <crate::results::status::StatusLine handle={handle.to(To::A)} /> }),
+    ("why", |handle| html! { <crate::results::status::WhyPanel handle={handle.to(To::A)} /> }),
+    ("controls", |handle| html! { <SettingsPanel handle={handle.clone()} /> }),
     (
         "bar",
-        |live| html! { <TimeBar live={live.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
+        |handle| html! { <TimeBar handle={handle.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
     ),
-    ("chapter", |live| html! { <Strip live={live.to(To::A)} /> }),
-    ("share", |live| html! { <ShareCard live={live.to(To::A)} /> }),
-    ("locked", |live| html! { <LockedLine live={live.to(To::A)} /> }),
-    ("present", |live| html! { <PresentView live={live.to(To::A)} /> }),
-    ("hidden", |live| crate::present::views::talk(&live.read(), live)),
-    ("notices", |live| html! { <Notices live={live.to(To::A)} /> }),
-    ("help", |live| html! { <Help live={live.to(To::A)} /> }),
-    ("compare-bar", |live| html! { <CompareBar live={live.clone()} /> }),
-    ("stage", |live| {
-        let mut stage = StageHost::of_a(live);
+    ("chapter", |handle| html! { <Strip handle={handle.to(To::A)} /> }),
+    ("share", |handle| html! { <ShareCard handle={handle.to(To::A)} /> }),
+    ("locked", |handle| html! { <LockedLine handle={handle.to(To::A)} /> }),
+    ("present", |handle| html! { <PresentView handle={handle.to(To::A)} /> }),
+    ("hidden", |handle| crate::present::views::talk(&handle.read(), handle)),
+    ("notices", |handle| html! { <Notices handle={handle.to(To::A)} /> }),
+    ("help", |handle| html! { <Help handle={handle.to(To::A)} /> }),
+    ("compare-bar", |handle| html! { <CompareBar handle={handle.clone()} /> }),
+    ("stage", |handle| {
+        let mut stage = MapHost::of_a(handle);
         stage.renew();
-        stage.view(live, None)
+        stage.view(handle, None)
     }),
-    ("evidence", |live| html! { <EvidenceView live={live.clone()} /> }),
-    ("history", |live| html! { <HistoryView live={live.clone()} /> }),
-    ("menu", |live| html! { <MenuView live={live.to(To::A)} /> }),
+    ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),
+    ("history", |handle| html! { <HistoryView handle={handle.clone()} /> }),
+    ("menu", |handle| html! { <MenuView handle={handle.to(To::A)} /> }),
 ];
 
 #[component]
 fn Picture(props: &PictureProps) -> Html {
-    let live = &props.live;
+    let handle = &props.handle;
 
     let part = PARTS.iter().find(|(name, _)| *name == props.of).map(|(_, view)| *view);
     let tab = BESIDE.iter().chain(BELOW).find(|tab| tab.panel.0 == props.of).map(|tab| tab.view);
-    part.or(tab).map_or_else(Html::default, |view| view(live))
+    part.or(tab).map_or_else(Html::default, |view| view(handle))
 }
 
 pub(crate) fn render<C: BaseComponent>(props: C::Properties) -> String {
@@ -173,10 +173,10 @@ pub(crate) fn render<C: BaseComponent>(props: C::Properties) -> String {
 
 /// The HTML of a panel or of another part of the page, by its name.
 pub(crate) fn picture(lab: Lab, of: &'static str) -> (Lab, String) {
-    crate::shell::tools::take_if_built_in();
-    let live = Live::new(lab, Callback::noop());
-    let html = render::<Picture>(PictureProps { live: live.clone(), of });
-    (live.into_inner(), html)
+    crate::shell::tools::load_if_built_in();
+    let handle = Handle::new(lab, Callback::noop());
+    let html = render::<Picture>(PictureProps { handle: handle.clone(), of });
+    (handle.into_inner(), html)
 }
 
 pub(crate) fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
@@ -314,7 +314,7 @@ fn a_crowd_is_drawn_without_words() {
         let html;
         (lab, html) = picture(lab, tab.panel.0);
         assert!((1..1_000_000).contains(&html.len()), "{} takes {} bytes", tab.title, html.len());
-        if tab.panel == Panel::DATA {
+        if tab.panel == Panel::REPLICAS {
             assert_eq!(count(&html, "data-column="), 32);
             assert!(html.contains("data-column=\"n200\"") && html.contains("And 224 more nodes."));
         }
@@ -447,7 +447,7 @@ fn every_control_menu_and_selected_thing_is_drawn() {
             let locked = lab.run(Side::A).is_locked(Lock::Faults);
             assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
             assert!(!locked || !html.contains("data-place"), "{html}");
-            lab.workspace.page.panel = Panel::INSIDE;
+            lab.workspace.page.panel = Panel::NODE_STATE;
             for open in [true, false] {
                 let html;
                 (lab, html) = picture(lab, "inside");

@@ -23,12 +23,12 @@ enum Fetched {
 type Files = BTreeMap<&'static str, Fetched>;
 
 #[component]
-fn Code(LiveProps { live }: &LiveProps) -> Html {
-    live.look(|lab, side| lab.views[side].code.follow(&mut lab.workspace, side));
-    let lab = &*live.read();
+fn Code(HandleProps { handle }: &HandleProps) -> Html {
+    handle.look(|lab, side| lab.views[side].code.follow(&mut lab.workspace, side));
+    let lab = &*handle.read();
     let code = &lab.shown_views().code;
     let trace = lab.shown_run().session.cluster().trace();
-    let shown = code.shown.as_ref().and_then(|(id, ran)| Some((*id, trace.get(id.index())?, ran.as_ref())));
+    let shown = code.shown().and_then(|(id, ran)| Some((*id, trace.get(id.index())?, ran.as_ref())));
     let function = shown.and_then(|_| code.function());
     let files = use_mut_ref(Files::new);
     let changed = use_force_update();
@@ -49,7 +49,8 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
     let page = use_node_ref();
     // A single function begins at the top; the whole file scrolls to the function.
     let is_here = function.is_some_and(|one| matches!(files.borrow().get(one.path), Some(Fetched::Here(_))));
-    let place = function.map(|function| (function.path, function.from, function.to, code.expanded, is_here));
+    let place =
+        function.map(|function| (function.path, function.from, function.to, code.is_expanded(), is_here));
     use_drawn(&page, place, |page: &HtmlElement, place| {
         let Some((_, from, _, expanded, _)) = place else { return };
         let first = page.query_selector(&format!("[data-line=\"{from}\"]")).ok().flatten();
@@ -59,9 +60,9 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
     // Choosing a function retries files that could not be loaded.
     let choose = |number: usize| {
         let files = files.clone();
-        live.hear(move |live, _: MouseEvent| {
+        handle.listen(move |handle, _: MouseEvent| {
             files.borrow_mut().retain(|_, file| !matches!(file, Fetched::Missing));
-            live.act(move |lab, side| lab.views[side].code.choose_function(number));
+            handle.act(move |lab, side| lab.views[side].code.choose_function(number));
         })
     };
 
@@ -78,20 +79,20 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
                 }
                 if let Some((id, _, ran)) = shown && let Some(because) = told(lab, id) {
                     <p class="code-because">{ texts::BECAUSE }<b>{ because }</b>
-                        { for ran.filter(|ran| ran.handled != id).and_then(|ran| link(lab, texts::CAUSED_BY, ran.handled, live)) }
+                        { for ran.filter(|ran| ran.handled != id).and_then(|ran| link(lab, texts::CAUSED_BY, ran.handled, handle)) }
                     </p>
                 }
                 if let Some(node) = node {
                     <div class="code-steps" role="group" aria-label={texts::events_at(node)}>
-                        { press("code-previous", texts::previous_at(node), live.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, false))) }
-                        { press("code-next", texts::next_at(node), live.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, true))) }
+                        { press("code-previous", texts::previous_at(node), handle.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, false))) }
+                        { press("code-next", texts::next_at(node), handle.press(|lab, side| lab.views[side].code.go_to_handled(&mut lab.workspace, side, true))) }
                     </div>
                 }
             </header>
             if let Some((_, event, None)) = shown {
                 <div class="code-none">
                     <p>{ event::why_none(event.kind) }</p>
-                    { for link(lab, texts::CAUSED_BY_BEGINNING, event.cause, live).map(|link| html! { <p>{ link }</p> }) }
+                    { for link(lab, texts::CAUSED_BY_BEGINNING, event.cause, handle).map(|link| html! { <p>{ link }</p> }) }
                 </div>
             } else if let Some((function, ran)) = function.zip(shown.and_then(|(.., ran)| ran)) {
                 <div class="code-body">
@@ -106,12 +107,12 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
                     <div class="code-page" ref={page} tabindex="0" role="region" aria-label={texts::SOURCE}>
                         <ol class="code-lines">
                             if let Some(Fetched::Here(file)) = files.borrow().get(function.path) {
-                                { for lines(file, function, ran, code.expanded) }
+                                { for lines(file, function, ran, code.is_expanded()) }
                             }
                         </ol>
                     </div>
                 </div>
-                { foot(files.borrow().get(function.path), code.expanded, live) }
+                { foot(files.borrow().get(function.path), code.is_expanded(), handle) }
             } else {
                 <div class="code-none"><p>{ nothing(lab) }</p></div>
             }
@@ -122,13 +123,13 @@ fn Code(LiveProps { live }: &LiveProps) -> Html {
 /// `None` if the event is out of sight.
 fn told(lab: &Lab, id: EventId) -> Option<String> {
     let event = lab.shown_run().session.cluster().trace().get(id.index())?;
-    let is_in_sight = lab.shown_run().is_in_sight(event);
-    is_in_sight.then(|| texts::event_at(lab.shown_run().event_words(id), units::playhead(event.at)))
+    let is_visible = lab.shown_run().is_visible(event);
+    is_visible.then(|| texts::event_at(lab.shown_run().describe_event(id), units::playhead(event.at)))
 }
 
-fn link(lab: &Lab, before: &str, id: EventId, live: &Live) -> Option<Html> {
+fn link(lab: &Lab, before: &str, id: EventId, handle: &Handle) -> Option<Html> {
     let words = told(lab, id)?;
-    let select = live.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))));
+    let select = handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))));
     Some(html! { <span class="code-link">{ before }{ fields::link("code-cause", words, select) }</span> })
 }
 
@@ -168,7 +169,7 @@ fn lines(file: &File, function: &TracedFunction, all: &CodeTrace, expanded: bool
     line.collect()
 }
 
-fn foot(file: Option<&Fetched>, expanded: bool, live: &Live) -> Html {
+fn foot(file: Option<&Fetched>, expanded: bool, handle: &Handle) -> Html {
     let is_compiled = if let Some(Fetched::Here(file)) = file { Some(file.is_compiled) } else { None };
     let (class, note) = match (is_compiled, file) {
         (Some(true), _) => ("same", texts::SAME_SOURCE),
@@ -182,7 +183,7 @@ fn foot(file: Option<&Fetched>, expanded: bool, live: &Live) -> Html {
             <span class={classes!("code-note", class)} data-compiled={is_compiled.map(|is| is.to_string())}>{ note }</span>
             if is_compiled.is_some() {
                 { fields::link("code-expand", if expanded { texts::ONLY_FUNCTION } else { texts::WHOLE_FILE },
-                    live.press(move |lab, side| lab.views[side].code.show_file(!expanded))) }
+                    handle.press(move |lab, side| lab.views[side].code.show_file(!expanded))) }
             }
         </footer>
     }

@@ -9,7 +9,7 @@ use netsplit_sim::trace::{REQUEST, RESPONSE};
 use wasm_bindgen::JsCast;
 
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
-use crate::map::canvas::Brush;
+use crate::map::canvas::Painter;
 use crate::widgets::fields::{link, set_lengths, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
@@ -19,9 +19,9 @@ pub(crate) const PANEL: Tab = Tab::new::<SpaceTime>(Panel::SPACE_TIME, texts::SP
 const CANVAS: &str = "spacetime-canvas";
 
 #[component]
-fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
+fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
     let (frame, ground) = (use_node_ref(), use_node_ref());
-    let gesture = live.on(|lab, side, gesture| match gesture {
+    let gesture = handle.on(|lab, side, gesture| match gesture {
         Gesture::Window(change) => lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change),
         Gesture::Sized(size) => lab.views[side].spacetime.resize(size),
         Gesture::Pressed(at, by_finger) => lab.views[side].spacetime.click(
@@ -32,23 +32,23 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
         ),
     });
     use_gestures(&frame, &ground, gesture);
-    let picture = live.look(|lab, side| lab.views[side].spacetime.picture(&lab.workspace.runs[side]));
+    let picture = handle.look(|lab, side| lab.views[side].spacetime.picture(&lab.workspace.runs[side]));
     use_drawn(&ground, picture.size.height as i64, |ground, height| {
         set_lengths(ground, &[("height", *height as f64)]);
     });
-    let lab = &*live.read();
+    let lab = &*handle.read();
     let (run, state) = (lab.shown_run(), &lab.shown_views().spacetime);
     let (selected, causes) = (narration::selected(run, state), narration::causes(run, state, &picture));
     let note = narration::note(run, state, &picture);
     // Nobody could follow a list that changes all the time.
     let told = if lab.clock().playing { Vec::new() } else { narration::events(run, &picture) };
-    let has_place = !state.causality.is_empty();
+    let has_place = !state.causality().is_empty();
     // An operation has two events, each with its own past and future.
     let is_event = !matches!(run.selected, Some(Selected::Operation(_)));
-    let one = state.causality.first().filter(|_| is_event);
+    let one = state.causality().first().filter(|_| is_event);
     let dot = picture.dots.iter().find(|dot| dot.role == Role::Selected);
     let is_told = !selected.is_empty();
-    let onkeydown = live.keys(move |sign, shift| {
+    let onkeydown = handle.keys(move |sign, shift| {
         if let Some(change) = window_key(sign, shift) {
             return act(move |lab, side| {
                 lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change)
@@ -76,11 +76,11 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
     html! {
         <div class="spacetime">
             <div class="st-bar">
-                { window_buttons(state.window.follow, &live.on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent))) }
-                <button type="button" data-control="spacetime-fold" aria-pressed={(!state.unfolded).to_string()}
+                { window_buttons(state.window().follow, &handle.on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent))) }
+                <button type="button" data-control="spacetime-fold" aria-pressed={(!state.shows_routine()).to_string()}
                     title={texts::HIDE_HEARTBEATS_SAYS}
-                    onclick={live.press(|lab, side| lab.views[side].spacetime.toggle_routine())}>{ texts::HIDE_HEARTBEATS }</button>
-                { kinds(lab, live) }
+                    onclick={handle.press(|lab, side| lab.views[side].spacetime.toggle_routine())}>{ texts::HIDE_HEARTBEATS }</button>
+                { kinds(lab, handle) }
             </div>
             <div class="st-words">
                 if selected.is_empty() {
@@ -89,7 +89,7 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
                         { texts::SPACE_TIME_PRESS }</p>
                 } else {
                     <p class="st-selected">{ selected }
-                        if has_place { { link("spacetime-go", texts::GO_THERE, live.press(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) } }
+                        if has_place { { link("spacetime-go", texts::GO_THERE, handle.press(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) } }
                     </p>
                     if !causes.is_empty() {
                         <p class="st-causes">
@@ -105,7 +105,7 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
             <div class="st-frame" ref={frame}>
                 <div class="st-ground" ref={ground} id="spacetime" tabindex="0" role="application"
                     aria-label={texts::SPACE_TIME_DIAGRAM} aria-roledescription={texts::DIAGRAM} aria-describedby="st-summary st-keys"
-                    data-follows={state.window.follow.to_string()} data-folded={(!state.unfolded).to_string()}
+                    data-follows={state.window().follow.to_string()} data-folded={(!state.shows_routine()).to_string()}
                     data-events={picture.dots.len().to_string()} data-arrows={picture.arrows.len().to_string()}
                     data-left-out={picture.left_out.to_string()} data-bands={picture.bands.len().to_string()}
                     data-event={dot.map(|dot| dot.event.0.to_string())}
@@ -131,22 +131,22 @@ fn SpaceTime(LiveProps { live }: &LiveProps) -> Html {
     }
 }
 
-fn kinds(lab: &Lab, live: &Live) -> Html {
+fn kinds(lab: &Lab, handle: &Handle) -> Html {
     let about = lab.shown_run().session.about();
     let labels = [REQUEST, RESPONSE].into_iter().chain(0..about.messages.len() as u8);
-    let is_hidden = |label: u8| lab.shown_views().spacetime.hidden.contains(&label);
+    let is_hidden = |label: u8| lab.shown_views().spacetime.hidden().contains(&label);
     let hidden = labels.clone().filter(|label| is_hidden(*label)).count();
     html! {
         <details class="st-kinds" data-control="spacetime-kinds">
             <summary>{ texts::KINDS }if hidden > 0 { { texts::hidden(hidden) } }</summary>
             <div class="st-list" role="group" aria-label={texts::MESSAGES_TO_SHOW}>
                 { for labels.map(|label| {
-                    let toggle = live.on(move |lab, side, _: Event| lab.views[side].spacetime.toggle_messages(label));
+                    let toggle = handle.on(move |lab, side, _: Event| lab.views[side].spacetime.toggle_messages(label));
                     html! {
                         <label><input type="checkbox" data-control={format!("kind-{label}")} checked={!is_hidden(label)} onchange={toggle} />{ describe::message_kind(label, about) }</label>
                     }
                 }) }
-                if hidden > 0 { <button type="button" onclick={live.press(|lab, side| lab.views[side].spacetime.show_all_messages())}>{ texts::SHOW_ALL }</button> }
+                if hidden > 0 { <button type="button" onclick={handle.press(|lab, side| lab.views[side].spacetime.show_all_messages())}>{ texts::SHOW_ALL }</button> }
             </div>
         </details>
     }
@@ -154,7 +154,7 @@ fn kinds(lab: &Lab, live: &Live) -> Html {
 
 #[derive(Default)]
 pub(crate) struct Diagram {
-    brush: Option<Brush>,
+    brush: Option<Painter>,
     /// And how many pixels of the screen one pixel takes.
     shown: Option<(Picture, f64)>,
 }
@@ -165,14 +165,14 @@ impl Diagram {
     }
 
     /// Paints the diagram if it is open and has changed.
-    pub(crate) fn show(&mut self, live: &Live) {
-        let mut lab = live.write();
+    pub(crate) fn show(&mut self, handle: &Handle) {
+        let mut lab = handle.write();
         if lab.page().dock != Some(Panel::SPACE_TIME) {
             return *self = Self::default();
         }
         let canvas = document().get_element_by_id(CANVAS).and_then(|canvas| canvas.dyn_into().ok());
         if canvas.is_none() || self.brush.as_ref().map(|brush| &brush.canvas) != canvas.as_ref() {
-            *self = Self { brush: canvas.and_then(Brush::new), shown: None };
+            *self = Self { brush: canvas.and_then(Painter::new), shown: None };
         }
         let Some(brush) = &mut self.brush else { return };
         let (side, lab) = (lab.shown_side(), &mut *lab);

@@ -17,7 +17,7 @@ fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
         &mut lab.workspace.out,
     );
     assert_eq!(lab.run(Side::A).selected, Some(Selected::Event(dot.event)));
-    let one = &lab.views[Side::A].spacetime.causality[0];
+    let one = &lab.views[Side::A].spacetime.causality()[0];
     let (before, sum) = (one.before, one.before + one.after + one.concurrent);
     assert!(before > 0 && sum < lab.run(Side::A).session.cluster().trace().len());
     let roles: Vec<Role> = lab.views[Side::A]

@@ -4,7 +4,7 @@
 use netsplit_sim::sorting::InOrder;
 use std::fmt::Write;
 
-use super::{Figure, Form, Place, Plot, Series};
+use super::{Chart, Form, Place, Plot, Series};
 
 /// Wider figures have their plots side by side.
 const NARROW: f64 = 460.0;
@@ -40,7 +40,7 @@ fn longest<'a>(texts: impl Iterator<Item = &'a str>) -> f64 {
 }
 
 impl Drawing {
-    pub fn new(figure: &Figure, width: f64) -> Self {
+    pub fn new(figure: &Chart, width: f64) -> Self {
         let count = figure.plots.len().max(1);
         let columns = if width < NARROW { 1 } else { count.min(3) };
         let rows = count.div_ceil(columns);
@@ -180,7 +180,7 @@ impl Drawing {
     }
 
     /// The place under a pointer: a mark if it is near enough, otherwise the column or row.
-    pub fn nearest(&self, figure: &Figure, x: f64, y: f64) -> Option<usize> {
+    pub fn nearest(&self, figure: &Chart, x: f64, y: f64) -> Option<usize> {
         let inside = |area: &Area| {
             x >= area.left - REACH
                 && x <= area.right + REACH
@@ -214,7 +214,7 @@ impl Drawing {
 
     /// The outline of the cursor at a place: a ring around a mark, a line through a column with a ring at each value,
     /// or a line beside a row.
-    pub fn cursor(&self, figure: &Figure, place: &Place) -> String {
+    pub fn cursor(&self, figure: &Chart, place: &Place) -> String {
         let mut drawn = String::new();
         for (plot, area) in figure.plots.iter().zip(&self.areas) {
             match (place.x, place.y) {
@@ -325,12 +325,12 @@ mod tests {
     use super::super::axis::Axis;
     use super::*;
 
-    fn figure(places: Vec<Place>) -> Figure {
+    fn figure(places: Vec<Place>) -> Chart {
         let line = vec![(0.0, Some(1.0)), (50.0, Some(2.0)), (60.0, None), (100.0, Some(4.0))];
         let series = vec![Series::new("p50", Form::Line, "first", line)];
         let plot =
             Plot { across: Axis::from_zero(100.0), up: Axis::from_zero(4.0), series, ..Plot::default() };
-        Figure { plots: vec![plot], height: 138.0, places, ..Figure::default() }
+        Chart { plots: vec![plot], height: 138.0, places, ..Chart::default() }
     }
 
     fn place(id: u64, x: f64, y: Option<f64>) -> Place {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::drawing::{Drawing, Shape};
-use super::{Cell, Figure};
+use super::{Cell, Chart};
 use crate::markup::escaped;
 use crate::texts::charts as texts;
 
@@ -18,7 +18,7 @@ const STYLE: &str = "text{font:11px Georgia,serif;fill:#55524b}.h{font-size:13px
 const WIDTH: f64 = 640.0;
 const LETTER: f64 = 5.4;
 
-impl Figure {
+impl Chart {
     /// The numbers. Lines end with CR LF, and what was not measured is empty, not zero.
     pub fn csv(&self) -> String {
         let title = |(title, unit): &(String, &str)| {
@@ -152,7 +152,7 @@ mod tests {
             Row::new(Cell::Text("c".to_owned()), [Some(0.5)]),
         ];
         let table = Table::new("", &[("what", ""), ("p50", "ms")], rows);
-        let csv = Figure { table, ..Figure::default() }.csv();
+        let csv = Chart { table, ..Chart::default() }.csv();
         assert_eq!(csv, "what,p50 (ms)\r\n\"a, \"\"b\"\"\",\r\nc,0.5\r\n");
     }
 }

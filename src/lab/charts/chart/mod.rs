@@ -13,7 +13,7 @@ use axis::Axis;
 const COUNTS: [&str; 5] = ["", "count", "bytes", "copies", "messages"];
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Figure {
+pub struct Chart {
     pub name: String,
     pub title: String,
     /// The rest of the heading: the unit, and what a point is.
@@ -184,7 +184,7 @@ impl Series {
     }
 }
 
-impl Figure {
+impl Chart {
     pub fn is_empty(&self) -> bool {
         let measured =
             self.plots.iter().flat_map(|plot| &plot.series).filter(|series| series.ink != "formula");

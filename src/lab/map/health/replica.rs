@@ -12,7 +12,7 @@ use netsplit_sim::time::{Span, Time};
 use super::texts;
 use super::writes::{Acknowledged, Writes, bit, is_write};
 use crate::run::Run;
-use crate::run::large_cluster::{is_crowd, longest_way};
+use crate::run::large_cluster::{is_crowd, longest_delay};
 use crate::run::replicas::held_version;
 
 /// Replication always takes a moment, so a replica counts as behind only after this long.
@@ -237,7 +237,7 @@ impl<'a> Lag<'a> {
 fn before(run: &Run, longest: Span) -> Time {
     let delay = run.session.profile().propagation_delay;
     let timer = delay.and_then(|(id, times)| Some(run.parameter(NodeId(0), id)? * times));
-    let usual = longest_way(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));
+    let usual = longest_delay(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));
     let patience = if run.is_by_hand() { Span::ZERO } else { run.scaled(longest).max(usual).min(longest) };
     Time(run.session.now().0.saturating_sub(patience.0))
 }

@@ -3,13 +3,13 @@
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::setup::Position;
 
-use super::state::Hold;
+use super::state::Gesture;
 use crate::geometry::{Point, WORLD_KM};
 use crate::map::messages::LISTED;
 use crate::map::picture::shown_links;
 use crate::map::{Map, MapState};
 use crate::page::effect::Effect;
-use crate::page::keystroke::StageKey;
+use crate::page::keystroke::MapKey;
 use crate::run::selection::{Selected, Target};
 use crate::workspace::Workspace;
 use crate::{texts, units};
@@ -33,14 +33,14 @@ impl MapState {
     }
 
     /// Handles a key on the focused target. `fine` asks for smaller steps.
-    pub fn press_key(&mut self, workspace: &mut Workspace, on: Target, key: StageKey, fine: bool) {
+    pub fn press_key(&mut self, workspace: &mut Workspace, on: Target, key: MapKey, fine: bool) {
         match (key, on) {
-            (StageKey::Menu, _) | (StageKey::Enter, Target::Site(_) | Target::Message(_)) => {
+            (MapKey::Menu, _) | (MapKey::Enter, Target::Site(_) | Target::Message(_)) => {
                 self.open_menu(workspace, on)
             }
-            (StageKey::Escape, _) => self.escape(workspace),
-            (StageKey::Enter, Target::Link(a, b)) => self.toggle_link(workspace, a, b),
-            (StageKey::Enter, Target::Endpoint(endpoint)) => self.grab_or_drop(workspace, endpoint),
+            (MapKey::Escape, _) => self.escape(workspace),
+            (MapKey::Enter, Target::Link(a, b)) => self.toggle_link(workspace, a, b),
+            (MapKey::Enter, Target::Endpoint(endpoint)) => self.grab_or_drop(workspace, endpoint),
             (_, Target::Endpoint(endpoint)) if self.grabbed => {
                 self.move_by_key(workspace, endpoint, key, fine)
             }
@@ -67,23 +67,23 @@ impl MapState {
             self.finish_drag(workspace);
             return workspace.out.announce(texts::dropped(&name, self.read(workspace).distances(endpoint)));
         }
-        let with_site = self.read(workspace).is_on_the_map();
+        let with_site = self.read(workspace).shows_world();
         self.start_drag(workspace, endpoint, Point::default(), with_site);
-        if self.hold != Hold::Nothing {
+        if self.hold != Gesture::Nothing {
             self.grabbed = true;
             workspace.runs[self.side].selected = Some(Selected::Target(Target::Endpoint(endpoint)));
             workspace.out.announce(texts::grabbed(&name));
         }
     }
 
-    fn move_by_key(&mut self, workspace: &mut Workspace, endpoint: Endpoint, key: StageKey, fine: bool) {
+    fn move_by_key(&mut self, workspace: &mut Workspace, endpoint: Endpoint, key: MapKey, fine: bool) {
         let step = if fine { 1.0 } else { KEY_STEP } / self.view.scale;
         let km = (libm::round(step) as i32).max(1);
         let (dx, dy) = match key {
-            StageKey::Left => (-km, 0),
-            StageKey::Right => (km, 0),
-            StageKey::Up => (0, -km),
-            StageKey::Down => (0, km),
+            MapKey::Left => (-km, 0),
+            MapKey::Right => (km, 0),
+            MapKey::Up => (0, -km),
+            MapKey::Down => (0, km),
             _ => return,
         };
         let old = self.read(workspace).shown_at(endpoint);
@@ -93,17 +93,17 @@ impl MapState {
         workspace.out.announce(distances);
     }
 
-    fn move_focus(&mut self, workspace: &mut Workspace, on: Target, key: StageKey) {
+    fn move_focus(&mut self, workspace: &mut Workspace, on: Target, key: MapKey) {
         let targets = self.read(workspace).focus_group(on);
         let here = targets.iter().position(|target| *target == on).unwrap_or(0);
         let last = targets.len().saturating_sub(1);
         let next = match key {
-            StageKey::Left | StageKey::Up => here.checked_sub(1).unwrap_or(last),
-            StageKey::Right | StageKey::Down if here == last => 0,
-            StageKey::Right | StageKey::Down => here + 1,
-            StageKey::First => 0,
-            StageKey::Last => last,
-            StageKey::Enter | StageKey::Escape | StageKey::Menu => return,
+            MapKey::Left | MapKey::Up => here.checked_sub(1).unwrap_or(last),
+            MapKey::Right | MapKey::Down if here == last => 0,
+            MapKey::Right | MapKey::Down => here + 1,
+            MapKey::First => 0,
+            MapKey::Last => last,
+            MapKey::Enter | MapKey::Escape | MapKey::Menu => return,
         };
         if let Some(target) = targets.get(next) {
             self.focus(workspace, *target);
@@ -119,7 +119,7 @@ impl Map<'_> {
             Target::Endpoint(_) | Target::Site(_) => {
                 let (layout, all) = (self.layout(), self.run.names.endpoints());
                 let drawn = all.into_iter().filter(|one| self.is_drawn(*one)).map(Target::Endpoint);
-                drawn.chain(layout.plates.iter().map(|plate| Target::Site(plate.site))).collect()
+                drawn.chain(layout.cards.iter().map(|card| Target::Site(card.site))).collect()
             }
             Target::Link(..) => shown_links(*self).iter().map(|link| Target::Link(link.a, link.b)).collect(),
             Target::Message(_) => {

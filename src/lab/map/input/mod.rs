@@ -16,7 +16,7 @@ use crate::run::selection::{Selected, Target};
 use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
 use crate::workspace::editing::Reach;
-use state::{Drag, Hold};
+use state::{Drag, Gesture};
 
 impl MapState {
     pub fn open_menu(&mut self, workspace: &mut Workspace, target: Target) {
@@ -69,7 +69,7 @@ impl MapState {
     /// `grip` leads from the pointer to the endpoint's centre.
     fn start_drag(&mut self, workspace: &mut Workspace, endpoint: Endpoint, grip: Point, with_site: bool) {
         if !workspace.allows(self.side, Lock::Move) {
-            self.hold = Hold::Nothing;
+            self.hold = Gesture::Nothing;
             return;
         }
         workspace.begin_undo_group();
@@ -78,7 +78,7 @@ impl MapState {
         self.carries_site = site.is_some();
         self.moving = Some((endpoint, origin));
         self.endpoint_stop = Some(endpoint);
-        self.hold = Hold::Endpoint(Drag {
+        self.hold = Gesture::Endpoint(Drag {
             endpoint,
             grip,
             origin,
@@ -90,7 +90,7 @@ impl MapState {
 
     /// Applies the dragged endpoint's position to the run, if it has moved.
     fn commit_drag(&mut self, workspace: &mut Workspace) {
-        let (Hold::Endpoint(drag), Some((endpoint, place))) = (self.hold, self.moving) else { return };
+        let (Gesture::Endpoint(drag), Some((endpoint, place))) = (self.hold, self.moving) else { return };
         if place == drag.committed {
             return;
         }
@@ -100,17 +100,17 @@ impl MapState {
         };
         if action.is_some_and(|action| workspace.act_in_group(self.side, Reach::BothRuns, action)) {
             self.hold =
-                Hold::Endpoint(Drag { committed: place, committed_ms: workspace.clock.clock_ms, ..drag });
+                Gesture::Endpoint(Drag { committed: place, committed_ms: workspace.clock.clock_ms, ..drag });
         }
     }
 
     fn finish_drag(&mut self, workspace: &mut Workspace) {
         self.commit_drag(workspace);
-        if let Hold::Endpoint(_) = self.hold {
+        if let Gesture::Endpoint(_) = self.hold {
             let map = self.read(workspace);
             let (now, steps) = (map.run.session.now(), map.run.session.scenario().script.len());
             self.dropped = map.drag().map(|drag| (drag, now, steps));
-            self.hold = Hold::Nothing;
+            self.hold = Gesture::Nothing;
             // The user chose this view by dropping the endpoint there.
             self.fitted = false;
         }
@@ -119,10 +119,10 @@ impl MapState {
 
     /// Puts the dragged endpoint back where it was.
     fn revert_drag(&mut self, workspace: &mut Workspace) {
-        if let Hold::Endpoint(drag) = self.hold {
+        if let Gesture::Endpoint(drag) = self.hold {
             self.moving = Some((drag.endpoint, drag.origin));
             self.commit_drag(workspace);
-            self.hold = Hold::Nothing;
+            self.hold = Gesture::Nothing;
         }
         (self.moving, self.grabbed) = (None, false);
     }

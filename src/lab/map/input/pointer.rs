@@ -2,13 +2,13 @@
 
 use netsplit_sim::ids::{Endpoint, NodeId};
 
-use super::state::Hold;
+use super::state::Gesture;
 use crate::geometry::{Point, Rect};
 use crate::map::messages::{FINGER_REACH, MOUSE_REACH};
 use crate::map::picture::crossed;
 use crate::map::{Map, MapState};
 use crate::page::panels::Panel;
-use crate::run::projection::on_the_globe;
+use crate::run::projection::unproject;
 use crate::run::selection::{Selected, Target};
 use crate::setup::topology;
 use crate::texts;
@@ -38,7 +38,7 @@ impl MapState {
             Some(Target::Message(_)) => self.pause_for_message(&mut workspace.clock),
             Some(Target::Endpoint(_) | Target::Site(_) | Target::Link(..)) => {}
         }
-        self.hold = Hold::Press { on, at, since_ms: workspace.clock.clock_ms, touch };
+        self.hold = Gesture::Press { on, at, since_ms: workspace.clock.clock_ms, touch };
     }
 
     /// Opens the menu of the message at a point, or the menu of `on` if no message is near.
@@ -51,13 +51,13 @@ impl MapState {
 
     pub fn move_pointer(&mut self, workspace: &mut Workspace, at: Point) {
         match self.hold {
-            Hold::Nothing => {
+            Gesture::Nothing => {
                 let map = self.read(workspace);
                 let (message, node) = (map.message_at(at, MOUSE_REACH), map.sharded_node_at(at));
                 (self.hovered, workspace.runs[self.side].pointed.node) = (message, node);
             }
-            Hold::Press { at: began, .. } if began.distance(at) < SLACK => {}
-            Hold::Press { on, at: began, .. } => {
+            Gesture::Press { at: began, .. } if began.distance(at) < SLACK => {}
+            Gesture::Press { on, at: began, .. } => {
                 // This resumes the run if a message under the finger had paused it.
                 self.dismiss_menu(&mut workspace.clock);
                 match on.and_then(|target| self.read(workspace).draggable(target)) {
@@ -65,24 +65,24 @@ impl MapState {
                         let grip = Point::new(centre.x - began.x, centre.y - began.y);
                         self.start_drag(workspace, endpoint, grip, with_site);
                     }
-                    None => self.hold = Hold::Swipe(began),
+                    None => self.hold = Gesture::Swipe(began),
                 }
                 self.move_pointer(workspace, at);
             }
-            Hold::Endpoint(drag) => {
+            Gesture::Endpoint(drag) => {
                 let place = self.view.place(Point::new(at.x + drag.grip.x, at.y + drag.grip.y));
                 self.moving = Some((drag.endpoint, place));
             }
-            Hold::Swipe(began) => self.swipe = Some((began, at)),
+            Gesture::Swipe(began) => self.swipe = Some((began, at)),
         }
     }
 
     pub fn release(&mut self, workspace: &mut Workspace, at: Point) {
         self.move_pointer(workspace, at);
         match self.hold {
-            Hold::Nothing => {}
-            Hold::Press { on, .. } => {
-                self.hold = Hold::Nothing;
+            Gesture::Nothing => {}
+            Gesture::Press { on, .. } => {
+                self.hold = Gesture::Nothing;
                 match on {
                     Some(Target::Endpoint(endpoint)) => self.click_endpoint(workspace, endpoint),
                     Some(Target::Link(a, b)) => self.toggle_link(workspace, a, b),
@@ -92,14 +92,14 @@ impl MapState {
                     None => workspace.runs[self.side].selected = None,
                 }
             }
-            Hold::Endpoint(drag) if drag.site.is_none() && self.read(workspace).is_on_the_map() => {
+            Gesture::Endpoint(drag) if drag.site.is_none() && self.read(workspace).shows_world() => {
                 self.revert_drag(workspace);
                 self.relocate(workspace, drag.endpoint, at);
             }
-            Hold::Endpoint(_) => self.finish_drag(workspace),
-            Hold::Swipe(began) => {
+            Gesture::Endpoint(_) => self.finish_drag(workspace),
+            Gesture::Swipe(began) => {
                 let links = crossed(&self.read(workspace).link_marks(), began, at);
-                (self.hold, self.swipe) = (Hold::Nothing, None);
+                (self.hold, self.swipe) = (Gesture::Nothing, None);
                 if links.is_empty() {
                     workspace.out.announce(texts::NO_LINK_CROSSED);
                 }
@@ -115,10 +115,10 @@ impl MapState {
 
     /// The browser cancelled the pointer.
     pub fn cancel(&mut self, workspace: &mut Workspace) {
-        if let Hold::Endpoint(_) = self.hold {
+        if let Gesture::Endpoint(_) = self.hold {
             return self.revert_drag(workspace);
         }
-        (self.hold, self.swipe) = (Hold::Nothing, None);
+        (self.hold, self.swipe) = (Gesture::Nothing, None);
         if self.menu.is_none() {
             self.dismiss_menu(&mut workspace.clock);
         }
@@ -128,13 +128,13 @@ impl MapState {
     pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
         let Clock { clock_ms, playing, .. } = workspace.clock;
         match self.hold {
-            Hold::Press { on: Some(target), since_ms, touch: true, .. }
+            Gesture::Press { on: Some(target), since_ms, touch: true, .. }
                 if clock_ms - since_ms > LONG_PRESS_MS =>
             {
-                self.hold = Hold::Nothing;
+                self.hold = Gesture::Nothing;
                 self.open_menu(workspace, target);
             }
-            Hold::Endpoint(drag) if playing && clock_ms - drag.committed_ms > COMMIT_EVERY_MS => {
+            Gesture::Endpoint(drag) if playing && clock_ms - drag.committed_ms > COMMIT_EVERY_MS => {
                 self.commit_drag(workspace);
             }
             _ => {}
@@ -146,7 +146,7 @@ impl MapState {
         let (run, page) = (&mut workspace.runs[self.side], &workspace.page);
         // With sites or shops, the first screen has nothing to show for a selection.
         let opens = page.is_simple() && page.panel == Panel::OVERVIEW && (run.has_sites() || run.has_shops());
-        if page.panel == Panel::INSIDE {
+        if page.panel == Panel::NODE_STATE {
             run.inspected = endpoint.node().or(run.inspected);
         }
         if opens || run.selected_endpoint() == Some(endpoint) {
@@ -160,14 +160,14 @@ impl MapState {
     /// An endpoint that is dropped on a site's card moves to that site. Anywhere else it gets a new site.
     fn relocate(&self, workspace: &mut Workspace, endpoint: Endpoint, at: Point) {
         let (layout, reach) = (self.read(workspace).layout(), Rect::around(at, DROP_REACH.0, DROP_REACH.1));
-        let near = layout.plates.iter().filter(|plate| plate.ground.overlap(&reach) > 0.0);
+        let near = layout.cards.iter().filter(|card| card.ground.overlap(&reach) > 0.0);
         let distance = |card: Rect| card.edge(at).distance(at);
         match near.min_by(|one, other| distance(one.ground).total_cmp(&distance(other.ground))) {
-            Some(plate) => {
-                topology::change(workspace, self.side, &|scenario| scenario.relocate(endpoint, plate.site))
+            Some(card) => {
+                topology::change(workspace, self.side, &|scenario| scenario.relocate(endpoint, card.site))
             }
             None if Rect::around(at, 0.0, 0.0).inside(self.size) => {
-                topology::add_site(workspace, self.side, endpoint, on_the_globe(self.view.place(at)));
+                topology::add_site(workspace, self.side, endpoint, unproject(self.view.place(at)));
             }
             None => {}
         }
@@ -182,7 +182,7 @@ impl Map<'_> {
             Some(Target::Endpoint(_) | Target::Site(_)) => on,
             // Otherwise a busy link could never be cut.
             Some(Target::Link(..))
-                if self.workspace.clock.playing && (self.is_on_the_map() || self.run.has_shops()) =>
+                if self.workspace.clock.playing && (self.shows_world() || self.run.has_shops()) =>
             {
                 on
             }
@@ -197,7 +197,7 @@ impl Map<'_> {
             Target::Endpoint(endpoint) => {
                 (endpoint, self.is_its_site(endpoint) && self.workspace.page.assignment().is_none())
             }
-            Target::Site(site) if self.is_on_the_map() => {
+            Target::Site(site) if self.shows_world() => {
                 (*self.run.session.scenario().members(site).first()?, true)
             }
             _ => return None,

@@ -12,7 +12,7 @@ use crate::run::selection::Target;
 pub(crate) type Dropped = (Drag, Time, usize);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Hold {
+pub(crate) enum Gesture {
     Nothing,
     /// A pointer is down and has not moved yet.
     Press {

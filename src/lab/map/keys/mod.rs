@@ -11,7 +11,7 @@ use netsplit_sim::ids::NodeId;
 
 use super::Map;
 use crate::geometry::Margin;
-use crate::map::picture::Stage;
+use crate::map::picture::MapPicture;
 use crate::run::key_owners::Rebalance;
 use crate::units;
 use dots::Dot;
@@ -83,7 +83,7 @@ impl Map<'_> {
         owners.rebalance.as_ref().map(|rebalance| Summary::of(rebalance, owners.keys.len()))
     }
 
-    pub(crate) fn add_keys(&self, stage: &mut Stage) {
+    pub(crate) fn add_keys(&self, stage: &mut MapPicture) {
         stage.keys = self.keys_overlay();
         let Some(keys) = &stage.keys else { return };
         // Arrows between nodes show the transfer only where there is no room for dots.

@@ -103,9 +103,9 @@ fn free_corner(map: Map<'_>) -> Option<(Point, f64)> {
     let Size { width, height } = map.state.size;
     let drawn = map.run.names.endpoints().into_iter().filter(|endpoint| map.is_drawn(*endpoint));
     let mut taken: Vec<Rect> = drawn.map(|endpoint| map.footprint(endpoint)).collect();
-    taken.extend(map.layout().plates.iter().map(|plate| plate.ground));
+    taken.extend(map.layout().cards.iter().map(|card| card.ground));
     // Without a world map, the scale is in the bottom left corner.
-    let scale = if map.is_on_the_map() { 0.0 } else { 26.0 };
+    let scale = if map.shows_world() { 0.0 } else { 26.0 };
     for smallest in [(width / 22.0).min(40.0), 0.0] {
         for (is_left, is_top) in [(true, false), (false, false), (false, true)] {
             for radius in [62.0, 50.0, 40.0, 32.0, 25.0].into_iter().filter(|radius| *radius >= smallest) {

@@ -12,7 +12,7 @@ use crate::examples::WELCOME;
 use crate::geometry::Size;
 use crate::run::side::Side;
 use crate::setup::headline::tests::{begun, choose};
-use crate::setup::headline::{self, Word};
+use crate::setup::headline::{self, Phrase};
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, settle};
@@ -20,7 +20,7 @@ use crate::shell::tests::{play_on, settle};
 fn sharded(scheme: &str) -> Lab {
     let mut lab = begun(WELCOME, 2_000);
     lab.resize(Size { width: 800.0, height: 520.0 });
-    choose(&mut lab, Word::Sharding, scheme);
+    choose(&mut lab, Phrase::Sharding, scheme);
     lab
 }
 
@@ -58,7 +58,7 @@ fn counts(lab: &Lab) -> Vec<String> {
 
 #[test]
 fn every_scheme_counts_the_keys_that_the_cluster_moves() {
-    for scheme in headline::choices(sharded("ring").run(Side::A), Word::Sharding).into_iter().skip(1) {
+    for scheme in headline::choices(sharded("ring").run(Side::A), Phrase::Sharding).into_iter().skip(1) {
         let mut lab = sharded(scheme.id);
         for change in [
             |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
@@ -85,9 +85,9 @@ fn every_scheme_counts_the_keys_that_the_cluster_moves() {
 
 #[test]
 fn every_replication_survives_a_join() {
-    for rule in headline::choices(sharded("ring").run(Side::A), Word::Rule) {
+    for rule in headline::choices(sharded("ring").run(Side::A), Phrase::Replication) {
         let mut lab = sharded("ring");
-        choose(&mut lab, Word::Rule, rule.id);
+        choose(&mut lab, Phrase::Replication, rule.id);
         assert_eq!(
             rebalance(&mut lab, |lab: &mut Lab| lab
                 .apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))),
@@ -206,7 +206,7 @@ fn the_ring_shows_the_arcs_that_a_new_node_takes() {
 #[test]
 fn a_cluster_keeps_enough_nodes_for_its_replicas() {
     let mut lab = sharded("ring");
-    choose(&mut lab, Word::Rule, "raft");
+    choose(&mut lab, Phrase::Replication, "raft");
     lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
     assert!(lab.run(Side::A).session.scenario().script.is_empty());
     assert!(
@@ -219,7 +219,7 @@ fn the_nodes_menu_replaces_added_nodes() {
     let mut lab = sharded("ring");
     let scenario = lab.run(Side::A).session.scenario().clone();
     rebalance(&mut lab, |lab: &mut Lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)));
-    choose(&mut lab, Word::Machines, "3");
+    choose(&mut lab, Phrase::Nodes, "3");
     assert!(*lab.run(Side::A).session.scenario() == scenario);
 }
 
@@ -238,7 +238,7 @@ fn many_keys_share_dots_and_many_nodes_keep_the_count() {
     assert_eq!(summary(&lab).moved, moved);
 
     let mut lab = sharded("ring");
-    choose(&mut lab, Word::Machines, "32");
+    choose(&mut lab, Phrase::Nodes, "32");
     let moved = rebalance(&mut lab, |lab: &mut Lab| {
         lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))
     });

@@ -6,8 +6,8 @@ use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Curve, Point, Rect};
 use crate::map::Map;
+use crate::map::layout::cards::SIGN;
 use crate::map::layout::detail::CLIENT_LINES;
-use crate::map::layout::plates::SIGN;
 use crate::run::selection::{Selected, Target};
 
 /// With more sites than this, all their cables would hide the map.
@@ -18,11 +18,11 @@ const BENT_CABLES: usize = 5;
 impl Map<'_> {
     /// Whether two endpoints are one end of a cable.
     pub(crate) fn is_with(&self, one: Endpoint, other: Endpoint) -> bool {
-        one == other || self.plate_of(one).is_some_and(|site| self.plate_of(other) == Some(site))
+        one == other || self.card_of(one).is_some_and(|site| self.card_of(other) == Some(site))
     }
 
     pub(crate) fn is_cable(&self, a: Endpoint, b: Endpoint) -> bool {
-        b.node().is_some() && self.plate_of(a) != self.plate_of(b)
+        b.node().is_some() && self.card_of(a) != self.card_of(b)
     }
 
     /// Whether an endpoint is at an end of a link or cable.
@@ -39,12 +39,12 @@ impl Map<'_> {
                 ends.push(node);
             }
         }
-        let is_few = if self.is_on_the_map() { ends.len() <= ALL_CABLES } else { !self.is_crowded() };
+        let is_few = if self.shows_world() { ends.len() <= ALL_CABLES } else { !self.is_crowded() };
         let leader = self.run.leader().map(Endpoint::from).or(ends.first().copied());
         let matters = |end: Endpoint| {
             [leader, self.chosen_endpoint()].into_iter().flatten().any(|one| self.is_with(one, end))
                 || self
-                    .plate_of(end)
+                    .card_of(end)
                     .is_some_and(|site| self.run.selected == Some(Selected::Target(Target::Site(site))))
         };
         let mut drawn = Vec::new();
@@ -65,8 +65,7 @@ impl Map<'_> {
         drawn.extend(
             homes.filter(|link| self.is_drawn(link.b) && !ends.iter().any(|end| self.is_with(*end, link.b))),
         );
-        drawn
-            .extend(self.run.cut_links().filter(|link| self.is_on_the_map() && self.is_with(link.a, link.b)));
+        drawn.extend(self.run.cut_links().filter(|link| self.shows_world() && self.is_with(link.a, link.b)));
         drawn
     }
 
@@ -79,9 +78,9 @@ impl Map<'_> {
     }
 
     /// How many links between machines a cable has.
-    pub(crate) fn strands(&self, a: Endpoint, b: Endpoint) -> usize {
+    pub(crate) fn link_count(&self, a: Endpoint, b: Endpoint) -> usize {
         let count =
-            |end| self.plate_of(end).map_or(1, |site| self.run.session.scenario().nodes_at(site).count());
+            |end| self.card_of(end).map_or(1, |site| self.run.session.scenario().nodes_at(site).count());
         count(a) * count(b)
     }
 
@@ -93,7 +92,7 @@ impl Map<'_> {
                 let is_cut = |link: &&LinkFrame| {
                     if self.is_with(link.a, end) { link.cut_forward } else { link.cut_back }
                 };
-                self.cut_in(a, b).filter(is_cut).count() == self.strands(a, b)
+                self.cut_in(a, b).filter(is_cut).count() == self.link_count(a, b)
             };
             (cable.cut_forward, cable.cut_back) = (is_cut_from(a), is_cut_from(b));
         }
@@ -102,7 +101,7 @@ impl Map<'_> {
 
     /// What the ends of a link or cable are called.
     pub(crate) fn end_names(&self, a: Endpoint, b: Endpoint) -> [&str; 2] {
-        [a, b].map(|end| match self.plate_of(end) {
+        [a, b].map(|end| match self.card_of(end) {
             Some(site) if self.is_cable(a, b) => self.run.names.site(site),
             _ => self.run.names.endpoint(end),
         })
@@ -111,13 +110,13 @@ impl Map<'_> {
     /// The line between two endpoints. It begins and ends at the edges of their cards, because nothing can be seen under them.
     pub(crate) fn curve(&self, from: Endpoint, to: Endpoint) -> Curve {
         let [(start, first), (end, second)] = [from, to].map(|end| {
-            let plate = self.plate_of(end).filter(|_| !self.is_with(from, to));
-            let plate = plate.and_then(|site| self.plate(site));
-            (plate.map_or_else(|| self.point_of(end), |plate| plate.centre), plate)
+            let card = self.card_of(end).filter(|_| !self.is_with(from, to));
+            let card = card.and_then(|site| self.card(site));
+            (card.map_or_else(|| self.point_of(end), |card| card.centre), card)
         });
         let control = first.and(second).and_then(|_| self.detour(start, end));
-        let edge = |endpoint: Endpoint, at: Point, plate: Option<Rect>, towards: Point| match plate {
-            Some(plate) => plate.edge(control.unwrap_or(towards)),
+        let edge = |endpoint: Endpoint, at: Point, card: Option<Rect>, towards: Point| match card {
+            Some(card) => card.edge(control.unwrap_or(towards)),
             None if self.has_card(endpoint) => {
                 let mut card = self.cell(endpoint);
                 card.above += SIGN;
@@ -134,17 +133,16 @@ impl Map<'_> {
         let (layout, length, middle) = (self.layout(), start.distance(end).max(1.0), start.towards(end, 0.5));
         let along = Point::new((end.x - start.x) / length, (end.y - start.y) / length);
         let up = if along.x < 0.0 { Point::new(-along.y, along.x) } else { Point::new(along.y, -along.x) };
-        let plates =
-            layout.plates.iter().filter(|_| self.is_on_the_map() && layout.plates.len() <= BENT_CABLES);
-        plates.map(|plate| plate.ground).find_map(|plate| {
-            let (x, y) = (plate.centre.x - middle.x, plate.centre.y - middle.y);
+        let cards = layout.cards.iter().filter(|_| self.shows_world() && layout.cards.len() <= BENT_CABLES);
+        cards.map(|card| card.ground).find_map(|card| {
+            let (x, y) = (card.centre.x - middle.x, card.centre.y - middle.y);
             let (share, aside) = (0.5 + (x * along.x + y * along.y) / length, x * up.x + y * up.y);
-            let room = up.x.abs() * plate.half_width + up.y.abs() * plate.half_height + 12.0;
+            let room = up.x.abs() * card.half_width + up.y.abs() * card.half_height + 12.0;
             if !(0.15..0.85).contains(&share) || aside.abs() >= room {
                 return None;
             }
             // Above the site if possible, because its clients are drawn below it.
-            let is_below = aside > room / 2.0 || plate.centre.y - plate.half_height < SIGN;
+            let is_below = aside > room / 2.0 || card.centre.y - card.half_height < SIGN;
             let clear = if is_below { aside - room - CLIENT_LINES.0 } else { aside + room };
             let out = clear / (2.0 * share * (1.0 - share));
             Some(Point::new(middle.x + up.x * out, middle.y + up.y * out))
@@ -153,7 +151,7 @@ impl Map<'_> {
 
     /// Everybody at each end of a link or cable.
     fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
-        [a, b].map(|end| match self.plate_of(end) {
+        [a, b].map(|end| match self.card_of(end) {
             Some(site) if self.is_cable(a, b) => self.run.session.scenario().members(site),
             _ => vec![end],
         })
@@ -178,7 +176,7 @@ impl Map<'_> {
     /// What cuts or heals a link or cable: one step, unless that would heal what is cut within a site.
     pub(crate) fn to_cut(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
         let is_within = |link: &LinkFrame| self.is_with(link.a, link.b);
-        if self.is_cable(a, b) && self.is_on_the_map() && !self.run.cut_links().any(is_within) {
+        if self.is_cable(a, b) && self.shows_world() && !self.run.cut_links().any(is_within) {
             let ends = self.at_ends(a, b);
             return vec![Action::Partition(if cuts { ends.into() } else { vec![ends.concat()] })];
         }

@@ -4,7 +4,7 @@ use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
-use crate::map::layout::plates::SIGN;
+use crate::map::layout::cards::SIGN;
 use crate::run::large_cluster::{SMALL_RADIUS, is_crowd};
 
 pub use crate::run::large_cluster::Detail;
@@ -104,7 +104,7 @@ impl Map<'_> {
             nodes = self.run.session.scenario().nodes_at(site).count();
             clients = self.run.session.scenario().members(site).len() - nodes;
         }
-        let sites = if self.is_on_the_map() { self.run.frame.sites.len() } else { 0 };
+        let sites = if self.shows_world() { self.run.frame.sites.len() } else { 0 };
         let has_room = |detail: Detail, headers: usize, fraction: f64| {
             // The layout is tried out with this detail.
             ground.detail.set(Some((inputs, detail)));
@@ -161,7 +161,7 @@ impl Map<'_> {
 
     /// Whether a node has a card of its own, because it doesn't stand on the card of a site.
     pub(crate) fn has_card(&self, endpoint: Endpoint) -> bool {
-        endpoint.node().is_some() && self.plate_of(endpoint).is_none() && self.detail() == Detail::Cards
+        endpoint.node().is_some() && self.card_of(endpoint).is_none() && self.detail() == Detail::Cards
     }
 
     /// A node with its own header and crown, or a client.

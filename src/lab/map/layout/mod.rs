@@ -1,9 +1,9 @@
 //! Where everything is on the map, in pixels.
 
 pub(crate) mod cables;
+pub mod cards;
 pub mod detail;
 pub(crate) mod placement;
-pub mod plates;
 pub(crate) mod shops;
 pub(crate) mod sites;
 
@@ -27,7 +27,7 @@ impl Map<'_> {
     pub fn km(&self, link: &LinkFrame) -> f64 {
         match self.run.site_of(link.a).zip(self.run.site_of(link.b)) {
             Some((a, b)) if a != b => self.site_shown_at(a).distance_km(self.site_shown_at(b)),
-            _ if self.is_on_the_map() => link.distance_km,
+            _ if self.shows_world() => link.distance_km,
             _ => self.shown_at(link.a).distance_km(self.shown_at(link.b)),
         }
     }
@@ -35,9 +35,9 @@ impl Map<'_> {
     /// Where an endpoint is drawn.
     pub fn point_of(&self, endpoint: Endpoint) -> Point {
         let is_moving = self.state.moving.is_some_and(|(moving, _)| moving == endpoint);
-        match endpoint.client().filter(|client| self.run.is_on_stage(*client) && !is_moving) {
-            Some(client) if self.run.is_theatre() && !self.run.has_sites() => self.stands(client),
-            _ => self.lies(endpoint),
+        match endpoint.client().filter(|client| self.run.is_client_shown(*client) && !is_moving) {
+            Some(client) if self.run.is_from_scene() && !self.run.has_sites() => self.standing_point(client),
+            _ => self.layout_point(endpoint),
         }
     }
 

@@ -8,10 +8,10 @@ use netsplit_sim::ids::{Endpoint, EndpointKind, SiteId};
 
 use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
+use crate::map::layout::cards::{Layout, SIGN, SiteCard, arrange_in_rows, separate};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
-use crate::map::layout::plates::{Layout, Plate, SIGN, stand_in_rows, step_aside};
 use crate::run::large_cluster::{is_crowd, seed};
-use crate::run::projection::on_the_map;
+use crate::run::projection::project;
 
 /// Between two nodes or clients.
 const BESIDE: f64 = 12.0;
@@ -31,7 +31,7 @@ struct Lot {
 }
 
 impl Map<'_> {
-    pub(crate) fn lies(&self, endpoint: Endpoint) -> Point {
+    pub(crate) fn layout_point(&self, endpoint: Endpoint) -> Point {
         self.layout().points.get(self.number_of(endpoint)).copied().unwrap_or_default()
     }
 
@@ -50,7 +50,7 @@ impl Map<'_> {
             self.lot(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
         };
         let mut rooms: Vec<Rect> = scenario.site_ids().map(room).collect();
-        stand_in_rows(&mut rooms, self.state.size);
+        arrange_in_rows(&mut rooms, self.state.size);
         rooms.iter().all(|room| room.inside(self.state.size))
     }
 
@@ -65,11 +65,11 @@ impl Map<'_> {
             let mut points: Vec<Point> =
                 self.run.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
             self.give_way(&mut points);
-            let plates = self.put_on_plates(&mut points);
+            let cards = self.put_on_cards(&mut points);
             if let Some((held, place)) = ground.moving.filter(|_| !ground.carries_site) {
                 points[self.number_of(held)] = ground.view.point(place);
             }
-            Rc::new(Layout { points, plates, seen, places: places.collect() })
+            Rc::new(Layout { points, cards, seen, places: places.collect() })
         }))
     }
 
@@ -115,8 +115,8 @@ impl Map<'_> {
         let held = self.state.moving.map(|(held, _)| held);
         let mut loose = self.run.names.endpoints();
         // The theatre finds places for its own people.
-        let is_fixed = is_crowd(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_theatre();
-        loose.retain(|one| !is_fixed && self.plate_of(*one).is_none() && Some(*one) != held);
+        let is_fixed = is_crowd(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_from_scene();
+        loose.retain(|one| !is_fixed && self.card_of(*one).is_none() && Some(*one) != held);
         let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
         let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.state.size);
         let mut rooms = wanted.clone();
@@ -158,26 +158,26 @@ impl Map<'_> {
         }
     }
 
-    fn put_on_plates(&self, points: &mut [Point]) -> Vec<Plate> {
+    fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {
         let inside = self.state.inside;
         let sites = (0..self.run.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
         let lot = |site| {
-            let at = self.state.view.point(on_the_map(self.site_shown_at(site)));
+            let at = self.state.view.point(project(self.site_shown_at(site)));
             let title = self.run.site_title(site, self.site_shown_at(site));
             if inside.is_some() { self.door(site, title, at) } else { self.lot(site, title, at) }
         };
         let lots: Vec<Lot> = sites.clone().map(lot).collect();
         let mut rooms: Vec<Rect> = lots.iter().map(|lot| lot.room).collect();
-        step_aside(&mut rooms, self.state.size);
-        let plate = |((site, lot), room): ((SiteId, Lot), Rect)| {
+        separate(&mut rooms, self.state.size);
+        let card = |((site, lot), room): ((SiteId, Lot), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
             lot.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
             let pin = Some(lot.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
             let ground = Rect { centre: by(lot.ground.centre), ..lot.ground };
             let name = self.run.session.scenario().sites[site.index()].name.clone();
-            Plate { site, name, title: lot.title, ground, pin, side: None }
+            SiteCard { site, name, title: lot.title, ground, pin, side: None }
         };
-        sites.zip(lots).zip(rooms).map(plate).collect()
+        sites.zip(lots).zip(rooms).map(card).collect()
     }
 
     /// From inside a site, another one is a sign at the edge of the stage, in its direction.

@@ -27,13 +27,14 @@ const AROUND: [(f64, f64); 8] = [
 impl Map<'_> {
     /// Where somebody stands: at their place on the map if it is free, or else in front of it. So nobody lies under a machine
     /// or on somebody else.
-    pub(crate) fn stands(&self, client: ClientId) -> Point {
-        let shop = |node: Endpoint| (self.lies(node), self.extent(node).around(self.lies(node)));
+    pub(crate) fn standing_point(&self, client: ClientId) -> Point {
+        let shop =
+            |node: Endpoint| (self.layout_point(node), self.extent(node).around(self.layout_point(node)));
         let mut taken: Vec<(Point, Rect)> =
             self.run.frame.nodes.iter().map(|node| shop(node.id.into())).collect();
-        for person in self.run.frame.clients.iter().filter(|person| self.run.is_on_stage(person.id)) {
+        for person in self.run.frame.clients.iter().filter(|person| self.run.is_client_shown(person.id)) {
             // Where several stand at one place, there is more room around it.
-            let places = [self.state.view.point(person.position), self.lies(person.id.into())];
+            let places = [self.state.view.point(person.position), self.layout_point(person.id.into())];
             let extent = self.extent(person.id.into());
             let at = self.free_near(places, extent, &taken).unwrap_or(places[1]);
             taken.push((at, extent.around(at)));

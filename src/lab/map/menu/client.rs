@@ -6,7 +6,7 @@ use netsplit_sim::ids::{ClientId, Value};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
-use super::model::{Does, Menu};
+use super::model::{Command, Menu};
 use crate::map::Map;
 use crate::run::value_colours::{Seen, last_seen};
 use crate::texts::menus as texts;
@@ -70,7 +70,7 @@ impl Map<'_> {
         };
         menu.item("cas", texts::compare_and_set(&k), hint, ask(Call::Cas { key, from, to: value }));
         let amount = |amount| (format!("{amount:+}").replace('-', "−"), ask(Call::Add { key, amount }));
-        let amounts = Does::OneOf([1, 10, -1, -10].map(amount).into());
+        let amounts = Command::OneOf([1, 10, -1, -10].map(amount).into());
         menu.item("add", texts::add(&k), texts::ADD_HINT, amounts);
         let insert = ask(Call::Insert { key, value });
         menu.item("insert", texts::insert(&k), texts::INSERT_HINT, insert);
@@ -80,7 +80,7 @@ impl Map<'_> {
         let held = node.into_iter().flat_map(|node| &node.replica.keys).filter(|held| held.key == key);
         let remove = |value| (describe::value(value), ask(Call::Remove { key, value }));
         let elements = held.take(ELEMENTS).map(|held| remove(held.value)).collect();
-        menu.item("remove", texts::remove(&k), texts::REMOVE_ELEMENT_HINT, Does::OneOf(elements));
+        menu.item("remove", texts::remove(&k), texts::REMOVE_ELEMENT_HINT, Command::OneOf(elements));
         let calls = self.run.session.supported_calls();
         menu.items.retain(|item| calls.iter().any(|kind| kind.name() == item.name));
     }

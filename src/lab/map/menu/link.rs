@@ -4,7 +4,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, MessageId};
 
-use super::model::{Does, Menu};
+use super::model::{Command, Menu};
 use crate::map::Map;
 use crate::map::picture::Cut;
 use crate::setup::controls::{self, Takes, list};
@@ -19,15 +19,15 @@ impl Map<'_> {
         let ([from, to], link) = (self.end_names(a, b), self.cable(a, b));
         let is_cable = self.is_cable(a, b);
         let mut menu = Menu::new(if is_cable { texts::cable(from, to) } else { texts::link(from, to) });
-        let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Does::All(self.for_cable(a, b, what));
+        let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Command::All(self.for_cable(a, b, what));
         let cut = link.map_or(Cut::No, |link| Cut::of(*self, &link));
         if cut != Cut::No {
-            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Does::All(self.to_cut(a, b, false)));
+            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Command::All(self.to_cut(a, b, false)));
         }
         if cut != Cut::Both {
-            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Does::All(self.to_cut(a, b, true)));
+            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Command::All(self.to_cut(a, b, true)));
         }
-        if is_cable && (2..=STRANDS).contains(&self.strands(a, b)) {
+        if is_cable && (2..=STRANDS).contains(&self.link_count(a, b)) {
             self.single_links(a, b, &mut menu);
         }
         if cut == Cut::No {
@@ -66,8 +66,8 @@ impl Map<'_> {
                 whole.push((name, Action::Cut(a, b)));
             }
         }
-        menu.item("cut-one", texts::CUT_ONE, "", Does::OneOf(whole));
-        menu.item("heal-one", texts::HEAL_ONE, "", Does::OneOf(cut));
+        menu.item("cut-one", texts::CUT_ONE, "", Command::OneOf(whole));
+        menu.item("heal-one", texts::HEAL_ONE, "", Command::OneOf(cut));
     }
 
     pub(super) fn message_menu(&self, id: MessageId) -> Option<Menu> {

@@ -13,7 +13,7 @@ use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, EndpointKind};
 
 use super::Map;
-use super::menu::model::{Does, Menu};
+use super::menu::model::{Command, Menu};
 use crate::run::selection::Target;
 use crate::texts::menus as texts;
 
@@ -38,7 +38,7 @@ impl Map<'_> {
             menu.item("isolate", texts::ISOLATE, texts::ISOLATE_HINT, Action::Isolate(endpoint));
         } else {
             let heal = cut.into_iter().map(|link| Action::Heal(link.a, link.b)).collect();
-            menu.item("reconnect", texts::RECONNECT, texts::RECONNECT_HINT, Does::All(heal));
+            menu.item("reconnect", texts::RECONNECT, texts::RECONNECT_HINT, Command::All(heal));
         }
     }
 }

@@ -12,36 +12,36 @@ pub struct Item {
     pub name: &'static str,
     pub text: String,
     pub hint: String,
-    pub does: Does,
+    pub does: Command,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Does {
+pub enum Command {
     One(Action),
     OneOf(Vec<(String, Action)>),
     /// All of these, undone together.
     All(Vec<Action>),
-    LookInto(NodeId),
+    Inspect(NodeId),
     GoInside(SiteId),
     AddNode(SiteId),
     /// Moves the playhead to just after this event.
     GoTo(EventId),
 }
 
-impl Does {
+impl Command {
     pub fn lock(&self) -> Option<Lock> {
         match self {
             Self::One(action) => Some(lock_of(action)),
             Self::OneOf(choices) => choices.first().map(|(_, action)| lock_of(action)),
             Self::All(actions) => actions.first().map(lock_of),
-            Self::LookInto(_) | Self::GoInside(_) => None,
+            Self::Inspect(_) | Self::GoInside(_) => None,
             Self::AddNode(_) => Some(Lock::Protocol),
             Self::GoTo(_) => Some(Lock::Time),
         }
     }
 }
 
-impl From<Action> for Does {
+impl From<Action> for Command {
     fn from(action: Action) -> Self {
         Self::One(action)
     }
@@ -52,7 +52,7 @@ impl Item {
         name: &'static str,
         text: impl Into<String>,
         hint: impl Into<String>,
-        does: impl Into<Does>,
+        does: impl Into<Command>,
     ) -> Self {
         Self { name, text: text.into(), hint: hint.into(), does: does.into() }
     }
@@ -90,10 +90,10 @@ impl Menu {
         name: &'static str,
         text: impl Into<String>,
         hint: impl Into<String>,
-        does: impl Into<Does>,
+        does: impl Into<Command>,
     ) {
         let item = Item::new(name, text, hint, does);
-        if !matches!(&item.does, Does::OneOf(none) if none.is_empty()) {
+        if !matches!(&item.does, Command::OneOf(none) if none.is_empty()) {
             self.items.push(item);
         }
     }

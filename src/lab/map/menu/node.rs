@@ -4,7 +4,7 @@ use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
 
-use super::model::{Does, Item, Menu};
+use super::model::{Command, Item, Menu};
 use crate::map::Map;
 use crate::setup::controls::{self, Form, Takes, list};
 use crate::texts::menus as texts;
@@ -28,7 +28,7 @@ impl Map<'_> {
         }
         menu.items.extend(self.membership(id));
         self.isolation(id.into(), &mut menu);
-        menu.item("look", texts::LOOK, texts::LOOK_HINT, Does::LookInto(id));
+        menu.item("look", texts::LOOK, texts::LOOK_HINT, Command::Inspect(id));
         self.add_replica_facts(id, &mut menu);
         menu.fact(texts::ROLE, node.replica.role);
         if let Some(term) = node.replica.term {
@@ -131,7 +131,7 @@ impl Map<'_> {
             here.map(|(node, _)| node).partition(|node| node.status == Status::Down);
         let count = |nodes: &[&NodeFrame]| units::count(nodes.len() as u64, texts::NODE);
         let all = |nodes: &[&NodeFrame], action: fn(NodeId) -> Action| {
-            Does::All(nodes.iter().map(|node| action(node.id)).collect())
+            Command::All(nodes.iter().map(|node| action(node.id)).collect())
         };
         if !up.is_empty() {
             let hint = texts::crash_region_hint(count(&up));
@@ -149,9 +149,9 @@ impl Map<'_> {
             let others = self.run.frame.nodes.iter().map(|node| node.id).filter(|other| *other != id);
             let does = if command.target {
                 let to = |node: NodeId| (self.run.names.node(node).to_owned(), tell(Some(node)));
-                Does::OneOf(others.map(to).collect())
+                Command::OneOf(others.map(to).collect())
             } else {
-                Does::One(tell(None))
+                Command::One(tell(None))
             };
             menu.item(command.id, command.title, command.summary, does);
         }

@@ -7,7 +7,7 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::model::Item;
 use crate::map::Map;
-use crate::sharding::Split;
+use crate::sharding::Shards;
 use crate::{describe, texts, units};
 
 const SCANNED: u32 = 10;
@@ -51,7 +51,7 @@ impl Map<'_> {
     }
 
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {
-        let Some(split) = Split::shown(self.run) else { return Vec::new() };
+        let Some(split) = Shards::shown(self.run) else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
         let leave = || item("leave", texts::menus::LEAVE, texts::menus::LEAVE_HINT, Reshape::Leave(node));
         let remove = texts::menus::REMOVE_HINT;

@@ -8,7 +8,7 @@ use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::Together;
 use netsplit_sim::sorting::InOrder;
 
-use super::model::{Does, Item, Menu};
+use super::model::{Command, Item, Menu};
 use crate::map::Map;
 use crate::run::selection::Target;
 use crate::texts::menus as texts;
@@ -46,8 +46,8 @@ impl Map<'_> {
             let hint = texts::restart_region_hint(count(&down));
             menu.item("bring-site-back", texts::bring_site_back(name), hint, does(Together::BringBack));
         }
-        menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Does::AddNode(site));
-        menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Does::GoInside(site));
+        menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Command::AddNode(site));
+        menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Command::GoInside(site));
         menu
     }
 

@@ -11,7 +11,7 @@ use crate::map::layout::detail::Extent;
 use crate::run::replicas::stores_data;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
-use crate::sharding::{ShardCopy, Split};
+use crate::sharding::{ShardCopy, Shards};
 use crate::{describe, units};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -99,7 +99,7 @@ impl<'a> Marks<'a> {
             latencies_ms,
             watched: map.workspace.watched(),
             conceals: map.hides_results(),
-            shows_values: map.run.is_theatre() || follows_writes && !map.run.session.is_sharded(),
+            shows_values: map.run.is_from_scene() || follows_writes && !map.run.session.is_sharded(),
             leader_term: map.run.leader().and_then(|leader| map.run.frame.nodes[leader.index()].replica.term),
         }
     }
@@ -169,7 +169,7 @@ impl<'a> Marks<'a> {
         let badge = joined(&traits, " · ");
         // A crashed node may still have this on its disk, but it isn't leading.
         let leads = node.replica.leads && node.status != Status::Down;
-        let term = node.replica.term.map(|term| map.run.term_words(term));
+        let term = node.replica.term.map(|term| map.run.describe_term(term));
         let (value, holds, values) = self.held(node);
         let queue = if node.queue == 0 { String::new() } else { texts::in_line(node.queue) };
         let spoken = [
@@ -187,7 +187,7 @@ impl<'a> Marks<'a> {
             status: node.status,
             state,
             label,
-            key: (map.run.session.scenario().keys > 1 || map.run.is_theatre())
+            key: (map.run.session.scenario().keys > 1 || map.run.is_from_scene())
                 .then(|| map.run.shown_key(self.watched)),
             value: self.shows_values.then_some(value),
             values,
@@ -207,7 +207,7 @@ impl<'a> Marks<'a> {
             (held.iter().map(|held| held.value).collect(), map.run.shown_key(watched));
         let single = |value: String| (texts::is_value(&key, &value), value);
         let (spoken, value) = match values[..] {
-            _ if map.run.is_theatre() => single(map.run.holder(held.last().map(|held| held.op))),
+            _ if map.run.is_from_scene() => single(map.run.holder(held.last().map(|held| held.op))),
             [] => (texts::no_value(&key), units::NO_SAMPLE.to_owned()),
             [one] => single(describe::stored_value(map.run.session.cluster().history(), watched, one)),
             _ => {
@@ -229,12 +229,12 @@ impl<'a> Marks<'a> {
             .get(client.id.index())
             .copied()
             .flatten()
-            .filter(|_| is_served && !map.run.is_theatre());
+            .filter(|_| is_served && !map.run.is_from_scene());
         let latency = latency.map_or_else(String::new, |latency| texts::ms(milliseconds(latency)));
-        let saw = if hidden { String::new() } else { self.saw(client.id) };
+        let saw = if hidden { String::new() } else { self.truncate(client.id) };
         let label = match trouble {
             // The response about the seat is the point of that run.
-            Some(Trouble::Stale(_)) if map.run.is_theatre() && !saw.is_empty() => texts::stale(&saw),
+            Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
             Some(trouble) => trouble.label_in(map.run),
             None if self.shows_values => saw.clone(),
             None => String::new(),
@@ -250,11 +250,11 @@ impl<'a> Marks<'a> {
     }
 
     /// The outcome of the client's last operation on the watched key.
-    fn saw(&self, client: ClientId) -> String {
+    fn truncate(&self, client: ClientId) -> String {
         let (map, history) = (self.map, self.map.run.session.cluster().history());
         match last_seen(history, client, self.watched) {
             Seen::Nothing => String::new(),
-            seen if map.run.is_theatre() && seen.is_certain() => map.run.told(seen).to_owned(),
+            seen if map.run.is_from_scene() && seen.is_certain() => map.run.told(seen).to_owned(),
             Seen::Empty => texts::READ_NOTHING.to_owned(),
             Seen::Read(value) => texts::read(describe::stored_value(history, self.watched, value)),
             Seen::Several(found) => match history.values(found) {
@@ -274,7 +274,7 @@ pub fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
-pub(super) fn add_copies(mark: &mut NodeMark, split: &Split<'_>) {
+pub(super) fn add_copies(mark: &mut NodeMark, split: &Shards<'_>) {
     let mut copies = split.copies(mark.node);
     let held: Vec<&str> = copies.iter().map(|copy| copy.label.as_str()).collect();
     if !held.is_empty() {

@@ -4,7 +4,7 @@ use netsplit_sim::ids::Endpoint;
 
 use crate::geometry::{Point, Size};
 use crate::map::Map;
-use crate::map::layout::plates::Plate;
+use crate::map::layout::cards::SiteCard;
 
 /// The ground during a partition.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -16,12 +16,12 @@ pub struct Lands {
 }
 
 /// Around each plate, or each node. There is none if the partition runs through a plate or a crowd.
-pub(super) fn lands(map: Map<'_>, plates: &[Plate]) -> Lands {
+pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
     let loose = map.run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
-    let loose = loose.filter(|node| map.plate_of(*node).is_none() && !map.is_crowded());
+    let loose = loose.filter(|node| map.card_of(*node).is_none() && !map.is_crowded());
     let mut owners: Vec<_> =
         loose.filter_map(|node| Some((map.run.side_of(node)?, map.point_of(node)))).collect();
-    owners.extend(plates.iter().filter_map(|plate| Some((plate.side?, plate.ground.centre))));
+    owners.extend(cards.iter().filter_map(|card| Some((card.side?, card.ground.centre))));
     let mut lands = Lands::default();
     if owners.iter().all(|(side, _)| *side == owners[0].0) {
         return lands;

@@ -66,7 +66,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     let trip = trip.filter(|trip| trip.ms >= LOCAL_MS);
     let limit = trip.and_then(|trip| Some((place_among(map, trip, &mut shown)?, trip)));
     let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(map, link, chosen, stop)).collect();
-    if map.is_crowded() && !map.is_on_the_map() {
+    if map.is_crowded() && !map.shows_world() {
         marks.iter_mut().for_each(|mark| mark.label = None);
         return marks;
     }
@@ -93,7 +93,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
 /// Finds the link that carries a round trip, and adds it if it is not drawn yet. A trip within a site has no link on the map.
 fn place_among(map: Map<'_>, trip: RoundTrip, shown: &mut Vec<LinkFrame>) -> Option<usize> {
     let first_at_site =
-        |end| map.plate_of(end).and_then(|site| map.run.session.scenario().nodes_at(site).next());
+        |end| map.card_of(end).and_then(|site| map.run.session.scenario().nodes_at(site).next());
     let [a, b] = <[Endpoint; 2]>::from(trip.ends).map(|end| first_at_site(end).map_or(end, Endpoint::from));
     let link = map.cable(a, b).filter(|_| map.is_drawn(a) || map.is_drawn(b))?;
     shown.iter().position(|one| (one.a, one.b) == (link.a, link.b)).or_else(|| {
@@ -117,7 +117,7 @@ fn mark(
     let one_way = |from, to| (texts::cut_one_way(from, to), texts::spoken_cut_one_way(from, to));
     let (label, state) = match cut {
         Cut::No if torn > 0 => {
-            let some = texts::some_are_cut(torn, map.strands(a, b));
+            let some = texts::some_are_cut(torn, map.link_count(a, b));
             (some.clone(), some)
         }
         // A guided run has no highlighted trip whose label would say what the times are.
@@ -234,10 +234,10 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
 /// The areas that labels may not cover.
 fn obstacles(map: Map<'_>) -> Vec<Rect> {
     let mut endpoints = map.run.names.endpoints();
-    endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.plate_of(*one).is_none()));
+    endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.card_of(*one).is_none()));
     let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();
-    for plate in &map.layout().plates {
-        let (ground, has_crown) = (plate.ground, map.detail() == Detail::Cards);
+    for card in &map.layout().cards {
+        let (ground, has_crown) = (card.ground, map.detail() == Detail::Cards);
         let above = Point::new(ground.centre.x, ground.centre.y - ground.half_height);
         taken.extend([ground].into_iter().chain(has_crown.then(|| Rect::around(above, 16.0, CROWN))));
     }

@@ -10,10 +10,10 @@ use netsplit_sim::ids::{Endpoint, NodeId};
 
 use super::Map;
 use crate::geometry::{Point, Size};
+use crate::map::layout::cards::SiteCard;
 use crate::map::layout::detail::Detail;
-use crate::map::layout::plates::Plate;
-use crate::run::projection::on_the_map;
-use crate::sharding::Split;
+use crate::run::projection::project;
+use crate::sharding::Shards;
 use crate::{describe, units};
 use endpoints::{Marks, add_copies};
 
@@ -30,7 +30,7 @@ const ARROWS: usize = 40;
 const GHOST_APART: f64 = 75.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Stage {
+pub struct MapPicture {
     pub size: Size,
     pub detail: Detail,
     pub links: Vec<LinkMark>,
@@ -46,7 +46,7 @@ pub struct Stage {
     pub lands: Lands,
     /// The name of the site that fills the stage.
     pub inside: Option<String>,
-    pub plates: Vec<Plate>,
+    pub cards: Vec<SiteCard>,
     /// The map's upper left corner and its width, if there is one.
     pub map: Option<(Point, f64)>,
     pub has_shops: bool,
@@ -100,7 +100,7 @@ pub struct MoveMark {
 pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
     let is_shown = |link: &LinkFrame| match (link.a.node(), link.b.client()) {
         (Some(node), Some(client)) => {
-            map.run.is_on_stage(client)
+            map.run.is_client_shown(client)
                 && map.run.frame.clients.get(client.index()).is_some_and(|one| one.home == node)
         }
         _ => true,
@@ -117,7 +117,7 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 
 impl Map<'_> {
     /// `latencies_ms` has each client's recent latency, as the meters show it.
-    pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> Stage {
+    pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> MapPicture {
         let mut stage = draw(*self, latencies_ms);
         self.add_keys(&mut stage);
         stage
@@ -129,11 +129,11 @@ impl Map<'_> {
     }
 }
 
-fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> Stage {
+fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let frame = &map.run.frame;
     let sees_all = map.run.viewpoint.is_none();
     let (scale_km, scale_pixels) = map.state.view.scale_bar();
-    let split = Split::of(frame, map.run.pointed).filter(|_| sees_all);
+    let split = Shards::of(frame, map.run.pointed).filter(|_| sees_all);
     let marks = Marks::new(map, latencies_ms);
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let mut nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
@@ -141,18 +141,18 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> Stage {
         nodes.iter_mut().for_each(|mark| add_copies(mark, split));
     }
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
-    let mut plates = map.layout().plates.clone();
-    for plate in &mut plates {
+    let mut cards = map.layout().cards.clone();
+    for card in &mut cards {
         let mut sides =
-            map.run.session.scenario().nodes_at(plate.site).map(|node| map.run.side_of(node.into()));
-        plate.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
+            map.run.session.scenario().nodes_at(card.site).map(|node| map.run.side_of(node.into()));
+        card.side = sides.next().flatten().filter(|first| sides.all(|side| side == Some(*first)));
     }
     let dragged_site = map.drag().and_then(|drag| drag.site).map(|(site, _)| site);
     let moves_clients = dragged_site.is_some()
         && frame.clients.iter().any(|one| map.run.site_of(one.id.into()) == dragged_site);
     // No single node knows this. Outside guided scenes the status line explains it.
     let leaderless = frame.leaderless.filter(|_| sees_all && map.workspace.page.route.is_chapter());
-    Stage {
+    MapPicture {
         size: map.state.size,
         detail: map.detail(),
         keys: None,
@@ -160,8 +160,8 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> Stage {
         nodes,
         moves: split.map_or_else(Vec::new, |split| move_marks(map, &split)),
         clients: clients.map(|client| marks.client(client)).collect(),
-        lands: lands::lands(map, &plates),
-        plates,
+        lands: lands::lands(map, &cards),
+        cards,
         inside: map.state.inside.map(|site| map.run.names.site(site).to_owned()),
         map: map.world(),
         has_shops: map.run.has_shops(),
@@ -175,16 +175,16 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> Stage {
 }
 
 fn ghost(map: Map<'_>) -> Option<Ghost> {
-    let drag = map.recent_drag().filter(|drag| drag.site.is_some() == map.is_on_the_map())?;
+    let drag = map.recent_drag().filter(|drag| drag.site.is_some() == map.shows_world())?;
     let (place, label) = match drag.site {
-        Some((site, old)) => (on_the_map(old), texts::was(map.run.site_title(site, old))),
+        Some((site, old)) => (project(old), texts::was(map.run.site_title(site, old))),
         None => (drag.origin, texts::was_here(map.run.names.endpoint(drag.endpoint))),
     };
     let (from, to) = (map.state.view.point(place), map.point_of(drag.endpoint));
     (from.distance(to) > GHOST_APART).then_some(Ghost { from, to, label })
 }
 
-fn move_marks(map: Map<'_>, split: &Split<'_>) -> Vec<MoveMark> {
+fn move_marks(map: Map<'_>, split: &Shards<'_>) -> Vec<MoveMark> {
     let mark = |(from, to): (NodeId, NodeId)| {
         let (begin, end) = (map.point_of(from.into()), map.point_of(to.into()));
         MoveMark {

@@ -39,11 +39,11 @@ fn run() -> Run {
     run
 }
 
-fn lay_out(run: &Run) -> Stage {
+fn lay_out(run: &Run) -> MapPicture {
     lay_out_moving(run, None)
 }
 
-fn lay_out_moving(run: &Run, moving: Option<(Endpoint, Position)>) -> Stage {
+fn lay_out_moving(run: &Run, moving: Option<(Endpoint, Position)>) -> MapPicture {
     let (size, margin) =
         (Size { width: 600.0, height: 560.0 }, Margin { side: 72.0, top: 84.0, bottom: 84.0 });
     let view = View::fit(run.frame.nodes.iter().map(|node| node.position), size, margin);
@@ -168,7 +168,7 @@ fn nothing_covers_anything_up_to_32_nodes() {
                         }
                     })
                     .collect();
-                areas.extend(stage.plates.iter().map(|plate| plate.ground));
+                areas.extend(stage.cards.iter().map(|card| card.ground));
                 let is_bad = |(place, area): (usize, &Rect)| {
                     !area.inside(size) || areas[..place].iter().any(|other| other.overlap(area) > 1.0)
                 };
@@ -190,8 +190,8 @@ fn a_cable_bends_around_a_site_in_its_way() {
     use netsplit_scenario::edit::templates::round_robin;
     let lab = crate::map::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
     let stage = lab.picture(Side::A);
-    let (curve, london) = (stage.links[1].curve, stage.plates[1].ground);
-    assert!(london.meets(stage.plates[0].ground.centre, stage.plates[2].ground.centre));
+    let (curve, london) = (stage.links[1].curve, stage.cards[1].ground);
+    assert!(london.meets(stage.cards[0].ground.centre, stage.cards[2].ground.centre));
     assert!((0..=20).map(|step| curve.at(f64::from(step) / 20.0)).all(|at| !london.meets(at, at)));
     let top = curve.at(0.5);
     let swiped = crossed(&stage.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));

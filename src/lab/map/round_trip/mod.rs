@@ -12,7 +12,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::Map;
-use crate::map::input::state::{Drag, Dropped, Hold};
+use crate::map::input::state::{Drag, Dropped, Gesture};
 
 /// The most keys whose writes are averaged, where different keys have different replicas.
 const SAMPLED_KEYS: u32 = 64;
@@ -216,8 +216,8 @@ impl Map<'_> {
 
     /// The drag in progress, if it changes distances. Carrying a node to another site changes nothing until it is dropped.
     pub(crate) fn drag(&self) -> Option<Drag> {
-        let Hold::Endpoint(drag) = self.state.hold else { return None };
-        (drag.site.is_some() || !self.is_on_the_map()).then_some(drag)
+        let Gesture::Endpoint(drag) = self.state.hold else { return None };
+        (drag.site.is_some() || !self.shows_world()).then_some(drag)
     }
 
     /// The drag in progress, or the last one if it is recent and nothing was changed since.

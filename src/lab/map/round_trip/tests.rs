@@ -10,7 +10,7 @@ use netsplit_sim::ids::SiteId;
 use super::*;
 use crate::Lab;
 use crate::map::health::tests::{running, with, world};
-use crate::run::projection::on_the_map;
+use crate::run::projection::project;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
@@ -18,8 +18,7 @@ use crate::shell::tests::play_on;
 
 /// Drags Tokyo to Singapore, and returns the function that drops it.
 fn drag_tokyo(lab: &mut Lab) -> impl Fn(&mut Lab) + use<> {
-    let point =
-        |city| lab.maps[Side::A].view().point(on_the_map(City::find(city).expect("it is known").place));
+    let point = |city| lab.maps[Side::A].view().point(project(City::find(city).expect("it is known").place));
     let (from, to) = (point("Tokyo"), point("Singapore"));
     lab.apply(|lab| lab.press_map(Side::A, Some(Target::Site(SiteId(2))), from, false));
     lab.move_pointer(to);
@@ -110,7 +109,7 @@ fn a_drag_shows_the_old_and_the_new_time_and_renames_the_site() {
     let (stage, (_, after, caption)) = (lab.picture(Side::A), highlighted(&lab).expect("it is there"));
     assert!(after == time && !caption.contains("estimate"), "{after} {caption}");
     assert_eq!(stage.ghost.expect("it stays for a while").label, "was Tokyo");
-    assert_eq!([&stage.plates[2].name, &stage.plates[2].title], ["Tokyo", "Singapore"]);
+    assert_eq!([&stage.cards[2].name, &stage.cards[2].title], ["Tokyo", "Singapore"]);
     assert_eq!(lab.run(Side::A).names.sites[2], "Singapore");
     play_on(&mut lab, 8_000);
     assert!(lab.picture(Side::A).ghost.is_none() && !highlighted(&lab).expect("it is there").1.contains('→'));

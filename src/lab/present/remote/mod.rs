@@ -13,7 +13,7 @@ use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::present::list::{self, Kind, View};
-use crate::present::{ON_THE_WALL, Showing, Step};
+use crate::present::{STORED_SCREEN, Showing, Step};
 use crate::run::side::Side;
 use crate::texts;
 use crate::workspace::Workspace;
@@ -106,7 +106,7 @@ impl Present {
             Some(at) => format!("{at} {}", list::write(&self.list)),
             None => format!("-{} {}", self.showing.begins.0, self.question),
         };
-        out.push(Effect::Store(ON_THE_WALL, stored));
+        out.push(Effect::Store(STORED_SCREEN, stored));
     }
 
     /// After a reload the same run is on the wall, at its beginning and with its answer hidden.
@@ -191,7 +191,7 @@ impl Present {
     /// Whether the run has answered the question.
     pub fn is_decided(&self, workspace: &Workspace, guided: &Guided) -> bool {
         if self.is_scene_shown() {
-            return self.is_scene_through(workspace, guided);
+            return self.is_scene_finished(workspace, guided);
         }
         let Showing { stops, stop, .. } = &self.showing;
         !self.waits() && (stops.is_empty() || stop + 1 == stops.len() && self.caption(workspace).is_some())

@@ -16,9 +16,9 @@ impl Present {
         matches!(self.kind(), Kind::Scene(_) | Kind::Guided(_))
     }
 
-    pub(super) fn is_scene_through(&self, workspace: &Workspace, guided: &Guided) -> bool {
+    pub(super) fn is_scene_finished(&self, workspace: &Workspace, guided: &Guided) -> bool {
         match (self.kind(), guided.current(workspace)) {
-            (Kind::Scene(_), _) => self.showing.is_scene_through,
+            (Kind::Scene(_), _) => self.showing.is_scene_finished,
             (_, Some((scene, guide))) => {
                 let talk = guide.dialogue(scene);
                 talk.is_finished(&talk.buttons(Vec::new()))
@@ -30,7 +30,7 @@ impl Present {
 
     /// What the theatre's page tells.
     pub fn set_scene_finished(&mut self, is_through: bool) {
-        self.showing.is_scene_through = is_through;
+        self.showing.is_scene_finished = is_through;
     }
 
     /// Goes on, or presses the button at a place.

@@ -254,11 +254,11 @@ fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
     });
     say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
     say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-    assert!(lab.present.hides_run() && !lab.present.tells_outcome());
+    assert!(lab.present.hides_run() && !lab.present.shows_outcome());
     say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
     assert_eq!((lab.present.hides_run(), lab.workspace.clock.speed), (false, 3));
     say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
-    assert_eq!((seen(&lab), lab.present.tells_outcome()), ((Some(1), Step::Asked), true));
+    assert_eq!((seen(&lab), lab.present.shows_outcome()), ((Some(1), Step::Asked), true));
     say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));
     assert_eq!(seen(&lab), (Some(0), Step::Revealed));
 }

@@ -13,7 +13,7 @@ use crate::units;
 /// `None` if the run is about more than one seat.
 pub(super) fn told(run: &Run, key: Key) -> Option<String> {
     let operations = &run.session.cluster().history().operations;
-    let own = || operations.iter().filter(|one| run.is_on_stage(one.client));
+    let own = || operations.iter().filter(|one| run.is_client_shown(one.client));
     let is_quiet = run.session.scenario().clients.iter().all(|client| client.pace == Pace::Silent);
     if !run.has_shops() || !is_quiet || run.session.is_sharded() || own().any(|one| one.call.key() != key) {
         return None;

@@ -66,24 +66,24 @@ impl Bar {
 /// Sorts the bars and sets their edges. What lies after `now` isn't known yet.
 pub(super) fn arrange(bars: &mut [Bar], now: Time) {
     bars.put_in_order_by_key(|bar| (bar.from, !bar.who.is_empty()));
-    let mut moments = Vec::new();
+    let mut markers = Vec::new();
     for bar in bars.iter_mut() {
         // An operation that takes no time still needs room.
         bar.to = if bar.to > now { Time::MAX } else { bar.to.max(Time(bar.from.0 + 1)) };
-        moments.extend([bar.from, bar.to]);
+        markers.extend([bar.from, bar.to]);
     }
-    moments.put_in_order();
-    moments.dedup();
-    let rank = |at: Time| moments.partition_point(|moment| *moment < at);
-    let mut positions: Vec<f64> = (0..moments.len()).map(|rank| rank as f64).collect();
-    for end in 0..moments.len() {
+    markers.put_in_order();
+    markers.dedup();
+    let rank = |at: Time| markers.partition_point(|moment| *moment < at);
+    let mut positions: Vec<f64> = (0..markers.len()).map(|rank| rank as f64).collect();
+    for end in 0..markers.len() {
         for bar in bars.iter().filter(|bar| rank(bar.to) == end) {
             let lacking = (WIDTH - positions[end] + positions[rank(bar.from)]).max(0.0);
             positions[end..].iter_mut().for_each(|position| *position += lacking);
         }
     }
     for bar in bars {
-        bar.edges = [bar.from, bar.to].map(|at| positions[rank(at)] / positions[moments.len() - 1]);
+        bar.edges = [bar.from, bar.to].map(|at| positions[rank(at)] / positions[markers.len() - 1]);
     }
 }
 

@@ -15,7 +15,7 @@ const ENTRIES: usize = 6;
 /// The most logs that are searched.
 const FEW: usize = 4;
 
-pub struct Parting {
+pub struct LogDivergence {
     pub says: String,
     /// The log that gives way, then the leader's, each with the name of its node.
     pub logs: [(String, Vec<Entry>); 2],
@@ -30,7 +30,7 @@ pub struct Entry {
 }
 
 impl Why {
-    pub fn log_divergence(&mut self, workspace: &Workspace, side: Side) -> Option<Parting> {
+    pub fn log_divergence(&mut self, workspace: &Workspace, side: Side) -> Option<LogDivergence> {
         let run = &workspace.runs[side];
         let (leader, now) = (run.leader().filter(|_| !workspace.clock.rebuilding)?, run.session.now());
         let node = |id: NodeId| &run.frame.nodes[id.index()];
@@ -61,16 +61,16 @@ impl Why {
         let says = match logs.disputed() {
             (0, 0) => texts::has_dropped(&rows[0].0, &rows[1].0),
             (_, 0) => return None,
-            (_, 1) => texts::will_drop(&rows[0].0, texts::ONE_ENTRY, &rows[1].0, run.doom()),
+            (_, 1) => texts::will_drop(&rows[0].0, texts::ONE_ENTRY, &rows[1].0, run.discard_label()),
             (_, doomed) => texts::will_drop(
                 &rows[0].0,
                 texts::entries(units::grouped(doomed as f64)),
                 &rows[1].0,
-                run.doom(),
+                run.discard_label(),
             ),
         };
         self.divergence[side] = parted;
         // A snapshot may have taken their place.
-        logs.each().all(|log| log.compacted <= from as u64).then_some(Parting { says, logs: rows })
+        logs.each().all(|log| log.compacted <= from as u64).then_some(LogDivergence { says, logs: rows })
     }
 }

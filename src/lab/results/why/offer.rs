@@ -11,7 +11,7 @@ use netsplit_sim::time::Time;
 use super::{Why, texts};
 use crate::run::Run;
 use crate::run::causes::Subject;
-use crate::run::replication_modes::{self, Rule};
+use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
@@ -20,7 +20,7 @@ pub struct Offer {
     pub label: String,
     /// The drawback of the other protocol.
     pub price: &'static str,
-    pub(crate) rule: &'static Rule,
+    pub(crate) rule: &'static ReplicationMode,
 }
 
 impl Why {
@@ -58,7 +58,7 @@ impl Why {
 
 /// The run under another protocol, with all its faults applied at time zero. That is enough to read the contract,
 /// which a wiped disk or a forced promotion weakens. `None` if the protocol lacks an operation that the clients use.
-fn after_same_faults(run: &Run, rule: &Rule) -> Option<Session> {
+fn after_same_faults(run: &Run, rule: &ReplicationMode) -> Option<Session> {
     let (mut scenario, _) = rule.over(run.session.scenario());
     scenario.script.iter_mut().for_each(|step| step.at = Time::ZERO);
     let mut session = Session::new(scenario).ok()?;

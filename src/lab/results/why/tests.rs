@@ -135,8 +135,8 @@ fn subjects(lab: &mut Lab) -> Vec<Subject> {
         lab.checks
             .results(&mut lab.workspace.runs[Side::A])
             .iter()
-            .filter(|lamp| lamp.kind == VerdictKind::Broken)
-            .map(|lamp| Subject::Violation(lamp.name)),
+            .filter(|check| check.kind == VerdictKind::Broken)
+            .map(|check| Subject::Violation(check.name)),
     );
     all
 }

@@ -170,7 +170,7 @@ impl Run {
     pub(crate) fn takeovers(&self) -> Vec<(Time, NodeId)> {
         let notes = &self.session.about().notes;
         let took_over = notes.iter().position(|note| matches!(note.name, "became leader" | "became primary"));
-        let events = self.moments.latest(self.session.cluster().trace());
+        let events = self.markers.latest(self.session.cluster().trace());
         let takeovers = events.filter_map(|(_, event)| match event.kind {
             EventKind::Noted { node, note } if Some(note.into()) == took_over => Some((event.at, node)),
             _ => None,

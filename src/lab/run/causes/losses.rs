@@ -95,7 +95,7 @@ impl Run {
     }
 
     /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
-    pub fn doom(&self) -> &'static str {
+    pub fn discard_label(&self) -> &'static str {
         if self.is_doom_certain() { crate::texts::runs::DOOMED } else { crate::texts::runs::MAYBE_DOOMED }
     }
 }

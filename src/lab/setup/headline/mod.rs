@@ -12,7 +12,7 @@ use crate::page::Page;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
-use crate::run::replication_modes::{self, Rule};
+use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::texts::headline as texts;
 use crate::workspace::Workspace;
@@ -22,20 +22,20 @@ pub const FOCUSED_CHOICE: &str = "word-choice";
 
 /// A phrase of the sentence that has a menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Word {
-    Machines,
-    Places,
-    Rule,
+pub enum Phrase {
+    Nodes,
+    Placement,
+    Replication,
     Sharding,
 }
 
-impl Word {
+impl Phrase {
     /// The id of its element.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Machines => "word-machines",
-            Self::Places => "word-places",
-            Self::Rule => "word-rule",
+            Self::Nodes => "word-machines",
+            Self::Placement => "word-places",
+            Self::Replication => "word-rule",
             Self::Sharding => "word-sharding",
         }
     }
@@ -45,7 +45,7 @@ impl Word {
 pub struct Part {
     pub text: String,
     /// `None` if the phrase can't be changed in this run.
-    pub word: Option<Word>,
+    pub word: Option<Phrase>,
     /// The punctuation after the phrase.
     pub end: &'static str,
 }
@@ -65,9 +65,9 @@ pub struct Choice {
 enum Change {
     /// The entry describes the present settings, which the menu doesn't offer.
     Nothing,
-    Machines(usize),
-    Places(&'static [&'static str]),
-    Rule(&'static Rule),
+    Nodes(usize),
+    Placement(&'static [&'static str]),
+    Replication(&'static ReplicationMode),
     /// The id of a scheme, or `None` for no sharding.
     Sharding(Option<&'static str>),
 }
@@ -93,10 +93,10 @@ pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
     // The ticket shops are a fixed story, and other places or sharding would make a task a different task.
     let is_free = !run.has_shops() && page.assignment().is_none();
     [
-        part(Word::Machines, !run.has_shops(), nodes::phrase(run), ""),
-        part(Word::Places, is_free, placement::phrase(run), ","),
-        part(Word::Rule, true, replication::current(run).says, ","),
-        part(Word::Sharding, is_free, sharding::current(run).says, "."),
+        part(Phrase::Nodes, !run.has_shops(), nodes::phrase(run), ""),
+        part(Phrase::Placement, is_free, placement::phrase(run), ","),
+        part(Phrase::Replication, true, replication::current(run).says, ","),
+        part(Phrase::Sharding, is_free, sharding::current(run).says, "."),
     ]
 }
 
@@ -116,12 +116,12 @@ pub fn note(run: &Run) -> &str {
 }
 
 /// The entries of a menu. Exactly one of them is chosen.
-pub fn choices(run: &Run, word: Word) -> Vec<Choice> {
+pub fn choices(run: &Run, word: Phrase) -> Vec<Choice> {
     let (mut choices, current) = match word {
-        Word::Machines => (nodes::choices(run), Choice::custom(nodes::phrase(run), "", "")),
-        Word::Places => (placement::choices(run), Choice::custom(placement::phrase(run), "", "")),
-        Word::Rule => (replication::choices(run), replication::current(run)),
-        Word::Sharding => (sharding::choices(run), sharding::current(run)),
+        Phrase::Nodes => (nodes::choices(run), Choice::custom(nodes::phrase(run), "", "")),
+        Phrase::Placement => (placement::choices(run), Choice::custom(placement::phrase(run), "", "")),
+        Phrase::Replication => (replication::choices(run), replication::current(run)),
+        Phrase::Sharding => (sharding::choices(run), sharding::current(run)),
     };
     if choices.iter().all(|choice| !choice.is_chosen) {
         choices.push(current);
@@ -130,7 +130,7 @@ pub fn choices(run: &Run, word: Word) -> Vec<Choice> {
 }
 
 /// Keeps the replication phrase true of a changed cluster: “every backup” and “a majority” depend on its size.
-fn keep_rule(run: &Run, scenario: &mut Scenario) {
+fn keep_mode(run: &Run, scenario: &mut Scenario) {
     if let Some(rule) = replication_modes::current(&run.session) {
         rule.apply(scenario);
     }
@@ -139,16 +139,16 @@ fn keep_rule(run: &Run, scenario: &mut Scenario) {
 /// The menu of the sentence that is open, if any.
 #[derive(Default)]
 pub struct Headline {
-    open: Option<Word>,
+    open: Option<Phrase>,
 }
 
 impl Headline {
-    pub fn open_menu(&self) -> Option<Word> {
+    pub fn open_menu(&self) -> Option<Phrase> {
         self.open
     }
 
     /// Returns whether the menu is open now.
-    pub(crate) fn toggle_menu(&mut self, word: Word, out: &mut Outbox) -> bool {
+    pub(crate) fn toggle_menu(&mut self, word: Phrase, out: &mut Outbox) -> bool {
         if self.open == Some(word) {
             self.close_menu(out);
         } else {
@@ -172,18 +172,18 @@ impl Headline {
     pub(crate) fn choose(
         &mut self,
         workspace: &mut Workspace,
-        word: Word,
+        word: Phrase,
         number: usize,
-    ) -> Option<&'static Rule> {
+    ) -> Option<&'static ReplicationMode> {
         self.close_menu(&mut workspace.out);
         let choice =
             choices(&workspace.runs[Side::A], word).into_iter().nth(number).filter(|one| !one.is_chosen)?;
         workspace.begin_undo_group();
         match choice.change {
             Change::Nothing => {}
-            Change::Machines(count) => nodes::resize_cluster(workspace, Side::A, count),
-            Change::Places(cities) => placement::move_to(workspace, Side::A, cities),
-            Change::Rule(rule) => return Some(rule),
+            Change::Nodes(count) => nodes::resize_cluster(workspace, Side::A, count),
+            Change::Placement(cities) => placement::move_to(workspace, Side::A, cities),
+            Change::Replication(rule) => return Some(rule),
             Change::Sharding(scheme) => sharding::shard_by(workspace, Side::A, scheme),
         }
         None

@@ -5,7 +5,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
 
-use super::{Change, Choice, keep_rule};
+use super::{Change, Choice, keep_mode};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::texts::headline as texts;
@@ -36,7 +36,7 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let sites = scenario.site_ids().filter(is_used).count();
     let choice = |(count, id, explains, system)| Choice {
         says: counted(count),
-        ..Choice::new(id, ["", explains, system], count == members, Change::Machines(count))
+        ..Choice::new(id, ["", explains, system], count == members, Change::Nodes(count))
     };
     SIZES.into_iter().filter(|(count, ..)| *count >= sites).map(choice).collect()
 }
@@ -46,7 +46,7 @@ pub(super) fn resize_cluster(workspace: &mut Workspace, side: Side, count: usize
     let mut scenario = workspace.runs[side].session.scenario().clone();
     forget_membership_changes(&mut scenario);
     scenario.spread_nodes(count);
-    keep_rule(&workspace.runs[side], &mut scenario);
+    keep_mode(&workspace.runs[side], &mut scenario);
     workspace.edit_from_start(side, scenario);
 }
 

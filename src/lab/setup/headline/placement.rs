@@ -6,7 +6,7 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Partitioning};
 use netsplit_sim::ids::SiteId;
 
-use super::{Change, Choice, keep_rule, listed};
+use super::{Change, Choice, keep_mode, listed};
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::texts::headline as texts;
@@ -113,8 +113,9 @@ pub(super) fn phrase(run: &Run) -> String {
 
 pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let chosen = current(run).map(|placement| placement.id);
-    let choice =
-        |one: &Placement| Choice::new(one.id, one.texts, chosen == Some(one.id), Change::Places(one.cities));
+    let choice = |one: &Placement| {
+        Choice::new(one.id, one.texts, chosen == Some(one.id), Change::Placement(one.cities))
+    };
     PLACEMENTS.iter().map(choice).collect()
 }
 
@@ -133,7 +134,7 @@ pub(super) fn move_to(workspace: &mut Workspace, side: Side, cities: &[&str]) {
         new.partitioning = Some(Partitioning { blocks: Vec::new(), ..partitioning.clone() });
     }
     new.clamp_counts();
-    keep_rule(&workspace.runs[side], &mut new);
+    keep_mode(&workspace.runs[side], &mut new);
     templates::fit_to_distances(&mut new);
     if workspace.allows(side, Lock::Protocol) && workspace.allows(side, Lock::Move) && workspace.load(new) {
         workspace.example = None;

@@ -2,7 +2,7 @@
 
 use super::{Change, Choice};
 use crate::run::Run;
-use crate::run::replication_modes::{self, Rule};
+use crate::run::replication_modes::{self, ReplicationMode};
 use crate::texts::headline as texts;
 
 /// Whether each key has one replica, which leaves a replication protocol nothing to do.
@@ -14,8 +14,8 @@ fn is_unreplicated(run: &Run) -> bool {
     }
 }
 
-fn entry(rule: &'static Rule, is_chosen: bool) -> Choice {
-    Choice::new(rule.id, [rule.says, rule.explains, rule.system], is_chosen, Change::Rule(rule))
+fn entry(rule: &'static ReplicationMode, is_chosen: bool) -> Choice {
+    Choice::new(rule.id, [rule.says, rule.explains, rule.system], is_chosen, Change::Replication(rule))
 }
 
 /// Describes the present settings, whether the menu offers them or not.

@@ -4,7 +4,7 @@ use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue;
 
-use super::{Change, Choice, keep_rule, nodes};
+use super::{Change, Choice, keep_mode, nodes};
 use crate::run::key_owners::VIRTUAL_NODES;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
@@ -95,7 +95,7 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
         }
     }
     scenario.clamp_counts();
-    keep_rule(&workspace.runs[side], &mut scenario);
+    keep_mode(&workspace.runs[side], &mut scenario);
     if workspace.edit_from_start(side, scenario) {
         workspace.example = None;
         // The map needs room for the count of moved keys.

@@ -17,7 +17,7 @@ use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 
-const WORDS: [Word; 4] = [Word::Machines, Word::Places, Word::Rule, Word::Sharding];
+const WORDS: [Phrase; 4] = [Phrase::Nodes, Phrase::Placement, Phrase::Replication, Phrase::Sharding];
 
 pub(crate) fn begun(example: &str, ms: u64) -> Lab {
     let mut lab = lab();
@@ -27,7 +27,7 @@ pub(crate) fn begun(example: &str, ms: u64) -> Lab {
 }
 
 /// Chooses the menu entry with this id, and waits for the replay.
-pub(crate) fn choose(lab: &mut Lab, word: Word, id: &str) {
+pub(crate) fn choose(lab: &mut Lab, word: Phrase, id: &str) {
     let found = headline::choices(lab.run(Side::A), word).iter().position(|choice| choice.id == id);
     lab.apply(|lab| lab.choose_phrase(word, found.unwrap_or_else(|| panic!("{word:?} has no entry {id}"))));
     settle(lab);
@@ -80,12 +80,12 @@ fn every_offered_entry_has_an_explanation_and_a_system() {
     for choice in WORDS.into_iter().flat_map(|word| headline::choices(lab.run(Side::A), word)) {
         assert!(choice.explains.ends_with('.') && !choice.system.is_empty(), "{}", choice.says);
     }
-    let eventual = headline::choices(lab.run(Side::A), Word::Rule)
+    let eventual = headline::choices(lab.run(Side::A), Phrase::Replication)
         .into_iter()
         .filter(|one| one.explains.contains("Eventually consistent"));
     assert_eq!(eventual.map(|choice| choice.id).collect::<Vec<_>>(), ["read-replicas", "one", "gossip"]);
     // “No sharding” replaces the scheme with a single shard.
-    assert_eq!(headline::choices(lab.run(Side::A), Word::Sharding).len(), partitioning::ALL.len());
+    assert_eq!(headline::choices(lab.run(Side::A), Phrase::Sharding).len(), partitioning::ALL.len());
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn examples_without_sites_have_a_true_sentence() {
 #[test]
 fn a_protocol_that_cannot_be_sharded_says_why() {
     for protocol in ["masking", "two-phase-commit"] {
-        let choices = headline::choices(opened(five_nodes(protocol, &[])).run(Side::A), Word::Sharding);
+        let choices = headline::choices(opened(five_nodes(protocol, &[])).run(Side::A), Phrase::Sharding);
         assert!(matches!(&choices[..], [only] if only.explains.ends_with("protocol first.")), "{protocol}");
     }
 }
@@ -146,18 +146,22 @@ fn changing_one_phrase_keeps_the_others_and_the_faults() {
     lab.act(Action::Site(SiteId(2), Together::CutOff));
     let faults = lab.run(Side::A).session.scenario().script.clone();
     for (word, id, sentence) in [
-        (Word::Sharding, "ring", "3 nodes on three continents, synchronous replication, hash ring sharding."),
-        (Word::Machines, "5", "5 nodes on three continents, synchronous replication, hash ring sharding."),
-        (Word::Sharding, "off", "5 nodes on three continents, synchronous replication, no sharding."),
-        (Word::Sharding, "range", "5 nodes on three continents, synchronous replication, range sharding."),
-        (Word::Rule, "raft", "5 nodes on three continents, Raft consensus, range sharding."),
+        (
+            Phrase::Sharding,
+            "ring",
+            "3 nodes on three continents, synchronous replication, hash ring sharding.",
+        ),
+        (Phrase::Nodes, "5", "5 nodes on three continents, synchronous replication, hash ring sharding."),
+        (Phrase::Sharding, "off", "5 nodes on three continents, synchronous replication, no sharding."),
+        (Phrase::Sharding, "range", "5 nodes on three continents, synchronous replication, range sharding."),
+        (Phrase::Replication, "raft", "5 nodes on three continents, Raft consensus, range sharding."),
     ] {
         choose(&mut lab, word, id);
         assert_eq!(sentence_of(&lab), sentence);
         assert_eq!(lab.run(Side::A).session.scenario().script, faults);
     }
     assert_eq!(lab.run(Side::A).session.group_size(), 3, "Raft needs three replicas to survive a failure");
-    choose(&mut lab, Word::Places, "europe");
+    choose(&mut lab, Phrase::Placement, "europe");
     assert_eq!(sentence_of(&lab), "5 nodes across Europe, Raft consensus, range sharding.");
 }
 
@@ -204,11 +208,11 @@ fn no_word_gets_around_a_lock() {
 fn backups_serve_reads_only_under_the_entry_that_says_so() {
     let mut lab = begun(WELCOME, 0);
     for (id, reads) in [("read-replicas", 1), ("synchronous", 0), ("read-replicas", 1), ("asynchronous", 0)] {
-        let index = headline::choices(lab.run(Side::A), Word::Rule)
+        let index = headline::choices(lab.run(Side::A), Phrase::Replication)
             .iter()
             .position(|choice| choice.id == id)
             .expect("it is offered");
-        lab.apply(|lab| lab.choose_phrase(Word::Rule, index));
+        lab.apply(|lab| lab.choose_phrase(Phrase::Replication, index));
         crate::shell::tests::settle(&mut lab);
         assert_eq!(replication_modes::setting(&lab.run(Side::A).session, "reads"), Some(reads), "{id}");
         assert_eq!(replication_modes::current(&lab.run(Side::A).session).map(|rule| rule.id), Some(id));

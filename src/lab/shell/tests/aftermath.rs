@@ -90,7 +90,7 @@ fn the_list_stays_after_the_repair() {
     );
     play_on(&mut lab, 3_000);
     let stage = lab.picture(Side::A);
-    assert_eq!(stage.plates.iter().map(|plate| plate.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
+    assert_eq!(stage.cards.iter().map(|card| card.side).collect::<Vec<_>>(), [0, 1, 1].map(Some));
     let coming = lost_writes::list(&mut lab.workspace, Side::A, false).expect("there are two primaries");
     assert!(coming.title.ends_with("writes will be lost"), "{}", coming.title);
     let (who, values) = coming.list(lab.run(Side::A))[0].1[0].clone();

@@ -10,9 +10,9 @@ use netsplit_sim::setup::Pace;
 
 use super::{c, frames, lab, menu, n, play, press, press_item, push, script};
 use crate::geometry::Point;
-use crate::map::menu::model::Does;
+use crate::map::menu::model::Command;
 use crate::page::effect::Effect;
-use crate::page::keystroke::StageKey;
+use crate::page::keystroke::MapKey;
 use crate::page::outbox::Tone;
 use crate::run::selection::Target;
 use crate::run::side::Side;
@@ -138,7 +138,7 @@ fn the_list_of_messages_has_the_same_menu_by_keyboard() {
     };
     let before = listed(&lab);
     assert!(before.contains(&message), "{before:?}");
-    push(&mut lab, Target::Message(message), StageKey::Menu);
+    push(&mut lab, Target::Message(message), MapKey::Menu);
     assert_eq!(lab.maps[Side::A].menu(), Some(Target::Message(message)));
     press_item(&mut lab, "duplicate", 0);
     assert_eq!(listed(&lab).len(), before.len() + 1);
@@ -214,7 +214,7 @@ fn random_faults_are_steps_and_one_undo_takes_them_all_back() {
     lab.setup.toggle_fault(Fault::Cut);
     lab.enter("plan_rate", &Entry::Number(2_000.0), true);
     assert!(script(&lab).is_empty(), "the form alone changes nothing");
-    assert_eq!(lab.setup.faults().chosen, [Fault::Crash, Fault::Pause]);
+    assert_eq!(lab.setup.faults().chosen(), [Fault::Crash, Fault::Pause]);
     lab.apply(|lab| lab.setup.add_faults(&mut lab.workspace));
     let steps = script(&lab).len();
     assert!(steps > 40, "{steps} steps of two kinds at 2,000 a minute for two seconds");
@@ -350,8 +350,8 @@ fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
             let group = menu.groups.iter().find(|group| group.name == "commands").expect("commands");
             let item = group.items.iter().find(|item| item.name == command.id).expect(command.id);
             let told = match &item.does {
-                Does::One(action) => action.clone(),
-                Does::OneOf(choices) => choices[0].1.clone(),
+                Command::One(action) => action.clone(),
+                Command::OneOf(choices) => choices[0].1.clone(),
                 other => panic!("{other:?}"),
             };
             let target = command.target.then_some(NodeId(1));

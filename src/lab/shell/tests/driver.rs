@@ -6,7 +6,7 @@ use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
 use crate::geometry::{Point, Size};
-use crate::map::menu::model::Does;
+use crate::map::menu::model::Command;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
@@ -23,7 +23,7 @@ pub(crate) trait Driver {
     }
 
     fn act_by_menu(&mut self, action: Action) {
-        self.apply(|lab| lab.run_command(Side::A, &Does::One(action)));
+        self.apply(|lab| lab.run_command(Side::A, &Command::One(action)));
     }
 
     fn open_example(&mut self, number: usize) {

@@ -12,7 +12,7 @@ use crate::geometry::Point;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::{Entry, Field};
-use crate::setup::headline::{self, Word};
+use crate::setup::headline::{self, Phrase};
 use crate::setup::settings::{self, Settings};
 use crate::setup::{self, topology};
 use crate::shell::tests::driver::Driver;
@@ -30,7 +30,7 @@ impl Lecturer {
     fn builds(number: u64) -> Lab {
         let mut lecturer = Self { lab: page("#/lab"), luck: number };
         lecturer.lab.apply(|lab| setup::examples::welcome(&mut lab.workspace, ""));
-        for word in [Word::Places, Word::Machines, Word::Rule] {
+        for word in [Phrase::Placement, Phrase::Nodes, Phrase::Replication] {
             let choice = lecturer.picks(headline::choices(lecturer.lab.run(Side::A), word).len());
             lecturer.lab.apply(|lab| lab.choose_phrase(word, choice));
             settle(&mut lecturer.lab);

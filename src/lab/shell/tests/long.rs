@@ -5,7 +5,7 @@ use netsplit_scenario::format::text;
 use netsplit_sim::ids::OpId;
 
 use super::*;
-use crate::charts::choice::Chart;
+use crate::charts::choice::ChartKind;
 use crate::page::panels::Panel;
 use crate::run::selection::Selected;
 use crate::shell::tests::driver::Driver;
@@ -38,11 +38,11 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     lab.views[Side::A].spacetime.toggle_routine();
     assert!(!lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows.is_empty());
     lab.views[Side::A].spacetime.toggle_routine();
-    lab.views[Side::A].charts.chart = Chart::Traffic;
+    lab.views[Side::A].charts.choose_chart(ChartKind::Traffic);
     assert!(
         lab.views[Side::A]
             .charts
-            .figure(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity())
+            .draw(&mut lab.workspace.runs[Side::A], lab.percentiles.quantity())
             .notes
             .iter()
             .any(|note| note.contains("cleared"))
@@ -50,7 +50,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     lab.workspace.page.show_view(Some(Panel::EVENTS), &mut lab.workspace.out);
     lab.tick(20.0, &mut || true);
     assert_eq!(
-        lab.views[Side::A].events.matches.len(),
+        lab.views[Side::A].events.matches().len(),
         lab.run(Side::A).session.cluster().trace().kept().len()
     );
     lab.run_mut(Side::A).select(Some(Selected::Operation(OpId(0))));
@@ -63,7 +63,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     lab.run_mut(Side::A).select(None);
     lab.scrub(Time(2_000_000_000));
     settle(&mut lab);
-    lab.views[Side::A].spacetime.window = Default::default();
+    lab.views[Side::A].spacetime = Default::default();
     assert_eq!(
         (
             lab.run(Side::A).session.hash(),

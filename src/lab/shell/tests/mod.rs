@@ -11,10 +11,10 @@ use netsplit_sim::time::{Span, Time};
 
 use super::To;
 use crate::geometry::{Point, Size};
-use crate::map::menu::model::{Does, Menu};
+use crate::map::menu::model::{Command, Menu};
 use crate::map::picture::Cut;
 use crate::page::effect::{Effect, Theme};
-use crate::page::keystroke::StageKey;
+use crate::page::keystroke::MapKey;
 use crate::page::outbox::Tone;
 use crate::playback;
 use crate::results::checks;
@@ -37,7 +37,7 @@ mod links;
 
 mod long;
 
-mod moments;
+mod playhead;
 
 mod returning;
 
@@ -154,13 +154,13 @@ fn press_item(lab: &mut Lab, name: &str, choice: usize) -> Vec<Effect> {
     let mut items = menu.items.iter().chain(menu.groups.iter().flat_map(|group| &group.items));
     let item = items.find(|item| item.name == name).unwrap_or_else(|| panic!("no item {name}: {menu:?}"));
     let does = match &item.does {
-        Does::OneOf(choices) => Does::One(choices[choice].1.clone()),
+        Command::OneOf(choices) => Command::One(choices[choice].1.clone()),
         does => does.clone(),
     };
     lab.dispatch(To::A, &|lab, side| lab.run_command(side, &does))
 }
 
-fn push(lab: &mut Lab, on: Target, key: StageKey) -> Vec<Effect> {
+fn push(lab: &mut Lab, on: Target, key: MapKey) -> Vec<Effect> {
     lab.dispatch(To::A, &|lab, side| lab.maps[side].press_key(&mut lab.workspace, on, key, false))
 }
 
@@ -323,22 +323,22 @@ fn the_keyboard_grabs_moves_drops_and_restores() {
     let mut lab = lab();
     let node = Target::Endpoint(n(1));
     let origin = lab.run(Side::A).place_of(n(1));
-    push(&mut lab, node, StageKey::Enter);
-    let said = push(&mut lab, node, StageKey::Right);
+    push(&mut lab, node, MapKey::Enter);
+    let said = push(&mut lab, node, MapKey::Right);
     assert!(matches!(&said[..], [Effect::Announce(text)] if text.contains("km") && text.contains("ms")));
-    push(&mut lab, node, StageKey::Escape);
+    push(&mut lab, node, MapKey::Escape);
     assert_eq!(lab.run(Side::A).place_of(n(1)), origin);
     assert!(script(&lab).is_empty());
-    push(&mut lab, node, StageKey::Enter);
-    push(&mut lab, node, StageKey::Right);
-    push(&mut lab, node, StageKey::Down);
-    push(&mut lab, node, StageKey::Enter);
+    push(&mut lab, node, MapKey::Enter);
+    push(&mut lab, node, MapKey::Right);
+    push(&mut lab, node, MapKey::Down);
+    push(&mut lab, node, MapKey::Enter);
     let moved = lab.run(Side::A).place_of(n(1));
     assert!(moved.x_km > origin.x_km && moved.y_km > origin.y_km);
     let step = moved.x_km - origin.x_km;
-    push(&mut lab, node, StageKey::Enter);
-    lab.apply(|lab| lab.maps[Side::A].press_key(&mut lab.workspace, node, StageKey::Left, true));
-    push(&mut lab, node, StageKey::Enter);
+    push(&mut lab, node, MapKey::Enter);
+    lab.apply(|lab| lab.maps[Side::A].press_key(&mut lab.workspace, node, MapKey::Left, true));
+    push(&mut lab, node, MapKey::Enter);
     assert!(moved.x_km - lab.run(Side::A).place_of(n(1)).x_km < step, "Shift is finer");
 }
 
@@ -349,11 +349,11 @@ fn arrows_walk_over_endpoints_and_links() {
         [Effect::Focus(Side::A, target)] => *target,
         other => panic!("{other:?}"),
     };
-    assert_eq!(to(push(&mut lab, Target::Endpoint(n(3)), StageKey::Right)), Target::Endpoint(c(1)));
-    assert_eq!(to(push(&mut lab, Target::Endpoint(n(1)), StageKey::Left)), Target::Endpoint(c(3)));
-    let first = to(push(&mut lab, Target::Link(n(2), n(3)), StageKey::First));
+    assert_eq!(to(push(&mut lab, Target::Endpoint(n(3)), MapKey::Right)), Target::Endpoint(c(1)));
+    assert_eq!(to(push(&mut lab, Target::Endpoint(n(1)), MapKey::Left)), Target::Endpoint(c(3)));
+    let first = to(push(&mut lab, Target::Link(n(2), n(3)), MapKey::First));
     assert_eq!(first, Target::Link(n(1), n(2)));
-    push(&mut lab, first, StageKey::Enter);
+    push(&mut lab, first, MapKey::Enter);
     assert_eq!(cut(&lab, n(1), n(2)), Cut::Both);
     let stops = lab.picture(Side::A).links.iter().filter(|link| link.tab_stop).count();
     assert_eq!(stops, 1, "Tab stops once");
@@ -567,9 +567,9 @@ fn the_panels_follow_the_run() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 10_000);
-    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
-    assert_eq!(lamps.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
-    assert!(lamps.iter().all(|lamp| lamp.promised && lamp.kind != VerdictKind::Broken));
+    let results = checks::check_results(&mut lab.run_mut(Side::A).session, None);
+    assert_eq!(results.len(), netsplit_checkers::LIVE.len() - 1, "nothing is written together");
+    assert!(results.iter().all(|check| check.promised && check.kind != VerdictKind::Broken));
     lab.run_mut(Side::A).session.metrics();
     let latency = crate::charts::latency::latency(lab.run(Side::A), &[]);
     assert!(
@@ -594,11 +594,11 @@ fn reading_anywhere_shows_a_broken_promise_with_its_witness() {
     lab.choose_speed(16);
     lab.toggle_play();
     frames(&mut lab, 3_000);
-    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, Some("linearizable"));
-    let lamp = lamps.iter().find(|lamp| lamp.open).expect("unfolded");
-    assert_eq!((lamp.kind, lamp.promised), (VerdictKind::Broken, false));
-    assert!(!lamp.sentence.is_empty() && !lamp.operations.is_empty());
-    let at = lamp.at.expect("it has an instant");
+    let results = checks::check_results(&mut lab.run_mut(Side::A).session, Some("linearizable"));
+    let check = results.iter().find(|check| check.open).expect("unfolded");
+    assert_eq!((check.kind, check.promised), (VerdictKind::Broken, false));
+    assert!(!check.sentence.is_empty() && !check.operations.is_empty());
+    let at = check.at.expect("it has an instant");
     lab.scrub(at);
     frames(&mut lab, 100);
     assert_eq!(lab.run(Side::A).session.now(), at);
@@ -689,8 +689,8 @@ fn the_second_example_breaks_a_promise_soon_enough_to_be_watched() {
     lab.open_example(1);
     lab.toggle_play();
     frames(&mut lab, 12_000);
-    let lamps = checks::lamps(&mut lab.run_mut(Side::A).session, None);
+    let results = checks::check_results(&mut lab.run_mut(Side::A).session, None);
     let broken: Vec<_> =
-        lamps.iter().filter(|lamp| lamp.kind == VerdictKind::Broken).map(|lamp| lamp.name).collect();
+        results.iter().filter(|check| check.kind == VerdictKind::Broken).map(|check| check.name).collect();
     assert!(broken.contains(&"linearizable"), "{broken:?} after twelve seconds at the speed of the start");
 }

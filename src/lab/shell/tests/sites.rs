@@ -12,7 +12,7 @@ use super::{c, cut, drag, n, page, place, press_item, push, script};
 use crate::Lab;
 use crate::geometry::{Point, Rect, Size};
 use crate::map::picture::Cut;
-use crate::page::keystroke::StageKey;
+use crate::page::keystroke::MapKey;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::topology;
@@ -61,7 +61,7 @@ fn a_site_is_dragged_as_one() {
 #[test]
 fn what_is_put_back_is_where_it_was() {
     let mut lab = lab();
-    for key in [StageKey::Enter, StageKey::Right, StageKey::Escape] {
+    for key in [MapKey::Enter, MapKey::Right, MapKey::Escape] {
         push(&mut lab, Target::Endpoint(n(5)), key);
     }
     assert!(script(&lab).is_empty(), "{:?}", script(&lab));
@@ -113,14 +113,11 @@ fn plates_make_room_for_each_other() {
         let mut lab = over(cities);
         lab.resize(Size { width, height });
         lab.maps[Side::A].fit(&lab.workspace);
-        let plates: Vec<Rect> = lab.picture(Side::A).plates.iter().map(|plate| plate.ground).collect();
-        assert_eq!(plates.len(), cities.len());
-        for (place, plate) in plates.iter().enumerate() {
-            assert!(plate.inside(lab.maps[Side::A].size()), "{plate:?}");
-            assert!(
-                plates[..place].iter().all(|other| other.overlap(plate) == 0.0),
-                "{cities:?}: {plates:?}"
-            );
+        let cards: Vec<Rect> = lab.picture(Side::A).cards.iter().map(|card| card.ground).collect();
+        assert_eq!(cards.len(), cities.len());
+        for (place, card) in cards.iter().enumerate() {
+            assert!(card.inside(lab.maps[Side::A].size()), "{card:?}");
+            assert!(cards[..place].iter().all(|other| other.overlap(card) == 0.0), "{cities:?}: {cards:?}");
         }
     }
 }
@@ -150,7 +147,7 @@ fn a_machine_moves_to_another_site_and_shares_its_fate() {
         (lab.run(Side::A).site_of(one), lab.run(Side::A).link(n(1), one).is_some_and(|link| link.cut_forward))
     };
     assert_eq!(carry(n(2), &|lab| place(lab, n(3))), (Some(SiteId(1)), true));
-    let city = crate::run::projection::on_the_map(
+    let city = crate::run::projection::project(
         netsplit_scenario::model::cities::City::find("Delhi").expect("known").place,
     );
     assert_eq!(carry(n(2), &|lab| lab.maps[Side::A].view().point(city)), (Some(SiteId(3)), false));
@@ -191,7 +188,7 @@ fn inside_a_site_machines_are_to_scale_and_have_their_own_cables() {
     let mut lab = lab();
     lab.apply(|lab| lab.maps[Side::A].go_inside(&mut lab.workspace, Some(SiteId(1))));
     let stage = lab.picture(Side::A);
-    assert_eq!((stage.nodes.len(), stage.clients.len(), stage.plates.len(), stage.map), (2, 1, 2, None));
+    assert_eq!((stage.nodes.len(), stage.clients.len(), stage.cards.len(), stage.map), (2, 1, 2, None));
     let (from, middle) =
         (lab.map(Side::A).point_of(n(4)), lab.maps[Side::A].view().point(lab.run(Side::A).place_of(n(4))));
     let to = Point::new(middle.x + 20.0 * lab.maps[Side::A].view().scale, middle.y);

@@ -16,7 +16,7 @@ use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::controls::{Entry, Takes};
 use crate::setup::settings::{self, Settings};
-use crate::sharding::Split;
+use crate::sharding::Shards;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::workspace::locks::Lock;
@@ -33,8 +33,8 @@ fn play(lab: &mut Lab, virtual_ms: u32) {
     super::play(lab, virtual_ms);
 }
 
-fn split(lab: &Lab) -> Split<'_> {
-    Split::shown(lab.run(Side::A)).expect("the data is split")
+fn split(lab: &Lab) -> Shards<'_> {
+    Shards::shown(lab.run(Side::A)).expect("the data is split")
 }
 
 /// The shards with their owners: `A n1, B n2`.
@@ -62,10 +62,10 @@ fn the_panel_shows_itself_where_the_data_is_split_and_only_there() {
     lab.open_example(
         crate::examples::ALL.iter().position(|example| example.title == FIGURE).expect("it is there"),
     );
-    assert_eq!(lab.page().panel, Panel::SPLIT);
+    assert_eq!(lab.page().panel, Panel::SHARDING);
     assert_eq!(shown(&lab), "A n1, B n2, C n1+n2");
     lab.open_example(0);
-    assert!(lab.page().panel == Panel::OVERVIEW && Split::shown(lab.run(Side::A)).is_none());
+    assert!(lab.page().panel == Panel::OVERVIEW && Shards::shown(lab.run(Side::A)).is_none());
 }
 
 #[test]
@@ -148,8 +148,8 @@ fn a_node_that_stands_by_joins_by_its_button_and_leaves_again() {
     press_item(&mut lab, "leave", 0);
     play(&mut lab, 8_000);
     assert!(!split(&lab).map.nodes.contains(&NodeId(4)));
-    let lamps = crate::results::checks::lamps(&mut lab.run_mut(Side::A).session, None);
-    let lost = lamps.iter().find(|lamp| lamp.name == "no-lost-writes").expect("there is one");
+    let results = crate::results::checks::check_results(&mut lab.run_mut(Side::A).session, None);
+    let lost = results.iter().find(|check| check.name == "no-lost-writes").expect("there is one");
     assert_ne!(lost.kind, VerdictKind::Broken, "{}", lost.sentence);
 }
 

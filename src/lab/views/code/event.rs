@@ -16,7 +16,7 @@ pub fn event(run: &Run) -> Option<EventId> {
     let trace = run.session.cluster().trace();
     let latest = |wanted: &dyn Fn(EventKind) -> bool| {
         let mut events = trace.before(trace.len()).take(FAR);
-        events.find(|(_, event)| wanted(event.kind) && run.is_in_sight(event)).map(|(id, _)| id)
+        events.find(|(_, event)| wanted(event.kind) && run.is_visible(event)).map(|(id, _)| id)
     };
     let selected = match run.selected {
         Some(Selected::Event(id)) => Some(id),
@@ -43,7 +43,7 @@ pub fn event(run: &Run) -> Option<EventId> {
         }
         Some(Selected::Target(Target::Link(..) | Target::Site(_))) | None => None,
     };
-    let in_sight = |id: &EventId| trace.get(id.index()).is_some_and(|event| run.is_in_sight(event));
+    let in_sight = |id: &EventId| trace.get(id.index()).is_some_and(|event| run.is_visible(event));
     selected.filter(in_sight).or_else(|| latest(&|kind| handler(kind).is_some()))
 }
 

@@ -30,14 +30,22 @@ const FAR: usize = 20_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Code {
-    pub shown: Option<(EventId, Option<CodeTrace>)>,
-    pub looked_ms: f64,
-    pub chosen: usize,
-    pub expanded: bool,
+    shown: Option<(EventId, Option<CodeTrace>)>,
+    looked_ms: f64,
+    chosen: usize,
+    expanded: bool,
 }
 
 impl Code {
-    pub(super) fn forget(&mut self) {
+    pub fn shown(&self) -> Option<&(EventId, Option<CodeTrace>)> {
+        self.shown.as_ref()
+    }
+
+    pub fn is_expanded(&self) -> bool {
+        self.expanded
+    }
+
+    pub(super) fn invalidate(&mut self) {
         self.shown = None;
     }
 
@@ -83,7 +91,7 @@ impl Code {
         workspace.clock.pause();
         let trace = workspace.runs[side].session.cluster().trace();
         let is_its = |(_, event): &(EventId, &Event)| handler(event.kind) == Some(node);
-        let is_next = |one: &(EventId, &Event)| is_its(one) && workspace.runs[side].is_in_sight(one.1);
+        let is_next = |one: &(EventId, &Event)| is_its(one) && workspace.runs[side].is_visible(one.1);
         let found =
             if forward { trace.numbered(from + 1).find(is_next) } else { trace.before(from).find(is_next) };
         let mut found = found.map(|(id, _)| id);

@@ -14,7 +14,7 @@ use netsplit_sim::trace::{Event, EventKind, Trace};
 
 use crate::describe::Names;
 use crate::run::Run;
-use crate::run::events::event_words;
+use crate::run::events::describe_event;
 use crate::run::selection::Selected;
 use crate::texts::runs as texts;
 use crate::units;
@@ -82,24 +82,32 @@ impl Filter {
         !self.hidden.contains(kind(event.kind))
             && self.endpoint.is_none_or(is_there)
             && self.eyes.is_none_or(|eyes| is_visible_to(event, eyes))
-            && (search.is_empty() || event_words(id, session, names).to_lowercase().contains(search))
+            && (search.is_empty() || describe_event(id, session, names).to_lowercase().contains(search))
     }
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Happened {
-    pub filter: Filter,
+pub struct EventLog {
+    filter: Filter,
     /// The filter that the matches belong to.
     done: Filter,
-    pub known: usize,
+    known: usize,
     /// How far the record was thinned when they were found.
     whole_from: usize,
-    pub matches: Vec<u32>,
+    matches: Vec<u32>,
     /// Whether the result of a search still has to be announced.
     searching: bool,
 }
 
-impl Happened {
+impl EventLog {
+    pub fn filter(&self) -> &Filter {
+        &self.filter
+    }
+
+    pub fn matches(&self) -> &[u32] {
+        &self.matches
+    }
+
     pub fn search(&mut self, text: String) {
         self.filter.search = text;
     }
@@ -135,15 +143,15 @@ impl Happened {
         self.known < run.session.cluster().trace().len()
     }
 
-    pub(crate) fn forget(&mut self) {
+    pub(crate) fn invalidate(&mut self) {
         self.known = 0;
         self.matches.clear();
     }
 
     /// Events that the record lost may come back as others.
-    pub(crate) fn saw(&mut self, trace: &Trace) {
+    pub(crate) fn truncate(&mut self, trace: &Trace) {
         if std::mem::replace(&mut self.whole_from, trace.whole_from()) != trace.whole_from() {
-            self.forget();
+            self.invalidate();
         }
         let length = trace.len();
         self.known = self.known.min(length);
@@ -156,7 +164,7 @@ impl Happened {
         self.filter.eyes = run.viewpoint;
         if self.filter != self.done {
             self.done = self.filter.clone();
-            self.forget();
+            self.invalidate();
             self.searching = true;
         }
         let length = session.cluster().trace().len();

@@ -70,7 +70,7 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
     assert_eq!(settle(&mut lab), there);
     lab.views[Side::A].events.filter = Filter { search: " WRITE ".to_owned(), ..Filter::default() };
     let words = (0..trace.len() as u32)
-        .filter(|id| lab.run(Side::A).event_words(EventId(*id)).to_lowercase().contains("write"));
+        .filter(|id| lab.run(Side::A).describe_event(EventId(*id)).to_lowercase().contains("write"));
     let words: Vec<u32> = words.collect();
     settle(&mut lab);
     assert_eq!(lab.views[Side::A].events.listed(), words);
@@ -129,11 +129,7 @@ fn nothing_is_listed_that_the_eyes_cannot_see() {
     assert!(seen < all && seen > 0);
     let trace = lab.run(Side::A).session.cluster().trace().kept();
     assert!(
-        lab.views[Side::A]
-            .events
-            .listed()
-            .iter()
-            .all(|id| lab.run(Side::A).is_in_sight(&trace[*id as usize]))
+        lab.views[Side::A].events.listed().iter().all(|id| lab.run(Side::A).is_visible(&trace[*id as usize]))
     );
 }
 

@@ -23,10 +23,10 @@ pub struct Operations {
     lanes: Vec<Vec<Vec<OpId>>>,
     seen: usize,
     /// Their titles, and how they are broken.
-    pub broken: Vec<(&'static str, Witness)>,
-    pub linearizable: Option<bool>,
+    broken: Vec<(&'static str, Witness)>,
+    linearizable: Option<bool>,
     /// The event at which each operation may have taken effect. Empty if the history is not linearizable, or long.
-    pub points: Vec<(OpId, u64)>,
+    points: Vec<(OpId, u64)>,
     /// The length of the record that they belong to.
     points_of: Option<usize>,
 }
@@ -38,14 +38,26 @@ fn is_bar(operation: &Operation, history: &History) -> bool {
 }
 
 impl Operations {
-    pub(crate) fn forget(&mut self) {
+    pub fn linearizable(&self) -> Option<bool> {
+        self.linearizable
+    }
+
+    pub fn points(&self) -> &[(OpId, u64)] {
+        &self.points
+    }
+
+    pub fn broken(&self) -> &[(&'static str, Witness)] {
+        &self.broken
+    }
+
+    pub(crate) fn invalidate(&mut self) {
         *self = Self::default();
     }
 
     /// The history has this length now. If it got shorter, it is read from its start.
-    pub(crate) fn saw(&mut self, history: &History) {
+    pub(crate) fn truncate(&mut self, history: &History) {
         if history.operations.len() < self.seen {
-            self.forget();
+            self.invalidate();
         }
     }
 

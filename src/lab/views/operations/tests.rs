@@ -28,7 +28,7 @@ fn play(lab: &mut Lab, ms: u64) {
 }
 
 fn draw(lab: &Lab) -> Bars {
-    bars(lab.run(Side::A), &lab.views[Side::A].operations, &lab.views[Side::A].spacetime.window, None)
+    bars(lab.run(Side::A), &lab.views[Side::A].operations, lab.views[Side::A].spacetime.window(), None)
 }
 
 fn history(lab: &Lab) -> &[Operation] {
@@ -44,7 +44,7 @@ fn every_operation_is_a_bar_from_its_call_to_its_answer() {
     let lab = opened(600);
     let Bars { lanes, bars, left_out, .. } = draw(&lab);
     assert_eq!((bars.len(), left_out), (history(&lab).len(), 0));
-    let window = lab.views[Side::A].spacetime.window;
+    let window = lab.views[Side::A].spacetime.window();
     for bar in &bars {
         let operation = &history(&lab)[bar.op.index()];
         assert!((bar.from - window.x(operation.invoked)).abs() < 3.1, "{bar:?}");
@@ -137,7 +137,7 @@ fn a_history_that_lost_its_end_is_followed() {
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play(&mut lab, 1_500);
     let after = draw(&lab);
-    lab.views[Side::A].operations.forget();
+    lab.views[Side::A].operations.invalidate();
     play(&mut lab, 0);
     assert_eq!(after, draw(&lab));
 }

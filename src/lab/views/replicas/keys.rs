@@ -11,7 +11,7 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
-use super::Data;
+use super::Replicas;
 use super::log::Logs;
 
 pub const PAGE: usize = 50;
@@ -64,7 +64,7 @@ pub struct Keys<'a> {
 }
 
 /// The keys of these nodes that are to be shown. `logs` tells what will be thrown away.
-pub fn keys<'a>(nodes: &[&'a NodeFrame], logs: &Logs, data: &Data) -> Keys<'a> {
+pub fn keys<'a>(nodes: &[&'a NodeFrame], logs: &Logs, data: &Replicas) -> Keys<'a> {
     let map = newest_map(nodes);
     let mut keys = Keys::default();
     let mut left: Vec<&[KeyView]> = nodes.iter().map(|node| node.replica.keys.as_slice()).collect();

@@ -5,15 +5,27 @@ pub mod keys;
 pub mod log;
 
 #[derive(Clone, Debug, Default)]
-pub struct Data {
-    pub logs: bool,
-    pub differing: bool,
-    pub from: usize,
+pub struct Replicas {
+    logs: bool,
+    differing: bool,
+    from: usize,
     /// The first log entry in view; `None`: it follows the run.
-    pub log_from: Option<usize>,
+    log_from: Option<usize>,
 }
 
-impl Data {
+impl Replicas {
+    pub fn shows_logs(&self) -> bool {
+        self.logs
+    }
+
+    pub fn log_from(&self) -> Option<usize> {
+        self.log_from
+    }
+
+    pub fn only_differing(&self) -> bool {
+        self.differing
+    }
+
     pub fn show_logs(&mut self, logs: bool) {
         self.logs = logs;
     }

@@ -48,7 +48,7 @@ pub(crate) struct Index {
 
 impl Index {
     /// The record has this length now. What it lost is removed at the next update.
-    pub(crate) fn saw(&mut self, length: usize) {
+    pub(crate) fn truncate(&mut self, length: usize) {
         self.shortest = self.shortest.min(length);
     }
 

@@ -29,7 +29,7 @@ use self::bands::EndpointTrouble;
 use self::index::Index;
 use crate::geometry::Size;
 use crate::run::Run;
-use crate::run::large_cluster::longest_way;
+use crate::run::large_cluster::longest_delay;
 use crate::run::selection::{Selected, Target};
 use crate::views::causality::Causality;
 use crate::views::time_window::Window;
@@ -43,25 +43,41 @@ const SUITS: f64 = 12.0;
 
 #[derive(Clone, Debug, Default)]
 pub struct SpaceTime {
-    pub(crate) index: Index,
-    pub window: Window,
+    index: Index,
+    window: Window,
     /// `None` until the page has measured it.
-    pub size: Option<Size>,
-    pub unfolded: bool,
-    pub hidden: BTreeSet<u8>,
+    size: Option<Size>,
+    unfolded: bool,
+    hidden: BTreeSet<u8>,
     troubles: Vec<EndpointTrouble>,
     troubles_of: Option<usize>,
     /// The past and future of what is selected: one for an event, two for an operation that has returned.
-    pub causality: Vec<Causality>,
-    pub revealed: Option<Selected>,
+    causality: Vec<Causality>,
+    revealed: Option<Selected>,
 }
 
 impl SpaceTime {
-    pub(crate) fn truncate(&mut self, trace: &Trace) {
-        self.index.saw(trace.len());
+    pub fn window(&self) -> &Window {
+        &self.window
     }
 
-    pub(crate) fn forget(&mut self) {
+    pub fn causality(&self) -> &[Causality] {
+        &self.causality
+    }
+
+    pub fn shows_routine(&self) -> bool {
+        self.unfolded
+    }
+
+    pub fn hidden(&self) -> &BTreeSet<u8> {
+        &self.hidden
+    }
+
+    pub(crate) fn truncate(&mut self, trace: &Trace) {
+        self.index.truncate(trace.len());
+    }
+
+    pub(crate) fn invalidate(&mut self) {
         self.index = Index::default();
         self.causality.clear();
         self.troubles_of = None;
@@ -103,7 +119,7 @@ impl SpaceTime {
 
     /// Updates only the window, which the timeline of the operations shares.
     fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
-        let longest = longest_way(session, frame).0 as f64;
+        let longest = longest_delay(session, frame).0 as f64;
         self.window.lay_out(NAMES, self.size.unwrap_or(USUAL).width - NAMES - MARGIN);
         self.window.suit((longest * SUITS).clamp(20e6, 4e9));
         self.window.place(session.now());

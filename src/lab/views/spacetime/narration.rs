@@ -45,7 +45,7 @@ pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
 /// The selected event, message or operation; empty if there is none.
 pub fn selected(run: &Run, state: &SpaceTime) -> String {
     let machine = run.session.cluster();
-    let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_in_sight(event));
+    let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_visible(event));
     let told = match run.selected {
         Some(Selected::Event(id)) if id.index() >= machine.trace().len() => {
             Some(texts::AFTER_THE_PLAYHEAD.to_owned())

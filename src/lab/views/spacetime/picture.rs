@@ -154,7 +154,7 @@ pub(super) fn is_hidden(run: &Run, state: &SpaceTime, event: u32) -> bool {
         EventKind::Sent { label, .. } | EventKind::Delivered { label, .. } => state.hidden.contains(&label),
         _ => false,
     };
-    is_unwanted || (!state.unfolded && state.index.is_routine(event)) || !run.is_in_sight(of)
+    is_unwanted || (!state.unfolded && state.index.is_routine(event)) || !run.is_visible(of)
 }
 
 struct Plan<'a> {

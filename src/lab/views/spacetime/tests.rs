@@ -52,7 +52,7 @@ fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
     lab.act(Action::Crash(NodeId(1)));
     play_on(&mut lab, 900);
     let after = whole(&mut lab);
-    lab.views[Side::A].spacetime.forget();
+    lab.views[Side::A].spacetime.invalidate();
     assert_eq!(after, whole(&mut lab));
     assert!(after.bands.iter().any(|band| band.trouble == FaultCategory::Down));
 }

@@ -18,7 +18,7 @@ const STEPS: usize = 80;
 pub const SIGN: f64 = 24.0;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plate {
+pub struct SiteCard {
     pub site: SiteId,
     /// Its name in the scenario, and the name that it shows: see [`crate::run::Run::site_title`].
     pub name: String,
@@ -36,7 +36,7 @@ pub struct Plate {
 pub(crate) struct Layout {
     /// Nodes, then clients.
     pub(crate) points: Vec<Point>,
-    pub(crate) plates: Vec<Plate>,
+    pub(crate) cards: Vec<SiteCard>,
     /// What it was made for.
     pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>),
     pub(crate) places: Vec<Position>,
@@ -44,7 +44,7 @@ pub(crate) struct Layout {
 
 /// Pushes rectangles apart, each time along the shorter way, and keeps them on the stage. If that does not end, they stand in
 /// rows.
-pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
+pub(crate) fn separate(rects: &mut [Rect], size: Size) {
     let wanted = rects.to_vec();
     let (top, bottom) = wanted.iter().fold((f64::MAX, f64::MIN), |(top, bottom), rect| {
         (top.min(rect.centre.y), bottom.max(rect.centre.y))
@@ -64,7 +64,7 @@ pub(crate) fn step_aside(rects: &mut [Rect], size: Size) {
         return;
     }
     rects.copy_from_slice(&wanted);
-    stand_in_rows(rects, size);
+    arrange_in_rows(rects, size);
 }
 
 fn push_apart(rects: &mut [Rect], size: Size, apart: f64, only_sideways: bool) -> bool {
@@ -107,7 +107,7 @@ fn within(at: f64, half: f64, whole: f64) -> f64 {
 }
 
 /// From west to east, and on in the next row where the stage ends.
-pub(crate) fn stand_in_rows(rects: &mut [Rect], size: Size) {
+pub(crate) fn arrange_in_rows(rects: &mut [Rect], size: Size) {
     let mut order: Vec<usize> = (0..rects.len()).collect();
     order.put_in_order_by(|&a, &b| rects[a].centre.x.total_cmp(&rects[b].centre.x));
     let (mut left, mut top, mut high) = (EDGE, EDGE, 0.0f64);

@@ -6,7 +6,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 
 use super::*;
-use crate::page::announcer::{Announcer, Telling};
+use crate::page::announcer::{Announcer, Verbosity};
 use crate::playback::{self, branches};
 use crate::run::selection::Selected;
 use crate::shell::tests::driver::Driver;
@@ -135,7 +135,8 @@ fn a_closer_look_keeps_what_is_under_the_pointer() {
 #[test]
 fn what_is_told_is_what_was_chosen() {
     let mut told = [0, 0, 0];
-    for (count, level) in told.iter_mut().zip([Telling::Own, Telling::Operations, Telling::Everything]) {
+    for (count, level) in told.iter_mut().zip([Verbosity::Own, Verbosity::Operations, Verbosity::Everything])
+    {
         let mut lab = lab();
         lab.announcer = Announcer::new(level);
         lab.toggle_play();
