@@ -20,7 +20,6 @@ mod setup;
 pub(crate) mod sharding;
 mod share;
 mod shell;
-mod texts;
 mod views;
 mod widgets;
 

@@ -2,3 +2,4 @@
 
 pub(crate) mod student;
 pub(crate) mod teacher;
+pub(crate) mod texts;

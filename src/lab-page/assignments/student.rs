@@ -3,6 +3,7 @@
 use netsplit_lab::Effect;
 use netsplit_lab::page::job_queue::Batch;
 
+use super::texts;
 use crate::widgets::fields::{link, press, words_field};
 use crate::widgets::prelude::*;
 

@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
 use yew::prelude::*;
 
-use crate::texts;
+use super::texts;
 use crate::widgets::icons::sign;
 
 /// Pointers that move less than this many pixels press.

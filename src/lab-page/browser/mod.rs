@@ -3,4 +3,5 @@
 pub(crate) mod diagram_input;
 pub(crate) mod pinch;
 pub(crate) mod platform;
+pub(crate) mod texts;
 pub(crate) mod touch;

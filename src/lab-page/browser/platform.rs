@@ -20,7 +20,7 @@ use web_sys::{
 };
 use yew::Callback;
 
-use crate::texts;
+use super::texts;
 
 thread_local! {
     static ADDRESS: RefCell<AddressState> = RefCell::default();

@@ -2,6 +2,7 @@
 //! component itself knows which place is read, so that moving a pointer draws nothing else.
 
 pub(crate) mod panel;
+pub(crate) mod texts;
 
 use std::rc::Rc;
 

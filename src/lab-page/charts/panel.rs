@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use netsplit_lab::charts::choice::{ChartKind, Kinds, REACHES};
 
-use super::ChartView;
+use super::{ChartView, texts};
 use crate::charts::{choice, spread_choice};
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;

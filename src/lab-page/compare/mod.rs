@@ -1,6 +1,7 @@
 //! Two runs in lockstep: the row above the stages, and the panel that compares them.
 
 mod table;
+pub(crate) mod texts;
 
 use netsplit_lab::compare;
 use netsplit_lab::workspace::runs::Sides;

@@ -6,6 +6,7 @@ use netsplit_lab::compare::{self, CompareTable, Difference, MetricComparison, Pr
 use netsplit_lab::results::checks::{CheckResult, Trend};
 use netsplit_lab::workspace::runs::Sides;
 
+use super::texts;
 use crate::charts::{ChartView, spread_choice};
 use crate::widgets::fields::{head, link};
 use crate::widgets::icons::result_icon;

@@ -1,5 +1,7 @@
 //! Break a promise: by hand first, and then by a hunt for the smallest fault.
 
+pub(crate) mod texts;
+
 use netsplit_checkers::LIVE;
 use netsplit_lab::fault_search::{MEANS, Search};
 

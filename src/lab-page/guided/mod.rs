@@ -1,5 +1,7 @@
 //! Below the stage of a guided run: one sentence, and what can be pressed.
 
+pub(crate) mod texts;
+
 use netsplit_lab::guided::player::open_in_lab;
 use netsplit_scenes::Press;
 use netsplit_scenes::dialogue::{Button, Dialogue};

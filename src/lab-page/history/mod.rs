@@ -1,5 +1,7 @@
 //! The page that judges a history from a file: its operations, the verdict of every model, and the witness.
 
+pub(crate) mod texts;
+
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};

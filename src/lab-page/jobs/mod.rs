@@ -2,4 +2,5 @@
 
 pub(crate) mod evidence;
 pub(crate) mod sweep;
+pub(crate) mod texts;
 pub(crate) mod workers;

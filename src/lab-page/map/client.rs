@@ -5,8 +5,8 @@ use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::detail::{CLIENT_LINES, Detail, text_width};
 use netsplit_lab::map::picture::ClientMark;
 
-use super::menu_button;
 use super::shapes::{fitted, rect, symbol, translate};
+use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::prelude::*;
 

@@ -10,6 +10,7 @@ use netsplit_sim::setup::Position;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
+use super::texts;
 use crate::browser::platform::{element_id, map_scale};
 use crate::setup::controls::control_row;
 use crate::widgets::fields::{Press, name_field, options, set_lengths, typed, use_drawn};

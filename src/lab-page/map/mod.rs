@@ -9,6 +9,7 @@ mod link;
 pub(crate) mod menu;
 mod node;
 pub(crate) mod shapes;
+pub(crate) mod texts;
 
 use std::rc::Rc;
 

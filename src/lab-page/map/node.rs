@@ -8,7 +8,7 @@ use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
 use netsplit_lab::sharding::ShardCopy;
 
 use super::shapes::{circle, fitted, rect, symbol, text, translate};
-use super::{menu_button, px};
+use super::{menu_button, px, texts};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::prelude::*;

@@ -5,6 +5,7 @@ use netsplit_lab::workspace::branches::Branch;
 use netsplit_scenario::model::Bookmark;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 
+use super::texts;
 use crate::widgets::fields::{press, typed};
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;

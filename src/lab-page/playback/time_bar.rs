@@ -7,6 +7,7 @@ use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_scenario::session::Stride;
 use web_sys::{Element, HtmlInputElement};
 
+use super::texts;
 use crate::widgets::fields::options;
 use crate::widgets::icons::{Icon, button, icon};
 use crate::widgets::prelude::*;

@@ -6,6 +6,7 @@ use netsplit_lab::present::list::RUNS;
 use netsplit_lab::present::shelf::{FILES, Offer, Shelf, offers};
 use web_sys::HtmlInputElement;
 
+use super::texts;
 use crate::browser::platform;
 use crate::widgets::fields::options;
 use crate::widgets::prelude::*;

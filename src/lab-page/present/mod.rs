@@ -4,6 +4,7 @@ mod adding;
 mod scene;
 #[cfg(test)]
 mod tests;
+pub(crate) mod texts;
 pub(crate) mod views;
 
 use netsplit_lab::page::keystroke::Keystroke;
@@ -99,7 +100,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
                 { words_field(handle, ("present-question", texts::QUESTION.to_owned(), question), move |lab, _, text| lab.present.set_question(&mut lab.workspace.out, at, &text)) }
             }
             <div class="present-keys">
-                { for other.map(|view| press("present-view", texts::WALL_VIEWS[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
+                { for other.map(|view| press("present-view", texts::VIEW_NAMES[view as usize], handle.press(|lab, _| lab.present.toggle_view()))) }
                 <button type="button" data-control="present-back" disabled={is_start} onclick={handle.press(|lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided))}>{ texts::BACK }</button>
                 <button type="button" class="present-next" data-control="present-next" disabled={is_last} aria-disabled={present.is_guarded().then_some("true")}
                     onclick={handle.press(|lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided))}>{ forward }</button>
@@ -200,7 +201,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
         html! { <label>{ label }<select data-control={name} onchange={choose}>{ options }</select></label> }
     };
     let views =
-        options(View::ALL.map(|view| (view.name(), texts::WALL_VIEWS[view as usize])), entry.view.name());
+        options(View::ALL.map(|view| (view.name(), texts::VIEW_NAMES[view as usize])), entry.view.name());
     let hidden =
         options(Hidden::ALL.map(|one| (one.name(), texts::HIDDEN[one as usize])), entry.hidden.name());
     let speeds = SPEEDS.iter().map(|speed| (speed.0.to_string(), units::speed(*speed)));

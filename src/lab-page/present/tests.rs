@@ -3,6 +3,7 @@
 use netsplit_lab::Lab;
 use netsplit_scenario::{Scenario, Session};
 
+use super::texts;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{keep, page, picture};
 
@@ -23,7 +24,7 @@ fn the_panel_and_the_wall_are_drawn_at_every_step() {
         keep(of, run, &html);
         assert!(html.contains(has), "{of} {run}: {html}");
     };
-    draw(&mut lab, "present", "panel", crate::texts::LIST_EMPTY);
+    draw(&mut lab, "present", "panel", texts::LIST_EMPTY);
     lab.present.add_address(&mut lab.workspace.out, Ok(link(11)));
     lab.present.add_address(&mut lab.workspace.out, Ok(link(12)));
     lab.present.set_title(&mut lab.workspace.out, 0, "First");

@@ -7,6 +7,7 @@ use netsplit_lab::run::causes::Subject;
 use netsplit_scenario::Session;
 use netsplit_scenario::metrics::lost_writes::LossGroup;
 
+use super::texts;
 use crate::results::status::why_button;
 use crate::widgets::fields::word;
 use crate::widgets::icons::result_icon;

@@ -5,4 +5,5 @@ pub(crate) mod meters;
 pub(crate) mod models;
 pub(crate) mod panel;
 pub(crate) mod status;
+pub(crate) mod texts;
 pub(crate) mod why;

@@ -8,6 +8,7 @@ use netsplit_lab::results::checks::{MetricRow, changed, highlighted_operations};
 use netsplit_lab::share::files;
 use netsplit_scenario::metrics::Series;
 
+use super::texts;
 use crate::charts::ChartView;
 use crate::results::checks::CheckList;
 use crate::widgets::fields::{head, link};

@@ -4,3 +4,4 @@ pub(crate) mod controls;
 pub(crate) mod headline;
 pub(crate) mod protocol;
 pub(crate) mod revision;
+pub(crate) mod texts;

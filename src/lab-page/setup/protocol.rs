@@ -4,6 +4,7 @@ use netsplit_lab::results::checks::CheckResult;
 use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
+use super::texts;
 use crate::widgets::fields::word;
 use crate::widgets::prelude::*;
 

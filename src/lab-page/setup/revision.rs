@@ -2,6 +2,7 @@
 
 use netsplit_lab::setup::revision::{offers_fixes, rerun_with_fixes};
 
+use super::texts;
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;
 

@@ -2,6 +2,7 @@
 //! can be dragged has buttons too.
 
 mod drag;
+pub(crate) mod texts;
 
 use netsplit_lab::queries;
 use netsplit_lab::results::checks;

@@ -4,6 +4,7 @@
 mod picture;
 #[cfg(test)]
 mod tests;
+pub(crate) mod texts;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};

@@ -8,10 +8,10 @@ use netsplit_lab::markup::escaped;
 use netsplit_lab::views::spacetime::drawing::{COLOURS, PAPER, drawn};
 use yew::virtual_dom::VNode;
 
+use super::texts;
 use crate::map::background::ground;
 use crate::map::canvas::message;
 use crate::map::{endpoints, ways};
-use crate::texts;
 
 /// The page's own rules for the map.
 const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");

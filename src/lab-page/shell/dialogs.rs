@@ -5,6 +5,7 @@ use netsplit_lab::page::announcer::Verbosity;
 use netsplit_lab::page::outbox::{Notice, Tone};
 use web_sys::{Element, HtmlDialogElement};
 
+use super::texts;
 use crate::widgets::fields::{options, press, use_drawn};
 use crate::widgets::icons::{Icon, closer, icon};
 use crate::widgets::lazy;

@@ -4,6 +4,7 @@ use netsplit_lab::compare;
 use netsplit_lab::playback::{bookmarks, branches};
 use netsplit_lab::setup::topology;
 
+use super::texts;
 use crate::compare::compare_button;
 use crate::shell::overview::Overview;
 use crate::shell::panels;

@@ -5,6 +5,7 @@ pub(crate) mod announcer;
 pub(crate) mod dialogs;
 pub(crate) mod events;
 pub(crate) mod frame_rate;
+pub(crate) mod texts;
 
 pub(crate) mod layout;
 pub(crate) mod overview;

@@ -2,6 +2,7 @@
 
 use netsplit_lab::compare;
 
+use super::texts;
 use crate::widgets::fields::{example_menu, link};
 use crate::widgets::lazy::{self, Tools};
 use crate::widgets::prelude::*;

@@ -7,6 +7,7 @@ use netsplit_lab::playback;
 use netsplit_lab::views::events::{Filter, KINDS, endpoints, kind};
 use web_sys::HtmlElement;
 
+use super::texts;
 use crate::widgets::fields::{link, options, set_lengths, toggle, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;

@@ -1,5 +1,6 @@
 //! The glossary panel: the terms that apply to every run, followed by those from the profile of the run's protocol.
 
+use super::texts;
 use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
 

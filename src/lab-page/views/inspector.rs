@@ -5,6 +5,7 @@ use netsplit_lab::map::menu::model::{Command, Menu};
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
+use super::texts;
 use crate::map::menu::{facts, group, item};
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;

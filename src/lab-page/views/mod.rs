@@ -8,3 +8,4 @@ pub(crate) mod node_state;
 pub(crate) mod operations;
 pub(crate) mod replicas;
 pub(crate) mod spacetime;
+pub(crate) mod texts;

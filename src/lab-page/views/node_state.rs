@@ -7,6 +7,7 @@ use netsplit_lab::views::selected_write;
 use netsplit_sim::frame::{EntryView, FlightFrame, KeyView, LogView, NodeFrame, Status, TableView};
 use netsplit_sim::trace::EventKind;
 
+use super::texts;
 use crate::browser::platform::element_id;
 use crate::views::inspector::Inspector;
 use crate::widgets::fields::{all_or_one, moment};

@@ -10,6 +10,7 @@ use netsplit_lab::{playback, queries};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
+use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
 use crate::map::px;
 use crate::widgets::fields::link;

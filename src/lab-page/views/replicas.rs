@@ -9,6 +9,7 @@ use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 use web_sys::Element;
 
+use super::texts;
 use crate::widgets::fields::{link, toggle, typed, use_drawn};
 use crate::widgets::icons::sign;
 use crate::widgets::prelude::*;

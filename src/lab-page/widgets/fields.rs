@@ -8,6 +8,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{Element, File, HtmlElement, HtmlInputElement, Node};
 use yew::virtual_dom::{VNode, VTag};
 
+use super::texts;
 use crate::browser::platform::tell_text;
 use crate::widgets::prelude::*;
 

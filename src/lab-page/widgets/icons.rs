@@ -3,7 +3,7 @@
 use netsplit_checkers::VerdictKind;
 use yew::prelude::*;
 
-use crate::texts;
+use super::texts;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Icon(&'static str);

@@ -5,6 +5,7 @@ use std::cell::Cell;
 use netsplit_lab::Effect;
 use netsplit_lab::page::keystroke::Keystroke;
 
+use super::texts;
 use crate::widgets::handle::Act;
 use crate::widgets::prelude::*;
 use crate::widgets::tab::View;

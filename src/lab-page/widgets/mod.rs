@@ -6,4 +6,5 @@ pub(crate) mod icons;
 pub(crate) mod lazy;
 pub(crate) mod prelude;
 pub(crate) mod tab;
+pub(crate) mod texts;
 pub(crate) mod timeline;

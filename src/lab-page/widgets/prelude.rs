@@ -8,6 +8,5 @@ pub(crate) use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId};
 pub(crate) use netsplit_sim::time::Time;
 pub(crate) use yew::prelude::*;
 
-pub(crate) use crate::texts;
 pub(crate) use crate::widgets::handle::{Handle, HandleProps};
 pub(crate) use crate::widgets::tab::Tab;

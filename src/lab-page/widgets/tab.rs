@@ -4,8 +4,10 @@ use netsplit_lab::Lab;
 use netsplit_lab::page::panels::Panel;
 use yew::{BaseComponent, Html, html};
 
-use crate::texts::TabTexts;
 use crate::widgets::handle::{Handle, HandleProps};
+
+/// What a panel or a view is called on its tab, its heading, and what it is for.
+pub(crate) type TabTexts = [&'static str; 3];
 
 pub(crate) struct Tab {
     /// Also its name in `data-control`.

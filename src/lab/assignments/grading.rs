@@ -6,13 +6,12 @@ use netsplit_experiments::assignment::submissions::Submissions;
 use netsplit_experiments::assignment::token::Token;
 use netsplit_experiments::work::{Report, Task};
 
-use super::Assignments;
+use super::{Assignments, texts};
 use crate::assignments::{ANSWERS, Marks, UNGRADED};
 use crate::page::effect::Effect;
 use crate::page::job_queue::{Batch, JobQueue};
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::panels::Panel;
-use crate::texts;
 use crate::workspace::Workspace;
 
 impl Assignments {

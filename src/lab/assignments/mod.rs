@@ -1,6 +1,7 @@
 //! The assignment that is open, and the marks that have come in for it.
 
 pub(crate) mod grading;
+pub(crate) mod texts;
 
 use netsplit_experiments::assignment::judge::settled;
 use netsplit_experiments::assignment::marks::{Mark, most_different};
@@ -18,7 +19,6 @@ use crate::page::route::Route;
 use crate::present::list::{self, Slide};
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 
 /// The key under which this tab alone keeps the answers for a reload: the task's code, and on each line a token, or

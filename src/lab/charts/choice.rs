@@ -1,10 +1,10 @@
 //! What the charts over time can show.
 
-use crate::texts::charts as texts;
-
 use netsplit_scenario::metrics::Quantity;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::time::Span;
+
+use super::texts;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChartKind {

@@ -5,16 +5,16 @@
 //! The axes fit the curves from the start, so that points stay where they appeared. The curves appear with the first
 //! point: before, they would give the answer away.
 
-use netsplit_sim::sorting::InOrder;
 use std::rc::Rc;
 
 use netsplit_experiments::sweep::{Results, Sweep};
 use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenes::cluster::curves::{self, Curves};
+use netsplit_sim::sorting::InOrder;
 
+use super::texts;
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{self, Cell, Chart, Form, Place, Row, Series, Table};
-use crate::texts::charts as texts;
 use crate::units;
 
 const STRETCHES: u32 = 60;

@@ -8,11 +8,11 @@ use netsplit_sim::setup::light;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{Band, Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::describe::{self, Names};
 use crate::run::Run;
-use crate::texts::charts as texts;
 use crate::units;
 
 /// The most operations that are drawn: the latest.

@@ -10,6 +10,7 @@ pub mod formula_plot;
 pub mod latency;
 pub mod measure;
 pub mod percentiles;
+pub(crate) mod texts;
 mod theory;
 pub mod visibility;
 
@@ -27,7 +28,6 @@ use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
 use crate::run::selection::Selected;
-use crate::texts::charts as texts;
 use crate::units;
 use choice::{ChartKind, Kinds};
 use measure::{Ask, Measured, Windows};

@@ -4,11 +4,11 @@ use netsplit_scenario::metrics::distribution::{Distribution, QUANTILES};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::charts::choice::{SPREADS, quantity};
 use crate::run::Run;
-use crate::texts::charts as texts;
 use crate::units;
 
 /// The percentiles go up to this many nines.

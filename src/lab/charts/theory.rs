@@ -7,7 +7,7 @@ use netsplit_scenario::model::Client;
 use netsplit_sim::setup::Pace;
 
 use super::choice::{ChartKind, Kinds};
-use crate::texts::charts as texts;
+use super::texts;
 use crate::units;
 
 /// A formula with its value in the chart's unit, its name in the legend, and a text with its inputs.

@@ -7,12 +7,12 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
 use crate::describe;
 use crate::run::Run;
 use crate::run::value_colours::HUES;
-use crate::texts::charts as texts;
 
 const STRIPS: usize = 6;
 const ROW: f64 = 21.0;

@@ -7,11 +7,12 @@ use netsplit_scenario::model::names::Names;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::About;
 
+use super::texts;
 use crate::run::Run;
 use crate::setup::controls::{self, Control, Field, Takes, list};
 use crate::setup::settings::{self, Settings};
 use crate::setup::sharding;
-use crate::{describe, texts, units};
+use crate::{describe, units};
 
 const NAMED: usize = 2;
 

@@ -8,12 +8,12 @@ mod presets;
 mod table;
 #[cfg(test)]
 mod tests;
+pub(crate) mod texts;
 pub(crate) mod titles;
 
 use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 use crate::workspace::runs::Sides;
 

@@ -8,10 +8,11 @@ use netsplit_sim::protocol::{Consistency, Parameter, Range};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
+use super::texts;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{texts, units};
 
 const PARAMETERS: usize = 2;
 

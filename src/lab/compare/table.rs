@@ -4,11 +4,12 @@ use netsplit_checkers::VerdictKind::{Broken, Holds};
 
 use super::differences::{Difference, differences};
 use super::presets::{Preset, presets};
+use super::texts;
 use crate::charts::{latency, percentiles};
 use crate::results::checks::{self, CheckResult, MetricRow, Trend};
 use crate::run::Run;
+use crate::units;
 use crate::workspace::runs::Runs;
-use crate::{texts, units};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CompareTable {

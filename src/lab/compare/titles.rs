@@ -5,9 +5,9 @@ use netsplit_sim::protocol::About;
 
 use super::differences::{Difference, differences};
 use super::presets::{in_words, uses_modes};
+use super::texts;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
-use crate::texts;
 use crate::workspace::Workspace;
 
 /// Cached, because the page asks for them at every frame.

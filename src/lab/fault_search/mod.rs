@@ -3,11 +3,11 @@
 mod search;
 #[cfg(test)]
 mod tests;
+pub(crate) mod texts;
 
 use netsplit_experiments::hunt::{Answer, Means, Quarry, Tally};
 use netsplit_sim::protocol::Promise;
 
-use crate::texts::hunt as texts;
 use crate::units;
 
 /// What a hunt may use: name and words.

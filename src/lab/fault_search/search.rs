@@ -5,7 +5,7 @@ use netsplit_experiments::hunt::{Tally, is_blow};
 use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::model::Lock;
 
-use super::FaultSearch;
+use super::{FaultSearch, texts};
 use crate::fault_search::{Phase, Search};
 use crate::page::Page;
 use crate::page::effect::Effect;
@@ -15,7 +15,6 @@ use crate::page::panels::Panel;
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts::hunt as texts;
 use crate::units;
 use crate::workspace::Workspace;
 
@@ -46,7 +45,7 @@ impl FaultSearch {
     }
 
     pub fn describe_attempt(&self, run: &mut Run) -> String {
-        let steps = |count: usize| units::count(count as u64, crate::texts::STEP);
+        let steps = |count: usize| units::count(count as u64, texts::STEP);
         match self.steps_by_hand(run) {
             (0, false) => texts::TRY_IT.to_owned(),
             (0, true) => texts::BROKEN_ANYWAY.to_owned(),

@@ -12,12 +12,11 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
-use super::{Guided, Player};
+use super::{Guided, Player, texts};
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 use crate::workspace::saved_runs::SceneProgress;
 

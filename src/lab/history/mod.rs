@@ -1,5 +1,7 @@
 //! The page that checks a history from a file. Its state stays when the user goes to the lab and back.
 
+pub(crate) mod texts;
+
 use netsplit_checkers::VerdictKind;
 use netsplit_experiments::files::{Opened, Unclear};
 use netsplit_experiments::work::{Report, Task};
@@ -7,7 +9,6 @@ use netsplit_experiments::work::{Report, Task};
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::outbox::Outbox;
-use crate::texts;
 
 pub const FILE_BYTES: usize = 64 << 20;
 

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
 use netsplit_experiments::work::{Report, Task};
 
+use super::texts;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::outbox::{Outbox, Tone};
-use crate::{texts, units};
+use crate::units;
 
 #[derive(Default)]
 pub struct Evidence {

@@ -2,6 +2,7 @@
 
 pub mod evidence;
 pub mod sweep;
+pub(crate) mod texts;
 
 use netsplit_experiments::work::Task;
 

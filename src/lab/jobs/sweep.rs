@@ -6,11 +6,11 @@ use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::page::effect::Effect;
 use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::page::outbox::{Outbox, Tone};
 use crate::run::Run;
-use crate::texts;
 use crate::workspace::Workspace;
 
 /// The most values of the second knob, because each has a line in the chart.

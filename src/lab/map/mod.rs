@@ -14,6 +14,7 @@ pub mod messages;
 pub mod picture;
 pub(crate) mod round_trip;
 mod selection;
+pub(crate) mod texts;
 mod viewport;
 
 use std::cell::{Cell, RefCell};

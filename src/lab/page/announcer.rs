@@ -11,8 +11,8 @@ use netsplit_sim::trace::EventKind;
 
 use super::effect::Effect;
 use super::outbox::Outbox;
+use super::texts;
 use crate::describe::{self, Names};
-use crate::texts;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verbosity {
@@ -107,7 +107,7 @@ impl Announcer {
         self.announce_violations(session);
         let mut sentences = std::mem::take(&mut self.sentences);
         if self.more > 0 {
-            sentences.push(texts::runs::more(std::mem::take(&mut self.more)));
+            sentences.push(texts::more(std::mem::take(&mut self.more)));
         }
         if sentences.is_empty() {
             return None;
@@ -123,7 +123,7 @@ impl Announcer {
         {
             if !before.contains(name) {
                 let title = netsplit_checkers::title(name).unwrap_or(name);
-                self.sentences.insert(0, texts::runs::is_broken(title, verdict.sentence()));
+                self.sentences.insert(0, texts::is_broken(title, verdict.sentence()));
             }
             self.broken.push(name);
         }
@@ -147,14 +147,14 @@ pub fn describe_state(node: &NodeFrame) -> String {
     let mut words = vec![node.replica.role.to_owned()];
     match node.status {
         Status::Up => {}
-        Status::Down => words.push(texts::runs::CRASHED.to_owned()),
-        Status::Paused => words.push(texts::runs::PAUSED.to_owned()),
+        Status::Down => words.push(texts::CRASHED.to_owned()),
+        Status::Paused => words.push(texts::PAUSED.to_owned()),
     }
     if node.slow > 1 {
-        words.push(texts::runs::times_slower(node.slow));
+        words.push(texts::times_slower(node.slow));
     }
     if let Some(lie) = node.lie {
-        words.push(texts::runs::lies(lie.summary()));
+        words.push(texts::lies(lie.summary()));
     }
     words.retain(|word| !word.is_empty());
     words.join(", ")

@@ -1,6 +1,7 @@
 //! The page around the runs: its address, its panels, the user's preferences, and the effects that it has to perform.
 
 pub mod announcer;
+pub(crate) mod texts;
 
 pub mod effect;
 pub mod emphasis;

@@ -3,7 +3,7 @@
 use netsplit_scenario::Problem;
 
 use super::effect::Effect;
-use crate::texts;
+use super::texts;
 
 /// The most notices that are shown at the same time.
 const NOTICES: usize = 3;

@@ -2,11 +2,10 @@
 
 use netsplit_sim::time::Time;
 
-use super::scrub_anywhere;
+use super::{scrub_anywhere, texts};
 use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 use crate::workspace::locks::Lock;
 

@@ -2,10 +2,10 @@
 
 use netsplit_scenario::model::Lock;
 
+use super::texts;
 use crate::page::outbox::Tone;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 use crate::workspace::branches::MOST;
 

@@ -4,9 +4,9 @@ use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::EventKind;
 
+use super::texts;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts;
 use crate::units::{self, SPEEDS};
 use crate::workspace::Workspace;
 use crate::workspace::runs::Runs;
@@ -36,17 +36,17 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
     if let Some(flight) = pointed.and_then(|message| run.flight(message)) {
         let carried = match run.carried(flight) {
             carried if carried.is_empty() => String::new(),
-            carried => texts::runs::carrying(&carried),
+            carried => texts::carrying(&carried),
         };
-        return texts::runs::message(run.describe_message(flight), &carried, run.arrival(flight));
+        return texts::message(run.describe_message(flight), &carried, run.arrival(flight));
     }
     let machine = run.session.cluster();
     if workspace.clock.playing && SPEEDS[workspace.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
         let succeeded =
             machine.history().operations.iter().filter(|operation| operation.outcome.is_success());
         let reads = succeeded.clone().filter(|operation| operation.call.kind() == CallKind::Read).count();
-        let writes = units::count((succeeded.count() - reads) as u64, texts::runs::WRITE);
-        return texts::runs::answered_so_far(units::count(reads as u64, texts::runs::READ), writes);
+        let writes = units::count((succeeded.count() - reads) as u64, texts::WRITE);
+        return texts::answered_so_far(units::count(reads as u64, texts::READ), writes);
     }
     let playing = workspace.clock.playing;
     let is_notable = |kind: EventKind| {
@@ -59,7 +59,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         .rev()
         .take(2_000)
         .find(|(_, event)| is_notable(event.kind) && run.is_visible(event));
-    let Some((id, event)) = event else { return texts::runs::NOTHING_YET.to_owned() };
+    let Some((id, event)) = event else { return texts::NOTHING_YET.to_owned() };
     let mut text = run.describe_event(id);
     // Other events start with the name of a node or client, which keeps its case.
     if let (EventKind::Acted { .. }, Some(first)) = (event.kind, text.get_mut(..1)) {

@@ -5,6 +5,7 @@
 pub mod bookmarks;
 pub mod branches;
 pub mod caption;
+pub(crate) mod texts;
 
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::session::Stride;
@@ -17,7 +18,6 @@ use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::selection::Selected;
 use crate::run::side::Side;
-use crate::texts;
 use crate::units::{self, SPEEDS};
 use crate::workspace::Workspace;
 

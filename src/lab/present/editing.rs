@@ -1,13 +1,13 @@
 //! Prepares the list for a presentation.
 
 use super::list::{self, RUNS, Slide};
-use super::{Present, STORED};
+use super::{Present, STORED, texts};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Route;
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{texts, units};
 
 impl Present {
     pub fn toggle_preparing(&mut self) {

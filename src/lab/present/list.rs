@@ -1,12 +1,13 @@
 //! Reads a prepared list, in the forms that [`netsplit_scenes::catalogue::slide`] describes.
 
 use netsplit_scenario::link::{self, percent_decoded};
-pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 use netsplit_sim::time::Span;
 
+use super::texts;
 use crate::page::route::Route;
-use crate::texts;
 use crate::units::SPEEDS;
+
+pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 
 /// More runs than a class has time for.
 pub const RUNS: usize = 50;

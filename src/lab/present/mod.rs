@@ -8,6 +8,7 @@ mod editing;
 pub mod list;
 pub(crate) mod remote;
 pub mod shelf;
+pub(crate) mod texts;
 pub mod views;
 
 use list::{ANSWERS, Hidden, Kind, Slide, View};

@@ -6,14 +6,13 @@ use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
 
-use super::Present;
+use super::{Present, texts};
 use crate::geometry::Point;
 use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
 use crate::sharding::Shards;
 use crate::sharding::space::{points, turn};
-use crate::texts;
 use crate::views::replicas::log::{Logs, Page, State};
 use crate::workspace::Workspace;
 use crate::workspace::runs::Runs;
@@ -80,7 +79,7 @@ fn head(run: &Run, node: &NodeFrame) -> Head {
     Head {
         node: run.names.node(node.id).to_owned(),
         site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
-        role: if node.status == Status::Down { texts::runs::CRASHED } else { node.replica.role },
+        role: if node.status == Status::Down { texts::CRASHED } else { node.replica.role },
         term: node.replica.term.map(|term| run.describe_term(term)),
         side: run.side_of(node.id.into()),
     }

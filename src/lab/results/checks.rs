@@ -6,10 +6,10 @@ use netsplit_sim::ids::OpId;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::charts::chart::Cell;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts::runs as texts;
 use crate::views::selected_write;
 use crate::workspace::Workspace;
 

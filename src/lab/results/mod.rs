@@ -6,4 +6,5 @@ pub mod models;
 pub mod replay;
 pub mod reset;
 pub mod status;
+pub(crate) mod texts;
 pub mod why;

@@ -8,9 +8,8 @@ use netsplit_sim::ids::EventId;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 
-use super::{Run, markers};
+use super::{Run, markers, texts};
 use crate::describe;
-use crate::texts::runs as texts;
 
 impl Run {
     pub fn describe_event(&self, id: EventId) -> String {

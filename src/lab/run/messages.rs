@@ -5,8 +5,7 @@ use netsplit_sim::ids::{MessageId, NodeId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::trace::{REQUEST, RESPONSE};
 
-use super::Run;
-use crate::texts::runs as texts;
+use super::{Run, texts};
 use crate::{describe, units};
 
 impl Run {

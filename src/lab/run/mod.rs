@@ -17,6 +17,7 @@ pub mod selection;
 mod shops;
 pub mod side;
 mod sites;
+pub(crate) mod texts;
 pub mod time_scale;
 pub mod value_colours;
 
@@ -34,7 +35,6 @@ use crate::run::large_cluster::{IN_FULL, is_crowd};
 use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
-use crate::texts::runs as texts;
 use key_owners::Owners;
 use markers::Markers;
 use previous_protocol::PreviousProtocol;
@@ -201,7 +201,7 @@ impl Run {
     /// What the protocol calls the time of one leader.
     pub fn term_word(&self) -> &'static str {
         let has_epochs = self.frame.nodes.first().is_some_and(|node| node.replica.is_epoch);
-        if has_epochs { crate::texts::runs::EPOCH } else { crate::texts::runs::TERM }
+        if has_epochs { texts::EPOCH } else { texts::TERM }
     }
 
     pub fn describe_term(&self, term: u64) -> String {

@@ -4,9 +4,8 @@ use netsplit_scenes::theatre::recorder::OTHERS;
 use netsplit_sim::frame::ClientFrame;
 use netsplit_sim::ids::{ClientId, Key, OpId};
 
-use super::Run;
 use super::value_colours::Seen;
-use crate::texts::runs as texts;
+use super::{Run, texts};
 use crate::{describe, units};
 
 /// The hues of the cast, as the theatre's style sheet has them.

@@ -5,9 +5,8 @@ use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
-use super::Run;
 use super::projection::{project, sum};
-use crate::texts::runs as texts;
+use super::{Run, texts};
 
 /// A site within this distance of a city counts as being there. It is 5 ms of round trip.
 const SAME_CITY_KM: f64 = 500.0;

@@ -1,10 +1,11 @@
 //! Opens an example.
 
+use super::texts;
+use crate::examples;
 use crate::page::effect::Effect;
 use crate::page::route::Route;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
-use crate::{examples, texts};
 
 pub fn open(workspace: &mut Workspace, number: usize) {
     let Some(example) = examples::ALL.get(number) else { return };

@@ -8,6 +8,7 @@ pub mod random_faults;
 pub mod revision;
 pub mod settings;
 pub mod sharding;
+pub(crate) mod texts;
 pub mod topology;
 
 use netsplit_scenario::model::Lock;
@@ -19,8 +20,8 @@ use netsplit_sim::time::Time;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{texts, units};
 use controls::{Control, Entry, Takes, enter};
 use random_faults::FaultForm;
 use settings::Settings;

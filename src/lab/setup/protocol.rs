@@ -4,11 +4,12 @@ use netsplit_scenario::model::Step;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::protocol::About;
 
+use super::texts;
 use crate::page::outbox::Tone;
 use crate::run::replication_modes::ReplicationMode;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
-use crate::{describe, examples, texts};
+use crate::{describe, examples};
 
 /// Returns whether the protocol was changed.
 pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {

@@ -7,8 +7,8 @@ use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 
+use super::texts;
 use crate::setup::controls::Form;
-use crate::texts::menus as texts;
 use crate::units;
 
 #[derive(Clone, Debug, PartialEq)]

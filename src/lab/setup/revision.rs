@@ -2,10 +2,10 @@
 
 use netsplit_scenario::model::{Revision, Scenario};
 
+use super::texts;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 
 /// Not in an assignment, because submissions are graded at the assignment's revision.

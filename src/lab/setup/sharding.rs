@@ -4,11 +4,11 @@ use netsplit_protocols::partitioning::{self, Partitioner, layout};
 use netsplit_scenario::model::{Partitioning, Scenario};
 use netsplit_sim::protocol::Parameter;
 
+use super::texts;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::setup::controls::{self, Control, Entry, Form, Takes};
-use crate::texts;
 use crate::workspace::Workspace;
 use crate::workspace::locks::Lock;
 
@@ -23,10 +23,10 @@ const KEYS: u32 = 60;
 
 pub fn scheme_control(run: &Run) -> Vec<Control> {
     let titles = partitioning::ALL.iter().map(|entry| (entry.about)()).map(|about| (about.id, about.title));
-    let of = [(OFF, texts::menus::NO_SHARDING)].into_iter().chain(titles);
+    let of = [(OFF, texts::NO_SHARDING)].into_iter().chain(titles);
     let mut chosen = run.scheme().map_or(OFF, |about| about.id).to_owned();
     controls::list(Takes::FromStart, |form| {
-        form.setting(SCHEME, texts::menus::SHARDING, texts::menus::SHARDING_HELP).choice(of, &mut chosen);
+        form.setting(SCHEME, texts::SHARDING, texts::SHARDING_HELP).choice(of, &mut chosen);
     })
 }
 

@@ -8,6 +8,8 @@ use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::trace::{Event, EventKind};
 
+use super::texts;
+use crate::describe;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
@@ -15,7 +17,6 @@ use crate::sharding::{Labelled, Shards};
 use crate::workspace::Workspace;
 use crate::workspace::editing::Reach;
 use crate::workspace::locks::Lock;
-use crate::{describe, texts};
 
 /// The note of a protocol that refuses a change.
 const REFUSED: &str = "refused a change";

@@ -6,7 +6,7 @@ use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{NodeId, SiteId};
 
 use super::actions::Sharding;
-use crate::map::keys::texts;
+use super::texts;
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
 use crate::setup::headline::placement::next_city;

@@ -4,6 +4,7 @@
 pub mod actions;
 pub mod membership;
 pub mod space;
+pub(crate) mod texts;
 
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::History;

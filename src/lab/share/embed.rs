@@ -3,11 +3,10 @@
 use netsplit_scenes::Scene;
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
-use super::Share;
+use super::{Share, texts};
 use crate::page::Page;
 use crate::page::route::Route;
 use crate::run::Run;
-use crate::texts;
 
 pub use netsplit_scenes::catalogue::embed::Host;
 

@@ -5,13 +5,14 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::csv::Series;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::outbox::{Outbox, Tone};
 use crate::page::route::Route;
 use crate::run::Run;
+use crate::units;
 use crate::workspace::links::hex;
-use crate::{texts, units};
 
 /// Saves the scenario, with a comment for people above it.
 pub fn save_scenario(run: &Run, out: &mut Outbox) {

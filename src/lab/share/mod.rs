@@ -6,6 +6,7 @@ pub mod files;
 pub mod handout;
 pub mod pictures;
 pub mod qr_code;
+pub(crate) mod texts;
 
 use netsplit_scenario::Session;
 use netsplit_scenario::model::{Lock, Locks};
@@ -16,8 +17,8 @@ use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{texts, units};
 use embed::Embed;
 use qr_code::Code;
 

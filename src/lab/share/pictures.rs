@@ -2,6 +2,7 @@
 
 use super::captioned::captioned;
 use super::files::file_name;
+use super::texts;
 use crate::geometry::Size;
 use crate::map::flights::Flight;
 use crate::map::picture::MapPicture;
@@ -9,9 +10,9 @@ use crate::page::effect::Effect;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::setup::headline::sentence;
+use crate::units;
 use crate::views::spacetime::{SpaceTime, drawing, narration};
 use crate::workspace::Workspace;
-use crate::{texts, units};
 
 /// Draws the map and its messages as SVG. The page provides it, because the page has the styles.
 pub type DrawMap = fn(&MapPicture, &[Flight]) -> String;

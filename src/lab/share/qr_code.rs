@@ -3,7 +3,7 @@
 
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 
-use crate::texts;
+use super::texts;
 use crate::units;
 
 /// The white margin in squares (ISO/IEC 18004 asks for four).

@@ -11,6 +11,7 @@ mod navigation;
 mod reports;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod texts;
 
 use crate::assignments::Assignments;
 use crate::charts::percentiles::Percentiles;

@@ -3,13 +3,12 @@
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_experiments::work::{Report, Task};
 
-use super::Lab;
+use super::{Lab, texts};
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
 use crate::share::files;
-use crate::texts;
 use crate::workspace::Workspace;
 
 impl Lab {

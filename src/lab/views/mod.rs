@@ -7,6 +7,7 @@ pub mod operations;
 pub mod replicas;
 pub mod selected_write;
 pub mod spacetime;
+pub(crate) mod texts;
 pub mod time_window;
 
 use crate::charts::Charts;

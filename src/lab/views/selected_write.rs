@@ -4,11 +4,11 @@
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::OpId;
 
+use super::texts;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
 use crate::run::Run;
-use crate::texts::runs as texts;
 use crate::{describe, units};
 
 pub fn toggle(run: &mut Run, op: OpId, out: &mut Outbox) {

@@ -1,12 +1,12 @@
 //! The branches of a run. A fork keeps the run as it is and goes on with a new branch. Each branch has its own script
 //! and undo, and one of them is on the stage. A link holds only that one.
 
-use crate::texts;
-
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
 use netsplit_scenario::{Problem, Session};
 use netsplit_sim::time::Time;
+
+use super::texts;
 
 pub const MOST: usize = 24;
 const NAME: usize = 40;

@@ -6,11 +6,11 @@ use netsplit_sim::action::Action;
 use super::clock::SEEK;
 use super::locks::lock_of;
 use super::runs::Comparison;
-use super::{Event, Workspace};
+use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::{texts, units};
+use crate::units;
 
 /// The runs of a comparison that a change is made in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,12 +5,12 @@ use netsplit_sim::time::Time;
 
 use super::branches::Branches;
 use super::clock::{FIRST_SEEK, SEEK};
-use super::{Event, Workspace};
+use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::{texts, units};
+use crate::units;
 
 pub fn hex(hash: u64) -> String {
     format!("{hash:016x}")

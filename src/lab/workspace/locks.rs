@@ -5,10 +5,9 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::action::Action;
 use netsplit_sim::sites::Together;
 
-use super::Workspace;
+use super::{Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::run::side::Side;
-use crate::texts;
 
 pub use netsplit_scenario::model::{Lock, Locks};
 

@@ -4,12 +4,11 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::{Span, Time};
 
 use super::clock::SEEK;
-use super::{Event, Workspace};
+use super::{Event, Workspace, texts};
 use crate::page::outbox::Tone;
 use crate::page::panels::Panel;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts;
 
 /// The most events that a run handles before it waits for the other.
 const BATCH: u64 = 20_000;

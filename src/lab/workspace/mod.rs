@@ -13,6 +13,7 @@ pub mod locks;
 mod lockstep;
 pub mod runs;
 pub mod saved_runs;
+pub(crate) mod texts;
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::{Scenario, Session};

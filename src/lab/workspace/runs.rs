@@ -5,9 +5,9 @@ use std::ops::{Index, IndexMut};
 use netsplit_sim::time::Span;
 
 use super::links::PairOpening;
+use super::texts;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Sides {

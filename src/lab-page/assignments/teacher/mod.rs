@@ -8,6 +8,7 @@ use netsplit_lab::page::job_queue::Batch;
 use netsplit_lab::share::only_here;
 use netsplit_scenario::model::limits;
 
+use super::texts;
 use crate::assignments::student::{goals, to_copy};
 use crate::widgets::fields::{file, link, options, press, read, toggle, words_field};
 use crate::widgets::prelude::*;

@@ -19,7 +19,7 @@ fn whatever_gets_no_mark_is_listed_and_stays_through_a_reload() {
         lab.open_file("scan.pdf", Err("scan.pdf is too large".to_owned()));
         lab.open_file("class.csv", Ok(export.clone()));
     });
-    let ungraded = lab.assignments.ungraded().clone();
+    let ungraded = lab.assignments.ungraded().to_vec();
     let begins =
         ["essay.txt: No answers", "scan.pdf is", "class.csv: line 3 has no token", "class.csv: Mina’s token"];
     assert!(
@@ -36,7 +36,7 @@ fn whatever_gets_no_mark_is_listed_and_stays_through_a_reload() {
     let address = lab.page().address(&lab.assignments.route(None));
     let mut lab = page(&address[address.find('#').expect("a route")..]);
     lab.apply(|lab| lab.load_storage(|key| STORED.with_borrow(Clone::clone).filter(|_| key == ANSWERS)));
-    assert_eq!((lab.assignments.ungraded(), lab.assignments.batch(Batch::Answers).of), (ungraded, 1));
+    assert_eq!((lab.assignments.ungraded(), lab.assignments.batch(Batch::Answers).of), (&ungraded[..], 1));
     let (mut lab, html) = picture(lab, "task");
     assert!(html.contains("Jun,I ran out of time"), "{html}");
     lab.assignments.clear_answers(&mut lab.workspace.out);

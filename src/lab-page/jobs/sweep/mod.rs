@@ -4,6 +4,7 @@ use netsplit_experiments::knob::Knob;
 use netsplit_lab::charts::formula_plot::{self, Plot};
 use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
 
+use super::texts;
 use crate::charts::ChartView;
 use crate::widgets::fields::{head, link, options, press};
 use crate::widgets::prelude::*;

@@ -13,6 +13,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{MessageEvent, Worker};
 
+use super::texts;
 use crate::browser::platform::file_address;
 use crate::widgets::prelude::*;
 

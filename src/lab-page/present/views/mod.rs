@@ -9,6 +9,7 @@ use netsplit_lab::present::views::{Cell, Head, Log, Voter, voters};
 use netsplit_lab::run::value_colours::HUES;
 use netsplit_lab::share::qr_code::code;
 
+use super::texts;
 use crate::compare::gist;
 use crate::map::px;
 use crate::share::squares;

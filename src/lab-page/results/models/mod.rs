@@ -7,6 +7,7 @@ use netsplit_experiments::work::Judgement;
 use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
+use super::texts;
 use crate::map::px;
 use crate::widgets::fields::{link, word};
 use crate::widgets::icons::result_icon;

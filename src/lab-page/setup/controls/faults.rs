@@ -5,7 +5,7 @@ use netsplit_lab::workspace::locks::Lock;
 use netsplit_sim::protocol::{Fault, Survives};
 
 use super::{row, why};
-
+use crate::setup::texts;
 use crate::widgets::prelude::*;
 
 pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {

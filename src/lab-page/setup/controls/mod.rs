@@ -9,6 +9,7 @@ use netsplit_lab::setup::settings::{self, Settings};
 use netsplit_lab::setup::sharding::scheme_control;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 
+use super::texts;
 use crate::setup::protocol::{contract, gallery};
 use crate::widgets::fields::{all_or_one, moment};
 use crate::widgets::prelude::*;

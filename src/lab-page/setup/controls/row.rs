@@ -4,6 +4,7 @@ use netsplit_lab::setup::controls::{Control, Entry, Field, Takes};
 use web_sys::HtmlInputElement;
 
 use crate::browser::platform::{element_id, value};
+use crate::setup::texts;
 use crate::widgets::fields::{options, typed};
 use crate::widgets::prelude::*;
 

@@ -8,6 +8,7 @@ use netsplit_scenario::session::code_trace::{CodeTrace, TracedFunction, handler}
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
+use super::texts;
 use crate::browser::platform;
 use crate::widgets::fields::{self, press, use_drawn};
 use crate::widgets::prelude::*;

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::shell::tests::{lab_at, picture};
+use crate::views::texts;
 
 #[test]
 fn an_event_has_its_code_or_says_why_not() {

@@ -8,6 +8,7 @@ use netsplit_lab::views::spacetime::picture::{Picture, Role};
 use netsplit_sim::trace::{REQUEST, RESPONSE};
 use wasm_bindgen::JsCast;
 
+use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
 use crate::map::canvas::Painter;
 use crate::widgets::fields::{link, set_lengths, use_drawn};

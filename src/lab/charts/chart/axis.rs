@@ -2,8 +2,8 @@
 
 use netsplit_sim::time::Time;
 
+use crate::charts::texts;
 use crate::geometry::{nice_at_least, nice_at_most};
-use crate::texts::charts as texts;
 use crate::units;
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -4,8 +4,8 @@ use std::fmt::Write;
 
 use super::drawing::{Drawing, Shape};
 use super::{Cell, Chart};
+use crate::charts::texts;
 use crate::markup::escaped;
-use crate::texts::charts as texts;
 
 /// The style of the picture, from the light page.
 const STYLE: &str = "text{font:11px Georgia,serif;fill:#55524b}.h{font-size:13px;fill:#1d1c1a}.up,.axis{text-anchor:end}.across,.name{text-anchor:middle}\

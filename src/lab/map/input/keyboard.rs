@@ -7,12 +7,12 @@ use super::state::Gesture;
 use crate::geometry::{Point, WORLD_KM};
 use crate::map::messages::LISTED;
 use crate::map::picture::shown_links;
-use crate::map::{Map, MapState};
+use crate::map::{Map, MapState, texts};
 use crate::page::effect::Effect;
 use crate::page::keystroke::MapKey;
 use crate::run::selection::{Selected, Target};
+use crate::units;
 use crate::workspace::Workspace;
-use crate::{texts, units};
 
 const KEY_STEP: f64 = 10.0;
 

@@ -1,4 +1,4 @@
-//! The words of the keys on the map.
+//! The texts of the keys on the map.
 
 use netsplit_texts::texts;
 
@@ -7,19 +7,12 @@ texts! {
     JOINING = "joining";
     LEAVING = "leaving";
     STANDBY = "standby";
-
     ONE_KEY_PER_DOT = "Each dot is a key";
     keys_per_dot(keys) = "Each dot is up to {keys} keys";
     on_first_of(replicas) = ", shown on the first of its {replicas} replicas.";
     ON_FIRST_REPLICA = ", shown on its first replica.";
-
     keys_moving(moved, all) = "Moving {moved} of {all} keys";
     keys_moved(moved, all) = "{moved} of {all} keys moved";
     modulo_would_move(keys) = "Modulo would move {keys}.";
     ring_would_move(keys) = "A hash ring would move {keys}.";
-
-    node_joins(node) = "{node} joins the cluster.";
-    too_many_nodes(most) = "A cluster can have at most {most} nodes.";
-    needs_its_nodes(replicas) = "Each key has {replicas} replicas, so the cluster needs at least {replicas} nodes.";
-    LAST_NODE = "The last node can’t be removed.";
 }

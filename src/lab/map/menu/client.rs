@@ -7,9 +7,9 @@ use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
 use super::model::{Command, Menu};
+use super::texts;
 use crate::map::Map;
 use crate::run::value_colours::{Seen, last_seen};
-use crate::texts::menus as texts;
 use crate::{describe, units};
 
 /// The most elements of a set that can be removed from the menu.

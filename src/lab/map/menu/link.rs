@@ -5,10 +5,10 @@ use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::{Endpoint, MessageId};
 
 use super::model::{Command, Menu};
+use super::texts;
 use crate::map::Map;
 use crate::map::picture::Cut;
 use crate::setup::controls::{self, Takes, list};
-use crate::texts::menus as texts;
 use crate::{describe, units};
 
 /// The most links of a cable that are listed: those between two sites of 16 machines.

@@ -7,6 +7,7 @@ pub mod model;
 mod node;
 mod sharding;
 mod site;
+pub(crate) mod texts;
 
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
@@ -15,7 +16,6 @@ use netsplit_sim::ids::{Endpoint, EndpointKind};
 use super::Map;
 use super::menu::model::{Command, Menu};
 use crate::run::selection::Target;
-use crate::texts::menus as texts;
 
 impl Map<'_> {
     pub fn menu_of(&self, target: Target) -> Option<Menu> {

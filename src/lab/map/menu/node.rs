@@ -5,9 +5,9 @@ use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
 
 use super::model::{Command, Item, Menu};
+use super::texts;
 use crate::map::Map;
 use crate::setup::controls::{self, Form, Takes, list};
-use crate::texts::menus as texts;
 use crate::{describe, units};
 
 impl Map<'_> {

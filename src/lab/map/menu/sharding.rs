@@ -6,9 +6,10 @@ use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::model::Item;
+use super::texts;
 use crate::map::Map;
 use crate::sharding::Shards;
-use crate::{describe, texts, units};
+use crate::{describe, units};
 
 const SCANNED: u32 = 10;
 
@@ -23,29 +24,19 @@ impl Map<'_> {
         let (keys, first) = (self.run.session.scenario().keys, self.workspace.watched());
         let count = SCANNED.min(keys);
         let from = Key(first.0.min(keys - count));
-        let scanned =
-            texts::menus::reads_from_to(who, describe::key(from), describe::key(Key(from.0 + count - 1)));
-        let scan = texts::menus::scan(units::count(u64::from(count), texts::menus::KEY));
+        let scanned = texts::reads_from_to(who, describe::key(from), describe::key(Key(from.0 + count - 1)));
+        let scan = texts::scan(units::count(u64::from(count), texts::KEY));
         let mut items = vec![
             Item::new("scan", scan, scanned, Action::Ask(client, Many::Scan { from, count })),
-            Item::new(
-                "query-all",
-                texts::menus::QUERY_ALL,
-                texts::menus::reads_all(who),
-                Action::Ask(client, Many::All),
-            ),
+            Item::new("query-all", texts::QUERY_ALL, texts::reads_all(who), Action::Ask(client, Many::All)),
         ];
         if keys > 1 {
             let second = Key((first.0 + keys / 2) % keys);
             let [one, other] = [first, second].map(describe::key);
             let is_atomic = self.run.session.about().transactions;
-            let both = if is_atomic {
-                texts::menus::atomic(one, other)
-            } else {
-                texts::menus::not_atomic(one, other)
-            };
+            let both = if is_atomic { texts::atomic(one, other) } else { texts::not_atomic(one, other) };
             let pair = Action::Ask(client, Many::Pair { first, second });
-            items.push(Item::new("pair", texts::menus::WRITE_TWO, both, pair));
+            items.push(Item::new("pair", texts::WRITE_TWO, both, pair));
         }
         items
     }
@@ -53,16 +44,16 @@ impl Map<'_> {
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {
         let Some(split) = Shards::shown(self.run) else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
-        let leave = || item("leave", texts::menus::LEAVE, texts::menus::LEAVE_HINT, Reshape::Leave(node));
-        let remove = texts::menus::REMOVE_HINT;
+        let leave = || item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node));
+        let remove = texts::REMOVE_HINT;
         match self.run.frame.nodes[node.index()].status {
             _ if !split.map.nodes.contains(&node) => {
-                vec![item("join", texts::menus::JOIN, texts::menus::JOIN_HINT, Reshape::Join(node))]
+                vec![item("join", texts::JOIN, texts::JOIN_HINT, Reshape::Join(node))]
             }
             // The node that keeps the shard map has to stay.
             _ if node == NodeId(0) => Vec::new(),
             Status::Down => {
-                vec![item("remove", texts::menus::REMOVE, remove, Reshape::Remove(node)), leave()]
+                vec![item("remove", texts::REMOVE, remove, Reshape::Remove(node)), leave()]
             }
             Status::Up | Status::Paused => vec![leave()],
         }

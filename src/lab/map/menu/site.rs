@@ -9,9 +9,9 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::sorting::InOrder;
 
 use super::model::{Command, Item, Menu};
+use super::texts;
 use crate::map::Map;
 use crate::run::selection::Target;
-use crate::texts::menus as texts;
 use crate::units;
 
 impl Map<'_> {

@@ -7,7 +7,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 
-use super::Present;
+use super::{Present, texts};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
@@ -15,7 +15,6 @@ use crate::page::panels::Panel;
 use crate::present::list::{self, Kind, View};
 use crate::present::{STORED_SCREEN, Showing, Step};
 use crate::run::side::Side;
-use crate::texts;
 use crate::workspace::Workspace;
 
 /// How long the way to the next bookmark takes to watch, whatever its virtual time.

@@ -3,9 +3,8 @@
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
 
-use super::Why;
+use super::{Why, texts};
 use crate::run::side::Side;
-use crate::texts::aftermath as texts;
 use crate::views::replicas::log::{Logs, Page, State};
 use crate::workspace::Workspace;
 use crate::{describe, units};

@@ -3,9 +3,9 @@
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::Time;
 
+use super::texts;
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts::aftermath as texts;
 use crate::workspace::Workspace;
 use crate::{describe, units};
 

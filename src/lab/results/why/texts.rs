@@ -1,43 +1,37 @@
-//! The words of the “Why?” panel. See [`crate::page::emphasis`] for the brackets.
+//! The texts of the “Why?” panel. See [`crate::page::emphasis`] for the brackets.
 
 use netsplit_texts::texts;
 
-texts! {
-    sentence(clause) = "{clause}.";
-    both(one, other) = "{one} and {other}";
-    NODE = "node";
-    LEADER = "leader";
-    PRIMARY = "primary";
-    ONLY_REPLICA = "only replica";
+pub(crate) use crate::texts::PRIMARY;
 
-    // Faults
-    FAULT = "Fault";
-    NO_FAULT = "Delay";
-    LINKS_ARE_CUT = "Links are cut";
-    link_is_cut(one, other) = "{one}–{other} is cut";
-    is_isolated(name) = "{name} is isolated";
-    is_down(node) = "{node} is down";
-    is_paused(node) = "{node} is paused";
-    is_slow(node) = "{node} is slow";
-    has_wrong_clock(node) = "{node}’s clock is wrong";
-    is_byzantine(node) = "{node} is Byzantine";
-    DROPS_MESSAGES = "Messages are being dropped";
-    DUPLICATES_MESSAGES = "Messages are being duplicated";
-    REORDERS_MESSAGES = "Messages are being reordered";
+texts! {
+    WRITE = "write";
+    SALE = "sale";
+    will_be_lost(writes, will) = "{writes} {will} be lost";
+    lost(writes) = "{writes} lost";
+    overwritten(writes) = "{writes} overwritten";
+    lost_and_more(writes, more, will) = "{writes} lost, {more} more {will} be";
+    leader_lacks(leader) = "{leader} has taken over, and doesn’t have these writes. They are discarded when the other nodes resync from it.";
+    confirmed_from(name, time) = "{name}’s writes, first acknowledged at {time}";
+    at(time, why) = "At {time} {why}.";
+    EARLIER_ONES = "Earlier losses are listed under “Look closer”, with the guarantees.";
+
+    ONE_ENTRY = "1 entry";
+    entries(count) = "{count} entries";
+    will_drop(node, entries, leader, doom) = "{node}’s log has {entries} that {doom}, because the new leader, {leader}, has a different log.";
+    has_dropped(node, leader) = "{node} has replaced its old entries with {leader}’s.";
+
+    sentence(clause) = "{clause}.";
     so_cant_reach(fault, node) = "{fault}⟦, so the write can’t reach {node}⟧";
     LAG = "Replication lag⟦: one replica doesn’t have the write yet⟧";
     lag_to(node) = "Replication lag⟦: the write hasn’t reached {node} yet⟧";
     cache_is_old(client) = "{client}’s cache holds an old value";
-
-    // Operations
     writes(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»";
     writes_acknowledged(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»⟦, acknowledged⟧";
     reads(key, value) = "reads «{key}\u{a0}=\u{a0}{value}»";
     reads_nothing(key) = "finds «{key} empty»";
     asks_to(call) = "asks to «{call}»";
     fails_to(call) = "fails to «{call}»";
-
-    // Guarantees
     is_violated(guarantee) = "{guarantee} is violated";
     LINEARIZABILITY_TITLE = "Linearizability";
     LINEARIZABILITY = "linearizability";
@@ -53,15 +47,11 @@ texts! {
     READ_ATOMICITY = "read atomicity";
     is_expected(guarantee) = "This is expected: these settings don’t guarantee {guarantee}.";
     is_a_bug(guarantee) = "These settings should guarantee {guarantee}, so this is a bug in the protocol.";
-
-    // Stale reads
     stale(client) = "{client} read a stale value";
     stale_and_violated(client) = "Linearizability is violated: {client} read a stale value";
     behind(writes) = "⟦, {writes} behind⟧";
     read_began_after(gap) = "The read began {gap} after the write was acknowledged.";
     NO_PROOF = "That write was concurrent with the one that the read returned, so this read alone doesn’t violate linearizability.";
-
-    // Lost writes
     write_is_lost(client) = "Durability is violated: {client}’s ⟦acknowledged ⟧write is lost";
     write_will_be_lost(client, will) = "{client}’s acknowledged write {will} be lost";
     takes_over(role) = "becomes {role}";
@@ -69,22 +59,11 @@ texts! {
     KEEPS_OLDER_VALUE = "keeps an older value";
     lagged_at_failover(new, role) = "The cause is replication lag: {new} didn’t have the write yet when it became {role}.";
     accepted_after_failover(old, gap, new, role) = "The old {role}, {old}, accepted the write {gap} after {new} had replaced it.";
-    disk_was_wiped(node) = "{node}’s disk was wiped⟦, and no other replica had the data⟧";
-    resynced_after_wipe(wiped, node) = "{wiped}’s disk was wiped⟦, and then {node} discarded its own data to resync⟧";
-    resynced(node) = "{node} discarded its ⟦unreplicated ⟧data to resync⟦ from another node⟧";
-    gave_way(node) = "{node} gave way to another primary⟦, and discarded its own data⟧";
-    crashed_before_flush(node) = "{node} crashed before flushing to disk";
-    never_stored(node) = "{node} acknowledged data that no disk held";
-    kept_older_value(node) = "{node} kept an older value⟦ because its timestamp is newer⟧";
-
-    // Overwritten writes
     write_is_overwritten(client) = "{client}’s acknowledged write was overwritten⟦ by a concurrent write⟧";
     THEN_OVERWRITTEN = "⟦, overwritten⟧";
     NEWER_TIMESTAMP = "⟦, wins⟧";
     last_write_wins(winner) = "{winner}’s write was accepted by replicas that hadn’t seen the other one, and it has the newer timestamp.";
     OVERWRITING_IS_EXPECTED = "This is expected: last-write-wins keeps only one of two concurrent writes.";
-
-    // Unserved requests
     is_waiting(client, kind, time) = "{client}’s {kind} has been waiting for {time}";
     was_refused(client, kind) = "{client}’s {kind} was refused";
     timed_out(client, kind, time) = "{client}’s {kind} timed out after {time}";
@@ -93,24 +72,13 @@ texts! {
     not_served_because(reason) = "The request isn’t served, because {reason}.";
     refusal(why) = " The reason given was “{why}”.";
     outcome_unknown(client) = " {client} can’t know whether it took effect.";
-    own_link_is_cut(node) = "the ⟦client’s ⟧link to {node} is cut";
-    cant_reach(from, to) = "{from} can’t reach {to}";
-    cant_reach_the(from, role) = "{from} can’t reach the {role}";
-    cant_reach_leader(role, leader) = "can’t reach the {role}⟦, {leader}⟧";
-    DOESNT_ANSWER = "doesn’t respond";
-    waits_for(needed) = "waits for {needed}";
-    EVERY_BACKUP = "every backup";
-    MORE_BACKUPS = "more backups than it can reach";
-    A_MAJORITY = "a majority";
-    MORE_REPLICAS = "more replicas than it can reach";
-    NODES_WITH_KEY = "the nodes that hold the key";
-    is_overloaded(node) = "{node} is overloaded";
-    has_queue(messages) = "has {messages} messages in its queue";
     NO_LEADER_YET = "The cluster hadn’t elected its first leader yet.";
     NO_RESULT_IN_TIME = "The cluster didn’t complete the request in time.";
     ONLY_AVAILABILITY = "An unserved request costs availability, but by itself it violates no consistency guarantee.";
 
-    // Replay
+    FAULT = "Fault";
+    NO_FAULT = "Delay";
+
     replay_with(protocol) = "Replay with {protocol}";
     PRICE_MAJORITY = "In return, every write waits for a majority.";
     PRICE_BACKUPS = "In return, writes wait for backups.";

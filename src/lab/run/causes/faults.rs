@@ -10,7 +10,7 @@ use netsplit_sim::sites::Together;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
-use crate::results::why::texts;
+use super::texts;
 use crate::run::Run;
 use crate::units;
 

@@ -7,7 +7,7 @@ use netsplit_sim::ledger::How;
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
-use crate::results::why::texts;
+use super::texts;
 use crate::run::Run;
 
 /// The node that accepted a write was replaced by one that didn't have the write.
@@ -91,11 +91,11 @@ impl Run {
     }
 
     pub(crate) fn will_or_may(&self) -> &'static str {
-        if self.is_doom_certain() { crate::texts::aftermath::WILL } else { crate::texts::aftermath::MAY }
+        if self.is_doom_certain() { texts::WILL } else { texts::MAY }
     }
 
     /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
     pub fn discard_label(&self) -> &'static str {
-        if self.is_doom_certain() { crate::texts::runs::DOOMED } else { crate::texts::runs::MAYBE_DOOMED }
+        if self.is_doom_certain() { texts::DOOMED } else { texts::MAYBE_DOOMED }
     }
 }

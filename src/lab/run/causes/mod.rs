@@ -2,6 +2,7 @@
 
 pub(crate) mod faults;
 pub(crate) mod losses;
+pub(crate) mod texts;
 pub(crate) mod unserved;
 
 use netsplit_sim::ids::OpId;

@@ -7,7 +7,7 @@ use netsplit_sim::protocol::Needs;
 use netsplit_sim::time::Time;
 
 use super::faults::{Fault, Faults};
-use crate::results::why::texts;
+use super::texts;
 use crate::run::Run;
 
 /// A node with this many messages in its queue is overloaded.

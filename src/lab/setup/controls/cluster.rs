@@ -1,14 +1,10 @@
 //! The settings of the network or a link, of a node, and of the cluster itself.
 
-use crate::texts::menus as texts;
-
-use netsplit_scenario::model::limits;
-use netsplit_scenario::model::settings;
-use netsplit_scenario::model::{Node, Overrides, Scenario};
+use netsplit_scenario::model::{Node, Overrides, Scenario, limits, settings};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::LinkQuality;
 
-use super::Form;
+use super::{Form, texts};
 
 pub fn network(link: &mut LinkQuality, form: &mut Form<'_>) {
     let mut quality = Overrides::full(link);

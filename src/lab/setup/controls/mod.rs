@@ -3,6 +3,7 @@
 //! so what is shown is always what was entered.
 
 mod cluster;
+pub(crate) mod texts;
 mod workload;
 
 use netsplit_scenario::model::settings::{self, Choices, Inner, Number, Scale, Setting, Visitor};

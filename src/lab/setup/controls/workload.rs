@@ -1,14 +1,11 @@
 //! The workload of a client: the node that it asks first, and the settings that matter for it now.
 
-use crate::texts::menus as texts;
-
-use netsplit_scenario::model::settings;
-use netsplit_scenario::model::{Client, Home};
+use netsplit_scenario::model::{Client, Home, settings};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 
-use super::Form;
+use super::{Form, texts};
 
 /// Everything except when the client sends.
 pub fn workload(client: &mut Client, nodes: &[String], is_split: bool, form: &mut Form<'_>) {

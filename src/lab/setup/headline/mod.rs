@@ -4,6 +4,7 @@ mod nodes;
 pub(crate) mod placement;
 mod replication;
 mod sharding;
+pub(crate) mod texts;
 
 use netsplit_scenario::Scenario;
 
@@ -14,7 +15,6 @@ use crate::page::outbox::Outbox;
 use crate::run::Run;
 use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
-use crate::texts::headline as texts;
 use crate::workspace::Workspace;
 
 /// The id of the menu entry that gets the focus when a menu opens.

@@ -5,10 +5,9 @@ use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::ids::{NodeId, SiteId};
 
-use super::{Change, Choice, keep_mode};
+use super::{Change, Choice, keep_mode, texts};
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts::headline as texts;
 use crate::workspace::Workspace;
 
 const SIZES: [(usize, &str, &str, &str); 4] = [

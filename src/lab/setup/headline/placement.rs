@@ -6,10 +6,9 @@ use netsplit_scenario::model::cities::City;
 use netsplit_scenario::model::{Lock, Partitioning};
 use netsplit_sim::ids::SiteId;
 
-use super::{Change, Choice, keep_mode, listed};
+use super::{Change, Choice, keep_mode, listed, texts};
 use crate::run::Run;
 use crate::run::side::Side;
-use crate::texts::headline as texts;
 use crate::units;
 use crate::workspace::Workspace;
 

@@ -1,9 +1,8 @@
 //! The sentence's third phrase: how keys are replicated. The choices themselves are in [`crate::run::replication_modes`].
 
-use super::{Change, Choice};
+use super::{Change, Choice, texts};
 use crate::run::Run;
 use crate::run::replication_modes::{self, ReplicationMode};
-use crate::texts::headline as texts;
 
 /// Whether each key has one replica, which leaves a replication protocol nothing to do.
 fn is_unreplicated(run: &Run) -> bool {

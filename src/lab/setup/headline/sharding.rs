@@ -4,12 +4,11 @@ use netsplit_protocols::partitioning;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::ParameterValue;
 
-use super::{Change, Choice, keep_mode, nodes};
+use super::{Change, Choice, keep_mode, nodes, texts};
 use crate::run::key_owners::VIRTUAL_NODES;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
 use crate::setup::sharding::change_scheme;
-use crate::texts::headline as texts;
 use crate::workspace::Workspace;
 
 /// Enough keys to spread over a few nodes, and few enough to count on the map.

@@ -6,7 +6,7 @@ use netsplit_sim::trace::{DropCause, EventKind};
 
 use crate::run::Run;
 use crate::run::selection::{Selected, Target};
-use crate::texts::runs as texts;
+use crate::views::texts;
 
 const FAR: usize = 50_000;
 

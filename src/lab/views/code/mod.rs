@@ -13,10 +13,11 @@ use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::Event;
 use netsplit_sim::watch::digest;
 
+use super::texts;
 use crate::page::outbox::Tone;
+use crate::playback;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
-use crate::{playback, texts};
 use highlight::{Line, Tint, tint};
 
 /// While the run plays, a longer record is not copied.

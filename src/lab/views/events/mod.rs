@@ -12,11 +12,11 @@ use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, NodeId};
 use netsplit_sim::trace::{Event, EventKind, Trace};
 
+use super::texts;
 use crate::describe::Names;
 use crate::run::Run;
 use crate::run::events::describe_event;
 use crate::run::selection::Selected;
-use crate::texts::runs as texts;
 use crate::units;
 use crate::views::causality::endpoint_of;
 

@@ -9,10 +9,9 @@ use netsplit_sim::ids::{EventId, Value};
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
 
-use crate::describe;
 use crate::run::Run;
-use crate::texts;
-use crate::units;
+use crate::views::texts;
+use crate::{describe, units};
 
 const LOOK_BACK: usize = 40_000;
 const NAMED: usize = 4;
@@ -45,11 +44,11 @@ fn course(run: &Run, operation: &Operation) -> String {
     let end = trace.get(operation.returned_event.index()).and_then(|end| trace.get(end.cause.index()));
     let Some(asked) = operation.node else {
         let age = end.map_or(Span::ZERO, |told| operation.invoked.since(told.at));
-        return texts::runs::was_cached(&called, run.names.client(operation.client), units::span(age));
+        return texts::was_cached(&called, run.names.client(operation.client), units::span(age));
     };
     let asked = run.names.node(asked);
     let Some(returned) = operation.returned else {
-        return texts::runs::waits(&called, asked);
+        return texts::waits(&called, asked);
     };
     let took = units::span(returned.since(operation.invoked));
     let at = units::playhead(returned);
@@ -59,10 +58,10 @@ fn course(run: &Run, operation: &Operation) -> String {
         _ => None,
     });
     match answered_by {
-        Some(_) if run.session.cluster().asks_all() => texts::runs::had_enough(&called, &at, &took),
-        Some(endpoint) if endpoint == asked => texts::runs::was_answered(&called, asked, &at, &took),
-        Some(endpoint) => texts::runs::was_answered_by(&called, asked, endpoint, &at, &took),
-        None => texts::runs::gave_up(&called, asked, &at, &took),
+        Some(_) if run.session.cluster().asks_all() => texts::had_enough(&called, &at, &took),
+        Some(endpoint) if endpoint == asked => texts::was_answered(&called, asked, &at, &took),
+        Some(endpoint) => texts::was_answered_by(&called, asked, endpoint, &at, &took),
+        None => texts::gave_up(&called, asked, &at, &took),
     }
 }
 
@@ -72,15 +71,13 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
         Outcome::Pending | Outcome::Read(Some(_)) => return None,
         Outcome::Unknown(why) => {
             let (first, rest) = why.split_at(why.chars().next().map_or(0, char::len_utf8));
-            texts::runs::unknown(first.to_uppercase(), rest)
+            texts::unknown(first.to_uppercase(), rest)
         }
-        Outcome::Refused(why) => texts::runs::was_refused(why),
-        Outcome::Written | Outcome::Swapped => texts::runs::WAS_ACKNOWLEDGED.to_owned(),
-        Outcome::NotSwapped => texts::runs::NOT_SWAPPED.to_owned(),
-        Outcome::Values(id) => {
-            texts::runs::returned(describe::values(run.session.cluster().history().values(id)))
-        }
-        Outcome::Read(None) => texts::runs::RETURNED_NOTHING.to_owned(),
+        Outcome::Refused(why) => texts::was_refused(why),
+        Outcome::Written | Outcome::Swapped => texts::WAS_ACKNOWLEDGED.to_owned(),
+        Outcome::NotSwapped => texts::NOT_SWAPPED.to_owned(),
+        Outcome::Values(id) => texts::returned(describe::values(run.session.cluster().history().values(id))),
+        Outcome::Read(None) => texts::RETURNED_NOTHING.to_owned(),
     })
 }
 
@@ -88,20 +85,20 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
 fn origin(run: &Run, read: &Operation, value: Value, source: Option<&Operation>) -> String {
     let told = describe::stored_value(run.session.cluster().history(), read.call.key(), value);
     if value.is_forged() {
-        return texts::runs::MADE_UP.to_owned();
+        return texts::MADE_UP.to_owned();
     }
-    let Some(write) = source else { return texts::runs::returned(&told) };
+    let Some(write) = source else { return texts::returned(&told) };
     let writer = run.names.client(write.client);
     let called = units::playhead(write.invoked);
     let acknowledged = match write.returned.filter(|_| write.outcome.is_success()) {
         Some(at) if write.returned_event < read.invoked_event => {
             let before = units::span(read.invoked.since(at));
-            texts::runs::acknowledged_before(units::playhead(at), &before)
+            texts::acknowledged_before(units::playhead(at), &before)
         }
-        Some(at) => texts::runs::acknowledged_after(units::playhead(at)),
-        None => texts::runs::NOT_ACKNOWLEDGED.to_owned(),
+        Some(at) => texts::acknowledged_after(units::playhead(at)),
+        None => texts::NOT_ACKNOWLEDGED.to_owned(),
     };
-    texts::runs::returned_write(&told, writer, &called, &acknowledged)
+    texts::returned_write(&told, writer, &called, &acknowledged)
 }
 
 /// A write that was certainly newer than what was returned.
@@ -119,7 +116,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
     let writer = run.names.client(write.client);
     let value = write.call.writes().map_or_else(String::new, describe::value);
     let at = units::playhead(write.returned?);
-    Some(texts::runs::out_of_date(writer, &value, &at))
+    Some(texts::out_of_date(writer, &value, &at))
 }
 
 fn meanwhile(run: &Run, operation: &Operation) -> String {
@@ -134,18 +131,18 @@ fn meanwhile(run: &Run, operation: &Operation) -> String {
         });
     let mut names: Vec<String> = others
         .map(|other| match (run.names.client(other.client), other.call.kind()) {
-            (client, CallKind::Read) => texts::runs::reading(client),
-            (client, _) => texts::runs::changing(client, describe::call(other.call)),
+            (client, CallKind::Read) => texts::reading(client),
+            (client, _) => texts::changing(client, describe::call(other.call)),
         })
         .collect();
     let key = describe::key(operation.call.key());
     if names.is_empty() {
-        return texts::runs::nothing_concurrent(&key);
+        return texts::nothing_concurrent(&key);
     }
     let more = match names.len().saturating_sub(NAMED) {
         0 => String::new(),
         more => texts::and_more(more),
     };
     names.truncate(NAMED);
-    texts::runs::concurrent(&key, names.join(", "), &more)
+    texts::concurrent(&key, names.join(", "), &more)
 }

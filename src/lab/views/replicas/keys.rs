@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::texts::runs as texts;
-
 use netsplit_sim::frame::{KeyView, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
 use netsplit_sim::sharding::ShardMap;
@@ -13,6 +11,7 @@ use netsplit_sim::trace::{Event, EventKind};
 
 use super::Replicas;
 use super::log::Logs;
+use crate::views::texts;
 
 pub const PAGE: usize = 50;
 const LOOK_BACK: usize = 4_000;

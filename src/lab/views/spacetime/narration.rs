@@ -8,8 +8,8 @@ use super::picture::{Picture, Role, Shape};
 use crate::describe;
 use crate::run::Run;
 use crate::run::selection::{Selected, Target};
-use crate::texts::runs as texts;
 use crate::units::{count, grouped, playhead};
+use crate::views::texts;
 
 /// The most events that are put into words: the latest in view, or those around the selected one.
 const TOLD: usize = 24;

@@ -1,5 +1,4 @@
-//! The sentence that describes the cluster, such as “3 nodes on three continents, synchronous replication, no sharding.”
-//! Each menu entry has a phrase, an explanation (`_EXPLAINED`) and the nearest real system (`_SYSTEM`).
+//! The texts of the sentence that describes the cluster.
 
 use netsplit_texts::texts;
 
@@ -7,7 +6,6 @@ texts! {
     AND = " and ";
     nearest_system(system) = "Nearest real system: {system}";
 
-    // The number of nodes
     ONE_NODE = "1 node";
     nodes(count) = "{count} nodes";
     ONE_SHOP = "1 ticket shop";
@@ -21,7 +19,6 @@ texts! {
     NODES_32_EXPLAINED = "A cluster of this size is usually sharded, with only a few replicas of each key.";
     NODES_32_SYSTEM = "a large Cassandra cluster";
 
-    // Placement
     IN_ONE_CITY = "in one city";
     IN_ONE_CITY_EXPLAINED = "Latency is lowest, but one local outage can take down every node.";
     IN_ONE_CITY_SYSTEM = "a regional Spanner instance";
@@ -40,10 +37,8 @@ texts! {
     within(distance) = "within {distance}";
     IN_ONE_PLACE = "in one place";
 
-    // Replication. The other texts of this menu are in each protocol's profile.
     quorums(reads, writes) = "leaderless (R = {reads}, W = {writes})";
 
-    // Sharding
     NO_SHARDING = "no sharding";
     NO_SHARDING_EXPLAINED = "Every replica stores every key.";
     NO_SHARDING_SYSTEM = "etcd";

@@ -1,21 +1,13 @@
-//! What is said of a run: its clients, its operations, its events and what its nodes hold.
+//! The texts of the views.
 
 use netsplit_texts::texts;
 
+pub(crate) use crate::texts::{DOOMED, and_more};
+
 texts! {
-    // What the clients saw, in three sentences
-    answered_so_far(reads, writes) = "Answered so far: {reads} and {writes}.";
-    READ = "read";
-    WRITE = "write";
-    before(change, what, took) = "Before {change}, a {what} took about {took}.";
+    handles_nothing_more(node) = "{node} handles nothing more for a long time.";
+    handled_nothing_before(node) = "{node} handled nothing before that.";
 
-    // Lists of nodes
-    more_nodes(count) = "And {count} more nodes. Select one to see it here.";
-
-    // What was done to a run, after “since” or “before”
-    BUT_OVERWRITTEN = "but some overwritten";
-
-    // An operation
     waits(called, asked) = "Called at {called}. It asked {asked} first and is still waiting for an answer.";
     was_answered(called, asked, at, took) = "Called at {called}. {asked} answered, and the answer came at {at}, after \
         {took}.";
@@ -41,9 +33,7 @@ texts! {
     changing(client, call) = "{client} ({call})";
     nothing_concurrent(key) = "No other operation on {key} was under way at the same time.";
     concurrent(key, operations, more) = "Other operations on {key} at the same time: {operations}{more}.";
-    operation(client, call) = "{client}: {call}";
 
-    // The write that is pointed at
     OVERLAPPED = "They overlapped in time, and neither knew of the other.";
     NOT_SEEN = "One write ended before the other began, but the second writer had not seen it, so this replica treats them as concurrent.";
     concurrent_write(write, why) = "Concurrent with it: {write} {why}";
@@ -52,7 +42,6 @@ texts! {
     NOT_ANSWERED = "not answered yet";
     asked(client, node, time, call, ended) = "{client} asked {node} at {time} to {call}, {ended}.";
 
-    // Events and messages
     SENT = "Sent";
     HANDLED = "Handled";
     LOST = "Lost";
@@ -61,27 +50,11 @@ texts! {
     VISIBLE = "Visible";
     NOTES = "Notes";
     ACTIONS = "Actions";
-    action(did) = "action: {did}";
     EVENT = "event";
     matching(matches, events) = "{matches} of {events} found";
     so_far(events, share) = "{events} so far ({share})";
     last_listed(events, last) = "{events}; the last {last} are listed";
-    carrying(carried) = " ({carried})";
-    message(message, carried, arrival) = "{message}{carried}: {arrival}.";
-    NOTHING_YET = "Nothing has happened yet.";
-    MESSAGE_HELD = "message held";
-    MESSAGE_RELEASED = "message released";
-    message_from_to(kind, from, to) = "{kind} from {from} to {to}";
-    value_of(key) = "a value of {key}";
-    HELD = "held";
-    arrives_in(time) = "arrives in {time}";
-    more(count) = "and {count} more";
-    is_broken(promise, how) = "{promise} is broken: {how}";
-    link(name) = "link {name}";
-    A_MESSAGE = "a message";
-    event(number, time) = "event {number}, {time}";
 
-    // The space-time diagram
     LINE = "line";
     MESSAGE = "message";
     drawn(time, lines, events, messages) = "{time}: {lines}, {events} and {messages} drawn.";
@@ -89,7 +62,6 @@ texts! {
     PLAY_THE_RUN = "Nothing has happened yet. Play the run.";
     MORE_MESSAGE = "more message";
     not_drawn(messages) = "{messages} not drawn: zoom in to see them all.";
-    messages_cleared(until) = "Most messages before {until} were cleared to make room. Move the time slider back to see them again.";
     AFTER_THE_PLAYHEAD = "The selected event comes after the playhead, so it is not in the record.";
     NOT_HANDLED_YET = "it has not been handled yet.";
     at(time, words) = "{time}: {words}.";
@@ -100,7 +72,6 @@ texts! {
     ARE = "are";
     between(events) = "{events} in view followed from its call and led to its answer.";
 
-    // The code that ran
     CODE_IS_SHORT = "The code that handled this is too short to highlight.";
     NO_CODE_CUT = "No protocol code ran: the link is cut, so the message never arrived.";
     NO_CODE_LOSS = "No protocol code ran: the network lost the message.";
@@ -113,31 +84,7 @@ texts! {
     CODE_UNKNOWN = "We don’t know which code did this.";
     NO_CODE_CLIENT = "No protocol code ran: a client did this, and clients are part of the simulator.";
 
-    // What a node holds
     OLDER = "older";
     MISSING = "missing";
     DIFFERS = "differs";
-    DOOMED = "will be discarded";
-    MAYBE_DOOMED = "may be discarded";
-
-    // A site that was moved
-    move_site(site) = "Move {site}";
-    move_to(city) = "Move to {city}";
-    near(city) = "near {city}";
-
-    // In a run from the theatre
-    seat(number) = "seat {number}";
-    FREE = "free";
-    SOLD = "sold";
-    BOUGHT_IT = "bought it";
-    SAW_IT_FREE = "saw it free";
-    SAW_IT_SOLD = "saw it sold";
-
-    // A node's state
-    CRASHED = "crashed";
-    PAUSED = "paused";
-    TERM = "term";
-    EPOCH = "epoch";
-    times_slower(times) = "{times} × slow";
-    lies(how) = "lies: {how}";
 }

@@ -1,9 +1,8 @@
-//! Charts: their titles, legends and tables, and what they come to in words.
+//! The texts of the charts.
 
 use netsplit_texts::texts;
 
 texts! {
-    // What can be charted
     LATENCY_OVER_TIME = "Latency over time";
     DISTRIBUTION = "Distribution";
     THROUGHPUT = "Throughput";
@@ -20,8 +19,6 @@ texts! {
     LAST_10_S = "last 10 s";
     LAST_1_S = "last 1 s";
     LAST_100_MS = "last 100 ms";
-
-    // What can be shown as percentiles
     OF_READS = "Reads";
     OF_WRITES = "Writes";
     OF_ALL = "All operations";
@@ -30,7 +27,6 @@ texts! {
     OF_ALL_REPLICAS = "How long writes take to show on all replicas";
     OF_STALE_VALUES = "Age of stale values";
 
-    // Charts over time
     each_point(ms) = "Each point covers {ms} ms. Where there is a gap, nothing was measured.";
     some_dots(all, dots) = " {dots} of {all} operations have a dot.";
     FROM = "from";
@@ -63,8 +59,18 @@ texts! {
     KB_PER_S = "kB per second";
     MESSAGES = "messages";
 
-    // Formulas
     FLOOR = "lower limit";
+    MEASURED = "measured";
+    FORMULA = "formula";
+    formula(kind, formula) = "{kind}: {formula}";
+    MEAN_OF_SEEDS = "mean of all seeds, with its 95 % confidence interval";
+    of_scenario(title) = " Scenario: {title}.";
+    measured(unit) = "measured, {unit}";
+    LINE = "line";
+    by_formula(unit) = "formula, {unit}";
+    spoken_plot(title, across, unit, taken, of) = "{title}. Horizontal: {across}. Vertical: {unit}. {taken} of {of} \
+        points are measured; the table below has the numbers.";
+
     EXPECTED_MEAN = "expected mean";
     OFFERED = "offered load";
     EXPECTED = "expected";
@@ -83,7 +89,6 @@ texts! {
     expected_share(share, formula, loss) = "Expected share of operations: {share} (from {formula}, with {loss} of messages lost).";
     offered(rate) = "Offered load, {rate} per s: the rates of all clients together.";
 
-    // Latency
     READ = "read";
     WRITE = "write";
     STALE = "stale";
@@ -107,7 +112,6 @@ texts! {
     MEDIANS = "Median latency in each interval.";
     WHEN = "when";
 
-    // Time to visible
     missing(nodes) = "{nodes} …";
     many_missing(count) = "{count} not yet";
     ACKNOWLEDGED = "acknowledged";
@@ -118,8 +122,8 @@ texts! {
     VISIBLE_SPOKEN = "When each write became visible on each replica. The newest write comes first.";
     NO_WRITE_YET = "No writes have shown up on any replica yet.";
 
-    // Percentiles and nines
     PERCENTILE = "percentile";
+
     LONGEST = "the longest";
     samples(count) = "by percentile, ms. Samples: {count}.";
     AND = " and ";
@@ -131,18 +135,5 @@ texts! {
     served(share, nines, lost, operations) = "Clients were served {share} of the time: {nines:.1} nines, or {lost} of \
         downtime a year.{operations}";
 
-    // What was measured beside a formula
-    MEASURED = "measured";
-    FORMULA = "formula";
-    formula(kind, formula) = "{kind}: {formula}";
-    MEAN_OF_SEEDS = "mean of all seeds, with its 95 % confidence interval";
-    of_scenario(title) = " Scenario: {title}.";
-    measured(unit) = "measured, {unit}";
-    LINE = "line";
-    by_formula(unit) = "formula, {unit}";
-    spoken_plot(title, across, unit, taken, of) = "{title}. Horizontal: {across}. Vertical: {unit}. {taken} of {of} \
-        points are measured; the table below has the numbers.";
-
-    // Legends
     CHANGED = "something was changed";
 }

@@ -1,0 +1,17 @@
+//! The texts of the fault search.
+
+use netsplit_texts::texts;
+
+use crate::widgets::tab::TabTexts;
+pub(crate) use crate::widgets::texts::{RUNS_DONE, STOP};
+
+texts! {
+    THE_PROMISE = "The promise to break";
+    BREAK_IT_FOR_ME = "Break it for me";
+    THE_HUNT_MAY_USE = "The hunt may use";
+    SHOW_ME = "Show me";
+    COPY_ITS_LINK = "Copy its link";
+}
+
+pub(crate) const HUNT_TAB: TabTexts =
+    ["Break", "Break it", "How few faults does it take to break a promise? Try it, or let the lab find out."];

@@ -1,0 +1,48 @@
+//! The texts of faults and of the reasons for lost writes.
+
+use netsplit_texts::texts;
+
+pub(crate) use crate::texts::{DOOMED, PRIMARY};
+
+texts! {
+    MAYBE_DOOMED = "may be discarded";
+    WILL = "will";
+    MAY = "may";
+    disk_was_wiped(node) = "{node}’s disk was wiped⟦, and no other replica had the data⟧";
+    resynced_after_wipe(wiped, node) = "{wiped}’s disk was wiped⟦, and then {node} discarded its own data to resync⟧";
+    resynced(node) = "{node} discarded its ⟦unreplicated ⟧data to resync⟦ from another node⟧";
+    gave_way(node) = "{node} gave way to another primary⟦, and discarded its own data⟧";
+    crashed_before_flush(node) = "{node} crashed before flushing to disk";
+    never_stored(node) = "{node} acknowledged data that no disk held";
+    kept_older_value(node) = "{node} kept an older value⟦ because its timestamp is newer⟧";
+
+    both(one, other) = "{one} and {other}";
+    NODE = "node";
+    LEADER = "leader";
+    ONLY_REPLICA = "only replica";
+    LINKS_ARE_CUT = "Links are cut";
+    link_is_cut(one, other) = "{one}–{other} is cut";
+    is_isolated(name) = "{name} is isolated";
+    is_down(node) = "{node} is down";
+    is_paused(node) = "{node} is paused";
+    is_slow(node) = "{node} is slow";
+    has_wrong_clock(node) = "{node}’s clock is wrong";
+    is_byzantine(node) = "{node} is Byzantine";
+    DROPS_MESSAGES = "Messages are being dropped";
+    DUPLICATES_MESSAGES = "Messages are being duplicated";
+    REORDERS_MESSAGES = "Messages are being reordered";
+
+    own_link_is_cut(node) = "the ⟦client’s ⟧link to {node} is cut";
+    cant_reach(from, to) = "{from} can’t reach {to}";
+    cant_reach_the(from, role) = "{from} can’t reach the {role}";
+    cant_reach_leader(role, leader) = "can’t reach the {role}⟦, {leader}⟧";
+    DOESNT_ANSWER = "doesn’t respond";
+    waits_for(needed) = "waits for {needed}";
+    EVERY_BACKUP = "every backup";
+    MORE_BACKUPS = "more backups than it can reach";
+    A_MAJORITY = "a majority";
+    MORE_REPLICAS = "more replicas than it can reach";
+    NODES_WITH_KEY = "the nodes that hold the key";
+    is_overloaded(node) = "{node} is overloaded";
+    has_queue(messages) = "has {messages} messages in its queue";
+}

@@ -1,0 +1,32 @@
+//! The texts of runs: their events, messages and sites.
+
+use netsplit_texts::texts;
+
+pub(crate) use crate::texts::operation;
+
+texts! {
+    more_nodes(count) = "And {count} more nodes. Select one to see it here.";
+    TERM = "term";
+    EPOCH = "epoch";
+
+    action(did) = "action: {did}";
+    MESSAGE_HELD = "message held";
+    MESSAGE_RELEASED = "message released";
+    messages_cleared(until) = "Most messages before {until} were cleared to make room. Move the time slider back to see them again.";
+
+    message_from_to(kind, from, to) = "{kind} from {from} to {to}";
+    value_of(key) = "a value of {key}";
+    HELD = "held";
+    arrives_in(time) = "arrives in {time}";
+
+    move_site(site) = "Move {site}";
+    move_to(city) = "Move to {city}";
+    near(city) = "near {city}";
+
+    seat(number) = "seat {number}";
+    FREE = "free";
+    SOLD = "sold";
+    BOUGHT_IT = "bought it";
+    SAW_IT_FREE = "saw it free";
+    SAW_IT_SOLD = "saw it sold";
+}
