@@ -1,8 +1,8 @@
-//! The lab's page. It draws what the lab knows, passes on what people do, and performs effects. It decides nothing.
+//! The lab's page. It draws the lab's state, passes the user's actions to the lab, and performs the resulting effects.
 //!
-//! Read first: [`handle`] (how a component reads the lab and acts on it), [`shell`] (the one component with state) with
-//! [`events`], and [`platform`] (the browser behind functions). Then what is seen: [`page`], [`stage`], [`panels`].
-//! [`tools`] is what the deployed site loads later.
+//! Start with [`widgets::handle`], through which a component reads the lab and acts on it, and with [`shell`], which owns
+//! the lab and runs the frame loop. [`browser`] wraps the browser's APIs. Every other folder draws the feature of the same
+//! name in `netsplit-lab`. The deployed site loads [`shell::tools`] after the first screen.
 
 mod assignments;
 mod browser;

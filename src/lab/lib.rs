@@ -1,10 +1,14 @@
-//! The lab without the web: everything that its page decides. All of it is tested natively.
+//! The lab's logic, without the web. All of it is tested natively.
 //!
-//! Reading order: [`state`] is the lab's state, [`run`] is an open run, and [`compare`] puts two of them side by side.
-//! What a person does is a method of [`Lab`], beside what it is about: [`playback`], [`gesture`], [`menu`], [`edit`],
-//! [`split`], [`story`], [`opening`], `viewing`, `working`, `sharing` and `presenting`. What the page has to do is an
-//! [`effect`]. The page draws [`stage`] and [`flights`], views that share a [`selection`], and charts as a [`figure`].
-//! Long work is listed in [`queue`], and all words are in `texts`.
+//! There are three layers. A module uses only its own layer and those below it, and never in a cycle.
+//!
+//! 1. [`shell`] has [`Lab`], which owns the features and routes between them.
+//! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`results`], [`views`], [`charts`],
+//!    [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history`] and [`jobs`].
+//!    `netsplit-lab-page` draws each one in a folder of the same name.
+//! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`].
+//!
+//! `docs/develop/architecture.md` says what belongs in which folder.
 
 pub mod assignments;
 pub mod charts;

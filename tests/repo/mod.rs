@@ -1,3 +1,4 @@
 //! Tests of the repository's own structure.
 
 mod arrows;
+mod features;

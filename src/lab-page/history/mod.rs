@@ -10,10 +10,10 @@ use netsplit_lab::history::{FILE_BYTES, History};
 use netsplit_sim::sorting::InOrder;
 use web_sys::{DragEvent, File};
 
-use crate::map::px;
 use crate::widgets::fields::{file, link, options, read};
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 use crate::widgets::timeline::{Scale, Timeline};
 
 const SHOWN: usize = 120;

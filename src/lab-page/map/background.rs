@@ -5,8 +5,8 @@ use netsplit_lab::map::layout::cards::{SIGN, SiteCard};
 use netsplit_lab::map::picture::{Ghost, MapPicture};
 
 use crate::browser::platform::{element_id, file_address};
-use crate::map::shapes::{circle, line, path, px, rect, text};
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::{circle, line, path, px, rect, text};
 
 /// Sides share these tints, because a rift separates them anyway.
 const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];

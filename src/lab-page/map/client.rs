@@ -5,10 +5,10 @@ use netsplit_lab::map::health::Trouble;
 use netsplit_lab::map::layout::detail::{CLIENT_LINES, Detail, text_width};
 use netsplit_lab::map::picture::ClientMark;
 
-use super::shapes::{fitted, rect, symbol, translate};
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::{fitted, rect, symbol, translate};
 
 const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
 /// The width of the person with the gap after it.

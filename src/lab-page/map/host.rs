@@ -8,12 +8,12 @@ use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::workspace::links::hex;
 use web_sys::{Element, HtmlCanvasElement};
 
+use super::input;
 use crate::browser::diagram_input::{Watch, watch};
 use crate::browser::platform;
 use crate::map::MapView;
 use crate::map::canvas::Painter;
 use crate::map::menu::MenuView;
-use crate::shell::events;
 use crate::widgets::prelude::*;
 
 struct Attached {
@@ -95,8 +95,7 @@ impl MapHost {
         let Some(brush) = Painter::new(canvas) else { return };
         let handle = self.handle.clone();
         let _watch = watch(&element, move |element| measure(&handle, element));
-        self.attached =
-            Some(Attached { brush, _hands: events::map_listeners(&element, &self.handle), _watch });
+        self.attached = Some(Attached { brush, _hands: input::listeners(&element, &self.handle), _watch });
     }
 
     pub(crate) fn measure(&self) {

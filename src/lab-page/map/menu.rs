@@ -13,7 +13,7 @@ use web_sys::HtmlElement;
 use super::texts;
 use crate::browser::platform::{element_id, map_scale};
 use crate::setup::controls::control_row;
-use crate::widgets::fields::{Press, name_field, options, set_lengths, typed, use_drawn};
+use crate::widgets::fields::{Press, facts, name_field, options, set_lengths, typed, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
@@ -97,10 +97,6 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
         </div>
     };
     Some(((target, (at, reach, lab.maps[side].size(), lines)), html))
-}
-
-pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
-    html! { <dl>{ for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
 }
 
 pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {

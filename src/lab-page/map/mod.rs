@@ -4,11 +4,11 @@ pub(crate) mod background;
 pub(crate) mod canvas;
 mod client;
 pub(crate) mod host;
+pub(crate) mod input;
 pub(crate) mod keys;
 mod link;
 pub(crate) mod menu;
 mod node;
-pub(crate) mod shapes;
 pub(crate) mod texts;
 
 use std::rc::Rc;
@@ -21,12 +21,11 @@ use crate::map::background::{ghost, ground};
 use crate::widgets::fields::{options, press};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::{self, px};
 use background::site_card;
 use client::client;
 use link::link;
 use node::node;
-
-pub(crate) use shapes::px;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct MapProps {

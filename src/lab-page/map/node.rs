@@ -7,11 +7,11 @@ use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
 use netsplit_lab::sharding::ShardCopy;
 
-use super::shapes::{circle, fitted, rect, symbol, text, translate};
-use super::{menu_button, px, texts};
+use super::{menu_button, texts};
 use crate::browser::platform::element_id;
 use crate::map::background::card;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::{circle, fitted, px, rect, symbol, text, translate};
 
 const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";

@@ -17,12 +17,13 @@ use netsplit_sim::sharding::{Move, ShardState};
 use netsplit_sim::sorting::InOrder;
 
 use self::drag::Drag;
-use crate::map::menu::{choices, facts, item, single};
-use crate::map::px;
+use crate::map::menu::{choices, item, single};
 use crate::results::checks::CheckList;
+use crate::widgets::fields::facts;
 use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 
 pub(crate) const PANEL: Tab = Tab {
     is_there: |lab| lab.shown_run().shows_shards(),

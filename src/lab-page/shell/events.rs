@@ -1,20 +1,16 @@
 //! The browser's events: keys anywhere, pointers and focus on the stage, and changes of the window.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
-use gloo::utils::{document, window};
-use netsplit_lab::geometry::Point;
+use gloo::utils::window;
 use netsplit_lab::page::keystroke::MapKey;
 use netsplit_lab::playback::{self, bookmarks, branches};
 use netsplit_lab::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlInputElement, WheelEvent};
+use web_sys::Element;
 
-use crate::browser::diagram_input::{self, keystroke, listen};
-use crate::browser::pinch::{Moved, Pinch, ZOOM};
+use crate::browser::diagram_input::keystroke;
+use crate::browser::pinch::ZOOM;
 use crate::browser::{platform, touch};
 use crate::widgets::handle::Request;
 use crate::widgets::lazy;
@@ -29,9 +25,9 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     let kind = on.as_ref().and_then(|on| on.get_attribute("type")).unwrap_or_default();
     let key = keystroke(event);
     let command = key.find_command(|sign| match sign {
-        "z" if key.shift => does(|lab, _| lab.workspace.redo()),
-        "z" => does(|lab, _| lab.workspace.undo()),
-        "y" => does(|lab, _| lab.workspace.redo()),
+        "z" if key.shift => request(|lab, _| lab.workspace.redo()),
+        "z" => request(|lab, _| lab.workspace.undo()),
+        "y" => request(|lab, _| lab.workspace.redo()),
         _ => None,
     });
     let is_field = tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox"));
@@ -49,7 +45,7 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     let target = on.as_ref().and_then(|on| platform::target_of(&on.id()));
     let of_b = on.as_ref().is_some_and(|on| on.id().starts_with(platform::OF_B));
     if let Some(on) = target
-        && let Some(pushed) = key.find(|sign| stage_key(sign, key.shift))
+        && let Some(pushed) = key.find(|sign| map_key(sign, key.shift))
     {
         let fine = key.shift;
         return Some(Request::new(if of_b { To::B } else { To::A }, move |lab, side| {
@@ -58,13 +54,15 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     }
     let closed = key.find(|sign| match sign {
         "Escape" if lab.maps[Side::A].menu().is_some() => {
-            does(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))
+            request(|lab, side| lab.maps[side].close_menu(&mut lab.workspace))
         }
         "Escape" if lab.headline.open_menu().is_some() => {
-            does(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))
+            request(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))
         }
-        "Escape" if lab.share.card().is_some() => does(|lab, _| lab.share.close()),
-        "Escape" if lab.why.subject().is_some() => does(|lab, side| lab.why.close(&mut lab.workspace, side)),
+        "Escape" if lab.share.card().is_some() => request(|lab, _| lab.share.close()),
+        "Escape" if lab.why.subject().is_some() => {
+            request(|lab, side| lab.why.close(&mut lab.workspace, side))
+        }
         _ => None,
     });
     if closed.is_some() || !lab.page().shortcuts || tag == "select" || lab.page().route.is_page() {
@@ -76,32 +74,34 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     key.find(|sign| match sign {
         // A mouse leaves the focus on what it pressed, and Space still plays. If the keyboard brought the focus there, Space
         // presses it.
-        " " if !presses && !slides => does(|lab, _| lab.workspace.clock.toggle_play()),
-        " " if presses && !focus_is_visible(on.as_ref()) => does(|lab, _| lab.workspace.clock.toggle_play()),
-        "." => does(|lab, _| playback::step(&mut lab.workspace)),
-        "," => does(|lab, side| playback::step_back(&mut lab.workspace, side)),
+        " " if !presses && !slides => request(|lab, _| lab.workspace.clock.toggle_play()),
+        " " if presses && !focus_is_visible(on.as_ref()) => {
+            request(|lab, _| lab.workspace.clock.toggle_play())
+        }
+        "." => request(|lab, _| playback::step(&mut lab.workspace)),
+        "," => request(|lab, side| playback::step_back(&mut lab.workspace, side)),
         "f" => Some(Request::new(To::Each, |lab, side| branches::fork(&mut lab.workspace, side))),
-        "b" => does(|lab, _| bookmarks::begin(&mut lab.workspace)),
-        "n" => does(|lab, _| bookmarks::jump(&mut lab.workspace, true)),
-        "p" => does(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
-        "i" => does(|lab, _| lab.workspace.page.panel = Panel::NODE_STATE),
-        "c" => does(|lab, _| lab.workspace.page.panel = Panel::RESULTS),
-        "s" => does(|lab, _| lab.share.open(&mut lab.workspace)),
-        "+" | "=" => does(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
-        "-" => does(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
-        "0" => does(|lab, side| lab.maps[side].fit(&lab.workspace)),
-        "Home" if !slides => does(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO)),
-        "End" if !slides => does(|lab, side| playback::scrub(&mut lab.workspace, side, Time::MAX)),
-        "[" => does(|lab, _| playback::change_speed(&mut lab.workspace, -1)),
-        "]" => does(|lab, _| playback::change_speed(&mut lab.workspace, 1)),
-        "?" => does(|lab, _| lab.workspace.page.help = !lab.page().help),
-        "ArrowLeft" if !slides => does(move |lab, side| playback::nudge(&mut lab.workspace, side, -times)),
-        "ArrowRight" if !slides => does(move |lab, side| playback::nudge(&mut lab.workspace, side, times)),
-        digit => view_of(digit).and_then(|view| does(move |lab, _| lab.workspace.page.toggle_view(view))),
+        "b" => request(|lab, _| bookmarks::begin(&mut lab.workspace)),
+        "n" => request(|lab, _| bookmarks::jump(&mut lab.workspace, true)),
+        "p" => request(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
+        "i" => request(|lab, _| lab.workspace.page.panel = Panel::NODE_STATE),
+        "c" => request(|lab, _| lab.workspace.page.panel = Panel::RESULTS),
+        "s" => request(|lab, _| lab.share.open(&mut lab.workspace)),
+        "+" | "=" => request(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
+        "-" => request(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
+        "0" => request(|lab, side| lab.maps[side].fit(&lab.workspace)),
+        "Home" if !slides => request(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO)),
+        "End" if !slides => request(|lab, side| playback::scrub(&mut lab.workspace, side, Time::MAX)),
+        "[" => request(|lab, _| playback::change_speed(&mut lab.workspace, -1)),
+        "]" => request(|lab, _| playback::change_speed(&mut lab.workspace, 1)),
+        "?" => request(|lab, _| lab.workspace.page.help = !lab.page().help),
+        "ArrowLeft" if !slides => request(move |lab, side| playback::nudge(&mut lab.workspace, side, -times)),
+        "ArrowRight" if !slides => request(move |lab, side| playback::nudge(&mut lab.workspace, side, times)),
+        digit => view_of(digit).and_then(|view| request(move |lab, _| lab.workspace.page.toggle_view(view))),
     })
 }
 
-fn does(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Request> {
+fn request(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Request> {
     Some(Request::new(To::A, what))
 }
 
@@ -111,7 +111,7 @@ fn view_of(key: &str) -> Option<Panel> {
     lazy::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
 }
 
-fn stage_key(key: &str, shift: bool) -> Option<MapKey> {
+fn map_key(key: &str, shift: bool) -> Option<MapKey> {
     Some(match key {
         "ArrowLeft" => MapKey::Left,
         "ArrowRight" => MapKey::Right,
@@ -129,11 +129,6 @@ fn stage_key(key: &str, shift: bool) -> Option<MapKey> {
 
 fn focus_is_visible(element: Option<&Element>) -> bool {
     element.is_some_and(|element| element.matches(":focus-visible").unwrap_or(false))
-}
-
-fn target_under(element: &Element) -> Option<Target> {
-    let owner = element.closest("[data-node], [data-client], [data-site], [data-link]").ok().flatten()?;
-    platform::target_of(&owner.id())
 }
 
 #[derive(Clone)]
@@ -203,119 +198,4 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, handle: &Handle) -> Vec<E
         }
     }
     listeners
-}
-
-struct MapEvents {
-    element: Element,
-    handle: Handle,
-    pinch: RefCell<Pinch>,
-}
-
-impl MapEvents {
-    /// In the stage's own pixels, which a projector enlarges.
-    fn place(&self, event: &MouseEvent) -> Point {
-        let at = diagram_input::place(&self.element, event);
-        let scale = platform::map_scale(&self.element);
-        Point::new(at.x / scale, at.y / scale)
-    }
-
-    fn left(&self, event: &PointerEvent, left: fn(&mut Lab, Side, Point)) {
-        if self.pinch.borrow_mut().up(event.pointer_id()) {
-            let at = self.place(event);
-            self.handle.act(move |lab, side| left(lab, side, at));
-        }
-    }
-}
-
-pub(crate) fn map_listeners(element: &Element, handle: &Handle) -> Vec<EventListener> {
-    let stage =
-        Rc::new(MapEvents { element: element.clone(), handle: handle.clone(), pinch: RefCell::default() });
-    vec![
-        listen(element, "pointerdown", &stage, down),
-        listen(element, "pointermove", &stage, |stage, event: &PointerEvent| {
-            let at = stage.place(event);
-            match stage.pinch.borrow_mut().moved(event.pointer_id(), at) {
-                Some(Moved::Pointer(at)) => {
-                    stage.handle.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at))
-                }
-                Some(Moved::Fingers { push, around, closer }) => stage.handle.act(move |lab, side| {
-                    lab.maps[side].pan(push);
-                    lab.maps[side].zoom(around, closer);
-                }),
-                None => {}
-            }
-        }),
-        listen(element, "pointerup", &stage, |stage, event| {
-            stage.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at))
-        }),
-        listen(element, "pointercancel", &stage, |stage, event| {
-            stage.left(event, |lab, side, _| lab.maps[side].cancel(&mut lab.workspace));
-        }),
-        listen(element, "contextmenu", &stage, |stage, event: &MouseEvent| {
-            // The menu keeps the browser's own, for copying numbers.
-            let touched = event.target_dyn_into::<Element>();
-            if let Some(touched) = touched.filter(|on| matches!(on.closest(".menu"), Ok(None))) {
-                event.prevent_default();
-                let (on, at) = (target_under(&touched), stage.place(event));
-                stage.handle.act(move |lab, side| lab.maps[side].open_menu_at(&mut lab.workspace, on, at));
-            }
-        }),
-        listen(element, "focusin", &stage, |stage, event: &FocusEvent| {
-            if let Some(target) = event.target_dyn_into().as_ref().and_then(target_under) {
-                stage.handle.act(move |lab, side| lab.maps[side].focus(&mut lab.workspace, target));
-            }
-        }),
-        // A trackpad reports two fingers as a wheel with Ctrl.
-        listen(element, "wheel", &stage, |stage, event: &WheelEvent| {
-            if event.ctrl_key() || event.meta_key() {
-                event.prevent_default();
-                // A notch of a wheel is about a hundred; a trackpad sends many small steps.
-                let notches = (-diagram_input::scrolled(event).y / 100.0).clamp(-3.0, 3.0);
-                let closer = 1.0 + notches.abs() * (ZOOM - 1.0);
-                let (at, closer) = (stage.place(event), if notches >= 0.0 { closer } else { 1.0 / closer });
-                stage.handle.act(move |lab, side| lab.maps[side].zoom(at, closer));
-            }
-        }),
-        // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
-        // away. In an embed it may do so from everywhere.
-        listen(element, "touchstart", &stage, |_, event: &Event| {
-            let is_on_endpoint = |on: &Element| {
-                matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)))
-                    && matches!(on.closest("[data-embed]"), Ok(None))
-            };
-            if event.target_dyn_into().is_some_and(|on| !presses_itself(&on) && is_on_endpoint(&on)) {
-                event.prevent_default();
-            }
-        }),
-        // Or the tap would also press what has just opened below the finger.
-        listen(element, "touchend", &stage, |_, event: &Event| {
-            if event.cancelable() && event.target_dyn_into().is_some_and(|on| !presses_itself(&on)) {
-                event.prevent_default();
-                // This also keeps the browser from ending what is being typed, so that is done here.
-                let typed = document().active_element().and_then(|on| on.dyn_into::<HtmlInputElement>().ok());
-                let _ = typed.map(|field| field.blur());
-            }
-        }),
-    ]
-}
-
-fn down(stage: &MapEvents, event: &PointerEvent) {
-    // Buttons on the stage handle presses themselves; other mouse buttons open menus.
-    let Some(touched) = event.target_dyn_into().filter(|on| !presses_itself(on) && event.button() == 0)
-    else {
-        return;
-    };
-    let at = stage.place(event);
-    let is_finger = event.pointer_type() == "touch";
-    if is_finger && stage.pinch.borrow_mut().down(event.pointer_id(), at) > 1 {
-        return stage.handle.act(|lab, side| lab.maps[side].cancel(&mut lab.workspace));
-    }
-    // Refused if the pointer is gone already.
-    let _ = stage.element.set_pointer_capture(event.pointer_id());
-    let (on, touch) = (target_under(&touched), event.pointer_type() != "mouse");
-    stage.handle.act(move |lab, side| lab.press_map(side, on, at, touch));
-}
-
-fn presses_itself(element: &Element) -> bool {
-    matches!(element.closest("button, [data-menu], [data-why], .menu"), Ok(Some(_)))
 }

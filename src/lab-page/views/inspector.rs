@@ -6,7 +6,8 @@ use netsplit_sim::ids::MessageId;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::texts;
-use crate::map::menu::{facts, group, item};
+use crate::map::menu::{group, item};
+use crate::widgets::fields::facts;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 

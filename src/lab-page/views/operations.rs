@@ -12,11 +12,11 @@ use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
-use crate::map::px;
 use crate::widgets::fields::link;
 use crate::widgets::handle::{Act, act};
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 
 pub(crate) const PANEL: Tab = Tab::new::<Operations>(Panel::OPERATIONS, texts::OPERATIONS_TAB);
 

@@ -239,3 +239,7 @@ pub(crate) fn set_lengths(element: &HtmlElement, lengths: &[(&str, f64)]) {
         let _ = element.style().set_property(name, &format!("{length}px"));
     }
 }
+
+pub(crate) fn facts(facts: Vec<(String, String)>) -> Html {
+    html! { <dl>{ for facts.into_iter().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl> }
+}

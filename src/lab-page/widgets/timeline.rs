@@ -4,7 +4,7 @@ use netsplit_experiments::files::Drawn;
 use netsplit_sim::sorting::InOrder;
 use yew::prelude::*;
 
-use crate::map::px;
+use crate::widgets::shapes::px;
 
 pub(crate) struct Scale {
     pub(crate) names: f64,

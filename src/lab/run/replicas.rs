@@ -1,6 +1,7 @@
 //! Queries about the nodes and links of the current frame: who stores a key, and who can reach whom.
 
 use netsplit_protocols::quorum::Quorum;
+use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::{LinkFrame, NodeFrame, Status};
@@ -46,8 +47,7 @@ impl Run {
 
     /// The value that a node has for one of the protocol's parameters.
     pub(crate) fn parameter(&self, node: NodeId, id: &str) -> Option<u64> {
-        let place = self.session.about().parameters.iter().position(|parameter| parameter.id == id)?;
-        self.session.parameters(node).get(place).copied()
+        parameter(&self.session, node, id)
     }
 
     pub(crate) fn carries(&self, from: Endpoint, to: Endpoint) -> bool {
@@ -99,4 +99,9 @@ impl Run {
         scenario.clients.iter().all(|client| client.pace == Pace::Silent)
             && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(..))))
     }
+}
+
+pub(super) fn parameter(session: &Session, node: NodeId, id: &str) -> Option<u64> {
+    let place = session.about().parameters.iter().position(|parameter| parameter.id == id)?;
+    session.parameters(node).get(place).copied()
 }

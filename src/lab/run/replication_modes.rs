@@ -12,6 +12,8 @@ use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::sorting::InOrder;
 
+use super::replicas::parameter;
+
 /// A [`Preset`] together with its protocol.
 #[derive(Debug)]
 pub(crate) struct ReplicationMode {
@@ -150,8 +152,7 @@ pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
 
 /// The present value of one of the protocol's parameters.
 pub(crate) fn setting(session: &Session, id: &str) -> Option<u64> {
-    let place = session.about().parameters.iter().position(|parameter| parameter.id == id)?;
-    session.parameters(NodeId(0)).get(place).copied()
+    parameter(session, NodeId(0), id)
 }
 
 /// How many replicas each key has under the present settings.

@@ -9,9 +9,9 @@ use netsplit_lab::map::keys::ring::{Arc, Ring};
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::sharding::membership::can_change_membership;
 
-use crate::map::shapes::px;
 use crate::widgets::fields::press;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 
 /// For saved pictures, which can't load `map-keys.css`.
 pub(crate) const PICTURE_STYLE: &str = ".key-dot{fill:var(--ink-3);opacity:.7}.key-dot.moved{fill:var(--ink);opacity:1}\

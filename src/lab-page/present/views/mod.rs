@@ -11,10 +11,10 @@ use netsplit_lab::share::qr_code::code;
 
 use super::texts;
 use crate::compare::gist;
-use crate::map::px;
 use crate::share::squares;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 
 /// Beside the stage: nothing that answers before the run does.
 pub(crate) fn talk(lab: &Lab, handle: &Handle) -> Html {

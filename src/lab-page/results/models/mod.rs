@@ -8,10 +8,10 @@ use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
 use super::texts;
-use crate::map::px;
 use crate::widgets::fields::{link, word};
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
+use crate::widgets::shapes::px;
 use crate::widgets::timeline::{Scale, Timeline};
 
 pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);

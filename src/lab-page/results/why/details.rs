@@ -4,8 +4,8 @@ use netsplit_lab::results::why::log_divergence::{Entry, LogDivergence};
 use netsplit_lab::results::why::lost_writes;
 use netsplit_lab::run::causes::Subject;
 
-use crate::map::menu::facts;
 use crate::results::status::texts;
+use crate::widgets::fields::facts;
 use crate::widgets::prelude::*;
 
 pub(super) fn details(lab: &mut Lab, side: Side) -> Html {

@@ -1,5 +1,6 @@
 //! The trouble that a client shows.
 
+use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::ids::OpId;
 use netsplit_sim::time::{Span, Time};
@@ -9,7 +10,6 @@ use super::writes::{Writes, is_write};
 use crate::run::Run;
 use crate::run::causes::Subject;
 
-const WAITING_AFTER: Span = Span::from_s(1);
 /// How long a stale read or a failure stays on show after the client is served properly again.
 const LINGERS: Span = Span::from_s(1);
 /// How long a failure stays on show if no later request of its kind succeeds.
@@ -104,7 +104,7 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
         // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
         let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
-        let is_news = |one: &Operation| is_within(one.invoked, WAITING_AFTER + lingers);
+        let is_news = |one: &Operation| is_within(one.invoked, DEADLINE + lingers);
         let failure = latest.failed.map(|op| &operations[op.index()]).filter(|failed| {
             let is_last = latest.succeeded.iter().all(|succeeded| *succeeded < Some(failed.id));
             if has_recovered(failed) {
@@ -118,7 +118,7 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
             _ => Trouble::TimedOut(failed.id),
         });
         let waiting = || {
-            let is_old = |one: &&Operation| client.pending > 0 && !is_within(one.invoked, WAITING_AFTER);
+            let is_old = |one: &&Operation| client.pending > 0 && !is_within(one.invoked, DEADLINE);
             let mut old = operations[writes.first_pending..].iter().take_while(is_old);
             let oldest = old.find(|one| {
                 one.client == client.id && one.returned.is_none() && (is_news(one) || !has_recovered(one))

@@ -1,6 +1,6 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
-use netsplit_scenario::metrics::lost_writes::LossCause;
+use netsplit_scenario::metrics::lost_writes::{LossCause, is_acknowledged};
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
@@ -132,10 +132,6 @@ fn explain_violation(run: &mut Run, checker: &str) -> Option<Explanation> {
     });
     let says = texts::sentence(witness.sentence.trim_end_matches('.'));
     Some(Explanation { title: texts::is_violated(title), bars, says, ..violation_of(run, guarantee) })
-}
-
-fn is_acknowledged(write: &Operation) -> bool {
-    matches!(write.outcome, Outcome::Written | Outcome::Swapped)
 }
 
 /// Says whether these settings make a guarantee.

@@ -26,32 +26,20 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::{Lab, Preferences};
 use crate::workspace::editing::Reach;
 
-mod aftermath;
-
-mod by_hand;
+mod back_button;
 pub(crate) mod driver;
-
-pub(crate) mod faulty;
-
+pub(crate) mod faulty_runs;
 mod links;
-
-mod long;
-
+mod long_runs;
+mod manual_actions;
+mod partitions;
 mod playhead;
-
-mod returning;
-
 mod revision;
-
-mod split;
-
+mod sharding;
 mod share;
-
+mod shops;
 mod sites;
-
-mod theatre;
-
-mod work;
+mod wear;
 
 pub(crate) const BASE: &str = "https://netsplit.example/";
 

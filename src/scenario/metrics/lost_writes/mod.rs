@@ -164,6 +164,7 @@ fn group_losses(cluster: &Cluster, writes: impl Iterator<Item = (EventId, OpId, 
     all
 }
 
-fn is_acknowledged(operation: &Operation) -> bool {
+/// Whether the client was told that its write or compare-and-set took effect.
+pub fn is_acknowledged(operation: &Operation) -> bool {
     matches!(operation.outcome, Outcome::Written | Outcome::Swapped)
 }
