@@ -31,7 +31,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
         <div class="compare-panel">
             <p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>
             { gist(&table, &titles) }
-            if lab.page().is_simple() { { crate::setup::revision::offer(&lab, handle) } }
+            if lab.page().is_simple() { { crate::setup::revision::offer(lab, handle) } }
             { offered(&table.presets, table.differs.is_empty(), changes, handle) }
             if !is_long { { differs(&table.differs) } }
             <details data-control="compare-all" open={!lab.page().is_simple()}>

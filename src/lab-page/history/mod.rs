@@ -69,7 +69,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
 fn read_file(handle: &Handle, file: &File) {
     if handle.look(|lab, _| lab.history.accepts_file(&file.name(), file.size())) {
         read(handle, file, FILE_BYTES, |lab, _, name, text| {
-            lab.history.open_file(&mut lab.workspace.out, name, text)
+            lab.history.open_file(&mut lab.workspace.out, name, text);
         });
     }
 }

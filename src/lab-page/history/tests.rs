@@ -36,7 +36,7 @@ fn a_history_is_read_judged_and_drawn() {
     assert_eq!(values(&html, "data-lit").len(), 2);
     // A bad file is explained, and what was open stays.
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()))
+        lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()));
     }));
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
@@ -49,7 +49,7 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     let table = "who,from,until,op,key,value\nada,1,2,write,x,3\nbo,3,4,read,x,4\n";
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| {
-        lab.history.open_file(&mut lab.workspace.out, "shop.csv", Ok(table.to_owned()))
+        lab.history.open_file(&mut lab.workspace.out, "shop.csv", Ok(table.to_owned()));
     }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
@@ -93,11 +93,9 @@ fn a_file_that_is_too_large_is_sent_to_the_command_line() {
 
 fn dropped(name: &str, text: &str) -> String {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
-    workers.take(
-        lab.dispatch(To::A, &|lab, _| {
-            lab.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()))
-        }),
-    );
+    workers.take(lab.dispatch(To::A, &|lab, _| {
+        lab.history.open_file(&mut lab.workspace.out, name, Ok(text.to_owned()));
+    }));
     workers.all(&mut lab);
     picture(lab, "history").1
 }

@@ -45,7 +45,7 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
             let at = map.place(event);
             match map.pinch.borrow_mut().moved(event.pointer_id(), at) {
                 Some(Moved::Pointer(at)) => {
-                    map.handle.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at))
+                    map.handle.follow(move |lab, side| lab.maps[side].move_pointer(&mut lab.workspace, at));
                 }
                 Some(Moved::Fingers { push, around, closer }) => map.handle.act(move |lab, side| {
                     lab.maps[side].pan(push);
@@ -55,7 +55,7 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
             }
         }),
         listen(element, "pointerup", &map, |map, event| {
-            map.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at))
+            map.left(event, |lab, side, at| lab.maps[side].release(&mut lab.workspace, at));
         }),
         listen(element, "pointercancel", &map, |map, event| {
             map.left(event, |lab, side, _| lab.maps[side].cancel(&mut lab.workspace));

@@ -38,7 +38,8 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
             field.set_value("");
             match offered.iter().find(|offer| address.ends_with(&offer.address)).and_then(Offer::slide) {
                 Some(slide) => {
-                    handle.act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())))
+                    handle
+                        .act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())));
                 }
                 None if address.is_empty() => {}
                 None => handle

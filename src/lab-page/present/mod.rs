@@ -181,7 +181,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     let answer = |(number, text): (usize, &String)| {
         let write = move |lab: &mut Lab, _, text: String| {
             lab.present.change_entry(&mut lab.workspace.out, index, |slide| {
-                slide.answers[number] = list::shortened(&text)
+                slide.answers[number] = list::shortened(&text);
             });
         };
         let mark = handle.press(move |lab, _| {
@@ -196,7 +196,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     };
     let choice = |name: &'static str, label: &'static str, options: Html, set: fn(&mut Slide, &str)| {
         let choose = handle.enter(move |lab, _, text| {
-            lab.present.change_entry(&mut lab.workspace.out, index, |slide| set(slide, &text))
+            lab.present.change_entry(&mut lab.workspace.out, index, |slide| set(slide, &text));
         });
         html! { <label>{ label }<select data-control={name} onchange={choose}>{ options }</select></label> }
     };

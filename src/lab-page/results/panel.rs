@@ -25,7 +25,7 @@ fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
     let save = |name: &'static str, data: Series| {
         handle.press(move |lab, side| {
-            files::save_csv(&mut lab.workspace.runs[side], name, data, &mut lab.workspace.out)
+            files::save_csv(&mut lab.workspace.runs[side], name, data, &mut lab.workspace.out);
         })
     };
     html! {

@@ -54,14 +54,14 @@ fn it_is_drawn_in_every_state() {
         lab.apply(|lab| lab.sharding.drop_split_point(&mut lab.workspace, Side::A));
         lab.choose_speed(10);
         lab.apply(|lab| {
-            lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true)
+            lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true);
         });
         for number in 0..6 {
             play(&mut lab, 4);
             shoot(&mut lab, &name(&format!("moving {number}")));
         }
         lab.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
         });
         for number in 0..6 {
             play(&mut lab, 6);
@@ -71,7 +71,7 @@ fn it_is_drawn_in_every_state() {
         play(&mut lab, 6);
         shoot(&mut lab, &name("crashed"));
         lab.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(1), false)
+            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(1), false);
         });
         lab.act_by_menu(Action::Reshape(Reshape::Merge(Key(1))));
         play(&mut lab, 20);
@@ -83,7 +83,7 @@ fn it_is_drawn_in_every_state() {
     };
     for (id, _) in &of.clone()[1..] {
         lab.apply(|lab| {
-            lab.setup.enter(&mut lab.workspace, Side::A, "scheme", &Entry::Choice(id.clone()), true)
+            lab.setup.enter(&mut lab.workspace, Side::A, "scheme", &Entry::Choice(id.clone()), true);
         });
         play(&mut lab, 60);
         shoot(&mut lab, id);
@@ -140,7 +140,7 @@ fn a_shards_card_does_by_buttons_what_dragging_does() {
 fn what_moves_says_from_whom_to_whom_and_how_far_it_is() {
     let mut lab = open(RING);
     lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
     });
     lab.choose_speed(10);
     let moving = (0..100).find_map(|_| {

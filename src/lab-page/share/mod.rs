@@ -37,7 +37,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     let stage = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
     let diagram = |form: &'static str| {
         handle.press(move |lab, side| {
-            pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form)
+            pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form);
         })
     };
     html! {
@@ -156,11 +156,11 @@ pub(crate) fn squares(code: &Code) -> Html {
 
 fn saves(handle: &Handle) -> Html {
     let chosen = handle.listen(|handle, file| {
-        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
     });
     let export = |form: &'static str| {
         handle.press(move |lab, side| {
-            share::files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out)
+            share::files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out);
         })
     };
     html! {

@@ -105,7 +105,7 @@ fn a_file_opens_whole_or_not_at_all() {
     assert_eq!(said, "a.toml is open, at its start.");
     assert_eq!(lab.run(Side::A).session.scenario().nodes[0].name, "only");
     let effects = lab.dispatch(To::A, &|lab, side| {
-        netsplit_lab::share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out)
+        netsplit_lab::share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out);
     });
     let [Effect::Save { name, text: saved }] = effects.as_slice() else { panic!("{effects:?}") };
     assert_eq!(name, "netsplit.toml");
@@ -141,7 +141,7 @@ fn pictures_and_tables_are_saved_under_the_name_of_the_run() {
             "latency",
             Series::Operations,
             &mut lab.workspace.out,
-        )
+        );
     });
     assert!(matches!(effects.last(), Some(Effect::Save { name, .. }) if name == "netsplit-latency.csv"));
 }

@@ -90,7 +90,7 @@ impl Services for ToolServices {
                 platform::fetch(
                     &path,
                     self.handle.on(|lab, _, text: Option<String>| {
-                        lab.guided.receive_scenes(&mut lab.workspace, text.as_deref())
+                        lab.guided.receive_scenes(&mut lab.workspace, text.as_deref());
                     }),
                 );
             }

@@ -133,7 +133,7 @@ fn key(lab: &Lab, values: &[KeyView], handle: &Handle) -> Html {
 
 fn point(op: OpId, handle: &Handle) -> Callback<MouseEvent> {
     handle.press(move |lab, side| {
-        selected_write::toggle(&mut lab.workspace.runs[side], op, &mut lab.workspace.out)
+        selected_write::toggle(&mut lab.workspace.runs[side], op, &mut lab.workspace.out);
     })
 }
 

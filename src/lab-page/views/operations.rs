@@ -99,7 +99,7 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
 fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
     if let Some(intent) = window_key(sign, shift) {
         return act(move |lab, side| {
-            lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent)
+            lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
         });
     }
     match (sign, goes_to) {
@@ -109,7 +109,7 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
                 -1,
                 0,
                 &mut lab.workspace.out,
-            )
+            );
         }),
         ("ArrowRight", _) => act(|lab, side| {
             lab.views[side].operations.move_selection(
@@ -117,7 +117,7 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
                 1,
                 0,
                 &mut lab.workspace.out,
-            )
+            );
         }),
         ("ArrowUp", _) => act(|lab, side| {
             lab.views[side].operations.move_selection(
@@ -125,7 +125,7 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
                 0,
                 -1,
                 &mut lab.workspace.out,
-            )
+            );
         }),
         ("ArrowDown", _) => act(|lab, side| {
             lab.views[side].operations.move_selection(
@@ -133,7 +133,7 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
                 0,
                 1,
                 &mut lab.workspace.out,
-            )
+            );
         }),
         ("Escape", Some(_)) => act(|lab, side| lab.run_mut(side).select(None)),
         ("Enter", Some(event)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, event)),

@@ -12,6 +12,7 @@ use crate::browser::diagram_input::keystroke;
 use crate::browser::platform::value;
 
 pub(crate) type Act = Box<dyn Fn(&mut Lab, Side)>;
+type SharedAct = Rc<dyn Fn(&mut Lab, Side)>;
 type Handler<E> = Rc<dyn Fn(&mut Lab, Side, E)>;
 
 pub(crate) fn act(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
@@ -21,7 +22,7 @@ pub(crate) fn act(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
 #[derive(Clone)]
 pub(crate) struct Request {
     pub(crate) to: To,
-    pub(crate) what: Rc<dyn Fn(&mut Lab, Side)>,
+    pub(crate) what: SharedAct,
     /// It only follows the pointer, so the panels need not be drawn again.
     pub(crate) follows: bool,
 }
@@ -132,7 +133,7 @@ impl Handle {
         self.press_any(Rc::new(what))
     }
 
-    fn press_any(&self, what: Rc<dyn Fn(&mut Lab, Side)>) -> Callback<yew::MouseEvent> {
+    fn press_any(&self, what: SharedAct) -> Callback<yew::MouseEvent> {
         let command = Request { to: self.to, what, follows: false };
         self.does.reform(move |_| command.clone())
     }

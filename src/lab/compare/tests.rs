@@ -81,7 +81,7 @@ fn a_run_compared_with_itself_shows_no_difference() {
     let mut lab = comparing();
     play(&mut lab, 500);
     lab.dispatch(To::Shown, &|lab, side| {
-        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))))
+        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))));
     });
     play(&mut lab, 1_000);
     lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace));
@@ -107,7 +107,7 @@ fn two_ways_to_split_the_data_are_called_by_their_names() {
     does(&mut lab, |lab| lab.enter("scheme", &Entry::Choice("ring".to_owned()), true));
     does(&mut lab, |lab| lab.start_comparison());
     lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "scheme", &Entry::Choice("modulo".to_owned()), true)
+        lab.setup.enter(&mut lab.workspace, side, "scheme", &Entry::Choice("modulo".to_owned()), true);
     });
     settle(&mut lab);
     assert_eq!(lab.side_titles().expect("two runs"), ["A: Consistent hashing", "B: Hash modulo n"]);
@@ -119,10 +119,10 @@ fn a_side_is_called_by_its_protocol_and_what_differs() {
     does(&mut lab, |lab| lab.switch_protocol("quorum"));
     does(&mut lab, |lab| lab.start_comparison());
     lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "r", &Entry::Number(1.0), true)
+        lab.setup.enter(&mut lab.workspace, side, "r", &Entry::Number(1.0), true);
     });
     lab.dispatch(To::B, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, "repair", &Entry::Choice("off".to_owned()), true)
+        lab.setup.enter(&mut lab.workspace, side, "repair", &Entry::Choice("off".to_owned()), true);
     });
     settle(&mut lab);
     assert_eq!(
@@ -153,7 +153,7 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
     make_b_differ(&mut lab);
     play(&mut lab, 700);
     lab.dispatch(To::Shown, &|lab, side| {
-        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))))
+        lab.run_command(side, &Command::One(Action::Cut(endpoint(1), endpoint(2))));
     });
     play(&mut lab, 700);
     lab.dispatch(To::B, &|lab, side| lab.run_command(side, &Command::One(Action::Crash(NodeId(2)))));
@@ -182,7 +182,7 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
         lab.run_command(side, &Command::One(Action::Move(endpoint(3), Position { x_km: 900, y_km: 900 })));
     });
     lab.dispatch(To::B, &|lab, side| {
-        lab.run_command(side, &Command::One(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })))
+        lab.run_command(side, &Command::One(Action::Move(endpoint(2), Position { x_km: 90, y_km: 90 })));
     });
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 2));
     for side in Side::BOTH {
@@ -217,7 +217,7 @@ fn a_drag_is_one_undo_on_both() {
         lab.dispatch(To::B, &|lab, side| lab.maps[side].move_pointer(&mut lab.workspace, to));
     }
     lab.dispatch(To::B, &|lab, side| {
-        lab.maps[side].release(&mut lab.workspace, crate::geometry::Point::new(from.x + 40.0, from.y))
+        lab.maps[side].release(&mut lab.workspace, crate::geometry::Point::new(from.x + 40.0, from.y));
     });
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
     assert!(is_level(&mut lab));
@@ -229,7 +229,7 @@ fn a_drag_is_one_undo_on_both() {
 fn enter(lab: &mut Lab, control: &str, number: f64) {
     let to = if control == "seed" { To::Each } else { To::Chosen };
     lab.dispatch(to, &|lab, side| {
-        lab.setup.enter(&mut lab.workspace, side, control, &Entry::Number(number), true)
+        lab.setup.enter(&mut lab.workspace, side, control, &Entry::Number(number), true);
     });
     settle(lab);
 }
@@ -398,14 +398,14 @@ fn whatever_is_done_both_stay_together() {
         match wish {
             0 => lab.dispatch(To::A, &|lab, _| playback::step(&mut lab.workspace)),
             1 => lab.dispatch(To::A, &|lab, side| {
-                playback::scrub(&mut lab.workspace, side, Time(far * 1_000_000))
+                playback::scrub(&mut lab.workspace, side, Time(far * 1_000_000));
             }),
             2 => lab.dispatch(To::A, &|lab, side| playback::nudge(&mut lab.workspace, side, by)),
             3 => lab.dispatch(To::A, &|lab, _| lab.workspace.undo()),
             4 => lab.dispatch(To::A, &|lab, _| lab.workspace.redo()),
             5 => lab.dispatch(To::Each, &|lab, side| branches::fork(&mut lab.workspace, side)),
             6 => lab.dispatch(To::Shown, &|lab, side| {
-                playback::go_to(&mut lab.workspace, side, EventId(far as u32))
+                playback::go_to(&mut lab.workspace, side, EventId(far as u32));
             }),
             7 => act(&mut lab, Action::Crash(node)),
             8 => act(&mut lab, Action::Restart(node)),
@@ -435,7 +435,7 @@ fn whatever_is_done_both_stay_together() {
                 lab.dispatch(to, &|lab, side| lab.setup.enter(&mut lab.workspace, side, name, &entry, done))
             }
             _ => lab.dispatch(To::B, &|lab, side| {
-                lab.run_command(side, &Command::One(Action::Move(node.into(), place)))
+                lab.run_command(side, &Command::One(Action::Move(node.into(), place)));
             }),
         };
         for _ in 0..draw(4) {

@@ -325,7 +325,7 @@ mod tests {
                     watch(&mut lab);
                 }
                 let (_, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
-                let talk = guide.dialogue(&scene);
+                let talk = guide.dialogue(scene);
                 for claim in scene.beats.iter().flat_map(|beat| &beat.claims) {
                     let mut measured = Vec::new();
                     claim.measures(&mut |measure| {

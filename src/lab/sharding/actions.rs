@@ -196,10 +196,10 @@ impl Sharding {
             }
             // Outside the cluster, a replica is removed.
             (Thing::Shard(key, Some(from)), Place::Zone(false)) => {
-                self.remove_replica(workspace, side, key, from)
+                self.remove_replica(workspace, side, key, from);
             }
             (Thing::Node(node), Place::Zone(inside)) => {
-                self.set_membership(workspace, side, Reach::BothRuns, node, inside)
+                self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
             // Dropping on a node means dropping in its zone.
             (Thing::Node(node), Place::Node(other)) => {

@@ -41,7 +41,7 @@ impl Lab {
             Command::Inspect(node) => self.inspect_node(side, Some(*node)),
             Command::GoInside(site) => map.go_inside(workspace, Some(*site)),
             Command::AddNode(site) => {
-                topology::change(workspace, side, &|scenario| scenario.add_node_at(*site))
+                topology::change(workspace, side, &|scenario| scenario.add_node_at(*site));
             }
             Command::GoTo(event) => playback::go_to(workspace, side, *event),
             Command::OneOf(_) => {}

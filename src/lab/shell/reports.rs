@@ -56,7 +56,7 @@ impl Lab {
             let out = &mut workspace.out;
             match task {
                 Task::Sweep { .. } => {
-                    self.sweep.start(&workspace.runs[side], cores, workspace.clock.clock_ms, out)
+                    self.sweep.start(&workspace.runs[side], cores, workspace.clock.clock_ms, out);
                 }
                 Task::Hunt { .. } | Task::Answer { .. } => self.fault_search.start(workspace, side, cores),
                 Task::Measure { group, .. } => {

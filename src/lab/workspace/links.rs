@@ -157,7 +157,7 @@ impl Workspace {
             let (now, hash) = (session.now(), session.hash());
             match expected {
                 Some(expected) if now == until && expected == hash => {
-                    verified.push(format!("{letter} {}", hex(hash)))
+                    verified.push(format!("{letter} {}", hex(hash)));
                 }
                 Some(_) if now != until => {
                     differs.push(texts::shared_at(letter, units::playhead(until), units::playhead(now)));

@@ -37,7 +37,7 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
         )
     };
     let chosen = handle.listen(|handle, file| {
-        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text))
+        read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
     });
     html! {
         <div class="task">
@@ -69,7 +69,7 @@ fn goal(place: usize, goal: &Goal, handle: &Handle) -> Html {
     let set = |set: fn(&mut Goal, String)| {
         move |lab: &mut Lab, _, text: String| {
             lab.assignments.change_terms(&mut lab.workspace, &|terms| {
-                terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone()))
+                terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone()));
             });
         }
     };

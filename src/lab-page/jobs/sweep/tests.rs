@@ -44,7 +44,7 @@ fn many_runs_fill_a_chart() {
             lab.jobs.cores(),
             lab.workspace.clock.clock_ms,
             &mut lab.workspace.out,
-        )
+        );
     }));
     assert_eq!(workers.tasks.len(), 3, "one for each core");
     let (mut lab, html) = picture(lab, "runs");
@@ -97,7 +97,7 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
                 lab.jobs.cores(),
                 lab.workspace.clock.clock_ms,
                 &mut lab.workspace.out,
-            )
+            );
         }));
         let html;
         (lab, html) = picture(lab, "runs");
@@ -111,7 +111,7 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
             lab.jobs.cores(),
             lab.workspace.clock.clock_ms,
             &mut lab.workspace.out,
-        )
+        );
     }));
     while done(&lab) == 0 {
         workers.slice(&mut lab);
@@ -144,7 +144,7 @@ fn a_run_that_broke_something_opens_in_the_lab() {
             lab.jobs.cores(),
             lab.workspace.clock.clock_ms,
             &mut lab.workspace.out,
-        )
+        );
     }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");

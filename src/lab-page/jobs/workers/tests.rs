@@ -55,7 +55,7 @@ fn everything_else_is_asked_again_at_once() {
                 lab.jobs.cores(),
                 lab.workspace.clock.clock_ms,
                 &mut lab.workspace.out,
-            )
+            );
         },
     ] {
         let before = asked(&lab.dispatch(To::A, &|lab, _| begin(lab)));
@@ -73,7 +73,7 @@ fn the_run_is_written_for_other_tools() {
     play(&mut lab, 200);
     for (form, _) in netsplit_experiments::files::forms() {
         workers.take(lab.dispatch(To::A, &|lab, side| {
-            files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out)
+            files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out);
         }));
     }
     assert!(workers.saved.is_empty());
@@ -82,7 +82,7 @@ fn the_run_is_written_for_other_tools() {
     assert_eq!(workers.saved.len(), 1);
     assert!(workers.saved[0].0.contains("shiviz") && workers.saved[0].1.len() > 100);
     workers.take(lab.dispatch(To::A, &|lab, side| {
-        files::export(&lab.workspace.runs[side], "jsonl", &mut lab.workspace.out)
+        files::export(&lab.workspace.runs[side], "jsonl", &mut lab.workspace.out);
     }));
     workers.all(&mut lab);
     let seen = netsplit_checkers::jsonl::read(&workers.saved[1].1).expect("it is a history");

@@ -26,7 +26,7 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
                 None => handle
                     .act(move |lab, side| lab.setup.enter(&mut lab.workspace, side, &name, &entry, done)),
                 Some(target) if done => {
-                    handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry))
+                    handle.act(move |lab, side| lab.enter_in_menu(side, target, &name, &entry));
                 }
                 Some(_) => {}
             }

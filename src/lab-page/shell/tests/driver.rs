@@ -33,7 +33,7 @@ pub(crate) trait Driver {
 }
 
 impl Driver for Lab {
-    fn apply<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
+    fn apply<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
         let result = action(self);
         self.deliver_events();
         result

@@ -91,7 +91,7 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     let before = html(&mut lab, "split");
     assert_eq!(zones(&before), [vec!["n1", "n2", "n3", "n4"], vec!["n5"]]);
     lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true)
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
     });
     lab.choose_speed(12);
     let (mut moves, mut arriving, mut routes) = (0.0f64, false, false);
@@ -215,7 +215,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let mut lab = open("A fifth node joins: the ring");
     // Before the client itself gives up.
     lab.apply(|lab| {
-        lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true)
+        lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true);
     });
     assert!(!html(&mut lab, "split").contains("data-query="));
     play(&mut lab, 125);
@@ -280,7 +280,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     let mut lab = open_text(&cluster(head, 1));
     play(&mut lab, 10);
     lab.apply(|lab| {
-        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false)
+        lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(2), false);
     });
     play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
     let split = html(&mut lab, "split");

@@ -52,7 +52,7 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
     let onkeydown = handle.keys(move |sign, shift| {
         if let Some(change) = window_key(sign, shift) {
             return act(move |lab, side| {
-                lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change)
+                lab.views[side].spacetime.change_window(&lab.workspace.runs[side], change);
             });
         }
         match sign {
@@ -63,7 +63,7 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
                         &mut lab.workspace.runs[side],
                         &sign,
                         &mut lab.workspace.out,
-                    )
+                    );
                 })
             }
             "Escape" if is_told => act(|lab, side| lab.run_mut(side).select(None)),

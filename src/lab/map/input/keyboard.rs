@@ -36,13 +36,13 @@ impl MapState {
     pub fn press_key(&mut self, workspace: &mut Workspace, on: Target, key: MapKey, fine: bool) {
         match (key, on) {
             (MapKey::Menu, _) | (MapKey::Enter, Target::Site(_) | Target::Message(_)) => {
-                self.open_menu(workspace, on)
+                self.open_menu(workspace, on);
             }
             (MapKey::Escape, _) => self.escape(workspace),
             (MapKey::Enter, Target::Link(a, b)) => self.toggle_link(workspace, a, b),
             (MapKey::Enter, Target::Endpoint(endpoint)) => self.grab_or_drop(workspace, endpoint),
             (_, Target::Endpoint(endpoint)) if self.grabbed => {
-                self.move_by_key(workspace, endpoint, key, fine)
+                self.move_by_key(workspace, endpoint, key, fine);
             }
             _ => self.move_focus(workspace, on, key),
         }

@@ -60,7 +60,7 @@ impl MapState {
     pub(crate) fn toggle_link(&mut self, workspace: &mut Workspace, a: Endpoint, b: Endpoint) {
         let map = self.read(workspace);
         let Some(link) = map.cable(a, b) else { return };
-        let actions = map.to_cut(a, b, !link.cut_forward && !link.cut_back);
+        let actions = map.cut_actions(a, b, !link.cut_forward && !link.cut_back);
         self.link_stop = Some((a, b));
         self.dismiss_menu(&mut workspace.clock);
         workspace.act_all(self.side, actions);
@@ -96,7 +96,7 @@ impl MapState {
         }
         let action = match drag.site {
             Some((site, before)) if place == drag.origin => Some(Action::Site(site, Together::Move(before))),
-            _ => self.read(workspace).to_move(endpoint, place),
+            _ => self.read(workspace).move_action(endpoint, place),
         };
         if action.is_some_and(|action| workspace.act_in_group(self.side, Reach::BothRuns, action)) {
             self.hold =

@@ -86,7 +86,7 @@ impl MapState {
                     Some(Target::Endpoint(endpoint)) => self.click_endpoint(workspace, endpoint),
                     Some(Target::Link(a, b)) => self.toggle_link(workspace, a, b),
                     Some(target @ (Target::Site(_) | Target::Message(_))) => {
-                        self.open_menu(workspace, target)
+                        self.open_menu(workspace, target);
                     }
                     None => workspace.runs[self.side].selected = None,
                 }
@@ -104,7 +104,7 @@ impl MapState {
                 }
                 workspace.begin_undo_group();
                 for (a, b) in links {
-                    for action in self.read(workspace).to_cut(a, b, true) {
+                    for action in self.read(workspace).cut_actions(a, b, true) {
                         workspace.act_in_group(self.side, Reach::BothRuns, action);
                     }
                 }
@@ -163,7 +163,7 @@ impl MapState {
         let distance = |card: Rect| card.edge(at).distance(at);
         match near.min_by(|one, other| distance(one.ground).total_cmp(&distance(other.ground))) {
             Some(card) => {
-                topology::change(workspace, self.side, &|scenario| scenario.relocate(endpoint, card.site))
+                topology::change(workspace, self.side, &|scenario| scenario.relocate(endpoint, card.site));
             }
             None if Rect::around(at, 0.0, 0.0).inside(self.size) => {
                 topology::add_site(workspace, self.side, endpoint, unproject(self.view.place(at)));

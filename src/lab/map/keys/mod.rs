@@ -1,7 +1,7 @@
 //! The keys of a sharded cluster on the map: a dot for each key, the keys that a change moves, and the hash ring.
 //!
-//! [`owners`] reads where each key is from the shard map, [`dots`] and [`ring`] place that on the stage, and
-//! [`membership`] adds and removes nodes.
+//! [`crate::run::key_owners`] reads where each key is from the shard map, [`dots`] and [`ring`] place that on
+//! the map.
 
 pub mod dots;
 pub mod ring;

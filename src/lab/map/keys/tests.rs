@@ -231,7 +231,7 @@ fn many_keys_share_dots_and_many_nodes_keep_the_count() {
     }));
     settle(&mut lab);
     let moved = rebalance(&mut lab, |lab: &mut Lab| {
-        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))
+        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
     });
     let many = overlay(&lab);
     assert!(many.dots.len() < 100 && many.legend.starts_with("Each dot is up to 1"), "{}", many.legend);
@@ -240,7 +240,7 @@ fn many_keys_share_dots_and_many_nodes_keep_the_count() {
     let mut lab = sharded("ring");
     choose(&mut lab, Phrase::Nodes, "32");
     let moved = rebalance(&mut lab, |lab: &mut Lab| {
-        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A))
+        lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
     });
     lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A));
     let mut arrows = 0;

@@ -174,7 +174,7 @@ impl Map<'_> {
     }
 
     /// What cuts or heals a link or cable: one step, unless that would heal what is cut within a site.
-    pub(crate) fn to_cut(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
+    pub(crate) fn cut_actions(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
         let is_within = |link: &LinkFrame| self.is_with(link.a, link.b);
         if self.is_cable(a, b) && self.shows_world() && !self.run.cut_links().any(is_within) {
             let ends = self.at_ends(a, b);

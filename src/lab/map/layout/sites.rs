@@ -39,7 +39,7 @@ impl Map<'_> {
     }
 
     /// What moves the endpoint in the hand, or its site, to this place. `None` if it is on its way to another site.
-    pub(crate) fn to_move(&self, endpoint: Endpoint, place: Position) -> Option<Action> {
+    pub(crate) fn move_action(&self, endpoint: Endpoint, place: Position) -> Option<Action> {
         let Some(site) = self.run.site_of(endpoint) else { return Some(Action::Move(endpoint, place)) };
         if self.state.carries_site {
             return Some(Action::Site(site, Together::Move(self.site_shown_at(site))));

@@ -22,10 +22,15 @@ impl Map<'_> {
         let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Command::All(self.for_cable(a, b, what));
         let cut = link.map_or(Cut::No, |link| Cut::of(*self, &link));
         if cut != Cut::No {
-            menu.item("heal", texts::HEAL, texts::BOTH_DIRECTIONS, Command::All(self.to_cut(a, b, false)));
+            menu.item(
+                "heal",
+                texts::HEAL,
+                texts::BOTH_DIRECTIONS,
+                Command::All(self.cut_actions(a, b, false)),
+            );
         }
         if cut != Cut::Both {
-            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Command::All(self.to_cut(a, b, true)));
+            menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Command::All(self.cut_actions(a, b, true)));
         }
         if is_cable && (2..=STRANDS).contains(&self.link_count(a, b)) {
             self.single_links(a, b, &mut menu);

@@ -181,11 +181,11 @@ fn every_lesson_is_given_with_the_remote_and_back_is_really_back() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
         let mut seen = vec![click(&mut lab, |lab| {
-            lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided))
+            lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
         })];
         while !(lab.present.is_decided(&lab.workspace, &lab.guided) && lab.present.next_run().is_none()) {
             seen.push(click(&mut lab, |lab| {
-                lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided))
+                lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
             }));
             assert_eq!(lab.present.caption(&lab.workspace).is_some(), !lab.present.hides());
             assert_eq!(lab.workspace.out.notices(), []);
@@ -247,10 +247,10 @@ fn a_lesson_goes_behind_ones_own_list() {
 fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
     let mut lab = prepared();
     lab.present.change_entry(&mut lab.workspace.out, 0, |slide| {
-        (slide.hidden, slide.speed) = (Hidden::Run, Some(SPEEDS[3]))
+        (slide.hidden, slide.speed) = (Hidden::Run, Some(SPEEDS[3]));
     });
     lab.present.change_entry(&mut lab.workspace.out, 1, |slide| {
-        (slide.hidden, slide.question) = (Hidden::Nothing, "Look".to_owned())
+        (slide.hidden, slide.question) = (Hidden::Nothing, "Look".to_owned());
     });
     say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
     say(&mut lab, |lab| lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided)));
@@ -296,7 +296,7 @@ fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
             lab.present.set_scene_finished(true);
         }
         (0..8).for_each(|_| drop(lab.tick(100.0, &mut || true)));
-        assert_eq!((lab.present.on, &lab.workspace.out.notices()[..]), (true, &[][..]));
+        assert_eq!((lab.present.on, lab.workspace.out.notices()), (true, &[][..]));
         passed.extend(lab.present.at);
     }
     passed.dedup();
@@ -310,7 +310,7 @@ fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
     let stored = format!("1 {}", list::write(&lab.present.list));
     let mut reloaded = page(&lab.workspace.page.route.print());
     reloaded.apply(|reloaded| {
-        reloaded.present.resume_after_reload(&mut reloaded.workspace, &mut reloaded.guided, &stored)
+        reloaded.present.resume_after_reload(&mut reloaded.workspace, &mut reloaded.guided, &stored);
     });
     reloaded.apply(|reloaded| reloaded.guided.receive_scenes(&mut reloaded.workspace, Some(&scenes)));
     say(&mut lab, |lab| lab.apply(|lab| lab.present.go_back(&mut lab.workspace, &mut lab.guided)));

@@ -22,7 +22,7 @@ fn switch(lab: &mut Lab, protocol: &str) {
                 .iter()
                 .find(|rule| rule.protocol == protocol)
                 .expect("it is on the menu"),
-        )
+        );
     });
 }
 

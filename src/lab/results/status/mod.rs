@@ -35,7 +35,7 @@ pub enum Tone {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// With the marks of [`markup`].
+    /// With the marks of [`crate::page::emphasis`].
     pub text: String,
     pub tone: Tone,
     /// The subject of the “Why?” button.

@@ -336,7 +336,7 @@ fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
     lab.start_comparison();
     settle(&mut lab);
     lab.dispatch(To::B, &|lab, side| {
-        lab.why.open(&mut lab.workspace, side, Subject::Violation("linearizable"))
+        lab.why.open(&mut lab.workspace, side, Subject::Violation("linearizable"));
     });
     settle(&mut lab);
     assert_eq!(Side::BOTH.map(|side| lab.why.explanation(&mut lab.workspace, side).is_some()), [false, true]);

@@ -38,7 +38,7 @@ impl Tab {
                     let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
                     let scenes = read::pack(folder.as_ref(), Stage::Cluster).expect("the scenes can be read");
                     self.does(|lab| {
-                        lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)))
+                        lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, Some(&scenes)));
                     });
                 }
                 _ => {}

@@ -64,7 +64,7 @@ pub(crate) trait Driver {
 
     fn set_membership(&mut self, node: NodeId, is_member: bool) {
         self.apply(|lab| {
-            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, node, is_member)
+            lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, node, is_member);
         });
     }
 
@@ -98,7 +98,7 @@ pub(crate) trait Driver {
 }
 
 impl Driver for Lab {
-    fn apply<T>(&mut self, action: impl FnOnce(&mut Lab) -> T) -> T {
+    fn apply<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
         let result = action(self);
         self.deliver_events();
         result

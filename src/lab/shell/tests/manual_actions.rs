@@ -401,7 +401,7 @@ fn two_writes_that_knew_nothing_of_each_other_are_both_seen_and_told() {
     let mark = lab.picture(Side::A).nodes[node.index()].clone();
     assert!(mark.values >= 2 && mark.endpoint.spoken.contains(" values"), "{mark:?}");
     let said = lab.dispatch(To::Shown, &|lab, side| {
-        selected_write::toggle(&mut lab.workspace.runs[side], ops[0], &mut lab.workspace.out)
+        selected_write::toggle(&mut lab.workspace.runs[side], ops[0], &mut lab.workspace.out);
     });
     assert!(matches!(&said[..], [.., Effect::Announce(text)] if text.contains("write")), "{said:?}");
     let told = selected_write::explain(lab.run(Side::A), lab.page());

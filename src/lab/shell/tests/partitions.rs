@@ -177,7 +177,7 @@ fn a_saved_picture_says_what_it_shows() {
     let now = lab.run(Side::A).session.now();
     lab.apply(|lab| bookmarks::set_caption(&mut lab.workspace, now, "Before <the> cut"));
     let effects = lab.dispatch(To::A, &|lab, side| {
-        pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, "svg")
+        pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, "svg");
     });
     let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
     assert!(

@@ -74,7 +74,7 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     play(&mut lab, 500);
     // Another replica of A, on n2.
     lab.apply(|lab| {
-        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true)
+        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(1), Some(NodeId(0)), NodeId(1), true);
     });
     assert!(
         matches!(script(&lab)[..], [StepAction::Do(Action::Reshape(Reshape::Assign(Key(1), owners)))] if owners.len() == 2)
@@ -85,7 +85,7 @@ fn the_chapters_figure_is_rebuilt_by_dragging_and_undone() {
     assert!(measured(&lab).moved.keys > 0);
     // B is moved, not copied.
     lab.apply(|lab| {
-        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(4), Some(NodeId(1)), NodeId(0), false)
+        lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(4), Some(NodeId(1)), NodeId(0), false);
     });
     play(&mut lab, 4_000);
     assert_eq!(shown(&lab), "A n1+n2, B n1, C n1+n2");
@@ -227,14 +227,16 @@ fn a_locked_split_is_refused_whatever_is_tried() {
         |lab| lab.enter("partitioning.chunk", &Entry::Number(3.0), true),
         |lab| {
             lab.apply(|lab| {
-                lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true)
-            })
+                lab.sharding.assign_shard(&mut lab.workspace, Side::A, Key(0), None, NodeId(1), true);
+            });
         },
         |lab| lab.apply(|lab| lab.sharding.remove_replica(&mut lab.workspace, Side::A, Key(8), NodeId(1))),
         |lab| lab.set_membership(NodeId(1), false),
         |lab| lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
         |lab| {
-            lab.apply(|lab| lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false))
+            lab.apply(|lab| {
+                lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false)
+            });
         },
         |lab| lab.apply(|lab| lab.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4)))),
     ];

@@ -68,13 +68,13 @@ fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
     lab.apply(|lab| lab.maps[Side::A].close_menu(&mut lab.workspace));
     let before = lab.run(Side::A).session.scenario().clone();
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false)
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false);
     });
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Left, false)
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Left, false);
     });
     lab.apply(|lab| {
-        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false)
+        lab.maps[Side::A].press_key(&mut lab.workspace, node, crate::page::keystroke::MapKey::Enter, false);
     });
     assert_eq!(*lab.run(Side::A).session.scenario(), before);
 }
