@@ -69,7 +69,9 @@ fn goal(place: usize, goal: &Goal, handle: &Handle) -> Html {
     let set = |set: fn(&mut Goal, String)| {
         move |lab: &mut Lab, _, text: String| {
             lab.assignments.change_terms(&mut lab.workspace, &|terms| {
-                terms.goals.get_mut(place).map_or((), |goal| set(goal, text.clone()));
+                if let Some(goal) = terms.goals.get_mut(place) {
+                    set(goal, text.clone());
+                }
             });
         }
     };

@@ -235,7 +235,7 @@ fn a_locked_split_is_refused_whatever_is_tried() {
         |lab| lab.apply(|lab| lab.sharding.nudge_split_point(&mut lab.workspace, Side::A, Key(4), 1)),
         |lab| {
             lab.apply(|lab| {
-                lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false)
+                lab.sharding.drag_split_point(&mut lab.workspace, Side::A, Key(4), Key(5), false);
             });
         },
         |lab| lab.apply(|lab| lab.sharding.reshape(&mut lab.workspace, Side::A, Reshape::Merge(Key(4)))),
