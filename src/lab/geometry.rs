@@ -1,5 +1,5 @@
-//! Positions on the stage: from kilometres to pixels, a view that fits, and places for labels that cover nothing. One
-//! unit of the stage is one CSS pixel, so text keeps its size.
+//! Map geometry: converts kilometres to pixels, fits the view, and places labels without overlaps. One map unit is one CSS
+//! pixel, so text keeps its size.
 
 use netsplit_sim::setup::Position;
 
@@ -57,7 +57,7 @@ impl Rect {
             && self.centre.y + self.half_height <= size.height
     }
 
-    /// Where the way from its middle to a point outside leaves it.
+    /// The point where a line from the centre to an outside point crosses the edge.
     pub fn edge(&self, towards: Point) -> Point {
         let (x, y) = ((towards.x - self.centre.x).abs(), (towards.y - self.centre.y).abs());
         let share = (self.half_width / x.max(1.0)).min(self.half_height / y.max(1.0));
@@ -98,7 +98,7 @@ pub const WORLD_KM: i32 = 20_000;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
     pub scale: f64,
-    /// The place in the middle of the stage, to the east and to the south.
+    /// The position at the centre of the map, in kilometres east and south.
     pub x_km: f64,
     pub y_km: f64,
     pub middle: Point,
@@ -162,7 +162,7 @@ impl View {
         }
     }
 
-    /// The view after the stage has changed its size.
+    /// The view after the map is resized.
     pub fn recentred(mut self, from: Size, to: Size) -> Self {
         self.middle.x += (to.width - from.width) / 2.0;
         self.middle.y += (to.height - from.height) / 2.0;
@@ -296,7 +296,7 @@ pub fn place_labels(
 fn candidates(line: &Line, middle: Point) -> impl Iterator<Item = Rect> + '_ {
     let length = line.from.distance(line.to).max(1.0);
     let normal = Point::new((line.to.y - line.from.y) / length, -(line.to.x - line.from.x) / length);
-    // Half the label's extent along the normal, and a little air.
+    // Half the label's extent along the normal, plus some padding.
     let away = normal.x.abs() * line.half_width + normal.y.abs() * line.half_height + 5.0;
     [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].into_iter().flat_map(move |share| {
         let on = line.from.towards(line.to, share);
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_survives_the_way_to_the_stage_and_back() {
+    fn a_position_converts_to_pixels_and_back() {
         let view = View::fit([at(-700, 20), at(900, 800)], SIZE, MARGIN);
         for place in [at(-700, 20), at(0, 0), at(412, -3)] {
             assert_eq!(view.place(view.point(place)), place);
@@ -344,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_stage_has_a_view() {
+    fn an_empty_map_has_a_view() {
         let view = View::fit([], Size::default(), MARGIN);
         assert!(view.scale.is_finite() && view.scale > 0.0);
     }
@@ -393,7 +393,7 @@ mod tests {
         for (i, rect) in rects.iter().enumerate() {
             assert!(obstacles.iter().chain(&rects[..i]).all(|other| rect.overlap(other) == 0.0));
         }
-        // Another way on each side of the first line: a label there would seem to belong to it.
+        // Another line on each side of the first one: a label there would seem to belong to the other line.
         let beside =
             [-40.0, 40.0].map(|x| (Point::new(nodes[0].x + x, 0.0), Point::new(nodes[1].x + x, 500.0)));
         let crowded = [&ways[..], &beside].concat();

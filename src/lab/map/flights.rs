@@ -1,4 +1,4 @@
-//! Messages on their way, and crosses where messages were lost a moment ago.
+//! Positions the messages in flight, and the crosses that mark recently lost messages.
 
 use netsplit_sim::ids::{Endpoint, MessageId, OpId};
 use netsplit_sim::time::Span;
@@ -13,7 +13,7 @@ const LANE: f64 = 4.0;
 /// The most events that are searched for losses in one frame.
 const LOOK_BACK: usize = 4_000;
 
-/// How far a node sees along a link, as a share of its length.
+/// How far a node sees along a link, as a fraction of its length.
 const SIGHT: f64 = 0.35;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,17 +24,17 @@ pub struct Flight {
     /// Its opacity: 1 for a live message, less for a lost one that fades.
     pub strength: f64,
     pub lost: bool,
-    /// `None` once it is no longer on its way.
+    /// `None` once it is no longer in flight.
     pub message: Option<MessageId>,
     pub held: bool,
-    /// Whether it is pointed at, or belongs to an operation that is.
+    /// Whether the pointer is on it, or on its operation.
     pub lit: bool,
 }
 
 #[derive(Clone, Copy)]
 pub struct Context<'a> {
     pub map: Map<'a>,
-    /// How long a lost message stays in sight, in virtual time.
+    /// How long a lost message stays visible, in virtual time.
     pub afterglow: Span,
     pub lit: &'a [OpId],
 }
@@ -42,16 +42,16 @@ pub struct Context<'a> {
 pub fn flights(context: &Context<'_>, flights: &mut Vec<Flight>) {
     flights.clear();
     let (frame, pointed) = (&context.map.run.frame, context.map.state.pointed_message());
-    if let Some(eyes) = context.map.run.viewpoint {
-        noticed(context, eyes.into(), flights);
-        arriving(context, eyes.into(), flights);
+    if let Some(viewpoint) = context.map.run.viewpoint {
+        seen_by_node(context, viewpoint.into(), flights);
+        arriving(context, viewpoint.into(), flights);
         return;
     }
     for flight in frame.flights.iter().filter(|flight| is_seen(context.map, flight.from, flight.to)) {
         let whole = flight.arrives.since(flight.sent).0;
         let until = flight.held.unwrap_or(frame.now);
         let share = if whole == 0 { 1.0 } else { until.since(flight.sent).0 as f64 / whole as f64 };
-        let mut seen = on_the_way(context, flight.from, flight.to, share.min(1.0));
+        let mut seen = flight_at(context, flight.from, flight.to, share.min(1.0));
         seen.message = Some(flight.message);
         seen.held = flight.held.is_some();
         seen.lit = pointed == Some(flight.message) || flight.op.is_some_and(|op| context.lit.contains(&op));
@@ -60,12 +60,12 @@ pub fn flights(context: &Context<'_>, flights: &mut Vec<Flight>) {
     losses(context, flights);
 }
 
-/// What a node sees of its own messages: how they leave, and for a moment where they arrived.
-fn noticed(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
-    let floor = |other: Endpoint| link_floor(context.map, eyes, other).0.max(1) as f64;
-    let links = context.map.run.links_of(eyes);
+/// Adds the messages that a node can see: outgoing ones as they leave, and incoming ones briefly after they arrive.
+fn seen_by_node(context: &Context<'_>, viewpoint: Endpoint, flights: &mut Vec<Flight>) {
+    let floor = |other: Endpoint| link_floor(context.map, viewpoint, other).0.max(1) as f64;
+    let links = context.map.run.links_of(viewpoint);
     let longest = links.iter().map(|link| link.floor.0).max().unwrap_or(0) as f64 * SIGHT;
-    // Messages are over in a blink, so they stay in sight a while.
+    // Messages pass too quickly to notice, so they linger.
     let afterglow = context.afterglow.0.max(1) as f64 / 2.0;
     for event in context.map.run.session.cluster().trace().kept().iter().rev().take(LOOK_BACK) {
         let age = context.map.run.frame.now.since(event.at).0 as f64;
@@ -73,38 +73,38 @@ fn noticed(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
             break;
         }
         let (from, to, share, gone) = match event.kind {
-            EventKind::Sent { from, to, .. } if from == eyes => {
+            EventKind::Sent { from, to, .. } if from == viewpoint => {
                 let share = age / floor(to);
                 (from, to, share.min(SIGHT), age - SIGHT * floor(to))
             }
-            EventKind::Delivered { from, to, .. } if to == eyes => (from, to, 1.0, age),
+            EventKind::Delivered { from, to, .. } if to == viewpoint => (from, to, 1.0, age),
             _ => continue,
         };
         let strength = 1.0 - gone.max(0.0) / afterglow;
         if strength > 0.0 {
-            let mut flight = on_the_way(context, from, to, share);
+            let mut flight = flight_at(context, from, to, share);
             flight.strength = strength;
             flights.push(flight);
         }
     }
 }
 
-/// The last part of the way of messages that reach a node.
-fn arriving(context: &Context<'_>, eyes: Endpoint, flights: &mut Vec<Flight>) {
+/// Adds the messages that are about to reach a node.
+fn arriving(context: &Context<'_>, viewpoint: Endpoint, flights: &mut Vec<Flight>) {
     for flight in
-        context.map.run.frame.flights.iter().filter(|flight| flight.to == eyes && flight.held.is_none())
+        context.map.run.frame.flights.iter().filter(|flight| flight.to == viewpoint && flight.held.is_none())
     {
         let left = flight.arrives.since(context.map.run.frame.now).0 as f64;
         let share = left / link_floor(context.map, flight.from, flight.to).0.max(1) as f64;
         if share < SIGHT {
-            let mut seen = on_the_way(context, flight.from, flight.to, 1.0 - share);
+            let mut seen = flight_at(context, flight.from, flight.to, 1.0 - share);
             seen.strength = 1.0 - share / SIGHT;
             flights.push(seen);
         }
     }
 }
 
-fn on_the_way(context: &Context<'_>, from: Endpoint, to: Endpoint, share: f64) -> Flight {
+fn flight_at(context: &Context<'_>, from: Endpoint, to: Endpoint, share: f64) -> Flight {
     let curve = context.map.curve(from, to);
     let (on, length) = (curve.at(share), curve.from.distance(curve.to).max(1e-6));
     let way = Point::new((curve.to.x - curve.from.x) / length, (curve.to.y - curve.from.y) / length);
@@ -119,13 +119,13 @@ fn on_the_way(context: &Context<'_>, from: Endpoint, to: Endpoint, share: f64) -
     }
 }
 
-/// From inside a site, what other sites tell each other is out of sight.
+/// Inside a site, messages between other sites are hidden.
 fn is_seen(map: Map<'_>, from: Endpoint, to: Endpoint) -> bool {
     map.is_drawn(from) || map.is_drawn(to)
 }
 
-/// Recent losses. A message that the network loses is gone at once. The cross is half way, because nobody can say where
-/// it was lost.
+/// Adds recent losses. The network drops a message as soon as it is sent, so the loss has no position and its cross is drawn
+/// halfway.
 fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
     let window = context.afterglow.0.max(1);
     let trace = context.map.run.session.cluster().trace();
@@ -146,7 +146,7 @@ fn losses(context: &Context<'_>, flights: &mut Vec<Flight>) {
             DropCause::Cut | DropCause::Loss if event.at == sent.at => 0.5,
             DropCause::Cut | DropCause::Loss | DropCause::Hand => travelled.min(0.97),
         };
-        let mut flight = on_the_way(context, from, to, got_to);
+        let mut flight = flight_at(context, from, to, got_to);
         flight.lost = true;
         flight.strength = 1.0 - age as f64 / window as f64;
         flights.push(flight);
@@ -172,7 +172,7 @@ mod tests {
     use crate::run::Run;
     use crate::run::side::Side;
 
-    /// Two nodes 400 pixels apart, a client that is never heard, and a message between the nodes.
+    /// Two nodes 400 pixels apart, a client whose messages are all lost, and a message between the nodes.
     fn run(now: u64) -> Run {
         let node = |name, x_km| Node::new(name, Position { x_km, y_km: 0 });
         let mut scenario = Scenario::empty("primary-backup");

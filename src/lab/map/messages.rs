@@ -1,4 +1,4 @@
-//! Finds the message in flight that a pointer is on.
+//! Finds the message in flight under the pointer.
 
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::time::Span;
@@ -12,7 +12,7 @@ use crate::views::selected_write;
 /// How near a mouse has to be to a message, in pixels.
 pub(crate) const MOUSE_REACH: f64 = 14.0;
 pub(crate) const FINGER_REACH: f64 = 26.0;
-/// How long a lost message stays in sight, in seconds of wall-clock time.
+/// How long a lost message stays visible, in seconds of real time.
 const AFTERGLOW_S: f64 = 0.9;
 
 pub const LISTED: usize = 24;
@@ -37,7 +37,7 @@ impl Map<'_> {
         flights.iter().find(|flight| flight.message == Some(message)).map(|flight| flight.at)
     }
 
-    /// The messages on their way. `into` is reused.
+    /// Fills `into` with the messages in flight, reusing its allocation.
     pub fn flights(&self, into: &mut Vec<Flight>) {
         let afterglow = units::SPEEDS[self.workspace.clock.speed].0 as f64 * AFTERGLOW_S;
         let context = Context {

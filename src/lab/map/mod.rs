@@ -1,8 +1,8 @@
 //! The map: nodes, clients, links and messages in pixels, and the gestures on them.
 //!
-//! [`MapState`] is what the map remembers, and `input` and `viewport` change it. [`Map`] pairs that state with its run, for
-//! everything that only reads: `layout` computes positions, [`picture`] and [`flights`] are what the page draws, and `menu`
-//! fills the menus.
+//! [`MapState`] is the map's state, which `input` and `viewport` change. [`Map`] pairs that state with its run for read-only
+//! queries: `layout` computes positions, [`picture`] and [`flights`] produce the shapes that the page draws, and `menu` fills
+//! the menus.
 
 pub mod flights;
 pub mod health;
@@ -145,7 +145,7 @@ impl MapState {
         }
     }
 
-    /// Whether the user holds anything. A resting finger counts, because it may be about to open a menu.
+    /// Whether the user is dragging something. A resting finger counts, because it may be about to open a menu.
     pub(crate) fn is_held(&self) -> bool {
         self.moving.is_some() || matches!(self.hold, Gesture::Press { touch: true, .. })
     }
@@ -154,7 +154,7 @@ impl MapState {
         self.read_run(&workspace.runs[self.side], workspace)
     }
 
-    /// For a run that isn't open.
+    /// Like [`Self::read`], for a run that isn't open.
     pub(crate) fn read_run<'a>(&'a self, run: &'a Run, workspace: &'a Workspace) -> Map<'a> {
         Map { run, state: self, workspace }
     }
@@ -178,7 +178,7 @@ impl MapState {
         self.health.update(run, is_playing);
     }
 
-    /// Drops whatever refers to the run's old past.
+    /// Drops state that is stale after the run's past has changed.
     pub(crate) fn invalidate(&mut self, run: &Run) {
         (self.health, self.dropped, self.hovered) = (Health::default(), None, None);
         self.layout.take();

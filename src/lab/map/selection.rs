@@ -7,7 +7,7 @@ use crate::{describe, units};
 impl Map<'_> {
     /// A short name of what is selected, for the button that shows it.
     pub fn describe_selection(&self) -> Option<String> {
-        let machine = self.run.session.cluster();
+        let cluster = self.run.session.cluster();
         Some(match self.run.selected? {
             Selected::Target(Target::Endpoint(endpoint)) => self.run.names.endpoint(endpoint).to_owned(),
             Selected::Target(Target::Site(site)) => self.run.names.site(site).to_owned(),
@@ -20,7 +20,7 @@ impl Map<'_> {
             }
             Selected::Target(Target::Message(_)) | Selected::Message(_) => texts::A_MESSAGE.to_owned(),
             Selected::Operation(op) => {
-                let operation = machine.history().operations.get(op.index())?;
+                let operation = cluster.history().operations.get(op.index())?;
                 texts::operation(self.run.names.client(operation.client), describe::call(operation.call))
             }
             Selected::Event(_) => {

@@ -11,7 +11,7 @@ use crate::run::selection::Target;
 use crate::workspace::Workspace;
 
 const SCALE: (f64, f64) = (0.002, 400.0);
-/// Pixels for a kilometre at which coasts can still be recognised.
+/// The highest scale at which coasts are still recognisable, in pixels per kilometre.
 const CLOSEST_MAP: f64 = 0.45;
 
 /// The margin of the view that shows everything. It has room for the outermost cards, and on a wide map for dragging a

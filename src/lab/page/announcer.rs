@@ -1,5 +1,5 @@
-//! Announces what happens while the run plays, for screen readers: as much as the person chose, at most once a second,
-//! and the rest as a count.
+//! Announces events to screen readers while the run plays, at the verbosity that the user chose and at most once a second.
+//! Events that don't fit are only counted.
 
 use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Session;
@@ -16,10 +16,10 @@ use crate::describe::{self, Names};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verbosity {
-    /// Only what the person does.
+    /// Only the user's own actions.
     #[default]
     Own,
-    /// Also failures, notes of the protocol, and broken promises.
+    /// Also failures, protocol notes, and violated guarantees.
     Remarkable,
     /// Also every operation that ends.
     Operations,
@@ -27,7 +27,7 @@ pub enum Verbosity {
 }
 
 impl Verbosity {
-    /// From little to much, each with its name in storage and its text.
+    /// From least to most verbose, each with its storage name and its label.
     pub const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Own, "own", texts::TELL_OWN),
         (Self::Remarkable, "remarkable", texts::TELL_REMARKABLE),
@@ -43,17 +43,17 @@ impl Verbosity {
 /// The least time between two announcements, in milliseconds.
 const EVERY_MS: f64 = 1_000.0;
 const SENTENCES: usize = 3;
-const LOOK: usize = 2_000;
+const LOOK_BACK: usize = 2_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Announcer {
     level: Verbosity,
-    /// The length of the record at the last look.
+    /// The length of the trace at the last update.
     seen: usize,
-    said_ms: f64,
+    announced_ms: f64,
     sentences: Vec<String>,
     more: u64,
-    broken: Vec<&'static str>,
+    violated: Vec<&'static str>,
 }
 
 impl Announcer {
@@ -70,38 +70,38 @@ impl Announcer {
         out.push(Effect::Store("netsplit.telling", name));
     }
 
-    /// Takes in what happened since the last frame, if the run plays. Returns what to announce now. `eyes`: only what
-    /// this node notices.
+    /// Processes the events since the last frame if the run is playing, and returns the text to announce. With a `viewpoint`,
+    /// only events visible to that node count.
     pub(crate) fn follow(
         &mut self,
         session: &mut Session,
         names: &Names,
-        eyes: Option<NodeId>,
-        plays: bool,
+        viewpoint: Option<NodeId>,
+        is_playing: bool,
         clock_ms: f64,
     ) -> Option<String> {
-        let (level, machine) = (self.level, session.cluster());
-        let trace = machine.trace();
-        let from = self.seen.max(trace.len().saturating_sub(LOOK));
+        let (level, cluster) = (self.level, session.cluster());
+        let trace = cluster.trace();
+        let from = self.seen.max(trace.len().saturating_sub(LOOK_BACK));
         self.seen = trace.len();
-        if level == Verbosity::Own || !plays || from >= trace.len() {
+        if level == Verbosity::Own || !is_playing || from >= trace.len() {
             return None;
         }
         for (id, event) in trace.numbered(from) {
             let returned = matches!(event.kind, EventKind::Returned { .. });
-            let worth = level == Verbosity::Everything
+            let is_wanted = level == Verbosity::Everything
                 || (level == Verbosity::Operations && returned)
-                || is_remarkable(event.kind, machine.history());
-            if !worth || !eyes.is_none_or(|eyes| measure::is_visible_to(event, eyes)) {
+                || is_remarkable(event.kind, cluster.history());
+            if !is_wanted || !viewpoint.is_none_or(|viewpoint| measure::is_visible_to(event, viewpoint)) {
                 continue;
             }
             if self.sentences.len() < SENTENCES {
-                self.sentences.push(describe::event(id, machine, session.about(), names));
+                self.sentences.push(describe::event(id, cluster, session.about(), names));
             } else {
                 self.more += 1;
             }
         }
-        if clock_ms - self.said_ms < EVERY_MS {
+        if clock_ms - self.announced_ms < EVERY_MS {
             return None;
         }
         self.announce_violations(session);
@@ -112,26 +112,25 @@ impl Announcer {
         if sentences.is_empty() {
             return None;
         }
-        self.said_ms = clock_ms;
+        self.announced_ms = clock_ms;
         Some(sentences.join(". "))
     }
 
     fn announce_violations(&mut self, session: &mut Session) {
-        let before = std::mem::take(&mut self.broken);
-        for (name, verdict) in
-            session.check_results().iter().filter(|(_, verdict)| verdict.kind() == VerdictKind::Broken)
+        let before = std::mem::take(&mut self.violated);
+        for (name, result) in
+            session.check_results().iter().filter(|(_, result)| result.kind() == VerdictKind::Broken)
         {
             if !before.contains(name) {
                 let title = netsplit_checkers::title(name).unwrap_or(name);
-                self.sentences.insert(0, texts::is_broken(title, verdict.sentence()));
+                self.sentences.insert(0, texts::is_broken(title, result.sentence()));
             }
-            self.broken.push(name);
+            self.violated.push(name);
         }
     }
 }
 
-/// Whether a person would want to see this slowly: an action, a note of the protocol, a lost message, or a failed
-/// operation.
+/// Whether an event is worth slowing down for: an action, a protocol note, a lost message, or a failed operation.
 pub(crate) fn is_remarkable(kind: EventKind, history: &History) -> bool {
     match kind {
         EventKind::Acted { .. } | EventKind::Noted { .. } | EventKind::Dropped { .. } => true,

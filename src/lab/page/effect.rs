@@ -1,4 +1,4 @@
-//! What the page has to do after a change. Nothing else leaves the lab.
+//! The side effects that the page performs after a change. They are the lab's only way to affect the outside.
 
 use netsplit_experiments::work::Task;
 
@@ -17,7 +17,7 @@ pub enum Effect {
     Apply(Theme),
     Store(&'static str, String),
     Work(JobQueue, Task),
-    /// End this worker, whatever it is doing.
+    /// Terminate this worker, even if it is busy.
     Stop(JobQueue),
     Fetch(String),
     Save {
@@ -26,7 +26,7 @@ pub enum Effect {
     },
     SavePixels {
         name: String,
-        /// The picture, with all that it needs.
+        /// A self-contained image.
         svg: String,
         width: f64,
         height: f64,

@@ -1,5 +1,5 @@
-//! Three marks in the texts of the status line and of “Why?”: «emphasis», ⟦words that a phone leaves out⟧, and ⦃words that only a
-//! phone shows⦄.
+//! Parses the markup in the status line and “Why?”: «emphasis», ⟦words that a phone leaves out⟧, and ⦃words that only a phone
+//! shows⦄.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screens {

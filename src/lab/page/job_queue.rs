@@ -1,7 +1,7 @@
-//! The kinds of long work. What takes longer than a frame is a [`Task`](netsplit_experiments::work::Task) for a worker.
-//! There is one worker for each kind, and a new task replaces the last.
+//! The queues for background jobs. Anything that takes longer than a frame is a [`Task`](netsplit_experiments::work::Task) for
+//! a worker. Each queue has one worker, and a new task replaces the previous one.
 
-/// The most that share one piece of work.
+/// The most workers that share one job.
 pub(crate) const WORKERS: u8 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,10 +16,10 @@ pub enum JobQueue {
     Grading(Batch),
 }
 
-/// What is held to an assignment.
+/// The runs to grade against an assignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Batch {
-    /// The run on the stage.
+    /// The run on the map.
     Own,
     Guesses,
     Answers,

@@ -1,11 +1,11 @@
-//! Keys of any keyboard. A shortcut is found by the sign that a key writes, or else by the position of the key: “[”
-//! needs `AltGr` on a German keyboard and Option on a French one, and a Cyrillic one has no “z”.
+//! Matches shortcuts on any keyboard layout, by the character that a key types or else by the key's position: “[” needs `AltGr`
+//! on a German keyboard and Option on a French one, and a Cyrillic one has no “z”.
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Keystroke {
-    /// What it may stand for, most likely first: the sign that it writes or its name, then the sign of its position on
+    /// The candidates, most likely first: the character that the key types or its name, then the character at its position on
     /// an American keyboard.
-    signs: Vec<String>,
+    candidates: Vec<String>,
     command: bool,
     alt: bool,
     pub shift: bool,
@@ -16,8 +16,8 @@ impl Keystroke {
     pub fn new(key: &str, code: &str, shift: bool, command: bool, alt: bool) -> Self {
         let mut letters = key.chars();
         let letter = letters.next().filter(|_| letters.next().is_none());
-        // Some systems report AltGr as Ctrl and Alt. If that writes a sign, the sign is meant.
-        let for_sign = alt && letter.is_some_and(|letter| letter.is_ascii_punctuation());
+        // Some systems report AltGr as Ctrl and Alt. If that types a symbol, the symbol is meant.
+        let types_symbol = alt && letter.is_some_and(|letter| letter.is_ascii_punctuation());
         let place = place(code).filter(|place| {
             let is_meant = if place.is_ascii_lowercase() {
                 !letter.is_some_and(|letter| letter.is_ascii())
@@ -26,28 +26,28 @@ impl Keystroke {
             };
             is_meant && !alt
         });
-        // CapsLock changes no shortcut.
+        // CapsLock doesn't affect shortcuts.
         let writes = if letter.is_some() { key.to_lowercase() } else { key.to_owned() };
         Self {
-            signs: [writes].into_iter().chain(place.map(String::from)).collect(),
-            command: command && !for_sign,
-            alt: alt && !for_sign,
+            candidates: [writes].into_iter().chain(place.map(String::from)).collect(),
+            command: command && !types_symbol,
+            alt: alt && !types_symbol,
             shift,
         }
     }
 
-    /// What the key means without Ctrl and Alt.
-    pub fn find<T>(&self, means: impl Fn(&str) -> Option<T>) -> Option<T> {
-        if self.command || self.alt { None } else { self.signs.iter().find_map(|sign| means(sign)) }
+    /// Looks up the key as a shortcut without Ctrl and Alt.
+    pub fn find<T>(&self, look_up: impl Fn(&str) -> Option<T>) -> Option<T> {
+        if self.command || self.alt { None } else { self.candidates.iter().find_map(|sign| look_up(sign)) }
     }
 
-    /// What the key means with Ctrl or Command.
-    pub fn find_command<T>(&self, means: impl Fn(&str) -> Option<T>) -> Option<T> {
-        if self.command && !self.alt { self.signs.iter().find_map(|sign| means(sign)) } else { None }
+    /// Looks up the key as a shortcut with Ctrl or Command.
+    pub fn find_command<T>(&self, look_up: impl Fn(&str) -> Option<T>) -> Option<T> {
+        if self.command && !self.alt { self.candidates.iter().find_map(|sign| look_up(sign)) } else { None }
     }
 }
 
-/// The sign of a position on an American keyboard, for the keys that have shortcuts.
+/// The character at a position on an American keyboard, for the keys that have shortcuts.
 fn place(code: &str) -> Option<char> {
     match code {
         "BracketLeft" => Some('['),
@@ -80,13 +80,13 @@ pub enum MapKey {
 mod tests {
     use super::*;
 
-    /// Only these signs mean something.
+    /// Only these keys have shortcuts.
     fn sign(sign: &str) -> Option<String> {
         ["[", "]", ".", "-", "1", "f", "z", "Escape"].contains(&sign).then(|| sign.to_owned())
     }
 
     #[test]
-    fn a_key_means_what_it_writes_or_else_where_it_lies() {
+    fn a_key_matches_by_character_or_else_by_position() {
         for (key, code, means, whose) in [
             ("[", "BracketLeft", "[", "American"),
             ("Escape", "Escape", "Escape", "anybody’s"),
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_held_to_write_a_sign_makes_no_command() {
+    fn modifiers_that_type_a_symbol_are_not_a_command() {
         // German on Windows and on Linux, French on a Mac.
         for (code, shift, command) in
             [("Digit8", false, true), ("Digit8", false, false), ("Digit5", true, false)]

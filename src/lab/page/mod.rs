@@ -44,7 +44,7 @@ pub(crate) struct Mode {
     pub(crate) is_presenting: bool,
     /// A class is still predicting the result.
     pub(crate) hides_results: bool,
-    /// The open guided scene has given the user a task, so every gesture is allowed.
+    /// The open guided scene has asked the user to try something, so every gesture is allowed.
     pub(crate) scene_allows_gestures: bool,
     /// The code of the open assignment.
     pub(crate) assignment: Option<String>,

@@ -1,5 +1,5 @@
-//! The panels beside the stage and the views below it. The page has a component for each. This crate knows only their
-//! names, so a new one needs no change here.
+//! The panels beside the map and the views below it. The page has a component for each. This crate knows only their names, so a
+//! new one needs no change here.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Panel(pub &'static str);
@@ -10,7 +10,7 @@ impl Panel {
     pub const RESULTS: Self = Self("clients");
     pub const NODE_STATE: Self = Self("inside");
     pub const SHARDING: Self = Self("split");
-    /// Which consistency models the run kept.
+    /// The consistency models that the run satisfies.
     pub const MODELS: Self = Self("models");
     pub const SWEEP: Self = Self("runs");
     pub const FAULT_SEARCH: Self = Self("hunt");

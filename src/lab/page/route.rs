@@ -1,4 +1,4 @@
-//! The address of a view: the part of the URL after `#`. An address that means nothing opens the lab.
+//! Parses and prints routes: the part of the URL after `#`. An unknown route opens the lab.
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Route {
@@ -8,15 +8,15 @@ pub enum Route {
     Run(String),
     /// The lab with two runs side by side, both still encoded.
     Compare(String, String),
-    /// The run of a link, alone in the frame of another page; and whether what the clients saw is shown too.
+    /// The run of a link, embedded in another page; and whether the clients' results are shown too.
     Embed(String, bool),
     /// A prepared list for a class, still encoded.
     Present(String),
-    /// A task for a class and the student's run, both still encoded. Without a run it is the task's own.
+    /// An assignment and the student's run, both still encoded. Without a run, the assignment's own run is opened.
     Task(String, Option<String>),
     Evidence,
     History,
-    /// A guided run of a chapter. Without a slug, the first.
+    /// A guided scene of a chapter. Without a slug, the first one.
     Chapter {
         number: u8,
         slug: Option<String>,
@@ -33,14 +33,16 @@ impl Route {
             (Some("embed"), Some("clients"), Some(code)) => Self::Embed(code.to_owned(), true),
             (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), false),
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
-            (Some("task"), Some(task), run) => Self::Task(task.to_owned(), run.map(str::to_owned)),
+            (Some("task"), Some(assignment), run) => {
+                Self::Task(assignment.to_owned(), run.map(str::to_owned))
+            }
             (Some("evidence"), ..) => Self::Evidence,
             (Some("history"), ..) => Self::History,
             (Some("chapter"), Some(number), slug) => match number.parse() {
                 Ok(number) => Self::Chapter { number, slug: slug.map(str::to_owned) },
                 Err(_) => Self::Lab,
             },
-            // Some mail and chat programs encode slashes. The reader of links knows how to read that.
+            // Some mail and chat programs percent-encode slashes. The link decoder handles that.
             (Some(coded), ..) if coded.starts_with("%2F") || coded.starts_with("%2f") => {
                 Self::Run(coded.to_owned())
             }
@@ -56,8 +58,8 @@ impl Route {
             Self::Embed(code, false) => format!("#/embed/{code}"),
             Self::Embed(code, true) => format!("#/embed/clients/{code}"),
             Self::Present(codes) => format!("#/present/{codes}"),
-            Self::Task(task, None) => format!("#/task/{task}"),
-            Self::Task(task, Some(run)) => format!("#/task/{task}/{run}"),
+            Self::Task(assignment, None) => format!("#/task/{assignment}"),
+            Self::Task(assignment, Some(run)) => format!("#/task/{assignment}/{run}"),
             Self::Evidence => "#/evidence".to_owned(),
             Self::History => "#/history".to_owned(),
             Self::Chapter { number, slug: None } => format!("#/chapter/{number}"),

@@ -42,7 +42,7 @@ pub fn jump(workspace: &mut Workspace, forward: bool) {
             texts::NO_EARLIER_BOOKMARK
         });
     };
-    // A link may have bookmarks that were never played to.
+    // A link may have bookmarks beyond the time played so far.
     scrub_anywhere(workspace, Side::A, next.at);
     workspace.out.announce(next.caption);
 }

@@ -14,7 +14,7 @@ pub fn fork(workspace: &mut Workspace, side: Side) {
         return;
     }
     if workspace.runs.is_comparing() {
-        // In a comparison, both runs just drop what their scripts do later.
+        // In a comparison, both runs just drop their later script steps.
         workspace.runs[side].session.fork();
         workspace.invalidate(side);
         workspace.out.announce(texts::BOTH_FORKED);

@@ -11,7 +11,7 @@ use crate::units::{self, SPEEDS};
 use crate::workspace::Workspace;
 use crate::workspace::runs::Runs;
 
-/// The fastest speed, in virtual milliseconds per second, at which single events are put into words.
+/// The fastest speed, in virtual milliseconds per second, at which single events are described.
 const WORDS_UP_TO_MS: u64 = 50;
 
 /// `pointed` is the message under the pointer, or the one whose menu is open.
@@ -40,10 +40,10 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         };
         return texts::message(run.describe_message(flight), &carried, run.arrival(flight));
     }
-    let machine = run.session.cluster();
+    let cluster = run.session.cluster();
     if workspace.clock.playing && SPEEDS[workspace.clock.speed].0 > WORDS_UP_TO_MS * 1_000_000 {
         let succeeded =
-            machine.history().operations.iter().filter(|operation| operation.outcome.is_success());
+            cluster.history().operations.iter().filter(|operation| operation.outcome.is_success());
         let reads = succeeded.clone().filter(|operation| operation.call.kind() == CallKind::Read).count();
         let writes = units::count((succeeded.count() - reads) as u64, texts::WRITE);
         return texts::answered_so_far(units::count(reads as u64, texts::READ), writes);
@@ -53,7 +53,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
         !playing
             || matches!(kind, EventKind::Returned { .. } | EventKind::Acted { .. } | EventKind::Noted { .. })
     };
-    let event = machine
+    let event = cluster
         .trace()
         .numbered(0)
         .rev()

@@ -16,9 +16,9 @@ impl Run {
         describe_event(id, &self.session, &self.names)
     }
 
-    /// Whether an event may be shown. Through the eyes of a node, only what that node notices.
+    /// Whether an event may be shown. From the viewpoint of a node, only the events that it can observe are.
     pub fn is_visible(&self, event: &Event) -> bool {
-        self.viewpoint.is_none_or(|eyes| is_visible_to(event, eyes))
+        self.viewpoint.is_none_or(|viewpoint| is_visible_to(event, viewpoint))
     }
 
     pub fn marks(&self) -> Vec<StepMarker> {
@@ -29,27 +29,27 @@ impl Run {
         self.of_script(|session| fault_spans(session.scenario()))
     }
 
-    /// Empty through the eyes of a node.
+    /// Empty from the viewpoint of a node.
     fn of_script<T>(&self, read: fn(&Session) -> Vec<T>) -> Vec<T> {
         if self.viewpoint.is_some() { Vec::new() } else { read(&self.session) }
     }
 
     pub fn noted(&self) -> Vec<StepMarker> {
-        let machine = self.session.cluster();
-        let latest = self.markers.latest(machine.trace()).filter(|(_, event)| self.is_visible(event));
+        let cluster = self.session.cluster();
+        let latest = self.markers.latest(cluster.trace()).filter(|(_, event)| self.is_visible(event));
         let mark = |(id, event): (EventId, &Event)| StepMarker {
             at: event.at,
             text: match event.kind {
-                // Without their sending, which would take too long to find for every mark.
+                // The message isn't described, because finding its send event for every marker would be too slow.
                 EventKind::Held { .. } => texts::MESSAGE_HELD.to_owned(),
                 EventKind::Released { .. } => texts::MESSAGE_RELEASED.to_owned(),
-                _ => describe::event(id, machine, self.session.about(), &self.names),
+                _ => describe::event(id, cluster, self.session.about(), &self.names),
             },
         };
         latest.take(markers::NOTES).map(mark).collect()
     }
 
-    /// What a view of messages says if it reaches back to `from`, and the record is thinned there.
+    /// The notice for a view of messages that reaches back to `from`, if the trace is thinned there.
     pub fn cleared(&self, from: Time) -> Option<String> {
         let until = self.session.thinned_until().filter(|until| from <= *until)?;
         Some(texts::messages_cleared(crate::units::playhead(until)))
@@ -57,11 +57,11 @@ impl Run {
 }
 
 pub(crate) fn describe_event(id: EventId, session: &Session, names: &Names) -> String {
-    let machine = session.cluster();
-    if let Some(EventKind::Acted { index }) = machine.trace().get(id.index()).map(|event| event.kind)
+    let cluster = session.cluster();
+    if let Some(EventKind::Acted { index }) = cluster.trace().get(id.index()).map(|event| event.kind)
         && let Some(step) = session.step_of(index)
     {
-        return describe::with_reason(texts::action(session.describe_step(step)), id, machine);
+        return describe::with_reason(texts::action(session.describe_step(step)), id, cluster);
     }
-    describe::event(id, machine, session.about(), names)
+    describe::event(id, cluster, session.about(), names)
 }

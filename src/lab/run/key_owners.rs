@@ -12,7 +12,7 @@ use netsplit_sim::sharding::ShardMap;
 use crate::run::Run;
 
 pub(crate) const MODULO: &str = "modulo";
-/// Per node, on a ring that the lab sets up. Few enough that each arc can have a label.
+/// Virtual nodes per node, on a ring that the lab sets up. Few enough that each arc can have a label.
 pub(crate) const VIRTUAL_NODES: u64 = 4;
 /// If a node has more keys than this, one dot represents several.
 const MOST_DOTS: usize = 24;
@@ -63,7 +63,7 @@ impl Owners {
         }
         let rebalance = last_change(session, version.1).and_then(|(before, change, after)| {
             let (old, new) = (first_replicas(&before), first_replicas(&after));
-            // The cluster may have missed a change, or made one by itself. Then the script doesn't tell what moved.
+            // The cluster may have missed a change, or made one by itself. Then the script doesn't show which keys moved.
             if after.nodes != map.nodes || !keys.iter().map(|key| key.to).eq(new.iter().copied()) {
                 return None;
             }
@@ -178,21 +178,22 @@ impl Run {
             .map_or_else(|| self.frame.nodes.iter().map(|node| node.id).collect(), |map| map.nodes.clone())
     }
 
-    /// Where the keys are, if the map shows them. No single node knows all of that, and guided runs speak of lettered shards.
+    /// The key owners, if the map shows them. No single node knows them all, and guided scenes refer to shards by letter.
     pub(crate) fn shown_owners(&self) -> Option<&Owners> {
         self.owners.as_ref().filter(|_| self.viewpoint.is_none() && !self.is_guided)
     }
 
-    /// Whether nodes list their shards by letter. Guided runs and the directory speak of single shards; elsewhere dots are enough.
+    /// Whether nodes list their shards by letter. Guided scenes and the directory refer to individual shards; elsewhere dots
+    /// are enough.
     pub(crate) fn shows_shard_letters(&self) -> bool {
         let is_directory =
             self.session.scenario().partitioning.as_ref().is_some_and(|chosen| chosen.scheme == "directory");
         self.session.is_sharded() && (is_directory || self.shown_owners().is_none())
     }
 
-    /// Whether the data is sharded. Through the eyes of a node that is out of sight.
+    /// Whether the data is sharded. Always false from the viewpoint of a node.
     pub fn shows_shards(&self) -> bool {
-        let tells = |node: &NodeFrame| node.replica.sharding.is_some();
-        self.viewpoint.is_none() && self.frame.nodes.iter().any(tells)
+        let is_sharded = |node: &NodeFrame| node.replica.sharding.is_some();
+        self.viewpoint.is_none() && self.frame.nodes.iter().any(is_sharded)
     }
 }

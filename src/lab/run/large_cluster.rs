@@ -1,5 +1,5 @@
-//! Clusters with more nodes than the stage can draw in full. There a node is a small disc without words, and only the links
-//! of one endpoint are drawn.
+//! Support for clusters with more nodes than the map can draw in full. There a node is a small unlabelled disc, and only the
+//! links of one endpoint are drawn.
 
 use std::f64::consts::TAU;
 
@@ -10,7 +10,7 @@ use netsplit_sim::time::Span;
 
 use crate::geometry::{Point, Size};
 
-/// A detail, with the size of the map, the site that fills it and the number of nodes that it was chosen for.
+/// A level of detail and its inputs: the size of the map, the site that fills it, and the number of nodes.
 pub(crate) type Chosen = ((Size, Option<SiteId>, usize), Detail);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub enum Detail {
     /// A disc with the state and the role in words.
     #[default]
     Cards,
-    /// A small disc with a sign for the state, and the name.
+    /// A small disc with an icon for the state, and the name.
     Discs,
     /// Only the colour and the outline of the state.
     Dots,
@@ -26,7 +26,7 @@ pub enum Detail {
 
 /// The most nodes that are drawn in full, with all links between them.
 pub const IN_FULL: usize = 32;
-/// Of a disc without words.
+/// The radius of an unlabelled disc.
 pub const SMALL_RADIUS: f64 = 6.5;
 
 pub(crate) fn is_crowd(nodes: usize) -> bool {
@@ -35,20 +35,20 @@ pub(crate) fn is_crowd(nodes: usize) -> bool {
 
 /// All links of an endpoint.
 pub(crate) fn links_of(session: &Session, endpoint: Endpoint) -> Vec<LinkFrame> {
-    let (scenario, machine) = (session.scenario(), session.cluster());
+    let (scenario, cluster) = (session.scenario(), session.cluster());
     let nodes = (0..scenario.nodes.len()).map(|node| Endpoint::from(NodeId(node as u16)));
     let clients = (0..scenario.clients.len()).map(|client| ClientId(client as u16).into());
-    nodes.chain(clients).filter_map(|other| machine.link(endpoint, other)).collect()
+    nodes.chain(clients).filter_map(|other| cluster.link(endpoint, other)).collect()
 }
 
-/// The longest way of a message, or the longest from the first node if the frame does not have every link.
+/// The longest link delay, or the longest from the first node if the frame does not have every link.
 pub(crate) fn longest_delay(session: &Session, frame: &Frame) -> Span {
     let longest = |links: &[LinkFrame]| links.iter().map(|link| link.floor).max().unwrap_or_default();
     if frame.all_links { longest(&frame.links) } else { longest(&links_of(session, NodeId(0).into())) }
 }
 
-/// Where one of `count` discs at the same place is drawn: evenly over a circle of this radius, like the seeds of a sunflower
-/// (Vogel, *A Better Way to Construct the Sunflower Head*, 1979).
+/// The point for one of `count` discs that share a position. They are spread evenly over a circle of this radius, like the
+/// seeds of a sunflower (Vogel, *A Better Way to Construct the Sunflower Head*, 1979).
 pub(crate) fn seed(middle: Point, place: usize, count: usize, radius: f64) -> Point {
     const GOLDEN_SHARE: f64 = 0.381_966_011_250_105;
     let (angle, place) = (TAU * GOLDEN_SHARE * place as f64, place as f64 + 0.5);

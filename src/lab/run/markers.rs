@@ -3,10 +3,10 @@
 use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::{Event, EventKind, Trace};
 
-/// The most marks: the latest.
+/// The most markers to show. The latest ones are kept.
 pub const NOTES: usize = 150;
 
-/// Where these events are in the record: notes of the protocol, and messages that were held or released.
+/// The trace indices of protocol notes, and of messages that were held or released.
 #[derive(Clone, Debug, Default)]
 pub struct Markers {
     seen: usize,
@@ -14,7 +14,7 @@ pub struct Markers {
 }
 
 impl Markers {
-    /// Takes in what is new. If the record got shorter, so does this.
+    /// Indexes new events. If the trace got shorter, drops the markers past its end.
     pub fn follow(&mut self, trace: &Trace) {
         if trace.len() < self.seen {
             self.found.retain(|index| *index < trace.len());

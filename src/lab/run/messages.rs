@@ -36,7 +36,7 @@ impl Run {
         }
     }
 
-    /// The messages on their way, the next to arrive first: those of a node, or all. None through the eyes of a node.
+    /// The messages in flight, in order of arrival: those of a node, or all. Empty from the viewpoint of a node.
     pub fn messages_of(&self, node: Option<NodeId>) -> Vec<&FlightFrame> {
         if self.viewpoint.is_some() {
             return Vec::new();
@@ -45,7 +45,7 @@ impl Run {
             node.is_none_or(|node| flight.from == node.into() || flight.to == node.into())
         };
         let mut flights: Vec<&FlightFrame> = self.frame.flights.iter().filter(mine).collect();
-        // Held messages first, because a person waits with them.
+        // Held messages come first, because they are waiting for the user.
         flights.put_in_order_by_key(|flight| (flight.held.is_none(), flight.arrives, flight.message));
         flights
     }

@@ -198,7 +198,7 @@ impl Run {
         partitioning::find(&chosen.scheme).map(|entry| (entry.about)())
     }
 
-    /// What the protocol calls the time of one leader.
+    /// The protocol's word for a leader's period in office: term or epoch.
     pub fn term_word(&self) -> &'static str {
         let has_epochs = self.frame.nodes.first().is_some_and(|node| node.replica.is_epoch);
         if has_epochs { texts::EPOCH } else { texts::TERM }
@@ -219,10 +219,10 @@ impl Run {
     }
 }
 
-/// Of clusters with more nodes than the stage can draw in full.
+/// Support for clusters with more nodes than the map can draw in full.
 impl Run {
-    /// The nodes of a list with a row or a column for each. In a crowd only the first ones, and before them the selected
-    /// one, if it is not among them; and then how many that leaves out, in words.
+    /// The nodes for a list with a row or a column for each, and a note on how many are left out. A large cluster lists only
+    /// its first nodes, preceded by the selected one if it is not among them.
     pub fn listed(&self, nodes: impl IntoIterator<Item = NodeId>) -> (Vec<NodeId>, Option<String>) {
         let mut listed: Vec<NodeId> = nodes.into_iter().collect();
         let more = listed.len().saturating_sub(IN_FULL);

@@ -1,14 +1,14 @@
-//! The sides of a cluster that is cut apart.
+//! Finds the sides of a network partition.
 
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
 
-/// For each node its side, counted in the order of their first nodes. Empty while the cluster hangs together.
+/// The side of each node. Sides are numbered in the order of their first nodes. Empty while the cluster is connected.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Partition(Vec<u8>);
 
 impl Partition {
-    /// Nodes are on one side if news can pass between them, even one way or by a detour.
+    /// Nodes are on the same side if messages can pass between them, even one way or through other nodes.
     pub(crate) fn of(frame: &Frame) -> Self {
         let cut = frame.links.iter().filter(|link| link.cut_forward && link.cut_back);
         let cut = cut.filter_map(|link| Some((link.a.node()?.index(), link.b.node()?.index())));

@@ -1,4 +1,4 @@
-//! The world as a flat map: from degrees to the kilometres of the stage, and back.
+//! Projects the world onto a flat map: from degrees to map kilometres, and back.
 //!
 //! Distances from the middle of the map are true, and others nearly so: an azimuthal equidistant projection (Snyder, *Map
 //! Projections: A Working Manual*, 1987, page 191). `static/images/land.svg` is drawn by the same formula.
@@ -6,10 +6,10 @@
 use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 
-/// Chosen so that the ways between big data centres are least wrong.
+/// Chosen to minimise the distortion of distances between big data centres.
 const MIDDLE: Coordinates = Coordinates { latitude: 40.0, longitude: 12.0 };
 const EARTH_KM: f64 = 6_371.0;
-/// From the middle to the place opposite, where the map ends.
+/// The distance from the centre to its antipode, where the map ends.
 pub(crate) const EDGE_KM: i32 = 20_015;
 
 pub(crate) fn project(at: Coordinates) -> Position {
@@ -25,7 +25,7 @@ pub(crate) fn project(at: Coordinates) -> Position {
     Position { x_km: whole(east), y_km: whole(-north) }
 }
 
-/// To a tenth of a degree, which keeps links short.
+/// Rounds to a tenth of a degree, which keeps shared links short.
 pub(crate) fn unproject(at: Position) -> Coordinates {
     let (east, north, middle) = (f64::from(at.x_km), -f64::from(at.y_km), MIDDLE.latitude.to_radians());
     let km = libm::hypot(east, north);
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_city_is_found_again() {
+    fn unproject_inverts_project() {
         for city in CITIES {
             let found = unproject(project(city.place));
             // A tenth of a degree is 11 km.
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn ways_from_the_middle_are_true() {
+    fn distances_from_the_centre_are_exact() {
         let origin = Position::default();
         for city in CITIES {
             let (drawn, true_km) = (project(city.place).distance_km(origin), city.place.distance_km(MIDDLE));

@@ -1,4 +1,4 @@
-//! Queries about the nodes and links of the current frame: who stores a key, and who can reach whom.
+//! Queries about the nodes and links of the current frame: which nodes store a key, and which can reach each other.
 
 use netsplit_protocols::quorum::Quorum;
 use netsplit_scenario::Session;
@@ -73,14 +73,14 @@ impl Run {
         links_of(&self.session, endpoint)
     }
 
-    /// Of the running nodes that believe that they lead, the one with the newest term.
+    /// The running node with the newest term among those that consider themselves the leader.
     pub(crate) fn leader(&self) -> Option<NodeId> {
         let leaders =
             self.frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
         leaders.rev().max_by_key(|node| node.replica.term).map(|node| node.id)
     }
 
-    /// The side of a partition that an endpoint is on. Guided runs don't tint the sides.
+    /// The side of a partition that an endpoint is on. Guided scenes don't tint the sides.
     pub(crate) fn side_of(&self, endpoint: Endpoint) -> Option<u8> {
         let node = match endpoint.kind() {
             EndpointKind::Node(node) => node,

@@ -35,12 +35,12 @@ pub(crate) struct ReplicationMode {
 pub(crate) static RULES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
     let mut entries: Vec<&Entry> = netsplit_protocols::ALL.iter().collect();
     entries.put_in_order_by_key(|entry| entry.profile().menu_rank);
-    let mut rules = Vec::new();
+    let mut modes = Vec::new();
     for entry in entries {
         let protocol = (entry.about)().id;
-        rules.extend(entry.profile().presets.iter().map(|preset| ReplicationMode::new(protocol, preset)));
+        modes.extend(entry.profile().presets.iter().map(|preset| ReplicationMode::new(protocol, preset)));
     }
-    rules
+    modes
 });
 
 /// The phrase, explanation and system of the single copy. They also describe any other protocol while each key has only one
@@ -95,7 +95,7 @@ impl ReplicationMode {
         fits && (is_shardable || scenario.partitioning.is_none())
     }
 
-    /// The same run under this rule, and the steps that make no sense there.
+    /// The scenario under this mode, and the steps that were dropped because they don't apply to it.
     pub(crate) fn over(&self, old: &Scenario) -> (Scenario, Vec<Step>) {
         let (mut scenario, dropped) = old.with_protocol(self.protocol);
         let entry = netsplit_protocols::find(self.protocol);
@@ -113,7 +113,7 @@ impl ReplicationMode {
         (scenario, dropped)
     }
 
-    /// Raises the replication factor of sharded data to what the rule needs, as far as there are nodes.
+    /// Raises the replication factor of sharded data to this mode's minimum, if there are enough nodes.
     pub(crate) fn ensure_replicas(&self, scenario: &mut Scenario) {
         let (has, needs) = (scenario.group_size(), self.least_replicas.min(initial_nodes(scenario) as u16));
         if let Some(partitioning) = scenario.partitioning.as_mut().filter(|_| has < needs) {
@@ -141,21 +141,21 @@ pub(crate) fn initial_nodes(scenario: &Scenario) -> usize {
     scenario.nodes.iter().filter(|node| !node.spare).count()
 }
 
-/// With a single node all settings of a protocol are the same, and one of them is enough.
+/// The modes in the menu. With a single node all modes of a protocol behave the same, so only one is offered.
 pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
-    let mut offered: Vec<&ReplicationMode> = RULES.iter().filter(|rule| rule.is_offered(scenario)).collect();
+    let mut offered: Vec<&ReplicationMode> = RULES.iter().filter(|mode| mode.is_offered(scenario)).collect();
     if initial_nodes(scenario) == 1 {
-        offered.dedup_by_key(|rule| rule.protocol);
+        offered.dedup_by_key(|mode| mode.protocol);
     }
     offered
 }
 
-/// The present value of one of the protocol's parameters.
+/// The current value of one of the protocol's parameters.
 pub(crate) fn setting(session: &Session, id: &str) -> Option<u64> {
     parameter(session, NodeId(0), id)
 }
 
-/// How many replicas each key has under the present settings.
+/// How many replicas each key has under the current settings.
 pub(crate) fn replication_factor(session: &Session) -> u64 {
     match setting(session, "n") {
         Some(n) => replicas(session.scenario(), Some(n)),
@@ -169,25 +169,25 @@ pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)
     };
-    RULES.iter().find(|rule| rule.protocol == about.id && rule.settings.iter().all(is_set))
+    RULES.iter().find(|mode| mode.protocol == about.id && mode.settings.iter().all(is_set))
 }
 
-/// The phrase of the rule that a run follows, and the nearest real system. A protocol without a rule gives its title.
+/// The phrase for a run's mode, and the nearest real system. If no mode matches, both are the protocol's title.
 pub(crate) fn words(session: &Session) -> (&'static str, &'static str) {
     let title = session.about().title;
-    current(session).map_or((title, title), |rule| (rule.says, rule.system))
+    current(session).map_or((title, title), |mode| (mode.says, mode.system))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// R and W under the rule for QUORUM, which has to be recognised afterwards.
+    /// R and W under the QUORUM mode. Also checks that the mode is recognised afterwards.
     fn quorums(mut scenario: Scenario) -> [u64; 2] {
-        let rule = RULES.iter().find(|rule| rule.id == "quorum").expect("it is there");
-        rule.apply(&mut scenario);
+        let mode = RULES.iter().find(|mode| mode.id == "quorum").expect("it is there");
+        mode.apply(&mut scenario);
         let session = Session::new(scenario).expect("it is valid");
-        assert_eq!(words(&session).0, rule.says);
+        assert_eq!(words(&session).0, mode.says);
         let values = session.parameters(NodeId(0));
         [values[0], values[1]]
     }
@@ -195,7 +195,7 @@ mod tests {
     #[test]
     fn the_menu_lists_protocols_by_rank() {
         let scenario = templates::with_sites("raft", &[("oslo", 2), ("paris", 1)]);
-        let ids: Vec<&str> = offered(&scenario).iter().map(|rule| rule.id).collect();
+        let ids: Vec<&str> = offered(&scenario).iter().map(|mode| mode.id).collect();
         let first = "synchronous asynchronous read-replicas failover semisynchronous raft local-quorum quorum one gossip";
         assert!(ids.join(" ").starts_with(first), "{ids:?}");
     }

@@ -1,5 +1,5 @@
-//! One thing is selected in all views: for an operation, the space-time diagram shows its events, the list its row, and
-//! the inspector its card.
+//! The selection, which all views share. For an operation, the space-time diagram shows its events, the list its row, and the
+//! inspector its card.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{Endpoint, EventId, Key, MessageId, NodeId, OpId, SiteId};
@@ -7,7 +7,7 @@ use netsplit_sim::trace::Event;
 
 use super::Run;
 
-/// Something on the stage that can have the focus, be pressed or be dragged.
+/// An element of the map that can be focused, clicked or dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Target {
     Endpoint(Endpoint),
@@ -28,7 +28,7 @@ pub enum Selected {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Pointed {
-    /// A key of a shard. A key outlives the shard: if another replaces it, the key stays the same.
+    /// A shard, identified by one of its keys, because the key stays valid if another shard replaces it.
     pub shard: Option<Key>,
     pub node: Option<NodeId>,
     /// A key of the shard whose card is open.

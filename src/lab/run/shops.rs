@@ -8,13 +8,13 @@ use super::value_colours::Seen;
 use super::{Run, texts};
 use crate::{describe, units};
 
-/// The hues of the cast, as the theatre's style sheet has them.
+/// The characters' hues, as in the style sheet of the scenes page.
 const CAST: [(&str, u8); 3] = [("Ada", 0), ("Bo", 2), ("Chie", 1)];
 
 /// The most shops with signs.
 const SHOPS: usize = 6;
 
-/// A person nearer than this to a shop stands at it.
+/// A character nearer than this to a shop counts as being at it.
 const COUNTER_KM: f64 = 50.0;
 
 impl Run {
@@ -27,12 +27,12 @@ impl Run {
         self.is_from_scene() && self.frame.nodes.len() <= SHOPS
     }
 
-    /// The key that the stage shows first.
+    /// The key that the map shows first.
     pub(crate) fn first_key(&self) -> Key {
         self.session.scenario().seat.unwrap_or(Key(0))
     }
 
-    /// The client that owns all seats sold in advance is nobody that people know.
+    /// The client that owns the seats sold in advance isn't a character of the scene, so it is hidden.
     pub fn is_client_shown(&self, client: ClientId) -> bool {
         !self.is_from_scene() || self.names.client(client) != OTHERS
     }
@@ -43,11 +43,11 @@ impl Run {
         if self.is_from_scene() { self.names.clients.iter().map(of).collect() } else { Vec::new() }
     }
 
-    /// Who has a seat that this write sold.
+    /// The label for the owner of the seat that this write sold.
     pub(crate) fn holder(&self, op: Option<OpId>) -> String {
         let client = op.map(|op| self.session.cluster().history().operations[op.index()].client);
         match client {
-            // Where the data is split, another machine has the seat.
+            // With sharding, the seat is on another node.
             None if self.session.is_sharded() => units::NO_SAMPLE.to_owned(),
             None => texts::FREE.to_owned(),
             Some(client) if self.is_client_shown(client) => self.names.client(client).to_owned(),
@@ -55,7 +55,7 @@ impl Run {
         }
     }
 
-    /// Whether somebody has a place of their own on the map, and doesn’t just stand at a shop.
+    /// Whether a client has its own position on the map, rather than just being at a shop.
     pub(crate) fn is_placed(&self, client: &ClientFrame) -> bool {
         let shop = self.place_of(client.home.into());
         !self.is_from_scene() || client.position.distance_km(shop) > COUNTER_KM
@@ -66,7 +66,7 @@ impl Run {
         if self.has_shops() { texts::seat(key.0 + 1) } else { describe::key(key) }
     }
 
-    /// What somebody was told about the seat.
+    /// Describes the response that a character got about the seat.
     pub(crate) fn told(&self, seen: Seen) -> &'static str {
         match seen {
             Seen::Wrote(_) => texts::BOUGHT_IT,

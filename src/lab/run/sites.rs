@@ -20,7 +20,7 @@ impl Run {
         self.session.scenario().site_of(endpoint)
     }
 
-    /// With sites, positions count from the middle of the map from here on, and no longer from that of each site.
+    /// Converts the frame's positions from site-relative to map-relative, and updates the names of moved sites.
     pub(crate) fn project_sites(&mut self) {
         if self.frame.sites.is_empty() {
             return;

@@ -17,7 +17,7 @@ pub(crate) const SHORTEST_MS: f64 = 100.0;
 
 pub(crate) const LONGEST_MS: f64 = 20_000.0;
 
-/// The next of 1, 2, 5, 10, 20 and so on.
+/// Rounds up to the next of 1, 2, 5, 10, 20 and so on.
 pub(crate) fn round_up(value: f64) -> f64 {
     let power = libm::pow(10.0, libm::floor(libm::log10(value)));
     [1.0, 2.0, 5.0].into_iter().map(|step| step * power).find(|round| *round >= value).unwrap_or(10.0 * power)

@@ -1,6 +1,6 @@
-//! Which write a value comes from, and its hue. The writes of a key are numbered in the order of their calls, and
-//! neighbours have different hues, so a replica that lags stands out in the Node state and Data panels. If two
-//! replicas would still show different writes in one hue, the later one gets another.
+//! Maps each value to its write, and each write to a hue. The writes of a key are numbered in call order, and consecutive ones
+//! have different hues, so a replica that lags stands out in the Node state and Data panels. If two replicas would still show
+//! different writes in the same hue, the later write gets another.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,7 @@ use netsplit_sim::sorting::InOrder;
 /// How many hues there are. The style sheet names them `--version-0` and so on.
 pub const HUES: u8 = 7;
 
-/// How many operations are searched for what a client saw last.
+/// How many operations are searched for a client's last result.
 const LOOK_BACK: usize = 400;
 
 #[derive(Clone, Debug, Default)]
@@ -26,8 +26,7 @@ pub struct ValueColours {
 }
 
 impl ValueColours {
-    /// Takes in new operations. If the history got shorter, it is read from its start. `cast` has a hue for each client whose
-    /// writes all have that.
+    /// Indexes new operations, starting over if the history got shorter. `cast` has a fixed hue for each character's writes.
     pub fn follow(&mut self, history: &History, cast: &[u8]) {
         if history.operations.len() < self.seen {
             *self = Self::default();
@@ -56,7 +55,7 @@ impl ValueColours {
         self.moved.get(&op).copied().unwrap_or_else(usual)
     }
 
-    /// Gives these writes different hues, as far as there are enough. The first have priority.
+    /// Gives these writes different hues, if there are enough. Earlier entries have priority.
     pub fn make_distinct(&mut self, shown: &[OpId]) {
         let usual: BTreeSet<u8> = shown.iter().map(|op| self.hue(*op)).collect();
         let mut taken = BTreeMap::new();
@@ -79,7 +78,7 @@ impl ValueColours {
     }
 }
 
-/// The writes of a key that nodes hold, oldest first. Of a large set, only as many as there are hues.
+/// The writes of a key that nodes hold, oldest first. A large set contributes only as many as there are hues.
 pub(crate) fn held_writes(frame: &Frame, key: Key) -> Vec<OpId> {
     let nodes = frame.nodes.iter().map(|node| &node.replica.keys);
     let held = nodes.flat_map(|keys| keys.iter().filter(|held| held.key == key).take(HUES.into()));
@@ -102,12 +101,12 @@ pub enum Seen {
     Changed(CallKind),
     /// It was refused, or a compare-and-set found another value.
     Refused,
-    /// It got no answer, so its change may have taken effect.
+    /// It got no response, so its change may have taken effect.
     Unanswered,
 }
 
 impl Seen {
-    /// Whether it was told something.
+    /// Whether the client learned the key's value.
     pub(crate) fn is_certain(self) -> bool {
         matches!(self, Self::Empty | Self::Read(_) | Self::Wrote(_))
     }
@@ -115,7 +114,7 @@ impl Seen {
 
 pub fn last_seen(history: &History, client: ClientId, key: Key) -> Seen {
     let recent = history.operations.iter().rev().take(LOOK_BACK);
-    // Operations may end in another order than they started, and the end counts.
+    // Operations may finish out of order, and the last to finish counts.
     let last = recent
         .filter(|op| op.client == client && op.call.key() == key && op.returned.is_some())
         .max_by_key(|op| op.returned_event);

@@ -12,7 +12,7 @@ pub fn open(workspace: &mut Workspace, number: usize) {
     if workspace.load(example.scenario()) {
         workspace.example = Some(number);
         workspace.warm_up();
-        // The browser's Back button leads to the run before.
+        // The browser's Back button returns to the previous run.
         if workspace.page.route.is_lab() {
             workspace.push_address();
         }

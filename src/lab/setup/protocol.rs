@@ -24,11 +24,11 @@ pub(crate) fn choose(workspace: &mut Workspace, side: Side, id: &str) -> bool {
     workspace.edit(side, scenario).then(|| report_switch(workspace, side, &before, &dropped)).is_some()
 }
 
-/// Like [`choose`], for a protocol with the settings that people know it by.
-pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, rule: &ReplicationMode) -> bool {
+/// Like [`choose`], for a replication mode: a protocol with preset parameters.
+pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &ReplicationMode) -> bool {
     let session = &workspace.runs[side].session;
-    let (before, (mut scenario, dropped)) = (session.about().clone(), rule.over(session.scenario()));
-    // An example's description is no longer true. A description that the user wrote stays.
+    let (before, (mut scenario, dropped)) = (session.about().clone(), mode.over(session.scenario()));
+    // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {
         scenario.note.clear();
         if scenario.title == example.title {

@@ -16,12 +16,12 @@ pub struct FaultForm {
     chosen: Vec<Fault>,
     per_minute: f64,
     lasting: Span,
-    /// `None`: now.
+    /// `None` starts at the playhead.
     from: Option<Time>,
-    /// For how long faults start.
+    /// The length of the period in which faults start.
     length: Span,
     seed: u64,
-    /// Of each node, and of each region.
+    /// The failure and repair times of each node, and of each region.
     machines: Breakdowns,
     regions: Breakdowns,
 }
@@ -72,7 +72,7 @@ impl FaultForm {
             .number(("", 0.0, limits::WHOLE as f64, 1.0, 0.0), &mut self.seed);
     }
 
-    /// Crashes by wear share time and seed with the other faults.
+    /// Crashes from wear use the same period and seed as the other faults.
     pub fn wear(&mut self, form: &mut Form<'_>) {
         let most = limits::SPAN.as_ms();
         let help = texts::RUNS_FOR_HELP;
@@ -89,7 +89,7 @@ impl FaultForm {
 
     pub fn fault_plan(&self, now: Time) -> FaultPlan {
         let from = self.from.unwrap_or(now);
-        // In a fixed order, so that the same boxes give the same plan.
+        // In a fixed order, so that the same checkboxes give the same plan.
         let chosen = Fault::ALL.iter().filter(|fault| self.chosen.contains(fault));
         let faults =
             chosen.map(|&fault| FaultRate { fault, per_minute: self.per_minute, nodes: None }).collect();
@@ -103,7 +103,7 @@ impl FaultForm {
         Wear { machines, regions, nodes: None, seed, from, until }
     }
 
-    /// The next press adds other faults.
+    /// Advances the seed, so that the next click adds different faults.
     pub(crate) fn next_seed(&mut self) {
         self.seed = (self.seed + 1).min(limits::WHOLE);
     }

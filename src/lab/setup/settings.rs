@@ -16,7 +16,7 @@ use crate::workspace::editing::Reach;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Settings {
     Protocol,
-    /// Without the choice of the scheme.
+    /// The sharding parameters, without the choice of scheme.
     Split,
     Network,
     Cluster,
@@ -34,10 +34,10 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
         Settings::Network => list(Takes::Now, |form| controls::network(&mut scenario.network, form)),
         Settings::Cluster => list(Takes::FromStart, |form| controls::cluster(&mut scenario, form)),
         Settings::Client(client) => {
-            let (is_split, client) = (run.session.is_sharded(), &mut scenario.clients[client.index()]);
+            let (is_sharded, client) = (run.session.is_sharded(), &mut scenario.clients[client.index()]);
             let mut all = list(Takes::Now, |form| controls::pace(&mut client.pace, form));
             all.extend(list(Takes::FromStart, |form| {
-                controls::workload(client, &run.names.nodes, is_split, form);
+                controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all
         }
@@ -93,7 +93,7 @@ pub(super) fn set_scenario(
     entry: &Entry,
 ) -> bool {
     let old = workspace.runs[side].scenario_now();
-    let (mut new, is_split) = (old.clone(), workspace.runs[side].session.is_sharded());
+    let (mut new, is_sharded) = (old.clone(), workspace.runs[side].session.is_sharded());
     let known = enter(name, entry, |form| {
         controls::network(&mut new.network, form);
         if let Some(first) = clients.first() {
@@ -106,7 +106,7 @@ pub(super) fn set_scenario(
         }
         for client in clients {
             let client = &mut new.clients[client.index()];
-            controls::workload(client, &workspace.runs[side].names.nodes, is_split, form);
+            controls::workload(client, &workspace.runs[side].names.nodes, is_sharded, form);
         }
         controls::cluster(&mut new, form);
     });
@@ -124,10 +124,10 @@ pub(super) fn set_scenario(
             }
             return true;
         }
-        // What the script changes later stays as it was.
-        let begun = workspace.runs[side].session.scenario();
-        new.network = begun.network;
-        new.clients.iter_mut().zip(&begun.clients).for_each(|(client, begun)| client.pace = begun.pace);
+        // Keep the initial network and paces, rather than those that the script sets later.
+        let initial = workspace.runs[side].session.scenario();
+        new.network = initial.network;
+        new.clients.iter_mut().zip(&initial.clients).for_each(|(client, initial)| client.pace = initial.pace);
     }
     if known {
         workspace.edit_from_start(side, new);
@@ -135,7 +135,7 @@ pub(super) fn set_scenario(
     known
 }
 
-/// Sets a control in the menu of a node or a link. `links` are the single links that the latter consists of.
+/// Sets a control in the menu of a node or a link. For a cable, `links` are its individual links.
 pub(crate) fn enter_on(
     workspace: &mut Workspace,
     side: Side,

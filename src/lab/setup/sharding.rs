@@ -1,4 +1,4 @@
-//! The controls for sharding: the scheme and its parameters. They are read off the schemes' descriptions.
+//! The controls for sharding: the scheme and its parameters. They are generated from the schemes' descriptions.
 
 use netsplit_protocols::partitioning::{self, Partitioner, layout};
 use netsplit_scenario::model::{Partitioning, Scenario};
@@ -100,7 +100,7 @@ fn choose_scheme(workspace: &mut Workspace, side: Side, id: &str) {
     workspace.out.notify(Tone::Plain, text);
 }
 
-/// Whether a parameter decides where keys are. `place`: its place among all.
+/// Whether a parameter decides where keys are placed. `place` is its index among all parameters.
 fn is_structural(place: usize, parameter: &Parameter) -> bool {
     place >= layout::parameters().len() || FROM_START.contains(&parameter.id)
 }

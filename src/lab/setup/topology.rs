@@ -14,10 +14,10 @@ use crate::workspace::Workspace;
 pub(crate) fn change(workspace: &mut Workspace, side: Side, change: &dyn Fn(&mut Scenario)) {
     let mut scenario = workspace.runs[side].session.scenario().clone();
     change(&mut scenario);
-    if let Some(rule) = replication_modes::current(&workspace.runs[side].session)
+    if let Some(mode) = replication_modes::current(&workspace.runs[side].session)
         .filter(|_| scenario.nodes.len() != workspace.runs[side].names.nodes.len())
     {
-        rule.apply(&mut scenario);
+        mode.apply(&mut scenario);
     }
     workspace.begin_undo_group();
     workspace.edit_from_start(side, scenario);
@@ -39,7 +39,7 @@ pub fn move_to(workspace: &mut Workspace, side: Side, target: Target, place: &st
         (Target::Endpoint(endpoint), None, Some(city)) => add_site(workspace, side, endpoint, city.place),
         (Target::Site(site), _, Some(city)) => change(workspace, side, &|scenario| {
             let (there, site) = (scenario.site_at(city.place), &mut scenario.sites[site.index()]);
-            // A name that the user gave it stays.
+            // A name that the user chose is kept.
             let name = if City::find(&site.name).is_some() { there.name } else { site.name.clone() };
             *site = Site { name, place: there.place, ..*site };
         }),

@@ -20,7 +20,7 @@ use crate::workspace::locks::Lock;
 
 /// The note of a protocol that refuses a change.
 const REFUSED: &str = "refused a change";
-/// How long a split point rests after a key has moved it, before that takes effect.
+/// The delay after the last key press before a moved split point takes effect.
 const REST_MS: f64 = 700.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,19 +40,19 @@ pub enum Place {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SplitDrag {
-    /// The first key behind it in the map.
+    /// The first key after the split point in the shard map.
     pub from: Key,
     pub to: Key,
-    /// When a key last moved it; `None` while a pointer holds it.
+    /// The time of the last key press that moved it; `None` during a pointer drag.
     pub since_ms: Option<f64>,
 }
 
-/// A change that was asked for. It is watched, to explain a refusal.
+/// A requested change. It is tracked so that a refusal can be explained.
 #[derive(Clone, Debug, PartialEq)]
 struct PendingChange {
-    /// How much of the record was searched for a refusal.
+    /// How much of the trace has been searched for a refusal.
     seen: usize,
-    /// Why it can't be done, as far as the page can tell.
+    /// The expected reason for a refusal, if the page can predict one.
     why: Option<&'static str>,
     refused: bool,
 }
@@ -79,7 +79,7 @@ impl Sharding {
         self.is_copying = is_copying;
     }
 
-    /// Drops whatever refers to the run's old past.
+    /// Drops state that is stale after the run's past has changed.
     pub(crate) fn invalidate(&mut self, side: Side) {
         (self.drags[side], self.pending[side]) = (None, None);
     }
@@ -131,7 +131,7 @@ impl Sharding {
         Some(texts::refused(run.names.node(NodeId(0)), pending.why.unwrap_or(texts::LOOK_INSIDE_IT)))
     }
 
-    /// Drags the split point at `from` to another key. `by_keys`: it takes effect once it rests.
+    /// Drags the split point at `from` to another key. With `by_keys`, it takes effect once the key presses stop.
     pub fn drag_split_point(
         &mut self,
         workspace: &mut Workspace,
@@ -143,7 +143,7 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some((least, most)) = Shards::shown(&workspace.runs[side]).map(|split| split.room(from)) else {
+        let Some((least, most)) = Shards::shown(&workspace.runs[side]).map(|shards| shards.room(from)) else {
             return;
         };
         let to = to.clamp(least, most);
@@ -204,7 +204,7 @@ impl Sharding {
             // Dropping on a node means dropping in its zone.
             (Thing::Node(node), Place::Node(other)) => {
                 let inside = Shards::shown(&workspace.runs[side])
-                    .is_some_and(|split| split.map.nodes.contains(&other));
+                    .is_some_and(|shards| shards.map.nodes.contains(&other));
                 self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
             (Thing::Shard(..), Place::Zone(_)) | (Thing::Split(_), _) => {}
@@ -224,11 +224,11 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(split) = Shards::shown(&workspace.runs[side]) else { return };
-        let Some(held) = split.holder(key) else { return };
+        let Some(shards) = Shards::shown(&workspace.runs[side]) else { return };
+        let Some(held) = shards.holder(key) else { return };
         let name = workspace.runs[side].names.node(to);
         let mut owners = held.shard.members.clone();
-        if !split.map.nodes.contains(&to) {
+        if !shards.map.nodes.contains(&to) {
             return workspace.out.notify(Tone::Plain, texts::is_on_standby(name));
         }
         if owners.contains(&to) {
@@ -248,8 +248,8 @@ impl Sharding {
         if !workspace.allows(side, Lock::Protocol) {
             return;
         }
-        let Some(split) = Shards::shown(&workspace.runs[side]) else { return };
-        let Some(held) = split.holder(key) else { return };
+        let Some(shards) = Shards::shown(&workspace.runs[side]) else { return };
+        let Some(held) = shards.holder(key) else { return };
         let mut rest = held.shard.members.clone();
         rest.retain(|node| *node != gone);
         if rest.is_empty() {
@@ -269,7 +269,7 @@ impl Sharding {
     ) {
         if !workspace.allows(side, Lock::Protocol)
             || Shards::shown(&workspace.runs[side])
-                .is_none_or(|split| split.map.nodes.contains(&node) == inside)
+                .is_none_or(|shards| shards.map.nodes.contains(&node) == inside)
         {
             return;
         }
@@ -295,19 +295,19 @@ impl Sharding {
 
 /// Opens or closes the card of the shard that has a key.
 pub fn toggle_shard_card(run: &mut Run, key: Key) {
-    let is_open =
-        Shards::shown(run).is_some_and(|split| split.holder(key).is_some_and(|shard| split.is_chosen(shard)));
+    let is_open = Shards::shown(run)
+        .is_some_and(|shards| shards.holder(key).is_some_and(|shard| shards.is_chosen(shard)));
     run.pointed.chosen = (!is_open).then_some(key);
 }
 
-/// The current layout, as far as it decides what can be done.
+/// The current layout, with only the parts updated that decide whether a change is valid.
 fn layout_now(run: &Run) -> Option<Layout> {
-    let (split, about) = (Shards::shown(run)?, run.scheme()?);
+    let (shards, about) = (Shards::shown(run)?, run.scheme()?);
     let mut layout = run.session.layout()?;
-    layout.nodes.clone_from(&split.map.nodes);
+    layout.nodes.clone_from(&shards.map.nodes);
     if about.ordered {
         let block = |one: &Labelled<'_>| Block { first: one.first, owners: one.shard.members.clone() };
-        layout.blocks = split.shards.iter().map(block).collect();
+        layout.blocks = shards.shards.iter().map(block).collect();
         layout.blocks.put_in_order_by_key(|block| block.first);
     }
     Some(layout)

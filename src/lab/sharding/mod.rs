@@ -1,5 +1,5 @@
-//! Sharding as people speak of it: shards have letters, nodes hold replicas of them, and some data is on its way.
-//! Everything is read off the newest shard map in the frame, so nothing here depends on a scheme.
+//! Sharding as the user sees it: shards have letters, nodes hold replicas of them, and some data is in transit. Everything is
+//! derived from the newest shard map in the frame, so nothing here depends on a scheme.
 
 pub mod actions;
 pub mod membership;
@@ -35,7 +35,7 @@ pub struct Labelled<'a> {
     pub shard: &'a Shard,
     pub place: usize,
     pub label: String,
-    /// Its first key, which names it.
+    /// Its first key, which identifies it.
     pub first: Key,
     pub keys: u32,
 }
@@ -43,10 +43,10 @@ pub struct Labelled<'a> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShardCopy {
     pub id: ShardId,
-    /// The shard's place in the map; `None` if it is still to come.
+    /// The shard's index in the map; `None` if it is the target of an unfinished move.
     pub place: Option<usize>,
     pub label: String,
-    /// A key of it, which names it.
+    /// One of its keys, which identifies it.
     pub key: Key,
     /// As in `data-copy`: `serving`; `sealed`, because another replaces it; `arriving`; or `missing`, if the map names
     /// this node but it has nothing yet.
@@ -89,12 +89,12 @@ impl<'a> Shards<'a> {
         self.at(usize::from(*self.map.owners.get(key.0 as usize)?))
     }
 
-    /// The shard at a place of the map, if it has keys.
+    /// The shard at an index of the map, if it has keys.
     pub fn at(&self, place: usize) -> Option<&Labelled<'a>> {
         self.shards.iter().find(|shard| shard.place == place)
     }
 
-    /// What a node tells about its replica of a shard.
+    /// A node's view of its replica of a shard.
     pub fn view(&self, node: NodeId, id: ShardId) -> Option<&'a ShardView> {
         let view = self.frame.nodes.get(node.index())?.replica.sharding.as_ref()?;
         view.copies.iter().find(|copy| copy.id == id)
@@ -115,7 +115,7 @@ impl<'a> Shards<'a> {
         owner.is_some_and(|owner| usize::from(*owner) == shard.place)
     }
 
-    /// A node's replicas: of the current shards in order, then of those to come. Pointing at a shard highlights all its
+    /// A node's replicas: of the current shards in order, then of the incoming ones. Pointing at a shard highlights all its
     /// replicas; pointing at a node, only that node's.
     pub fn copies(&self, node: NodeId) -> Vec<ShardCopy> {
         let copy = |shard: &Shard, place: Option<usize>, label: &str, key, lit| {
@@ -166,7 +166,7 @@ impl<'a> Shards<'a> {
         coming.to.keys.iter().all(|key| self.is_at(Some(*key), holder)).then_some(holder.label.as_str())
     }
 
-    /// Between which nodes data is moving, each pair once.
+    /// The pairs of nodes between which data is moving, without duplicates.
     pub fn arrows(&self) -> Vec<(NodeId, NodeId)> {
         let mut arrows = Vec::new();
         for coming in &self.map.moves {
@@ -184,7 +184,7 @@ impl<'a> Shards<'a> {
         arrows
     }
 
-    /// Where the split point at `from` may go, so that no range gets empty.
+    /// The bounds for the split point at `from` that leave no range empty.
     pub fn room(&self, from: Key) -> (Key, Key) {
         let starts = || self.shards.iter().map(|shard| shard.first.0);
         let below = starts().filter(|start| *start < from.0).max().unwrap_or(0);
@@ -197,9 +197,9 @@ impl<'a> Shards<'a> {
 #[derive(Default)]
 pub struct Load {
     pub by_key: Vec<f64>,
-    /// By the shard's place in the map.
+    /// By the shard's index in the map.
     pub by_shard: Vec<f64>,
-    /// The end of the scale: a round number, so that it doesn't twitch with every operation.
+    /// The top of the scale: a round number, so that it doesn't change with every operation.
     pub most: f64,
 }
 
@@ -222,7 +222,7 @@ impl Load {
         Self { most: if most > 0.0 { nice_at_least(most) } else { 0.0 }, ..load }
     }
 
-    /// A shard's step on the scale, by its place in the map: 0 for no load.
+    /// A shard's step on the scale, by its index in the map: 0 for no load.
     pub fn heat(&self, place: usize) -> u8 {
         match self.by_shard.get(place) {
             Some(&rate) if rate > 0.0 => {

@@ -1,5 +1,5 @@
-//! The space of all keys: a bar of ranges, a ring of hash values, or a bar of shards in the order of their owners.
-//! Places are shares of the whole, from 0 to 1.
+//! Lays out the key space: as a bar of ranges, a ring of hash values, or a bar of shards in the order of their owners.
+//! Positions are fractions of the whole, from 0 to 1.
 
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::ShardMap;
@@ -11,7 +11,7 @@ use super::Load;
 const TICKS: usize = 160;
 /// With more points than this on a ring, nodes have no names.
 const NAMED: usize = 40;
-/// Names nearer than this, as a share of the ring, would overlap.
+/// Names nearer than this, as a fraction of the ring, would overlap.
 const APART: f64 = 0.045;
 /// With more points than this, arcs can't be told apart and only keys are drawn.
 const ARCS: usize = 720;
@@ -90,7 +90,7 @@ impl Space {
     }
 }
 
-/// A hash value as a share of the ring.
+/// A hash value as a fraction of the ring.
 pub(crate) fn turn(place: u64) -> f64 {
     place as f64 / 18_446_744_073_709_551_616.0
 }

@@ -1,4 +1,4 @@
-//! Sharding, from handmade frames.
+//! Tests shard labels, load and the key space on hand-built frames.
 
 use std::rc::Rc;
 
@@ -38,7 +38,7 @@ fn map(shards: Vec<Shard>, keys: u32) -> ShardMap {
     }
 }
 
-/// The chapter's figure: A on n1, B on n2, C on both; n3 is on standby.
+/// The chapter's diagram: A on n1, B on n2, C on both; n3 is on standby.
 pub(crate) fn chapter() -> ShardMap {
     map(
         vec![
@@ -127,7 +127,7 @@ fn labels(map: &ShardMap) -> Vec<String> {
 }
 
 #[test]
-fn the_map_of_its_keeper_counts_and_others_while_it_is_silent() {
+fn the_keepers_shard_map_is_preferred_if_available() {
     let mut frame = frame(&chapter(), 2);
     let newer = ShardMap { version: 9, ..chapter() };
     frame.nodes[1].replica.sharding.as_mut().expect("it has one").map = Rc::new(newer);
@@ -153,7 +153,7 @@ fn only_the_last_second_counts_as_load() {
     history.operations.extend(late);
     let load = Load::of(&history, &map, Time(2_000_000_000));
     assert_eq!(load.by_shard, [1.0, 1.0, 0.0]);
-    // A run shorter than a second has had less time.
+    // In a run shorter than a second, the rate is over the time so far.
     assert_eq!(Load::of(&reads(&[0], 100), &map, Time(200_000_000)).by_shard, [5.0, 0.0, 0.0]);
 }
 
@@ -165,14 +165,14 @@ fn more_shards_than_letters_have_numbers() {
 }
 
 #[test]
-fn a_shard_that_lost_its_keys_is_none() {
+fn a_shard_without_keys_is_not_listed() {
     let mut map = chapter();
     map.owners = Rc::from([0, 0, 0, 0, 0, 0, 0, 0, 2, 2, 2, 2]);
     assert_eq!(labels(&map), ["A", "C"]);
 }
 
 #[test]
-fn pointing_at_a_shard_lights_its_copies_and_at_a_node_its_shards() {
+fn pointing_highlights_a_shards_replicas_or_a_nodes_shards() {
     let frame = frame(&chapter(), 3);
     let lit = |pointed: Pointed| {
         let split = split(&frame, pointed);
@@ -223,7 +223,7 @@ fn many_keys_share_ticks_but_never_across_shards() {
 }
 
 #[test]
-fn hashed_keys_without_places_lie_by_owner() {
+fn hashed_keys_without_ring_positions_are_ordered_by_owner() {
     // As with modulo: even keys on n2, odd ones on n1.
     let map = map(vec![shard(1, &[0, 2, 4], &[2]), shard(2, &[1, 3, 5], &[1])], 6);
     let space = Space::of(&map, false, &Load::default());
@@ -252,7 +252,7 @@ fn a_ring_has_keys_nodes_and_the_arcs_before_them() {
 }
 
 #[test]
-fn what_moves_has_an_arrow_and_a_copy_that_comes_in() {
+fn a_moving_shard_has_an_arrow_and_an_arriving_replica() {
     let mut map = chapter();
     map.nodes.push(n(3));
     map.moves.push(Move { to: shard(4, &[0, 1, 2, 3], &[3]), from: vec![ShardId(1)], sealing: false });

@@ -1,5 +1,5 @@
-//! The branches of a run. A fork keeps the run as it is and goes on with a new branch. Each branch has its own script
-//! and undo, and one of them is on the stage. A link holds only that one.
+//! The branches of a run. A fork keeps the run as it is and continues on a new branch. Each branch has its own script and undo
+//! history, and one of them is open. A link holds only the open one.
 
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
@@ -12,7 +12,7 @@ pub const MOST: usize = 24;
 const NAME: usize = 40;
 /// The highest number that is read back from storage. It leaves room for new ones.
 const HIGHEST: usize = 1_000_000;
-/// Stands for a missing value in a stored line.
+/// The placeholder for a missing value in a stored line.
 pub(crate) const NOTHING: &str = "-";
 
 #[derive(Clone)]
@@ -21,7 +21,7 @@ pub struct Branch {
     pub name: String,
     /// The branch that it was forked from, and when.
     pub from: Option<(usize, Time)>,
-    /// Its state when it was last on the stage.
+    /// Its state when it was last open.
     pub kept: SavedSession,
 }
 
@@ -29,14 +29,14 @@ pub struct Branch {
 #[derive(Clone, Default)]
 pub struct Branches {
     all: Vec<Branch>,
-    /// The number of the branch on the stage.
+    /// The number of the open branch.
     pub current: usize,
     pub(crate) touched: u64,
 }
 
 impl Branches {
-    /// Forks the run now and returns the new branch's number, or `None` if there are too many. The new branch drops
-    /// what the script does later.
+    /// Forks the run at the playhead and returns the new branch's number, or `None` if there are too many. The new branch drops
+    /// the later script steps.
     pub fn fork(&mut self, session: &mut Session) -> Option<usize> {
         if self.all.len() >= MOST {
             return None;
@@ -80,7 +80,7 @@ impl Branches {
         }
     }
 
-    /// Removes a branch that is not on the stage. Its children are attached to its parent.
+    /// Removes a branch other than the open one. Its children are attached to its parent.
     pub fn remove(&mut self, number: usize) -> Option<Branch> {
         let place = self.all.iter().position(|branch| branch.number == number && number != self.current)?;
         let dropped = self.all.remove(place);
@@ -89,7 +89,7 @@ impl Branches {
             if let Some((from, at)) = branch.from
                 && from == number
             {
-                // It shares with its grandparent only what its parent did.
+                // It shares with its grandparent only the history that its parent shared.
                 branch.from = dropped.from.map(|(from, earlier)| (from, at.min(earlier)));
             }
         }
@@ -115,8 +115,8 @@ impl Branches {
         self.all.is_empty()
     }
 
-    /// One line for each branch, with at most this many steps of undo. The branch on the stage is stored elsewhere, so
-    /// its line has only the name. `None` if one is too long for a link.
+    /// One line for each branch, with at most this many undo steps. The open branch is stored elsewhere, so its line omits the
+    /// session. `None` if one is too long for a link.
     pub(crate) fn write(&self, steps: usize) -> Option<String> {
         let line = |branch: &Branch| {
             let is_current = branch.number == self.current;
@@ -128,8 +128,8 @@ impl Branches {
         self.all.iter().map(line).collect()
     }
 
-    /// Reads what [`Branches::write`] wrote. `on_stage` is the run of the current branch.
-    pub(crate) fn read(text: &str, current: usize, on_stage: &SavedSession) -> Option<Self> {
+    /// Parses the output of [`Branches::write`]. `open_session` is the run of the current branch.
+    pub(crate) fn read(text: &str, current: usize, open_session: &SavedSession) -> Option<Self> {
         let mut all: Vec<Branch> = Vec::new();
         for line in text.lines().take(MOST + 1) {
             let mut words = line.splitn(5, ' ');
@@ -137,7 +137,7 @@ impl Branches {
             let (from, at) = (words.next()?, Time(words.next()?.parse().ok()?).min(limits::TIME));
             let from = if from == NOTHING { None } else { Some((from.parse().ok()?, at)) };
             let kept = match words.next()? {
-                NOTHING if number == current => on_stage.clone(),
+                NOTHING if number == current => open_session.clone(),
                 kept => SavedSession::read(kept)?,
             };
             // A branch is younger than its parent.

@@ -1,4 +1,4 @@
-//! How time passes: whether it does, how fast, and by which steps.
+//! The playback clock: whether the run is playing, its speed, and the size of a step.
 
 use netsplit_scenario::session::Stride;
 
@@ -9,9 +9,9 @@ use crate::units::SPEEDS;
 pub(crate) const SEEK: u64 = 20_000;
 /// The same for a run that was just opened.
 pub(super) const FIRST_SEEK: u64 = 50_000;
-/// How much slower the run plays when something happens.
+/// The speed factor after a notable event.
 const EASE: f64 = 0.1;
-/// For how long, in milliseconds of wall-clock time.
+/// How long the slowdown lasts, in milliseconds of real time.
 const EASE_MS: f64 = 1_500.0;
 /// How long it then plays at full speed, even if more happens.
 const REST_MS: f64 = 2_500.0;
@@ -48,7 +48,7 @@ pub struct Clock {
     /// The fraction of a virtual nanosecond left over from the last frame.
     pub(crate) remainder: f64,
     pub rebuilding: bool,
-    /// Wall-clock milliseconds since the page opened, as the frames counted them.
+    /// Milliseconds of real time since the page opened, summed over the frames.
     pub clock_ms: f64,
     pub stride: Stride,
     pub easing: Easing,

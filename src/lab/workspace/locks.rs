@@ -1,5 +1,5 @@
-//! What the author of a link has locked. Locked actions are refused with one sentence, and their controls are disabled.
-//! This is for teaching, not for security: the page also offers the run without locks.
+//! Enforces the locks that the author of a link has set. Locked actions are refused with a notice, and their controls are
+//! disabled. This is for teaching, not for security: the page also offers the run without locks.
 
 use netsplit_scenario::Scenario;
 use netsplit_sim::action::Action;

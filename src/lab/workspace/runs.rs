@@ -12,14 +12,14 @@ use crate::run::side::Side;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Sides {
     A,
-    /// The default, so that something differs at all.
+    /// The default, so that a change makes the runs differ.
     #[default]
     B,
     Both,
 }
 
 impl Sides {
-    /// Each with its name in `data-control` behind `side-`, and the text on its button.
+    /// Each with its `data-control` name after the `side-` prefix, and its button text.
     pub const ALL: [(Self, &'static str, &'static str); 3] =
         [(Self::A, "a", "A"), (Self::B, "b", "B"), (Self::Both, "both", texts::BOTH)];
 

@@ -1,8 +1,8 @@
-//! The runs that were open before, each with its playhead, undo and branches. When an address is opened again, that
-//! brings back more than a link can carry. Each run has a number, which the browser stores with the address.
+//! Saves previously open runs, each with its playhead, undo history and branches. Reopening an address then restores more than
+//! a link can carry. Each run has a number, which the browser stores with the address.
 //!
-//! For a reload, the browser stores the latest runs as text. That text may come from another version, or be cut or made
-//! up: a run in it is either complete or ignored.
+//! For a reload, the browser stores the latest runs as text. That text may come from another version, or be truncated or
+//! forged, so a run in it is either read completely or ignored.
 
 use netsplit_scenario::model::limits;
 use netsplit_scenario::session::SavedSession;
@@ -14,17 +14,17 @@ use crate::workspace::branches::{Branches, NOTHING};
 pub const STORED: &str = "netsplit.runs";
 /// The key of the open run's number, which the browser stores with the page's address.
 pub const OPEN: &str = "netsplit.run";
-/// The most runs besides the open one: enough for every guided run of a chapter and the lab's own.
+/// The most runs besides the open one: enough for every guided scene of a chapter and the lab's own run.
 const MOST: usize = 16;
-const ROOM: usize = 200_000;
+const MOST_BYTES: usize = 200_000;
 /// How many steps of undo to store, and whether to store the branches and the compared run. The first that fits is
 /// used.
-const THOROUGH: [(usize, bool); 4] = [(12, true), (3, true), (0, true), (3, false)];
-/// Marks the progress in a guided run. Older texts have something else there; then the scene starts again.
-const BEATS: &str = "2";
+const DETAIL_LEVELS: [(usize, bool); 4] = [(12, true), (3, true), (0, true), (3, false)];
+/// The format version of a guided scene's progress. With any other value, the scene starts again.
+const PROGRESS_FORMAT: &str = "2";
 const RUN: &str = "run ";
 
-/// What the browser has stored for a page that is reloaded.
+/// The data that the browser has stored across a reload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredRuns {
     pub runs: String,
@@ -42,14 +42,14 @@ pub struct SceneProgress {
 
 pub struct SavedPair {
     pub kept: SavedSession,
-    /// How many changes of each run an undo takes back.
+    /// How many changes of each run an undo reverts.
     pub done: Vec<[u64; 2]>,
     /// Likewise for redo.
     pub undone: Vec<[u64; 2]>,
 }
 
 impl SavedPair {
-    /// One word, with at most this many steps of undo.
+    /// Serialises it without spaces, with at most this many undo steps.
     fn write(&self, steps: usize) -> Option<String> {
         let [done, undone] = [&self.done, &self.undone].map(|all| {
             let pairs = all.iter().map(|[a, b]| format!("{a}.{b}"));
@@ -58,7 +58,7 @@ impl SavedPair {
         Some(format!("{done}:{undone}:{}", self.kept.write(steps)?))
     }
 
-    /// Reads what [`SavedPair::write`] wrote, beside run A.
+    /// Parses the output of [`SavedPair::write`]. `a` is the run that it was compared with.
     fn read(word: &str, a: &SavedSession) -> Option<Self> {
         let (done, rest) = word.split_once(':')?;
         let (undone, b) = rest.split_once(':')?;
@@ -68,7 +68,7 @@ impl SavedPair {
     }
 }
 
-/// The latest pairs, as far as both runs have that many changes.
+/// Parses the latest pairs for which both runs have enough changes.
 fn pairs(text: &str, mut left: [u64; 2]) -> Option<Vec<[u64; 2]>> {
     let mut pairs = Vec::new();
     for pair in text.rsplit(',').filter(|pair| !pair.is_empty()) {
@@ -86,7 +86,7 @@ pub struct SavedRun {
     pub kept: SavedSession,
     pub branches: Branches,
     pub compared: Option<SavedPair>,
-    /// The guided run that it is, and how far the visitor had got.
+    /// The guided scene that it belongs to, and the user's progress in it.
     pub progress: SceneProgress,
     /// Whether it was read from storage. Then its address may be newer.
     pub stored: bool,
@@ -104,10 +104,10 @@ impl SavedRun {
             let (guide, current, count) =
                 (self.progress.guide.write(), self.branches.current, branches.lines().count());
             Some(format!(
-                "{RUN}{number} {scene} {BEATS} {guide} {current} {count} {run} {compared}\n{branches}"
+                "{RUN}{number} {scene} {PROGRESS_FORMAT} {guide} {current} {count} {run} {compared}\n{branches}"
             ))
         };
-        THOROUGH.into_iter().filter_map(text).find(|text| text.len() <= room)
+        DETAIL_LEVELS.into_iter().filter_map(text).find(|text| text.len() <= room)
     }
 
     fn read(text: &str) -> Option<Self> {
@@ -115,7 +115,7 @@ impl SavedRun {
         let mut words = run.strip_prefix(RUN)?.split(' ').skip(1);
         let slug = Some(words.next()?.to_owned()).filter(|word| word != NOTHING);
         let guide = match (words.next()?, words.next()?) {
-            (BEATS, guide) => Guide::read(guide)?,
+            (PROGRESS_FORMAT, guide) => Guide::read(guide)?,
             _ => Guide::default(),
         };
         let progress = SceneProgress { slug, guide };
@@ -135,7 +135,7 @@ impl SavedRun {
 
 enum Slot {
     Whole(Box<SavedRun>),
-    /// Still as text: reading it takes time, and most runs are never asked for.
+    /// Not parsed yet, because that takes time and most runs are never reopened.
     Stored(String),
 }
 
@@ -153,17 +153,17 @@ pub struct SavedRuns {
     /// The highest number that a run has had.
     highest: u64,
     slots: Vec<(u64, Slot)>,
-    /// The state at the last call of [`SavedRuns::write`]: the open run, the changes of each side and of the branches,
-    /// and the progress in a guided run.
+    /// The state at the last call of [`SavedRuns::write`]: the open run, the changes of each side and of the branches, and the
+    /// progress in a guided scene.
     pub(crate) written: Option<([u64; 4], SceneProgress)>,
 }
 
 impl SavedRuns {
-    /// With the runs that the browser has stored.
+    /// Starts with the runs that the browser has stored.
     pub fn new(left: &StoredRuns) -> Self {
         let mut slots = Vec::new();
-        // A longer text was never stored.
-        let text = Some(&left.runs).filter(|text| text.len() <= ROOM).map_or("", String::as_str);
+        // The lab never stores a longer text.
+        let text = Some(&left.runs).filter(|text| text.len() <= MOST_BYTES).map_or("", String::as_str);
         for line in text.split_inclusive('\n').filter(|line| line.ends_with('\n')) {
             let number = line.strip_prefix(RUN).and_then(|line| line.split(' ').next()?.parse().ok());
             let number = number.filter(|number| *number <= limits::WHOLE);
@@ -223,9 +223,9 @@ impl SavedRuns {
 
     /// The open run, and as many others as fit, the latest first.
     pub fn write(&self, open: &SavedRun) -> String {
-        let mut all = open.write(self.open, ROOM).unwrap_or_default();
+        let mut all = open.write(self.open, MOST_BYTES).unwrap_or_default();
         for (number, slot) in self.slots.iter().rev() {
-            let room = ROOM - all.len();
+            let room = MOST_BYTES - all.len();
             let text = match slot {
                 Slot::Whole(saved_run) => saved_run.write(*number, room),
                 Slot::Stored(text) => Some(text.clone()).filter(|text| text.len() <= room),
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_runs_are_there_by_their_numbers() {
+    fn recent_runs_are_found_by_number() {
         let (mut saved, _) = saved(1..=19);
         assert_eq!(saved.open(), 19);
         let there: Vec<_> = (1..=19).filter_map(|number| seed(saved.take(number))).collect();
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_stored_comes_back_with_its_branches_and_what_it_was_compared_with() {
+    fn a_stored_run_keeps_its_branches_and_its_comparison() {
         let (saved, open) = saved(1..=3);
         let mut back = read(&saved.write(&open));
         assert_eq!(back.open(), 4, "the page that is loaded begins with a run of its own");
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn there_is_an_end_to_what_is_stored_and_the_oldest_go_first() {
+    fn storage_is_bounded_and_drops_the_oldest_runs_first() {
         let mut saved = SavedRuns::new(&StoredRuns::default());
         let long = |seed| SavedRun {
             kept: changed(seed, 6, 500).save(),
@@ -340,7 +340,7 @@ mod tests {
             saved.open_new();
         }
         let text = saved.write(&long(12));
-        assert!(text.len() <= ROOM && text.len() > ROOM / 2, "{}", text.len());
+        assert!(text.len() <= MOST_BYTES && text.len() > MOST_BYTES / 2, "{}", text.len());
         let mut back = read(&text);
         let there: Vec<_> = (1..=12).filter(|number| back.take(*number).is_some()).collect();
         assert!(there.len() > 1 && there.len() < 12 && there.last() == Some(&12), "{there:?}");
@@ -348,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_that_was_stored_before_there_were_beats_begins_anew() {
+    fn a_scene_stored_in_the_old_format_restarts() {
         let (saved, open) = saved(1..=1);
         // The old format had an answer and measures there.
         let text = saved.write(&open).replacen(" floor 2 ", " floor quarter ", 1);
@@ -357,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn of_what_was_cut_or_made_up_a_run_is_whole_or_not_there() {
+    fn a_truncated_or_forged_run_is_ignored() {
         let (saved, open) = saved(1..=2);
         let text = saved.write(&open);
         let first = text.find("\nrun ").expect("two runs") + 1;
@@ -394,6 +394,6 @@ mod tests {
             assert!(back.take(2).is_none(), "{foreign:.60}");
             assert!(back.open() <= 3, "{foreign:.60}");
         }
-        assert!(read(&text.repeat(ROOM / text.len() + 1)).take(2).is_none(), "nobody stores so much");
+        assert!(read(&text.repeat(MOST_BYTES / text.len() + 1)).take(2).is_none(), "nobody stores so much");
     }
 }

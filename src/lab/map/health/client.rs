@@ -1,4 +1,4 @@
-//! The trouble that a client shows.
+//! Finds the problem to show for each client, such as a timeout, a lost write or a stale read.
 
 use netsplit_scenario::metrics::meters::DEADLINE;
 use netsplit_sim::history::{Operation, Outcome};
@@ -10,9 +10,9 @@ use super::writes::{Writes, is_write};
 use crate::run::Run;
 use crate::run::causes::Subject;
 
-/// How long a stale read or a failure stays on show after the client is served properly again.
+/// How long a stale read or a failure stays visible after the client is served properly again.
 const LINGERS: Span = Span::from_s(1);
-/// How long a failure stays on show if no later request of its kind succeeds.
+/// How long a failure stays visible if no later request of its kind succeeds.
 const FAILURE_LASTS: Span = Span::from_s(3);
 const LOSS_LASTS: Span = Span::from_s(8);
 /// Shorter than for a loss, because with last-write-wins it happens all the time.
@@ -83,32 +83,32 @@ impl Trouble {
     }
 }
 
-/// By client.
+/// The problem to show, indexed by client.
 pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
     let [lingers, failure_lasts, loss_lasts, overwrite_lasts] =
         [LINGERS, FAILURE_LASTS, LOSS_LASTS, OVERWRITE_LASTS].map(|span| run.scaled(span));
-    let (now, fates) = (run.session.now(), run.session.lost_writes());
+    let (now, losses) = (run.session.now(), run.session.lost_writes());
     let is_within = |at: Time, span: Span| now.since(at) <= span;
-    let lost = fates.discarded.iter().filter(|lost| is_within(lost.certain, loss_lasts));
+    let lost = losses.discarded.iter().filter(|lost| is_within(lost.certain, loss_lasts));
     let lost: Vec<OpId> = lost.map(|lost| lost.op).collect();
     let overwrites: Vec<_> =
-        fates.overwritten.iter().rev().take(2_000).map(|one| (one.op, one.event)).collect();
-    let machine = run.session.cluster();
+        losses.overwritten.iter().rev().take(2_000).map(|one| (one.op, one.event)).collect();
+    let cluster = run.session.cluster();
     let is_recent =
-        |event| machine.trace().get(event).is_some_and(|event| is_within(event.at, overwrite_lasts));
+        |event| cluster.trace().get(event).is_some_and(|event| is_within(event.at, overwrite_lasts));
     let overwritten = overwrites.iter().rev().filter(|(_, event)| is_recent(event.index()));
     let overwritten: Vec<OpId> = overwritten.map(|(op, _)| *op).collect();
-    let operations = &machine.history().operations;
+    let operations = &cluster.history().operations;
     let ended_within = |op: OpId, span| operations[op.index()].returned.is_some_and(|at| is_within(at, span));
     let mut troubles = Vec::new();
     for (client, latest) in run.frame.clients.iter().zip(&writes.clients) {
         // A request that was lost in a failover shouldn't show for its whole timeout while later ones succeed.
         let has_recovered = |one: &Operation| latest.succeeded[usize::from(is_write(one))] > Some(one.id);
-        let is_news = |one: &Operation| is_within(one.invoked, DEADLINE + lingers);
+        let is_recent_request = |one: &Operation| is_within(one.invoked, DEADLINE + lingers);
         let failure = latest.failed.map(|op| &operations[op.index()]).filter(|failed| {
             let is_last = latest.succeeded.iter().all(|succeeded| *succeeded < Some(failed.id));
             if has_recovered(failed) {
-                is_news(failed) && ended_within(failed.id, lingers)
+                is_recent_request(failed) && ended_within(failed.id, lingers)
             } else {
                 is_last && client.pending == 0 || ended_within(failed.id, failure_lasts)
             }
@@ -121,7 +121,9 @@ pub(super) fn troubles(run: &mut Run, writes: &Writes) -> Vec<Option<Trouble>> {
             let is_old = |one: &&Operation| client.pending > 0 && !is_within(one.invoked, DEADLINE);
             let mut old = operations[writes.first_pending..].iter().take_while(is_old);
             let oldest = old.find(|one| {
-                one.client == client.id && one.returned.is_none() && (is_news(one) || !has_recovered(one))
+                one.client == client.id
+                    && one.returned.is_none()
+                    && (is_recent_request(one) || !has_recovered(one))
             })?;
             Some(Trouble::Waiting { op: oldest.id, seconds: now.since(oldest.invoked).0 / Span::from_s(1).0 })
         };

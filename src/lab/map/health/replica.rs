@@ -1,4 +1,4 @@
-//! The one state that a replica shows.
+//! Chooses the single state to show for each replica, such as behind, diverged or unreachable.
 
 use netsplit_protocols::raft::Raft;
 use netsplit_scenario::describe::fault_spans::{FaultCategory, fault_spans};
@@ -91,7 +91,7 @@ impl ReplicaState {
     }
 }
 
-/// The acknowledged writes that the current primary lacks. Finding them reads the whole history, so the result is kept.
+/// The acknowledged writes that the current primary lacks. Finding them reads the whole history, so the result is cached.
 #[derive(Default)]
 pub(super) struct Divergence {
     /// Everything that the result depends on.
@@ -125,8 +125,8 @@ impl Divergence {
         if std::mem::replace(&mut self.inputs, inputs) == inputs {
             return;
         }
-        let machine = run.session.cluster();
-        self.writes = machine.lacks(leader);
+        let cluster = run.session.cluster();
+        self.writes = cluster.lacks(leader);
         self.writes.retain(|op| !writes.is_lost(*op));
         let held =
             |node: &NodeFrame| self.writes.iter().filter(|op| writes.was_applied(**op, node.id)).count();
@@ -283,7 +283,8 @@ pub(super) fn uncommitted(run: &Run, writes: &Writes) -> Vec<usize> {
         let Some(log) = run.session.inspect(leader.id).log else { continue };
         let tail = &log.entries[log.entries.partition_point(|entry| entry.index <= log.committed)..];
         for (node, count) in run.frame.nodes.iter().zip(&mut counts).filter(|_| !tail.is_empty()) {
-            // The leader marks what it has sent to each node, and what the node has acknowledged.
+            // The leader's log has marks for the entries that it has sent to each node, and those that the node has
+            // acknowledged.
             let name = format!(" {}", Endpoint::from(node.id));
             let marks = log.marks.iter().filter(|(mark, _)| mark.ends_with(&name));
             let stored = marks.map(|(_, index)| *index).min().unwrap_or(0);

@@ -68,13 +68,13 @@ pub(super) fn bit(node: NodeId) -> u64 {
 }
 
 impl Writes {
-    pub(super) fn follow(&mut self, machine: &Cluster, clients: usize) {
-        let history = machine.history();
+    pub(super) fn follow(&mut self, cluster: &Cluster, clients: usize) {
+        let history = cluster.history();
         let operations = &history.operations;
         self.clients.resize(clients, Latest::default());
         self.applied.resize(operations.len(), 0);
         self.lost.resize(operations.len(), false);
-        for (_, event) in machine.trace().numbered(self.events_seen) {
+        for (_, event) in cluster.trace().numbered(self.events_seen) {
             match event.kind {
                 EventKind::Visible { node, op, .. } => {
                     if let Some(nodes) = self.applied.get_mut(op.index()) {
@@ -91,11 +91,11 @@ impl Writes {
                 _ => {}
             }
         }
-        self.events_seen = machine.trace().len();
-        for loss in &machine.losses()[self.losses_seen..] {
+        self.events_seen = cluster.trace().len();
+        for loss in &cluster.losses()[self.losses_seen..] {
             self.lost[loss.op.index()] = true;
         }
-        self.losses_seen = machine.losses().len();
+        self.losses_seen = cluster.losses().len();
         self.first_pending +=
             operations[self.first_pending..].iter().take_while(|one| one.returned.is_some()).count();
     }

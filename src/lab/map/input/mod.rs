@@ -66,7 +66,7 @@ impl MapState {
         workspace.act_all(self.side, actions);
     }
 
-    /// `grip` leads from the pointer to the endpoint's centre.
+    /// `grip` is the offset from the pointer to the endpoint's centre.
     fn start_drag(&mut self, workspace: &mut Workspace, endpoint: Endpoint, grip: Point, with_site: bool) {
         if !workspace.allows(self.side, Lock::Move) {
             self.hold = Gesture::Nothing;

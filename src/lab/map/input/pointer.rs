@@ -15,10 +15,10 @@ use crate::workspace::Workspace;
 use crate::workspace::clock::Clock;
 use crate::workspace::editing::Reach;
 
-/// A pointer that moved less than this has not moved.
+/// Movement below this many pixels doesn't start a drag.
 const SLACK: f64 = 5.0;
 
-/// A finger that rests this long opens the menu.
+/// A touch that is held this long opens the menu.
 const LONG_PRESS_MS: f64 = 500.0;
 
 /// How often a drag takes effect while the run plays.
@@ -201,7 +201,7 @@ impl Map<'_> {
             }
             _ => return None,
         };
-        // A site is held by its true position, even if its card was moved aside.
+        // A site is dragged by its true position, even if its card was moved aside.
         let centre = if with_site {
             self.state.view.point(self.run.place_of(endpoint))
         } else {

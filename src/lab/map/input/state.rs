@@ -30,12 +30,12 @@ pub(crate) enum Gesture {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Drag {
     pub(crate) endpoint: Endpoint,
-    /// From the pointer to the endpoint's centre.
+    /// The offset from the pointer to the endpoint's centre.
     pub(crate) grip: Point,
     pub(crate) origin: Position,
-    /// Where its site was, if that moves too.
+    /// Its site and that site's original position, if the site moves too.
     pub(crate) site: Option<(SiteId, Coordinates)>,
-    /// Where the run has it.
+    /// The position that was last applied to the run.
     pub(crate) committed: Position,
     pub(crate) committed_ms: f64,
 }

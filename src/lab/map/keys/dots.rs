@@ -34,7 +34,7 @@ pub fn tray(centre: Point, detail: Detail) -> Rect {
 }
 
 impl Map<'_> {
-    /// Where a node's dots go; `None` if it is too small for them, or not drawn.
+    /// The area for a node's dots; `None` if the node is too small for them, or not drawn.
     pub(super) fn key_area(&self, node: NodeId) -> Option<Rect> {
         let detail =
             Some(self.detail()).filter(|detail| *detail != Detail::Dots && self.is_drawn(node.into()))?;
@@ -92,7 +92,7 @@ fn progress(map: Map<'_>, shards: &ShardMap, key: Key) -> f64 {
     }
 }
 
-/// The same for every node, so that the numbers of keys can be compared at a glance.
+/// The grid of dots. All nodes use the same one, so that their key counts can be compared at a glance.
 struct Grid {
     columns: usize,
     rows: usize,

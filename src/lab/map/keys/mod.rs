@@ -83,14 +83,14 @@ impl Map<'_> {
         owners.rebalance.as_ref().map(|rebalance| Summary::of(rebalance, owners.keys.len()))
     }
 
-    pub(crate) fn add_keys(&self, stage: &mut MapPicture) {
-        stage.keys = self.keys_overlay();
-        let Some(keys) = &stage.keys else { return };
+    pub(crate) fn add_keys(&self, picture: &mut MapPicture) {
+        picture.keys = self.keys_overlay();
+        let Some(keys) = &picture.keys else { return };
         // Arrows between nodes show the transfer only where there is no room for dots.
         if !keys.dots.is_empty() {
-            stage.moves.clear();
+            picture.moves.clear();
         }
-        for mark in &mut stage.nodes {
+        for mark in &mut picture.nodes {
             let Some(count) = self.key_count(mark.node).filter(|count| *count != mark.badge) else {
                 continue;
             };

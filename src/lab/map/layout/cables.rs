@@ -1,4 +1,5 @@
-//! All links between two sites are drawn as one cable, and cut as one. The link between their first machines stands for it.
+//! All links between two sites are drawn as one cable, and cut together. The link between the sites' first nodes represents the
+//! cable.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::frame::LinkFrame;
@@ -16,7 +17,7 @@ const ALL_CABLES: usize = 4;
 const BENT_CABLES: usize = 5;
 
 impl Map<'_> {
-    /// Whether two endpoints are one end of a cable.
+    /// Whether two endpoints are at the same end of a cable.
     pub(crate) fn is_with(&self, one: Endpoint, other: Endpoint) -> bool {
         one == other || self.card_of(one).is_some_and(|site| self.card_of(other) == Some(site))
     }
@@ -31,7 +32,8 @@ impl Map<'_> {
         [link.a, link.b].into_iter().any(|end| end == endpoint || is_cable && self.is_with(end, endpoint))
     }
 
-    /// What is drawn of a cluster with sites. Of many cables: those of the leader, of the chosen site, and what is cut.
+    /// The links and cables to draw for a cluster with sites. If there are many cables, only those of the leader, those of the
+    /// selected site, and those with a cut link.
     pub(crate) fn cables(&self) -> Vec<LinkFrame> {
         let mut ends: Vec<Endpoint> = Vec::new();
         for node in self.run.frame.nodes.iter().map(|node| Endpoint::from(node.id)) {
@@ -55,7 +57,7 @@ impl Map<'_> {
                 }
             }
         }
-        // On a plate a link is worth drawing only when it is cut.
+        // Within a site card, a link is drawn only when it is cut.
         let homes = self
             .run
             .frame
@@ -69,7 +71,7 @@ impl Map<'_> {
         drawn
     }
 
-    /// The links between the machines of a cable that are cut.
+    /// The node-to-node links of a cable that are cut.
     pub(crate) fn cut_in(&self, a: Endpoint, b: Endpoint) -> impl Iterator<Item = &LinkFrame> {
         let joins = move |one, other| self.is_with(one, a) && self.is_with(other, b);
         self.run
@@ -77,14 +79,14 @@ impl Map<'_> {
             .filter(move |link| link.b.node().is_some() && (joins(link.a, link.b) || joins(link.b, link.a)))
     }
 
-    /// How many links between machines a cable has.
+    /// The number of node-to-node links in a cable.
     pub(crate) fn link_count(&self, a: Endpoint, b: Endpoint) -> usize {
         let count =
             |end| self.card_of(end).map_or(1, |site| self.run.session.scenario().nodes_at(site).count());
         count(a) * count(b)
     }
 
-    /// A link, or the cable that it stands for. A cable is cut in a direction when all its links are.
+    /// A link, or the cable that it represents. A cable is cut in a direction when all its links are.
     pub(crate) fn cable(&self, a: Endpoint, b: Endpoint) -> Option<LinkFrame> {
         let mut cable = self.run.link(a, b)?;
         if self.is_cable(a, b) {
@@ -99,7 +101,7 @@ impl Map<'_> {
         Some(cable)
     }
 
-    /// What the ends of a link or cable are called.
+    /// The names of the ends of a link or cable.
     pub(crate) fn end_names(&self, a: Endpoint, b: Endpoint) -> [&str; 2] {
         [a, b].map(|end| match self.card_of(end) {
             Some(site) if self.is_cable(a, b) => self.run.names.site(site),
@@ -149,7 +151,7 @@ impl Map<'_> {
         })
     }
 
-    /// Everybody at each end of a link or cable.
+    /// The endpoints at each end of a link or cable.
     fn at_ends(&self, a: Endpoint, b: Endpoint) -> [Vec<Endpoint>; 2] {
         [a, b].map(|end| match self.card_of(end) {
             Some(site) if self.is_cable(a, b) => self.run.session.scenario().members(site),
@@ -157,7 +159,7 @@ impl Map<'_> {
         })
     }
 
-    /// Every link of a cable, also those of clients, from the side of `a`.
+    /// Every link of a cable, including those of clients, with the endpoint on `a`'s side first.
     pub(crate) fn in_cable(&self, a: Endpoint, b: Endpoint) -> Vec<(Endpoint, Endpoint)> {
         let [here, there] = self.at_ends(a, b);
         let all = here.into_iter().flat_map(|one| there.iter().map(move |other| (one, *other)));
@@ -173,7 +175,8 @@ impl Map<'_> {
         self.in_cable(a, b).into_iter().map(|(a, b)| what(a, b)).collect()
     }
 
-    /// What cuts or heals a link or cable: one step, unless that would heal what is cut within a site.
+    /// The actions that cut or heal a link or cable. A cable takes a single step, unless that would also heal cut links within
+    /// a site.
     pub(crate) fn cut_actions(&self, a: Endpoint, b: Endpoint, cuts: bool) -> Vec<Action> {
         let is_within = |link: &LinkFrame| self.is_with(link.a, link.b);
         if self.is_cable(a, b) && self.shows_world() && !self.run.cut_links().any(is_within) {

@@ -1,4 +1,4 @@
-//! The plates on which the machines of a site stand, and how they make room for each other.
+//! The site cards that hold a site's nodes, and the layout that keeps them from overlapping.
 
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
@@ -6,15 +6,15 @@ use netsplit_sim::sorting::InOrder;
 
 use crate::geometry::{Point, Rect, Size, View};
 
-/// Between two plates, and between a plate and the edge of the stage.
+/// The smallest gap between two cards, and between a card and the edge of the map.
 const APART: f64 = 4.0;
 const EDGE: f64 = 4.0;
-/// Between two plates where there is room: enough cable for a finger.
+/// The preferred gap between two cards: enough cable to tap with a finger.
 const CABLE: f64 = 44.0;
-/// How often plates give way to each other.
+/// The most iterations for pushing cards apart.
 const STEPS: usize = 80;
 
-/// The height of the sign with a site's name.
+/// The height of the header with a site's name.
 pub const SIGN: f64 = 24.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -23,27 +23,27 @@ pub struct SiteCard {
     /// Its name in the scenario, and the name that it shows: see [`crate::run::Run::site_title`].
     pub name: String,
     pub title: String,
-    /// Where its machines stand. Seen from inside another site it is only a sign.
+    /// The area that holds its nodes. From inside another site, only the header is shown.
     pub ground: Rect,
-    /// Its true place on the map, if it had to step aside.
+    /// Its true position on the map, if it was moved aside.
     pub pin: Option<Point>,
     /// Its side of a partition.
     pub side: Option<u8>,
 }
 
-/// Where everything is drawn.
+/// The positions of all endpoints and site cards.
 #[derive(Debug)]
 pub(crate) struct Layout {
     /// Nodes, then clients.
     pub(crate) points: Vec<Point>,
     pub(crate) cards: Vec<SiteCard>,
-    /// What it was made for.
+    /// The inputs that it was computed from.
     pub(crate) seen: (Size, View, Option<SiteId>, Option<(Endpoint, Position)>),
     pub(crate) places: Vec<Position>,
 }
 
-/// Pushes rectangles apart, each time along the shorter way, and keeps them on the stage. If that does not end, they stand in
-/// rows.
+/// Pushes rectangles apart, each time along the axis of least overlap, and keeps them on the map. If that doesn't converge,
+/// they are arranged in rows.
 pub(crate) fn separate(rects: &mut [Rect], size: Size) {
     let wanted = rects.to_vec();
     let (top, bottom) = wanted.iter().fold((f64::MAX, f64::MIN), |(top, bottom), rect| {
@@ -73,7 +73,7 @@ fn push_apart(rects: &mut [Rect], size: Size, apart: f64, only_sideways: bool) -
             rect.centre.x = within(rect.centre.x, rect.half_width, size.width);
             rect.centre.y = within(rect.centre.y, rect.half_height, size.height);
         }
-        let mut is_calm = true;
+        let mut is_settled = true;
         for one in 1..rects.len() {
             for other in 0..one {
                 let (a, b) = (rects[other], rects[one]);
@@ -83,7 +83,7 @@ fn push_apart(rects: &mut [Rect], size: Size, apart: f64, only_sideways: bool) -
                 if wide <= 0.5 || high <= 0.0 {
                     continue;
                 }
-                is_calm = false;
+                is_settled = false;
                 if wide < high || only_sideways {
                     let by = wide / 2.0 * if x < 0.0 { -1.0 } else { 1.0 };
                     rects[other].centre.x -= by;
@@ -95,7 +95,7 @@ fn push_apart(rects: &mut [Rect], size: Size, apart: f64, only_sideways: bool) -
                 }
             }
         }
-        if is_calm {
+        if is_settled {
             return true;
         }
     }
@@ -106,7 +106,7 @@ fn within(at: f64, half: f64, whole: f64) -> f64 {
     if 2.0 * (half + EDGE) >= whole { whole / 2.0 } else { at.clamp(half + EDGE, whole - half - EDGE) }
 }
 
-/// From west to east, and on in the next row where the stage ends.
+/// Arranges the rectangles from west to east, wrapping at the edge of the map.
 pub(crate) fn arrange_in_rows(rects: &mut [Rect], size: Size) {
     let mut order: Vec<usize> = (0..rects.len()).collect();
     order.put_in_order_by(|&a, &b| rects[a].centre.x.total_cmp(&rects[b].centre.x));

@@ -27,7 +27,7 @@ const ALWAYS_NAMED: usize = 16;
 /// The heights of the two lines of a client's label, at full size.
 pub const CLIENT_LINES: (f64, f64) = (30.0, 19.0);
 
-/// How far something reaches from its position.
+/// How far a shape extends from its position.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Extent {
     pub side: f64,
@@ -71,7 +71,7 @@ impl Detail {
         if self == Self::Cards { 1.0 } else { 0.78 }
     }
 
-    /// A node with its words, without a header above it.
+    /// The extent of a node with its labels, without a header above it.
     fn cell(self, name: &str) -> Extent {
         let (side, above, below): (f64, _, _) = match self {
             Self::Cards => (53.0, 31.0, 66.0),
@@ -83,7 +83,7 @@ impl Detail {
         Extent { side: side.max(name / 2.0), above, below }
     }
 
-    /// With room for its longest label.
+    /// The extent of a client, with room for its longest label.
     fn client(self, name: &str) -> Extent {
         let (scale, (first, second)) = (self.client_scale(), CLIENT_LINES);
         let side = (46.0 + text_width(name, 16.0) / 2.0).max(60.0);
@@ -92,32 +92,32 @@ impl Detail {
 }
 
 impl Map<'_> {
-    /// It doesn't depend on positions, so it never changes during a drag.
+    /// The level of detail that fits. It doesn't depend on positions, so it never changes during a drag.
     pub fn detail(&self) -> Detail {
-        let (ground, mut nodes, mut clients) =
+        let (state, mut nodes, mut clients) =
             (&self.state, self.run.frame.nodes.len(), self.run.frame.clients.len());
-        let inputs = (ground.size, ground.inside, nodes);
-        if let Some((_, detail)) = ground.detail.get().filter(|(known, _)| *known == inputs) {
+        let inputs = (state.size, state.inside, nodes);
+        if let Some((_, detail)) = state.detail.get().filter(|(known, _)| *known == inputs) {
             return detail;
         }
-        if let Some(site) = ground.inside {
+        if let Some(site) = state.inside {
             nodes = self.run.session.scenario().nodes_at(site).count();
             clients = self.run.session.scenario().members(site).len() - nodes;
         }
         let sites = if self.shows_world() { self.run.frame.sites.len() } else { 0 };
         let has_room = |detail: Detail, headers: usize, fraction: f64| {
             // The layout is tried out with this detail.
-            ground.detail.set(Some((inputs, detail)));
+            state.detail.set(Some((inputs, detail)));
             let cell = detail.cell("");
             let cell = Extent { below: cell.below + self.blocks_height(detail), ..cell };
             let covered = nodes as f64 * cell.area()
                 + clients as f64 * detail.client("").area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
             !is_crowd(nodes)
-                && covered <= fraction * ground.size.width * ground.size.height
+                && covered <= fraction * state.size.width * state.size.height
                 && (sites == 0 || self.sites_fit())
         };
-        let is_too_low = sites == 0 && nodes > 2 && ground.size.height < LOWEST_FOR_CARDS;
+        let is_too_low = sites == 0 && nodes > 2 && state.size.height < LOWEST_FOR_CARDS;
         let detail =
             if !is_too_low && has_room(Detail::Cards, if sites == 0 { nodes } else { sites }, COVERED) {
                 Detail::Cards
@@ -128,7 +128,7 @@ impl Map<'_> {
             } else {
                 Detail::Dots
             };
-        ground.detail.set(Some((inputs, detail)));
+        state.detail.set(Some((inputs, detail)));
         detail
     }
 
@@ -159,7 +159,7 @@ impl Map<'_> {
         Extent { below: cell.below - role + self.blocks_height(detail), ..cell }
     }
 
-    /// Whether a node has a card of its own, because it doesn't stand on the card of a site.
+    /// Whether a node has its own card, because it isn't on a site card.
     pub(crate) fn has_card(&self, endpoint: Endpoint) -> bool {
         endpoint.node().is_some() && self.card_of(endpoint).is_none() && self.detail() == Detail::Cards
     }

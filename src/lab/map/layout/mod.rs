@@ -1,4 +1,4 @@
-//! Where everything is on the map, in pixels.
+//! Computes the pixel positions of everything on the map.
 
 pub(crate) mod cables;
 pub mod cards;
@@ -15,7 +15,7 @@ use super::Map;
 use crate::geometry::Point;
 
 impl Map<'_> {
-    /// Where an endpoint is shown: where it is dragged, or where it is.
+    /// An endpoint's position, or its drag position while it is dragged.
     pub fn shown_at(&self, endpoint: Endpoint) -> Position {
         match self.state.moving {
             Some((moving, place)) if moving == endpoint => place,
@@ -23,7 +23,7 @@ impl Map<'_> {
         }
     }
 
-    /// How long a link is shown to be: on a stage without sites as it is drawn, also while an end is dragged.
+    /// The length to show for a link. Without sites it is the drawn length, even while an end is dragged.
     pub fn km(&self, link: &LinkFrame) -> f64 {
         match self.run.site_of(link.a).zip(self.run.site_of(link.b)) {
             Some((a, b)) if a != b => self.site_shown_at(a).distance_km(self.site_shown_at(b)),
@@ -32,7 +32,7 @@ impl Map<'_> {
         }
     }
 
-    /// Where an endpoint is drawn.
+    /// The point at which an endpoint is drawn.
     pub fn point_of(&self, endpoint: Endpoint) -> Point {
         let is_moving = self.state.moving.is_some_and(|(moving, _)| moving == endpoint);
         match endpoint.client().filter(|client| self.run.is_client_shown(*client) && !is_moving) {
@@ -41,7 +41,7 @@ impl Map<'_> {
         }
     }
 
-    /// The endpoint that a person drags or has selected.
+    /// The endpoint that the user is dragging or has selected.
     pub(crate) fn chosen_endpoint(&self) -> Option<Endpoint> {
         self.state.moving.map(|(endpoint, _)| endpoint).or(self.run.selected_endpoint())
     }
@@ -59,7 +59,7 @@ mod tests {
     use crate::shell::tests::driver::Driver;
 
     #[test]
-    fn endpoints_without_a_place_cover_nothing() {
+    fn endpoints_without_positions_do_not_overlap() {
         for (nodes, clients) in [(1, 1), (1, 4), (2, 1), (3, 3), (5, 3), (7, 5)] {
             let scenario = Scenario {
                 nodes: (0..nodes).map(|n| Node::new(format!("n{n}"), Position::default())).collect(),

@@ -1,5 +1,5 @@
-//! Where nodes and clients are drawn: at their places, or side by side on the plate of their site. What would lie on something
-//! else steps aside.
+//! Places nodes and clients: at their own positions, or side by side on their site's card. Anything that would overlap is moved
+//! aside.
 
 use std::f64::consts::{PI, TAU};
 use std::rc::Rc;
@@ -13,17 +13,17 @@ use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
 use crate::run::large_cluster::{is_crowd, seed};
 use crate::run::projection::project;
 
-/// Between two nodes or clients.
-const BESIDE: f64 = 12.0;
-/// Between the card of a site and its clients.
+/// The gap between two nodes or clients.
+const ENDPOINT_GAP: f64 = 12.0;
+/// The gap between a site card and its clients.
 const GAP: f64 = 5.0;
 /// The most clients in a row below a site.
 const CLIENTS_IN_ROW: usize = 3;
-/// How often neighbours give way to each other.
+/// The most iterations for pushing neighbours apart.
 const STEPS: usize = 60;
 
-/// The room that a site takes, and around the middle of that its plate and everybody there.
-struct Lot {
+/// The area that a site needs, with its card and endpoints relative to the centre of that area.
+struct SiteArea {
     title: String,
     room: Rect,
     ground: Rect,
@@ -47,7 +47,7 @@ impl Map<'_> {
         let scenario = self.run.session.scenario();
         let room = |site: SiteId| {
             let own = &scenario.sites[site.index()];
-            self.lot(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
+            self.site_area(site, own.name.clone(), Point::new(own.place.longitude, 0.0)).room
         };
         let mut rooms: Vec<Rect> = scenario.site_ids().map(room).collect();
         arrange_in_rows(&mut rooms, self.state.size);
@@ -64,7 +64,7 @@ impl Map<'_> {
         Rc::clone(known.get_or_insert_with(|| {
             let mut points: Vec<Point> =
                 self.run.names.endpoints().into_iter().map(|one| self.in_ring(one)).collect();
-            self.give_way(&mut points);
+            self.push_apart(&mut points);
             let cards = self.put_on_cards(&mut points);
             if let Some((held, place)) = ground.moving.filter(|_| !ground.carries_site) {
                 points[self.number_of(held)] = ground.view.point(place);
@@ -73,7 +73,7 @@ impl Map<'_> {
         }))
     }
 
-    /// Endpoints at the same place are spread around it, because a file without positions has all of them at one.
+    /// Spreads endpoints that share a position around it. In a file without positions, all endpoints share one.
     fn in_ring(&self, endpoint: Endpoint) -> Point {
         let at = self.state.view.point(self.run.place_of(endpoint));
         let place = self.run.place_of(endpoint);
@@ -90,7 +90,7 @@ impl Map<'_> {
         }
         // The radius at which neighbours on a ring are `apart` pixels from each other.
         let ring = |of, apart: f64| if of > 1 { apart / 2.0 / libm::sin(PI / of as f64) } else { 0.0 };
-        // Inside a site they have the stage to themselves.
+        // Inside a site they have the whole map.
         let (apart, first) = if self.state.inside.is_some() { (260.0, PI) } else { (110.0, PI / 2.0) };
         let nodes_at = ring(node_count, apart);
         let around = if node_count == 0 { 0.0 } else { nodes_at + 85.0 };
@@ -110,24 +110,25 @@ impl Map<'_> {
         Point::new(at.x + radius * libm::cos(angle), at.y + radius * libm::sin(angle))
     }
 
-    /// Machines a few kilometres apart would hide each other. Clients make room for machines, and nobody for what is dragged.
-    fn give_way(&self, points: &mut [Point]) {
+    /// Pushes endpoints apart, because nodes a few kilometres apart would hide each other. Clients make room for nodes, and the
+    /// dragged endpoint is ignored.
+    fn push_apart(&self, points: &mut [Point]) {
         let held = self.state.moving.map(|(held, _)| held);
         let mut loose = self.run.names.endpoints();
-        // The theatre finds places for its own people.
+        // The characters of a scene are placed in `shops`.
         let is_fixed = is_crowd(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_from_scene();
         loose.retain(|one| !is_fixed && self.card_of(*one).is_none() && Some(*one) != held);
         let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
         let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.state.size);
         let mut rooms = wanted.clone();
         for step in 0..STEPS {
-            let mut is_calm = true;
+            let mut is_settled = true;
             for one in 0..rooms.len() {
                 for other in 0..one {
                     let (a, b) = (rooms[one], rooms[other]);
                     let (x, y) = (a.centre.x - b.centre.x, a.centre.y - b.centre.y);
-                    let wide = a.half_width + b.half_width + BESIDE - x.abs();
-                    let high = a.half_height + b.half_height + BESIDE - y.abs();
+                    let wide = a.half_width + b.half_width + ENDPOINT_GAP - x.abs();
+                    let high = a.half_height + b.half_height + ENDPOINT_GAP - y.abs();
                     if wide.min(high) > 0.5 {
                         let is_alike = loose[one].node().is_some() == loose[other].node().is_some();
                         // A client that is stuck at the edge needs the nodes to make room after all.
@@ -136,18 +137,18 @@ impl Map<'_> {
                         let by = wide.min(high) / libm::hypot(x, y).max(1e-6);
                         rooms[one].centre = a.centre.towards(b.centre, -by * share);
                         rooms[other].centre = b.centre.towards(a.centre, by * (share - 1.0));
-                        is_calm = false;
+                        is_settled = false;
                     }
                 }
             }
             for (room, was) in rooms.iter_mut().zip(&wanted) {
-                // Nothing is pushed off the stage.
+                // Nothing is pushed off the map.
                 let within =
                     |at: f64, was: f64, half: f64, whole: f64| at.clamp(was.min(half), was.max(whole - half));
                 room.centre.x = within(room.centre.x, was.centre.x, room.half_width, size.width);
                 room.centre.y = within(room.centre.y, was.centre.y, room.half_height, size.height);
             }
-            if is_calm {
+            if is_settled {
                 break;
             }
         }
@@ -161,43 +162,43 @@ impl Map<'_> {
     fn put_on_cards(&self, points: &mut [Point]) -> Vec<SiteCard> {
         let inside = self.state.inside;
         let sites = (0..self.run.frame.sites.len() as u16).map(SiteId).filter(|site| Some(*site) != inside);
-        let lot = |site| {
+        let site_area = |site| {
             let at = self.state.view.point(project(self.site_shown_at(site)));
             let title = self.run.site_title(site, self.site_shown_at(site));
-            if inside.is_some() { self.door(site, title, at) } else { self.lot(site, title, at) }
+            if inside.is_some() { self.edge_label(site, title, at) } else { self.site_area(site, title, at) }
         };
-        let lots: Vec<Lot> = sites.clone().map(lot).collect();
-        let mut rooms: Vec<Rect> = lots.iter().map(|lot| lot.room).collect();
+        let site_areas: Vec<SiteArea> = sites.clone().map(site_area).collect();
+        let mut rooms: Vec<Rect> = site_areas.iter().map(|site_area| site_area.room).collect();
         separate(&mut rooms, self.state.size);
-        let card = |((site, lot), room): ((SiteId, Lot), Rect)| {
+        let card = |((site, site_area), room): ((SiteId, SiteArea), Rect)| {
             let by = |point: Point| Point::new(point.x + room.centre.x, point.y + room.centre.y);
-            lot.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
-            let pin = Some(lot.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
-            let ground = Rect { centre: by(lot.ground.centre), ..lot.ground };
+            site_area.members.iter().for_each(|(member, at)| points[self.number_of(*member)] = by(*at));
+            let pin = Some(site_area.room.centre).filter(|at| inside.is_none() && !room.meets(*at, *at));
+            let ground = Rect { centre: by(site_area.ground.centre), ..site_area.ground };
             let name = self.run.session.scenario().sites[site.index()].name.clone();
-            SiteCard { site, name, title: lot.title, ground, pin, side: None }
+            SiteCard { site, name, title: site_area.title, ground, pin, side: None }
         };
-        sites.zip(lots).zip(rooms).map(card).collect()
+        sites.zip(site_areas).zip(rooms).map(card).collect()
     }
 
-    /// From inside a site, another one is a sign at the edge of the stage, in its direction.
-    fn door(&self, site: SiteId, title: String, at: Point) -> Lot {
+    /// From inside a site, another site is a label at the edge of the map, in its direction.
+    fn edge_label(&self, site: SiteId, title: String, at: Point) -> SiteArea {
         let Size { width, height } = self.state.size;
-        let stage =
+        let bounds =
             Rect::around(Point::new(width / 2.0, height / 2.0), width / 2.0, height / 2.0 - 2.5 * SIGN);
         let ground = Rect::around(Point::default(), text_width(&title, 16.0) / 2.0 + 12.0, SIGN / 2.0);
         let members =
             self.run.session.scenario().members(site).into_iter().map(|one| (one, Point::default()));
-        Lot {
+        SiteArea {
             title,
-            room: Rect::around(stage.edge(at), ground.half_width, SIGN),
+            room: Rect::around(bounds.edge(at), ground.half_width, SIGN),
             ground,
             members: members.collect(),
         }
     }
 
     /// A card with the site's nodes in rows, and its clients in rows below the card.
-    fn lot(&self, site: SiteId, title: String, at: Point) -> Lot {
+    fn site_area(&self, site: SiteId, title: String, at: Point) -> SiteArea {
         let (nodes, clients): (Vec<Endpoint>, Vec<Endpoint>) =
             self.run.session.scenario().members(site).into_iter().partition(|member| member.node().is_some());
         let widest = |all: &[Endpoint]| {
@@ -206,7 +207,7 @@ impl Map<'_> {
         };
         let (mut node, mut client, has_cards) =
             (widest(&nodes), widest(&clients), self.detail() == Detail::Cards);
-        // The crown of a site's only node stands on the card. Where there are several, it stands on the disc.
+        // The crown of a site's only node is drawn above the card. With several nodes, it is drawn above the disc.
         let crown = if has_cards && nodes.len() == 1 { CROWN } else { 0.0 };
         if has_cards {
             node.above += (CROWN - crown - 4.0).max(0.0);
@@ -234,6 +235,6 @@ impl Map<'_> {
         members.iter_mut().for_each(|(_, point)| point.y -= end / 2.0);
         let card = Extent { side, above: -crown, below: bottom };
         let ground = card.around(Point::new(0.0, -end / 2.0));
-        Lot { title, room: Rect::around(at, side.max(front), end / 2.0), ground, members }
+        SiteArea { title, room: Rect::around(at, side.max(front), end / 2.0), ground, members }
     }
 }

@@ -1,5 +1,5 @@
-//! A run that comes from the theatre, so that people meet the cast again: shops, people, and the seat
-//! that the scene was about. What the run's scenario says of it is one number, the seat.
+//! Places the characters around the shops, in a run that comes from the scenes page. The scenario marks such a run with a
+//! single number: the seat that the scene was about.
 
 use netsplit_sim::ids::{ClientId, Endpoint};
 
@@ -8,11 +8,11 @@ use crate::map::Map;
 use crate::map::layout::detail::Extent;
 use crate::map::picture::{CLIENT_RADIUS, NODE_RADIUS};
 
-/// People stand at least this far from machines and from each other, in pixels.
+/// The least distance of a character from nodes and from other characters, in pixels.
 const APART: f64 = NODE_RADIUS + CLIENT_RADIUS + 32.0;
-/// As shares of that, if there is no room.
+/// Fractions of that distance to try if there is no room.
 const CLOSER: [f64; 3] = [1.0, 0.75, 0.55];
-/// Where somebody may stand around their place: in front of it first, and then beside it.
+/// The directions to try around a character's position: in front of it first, then beside it.
 const AROUND: [(f64, f64); 8] = [
     (0.0, 1.0),
     (-0.75, 0.8),
@@ -25,15 +25,15 @@ const AROUND: [(f64, f64); 8] = [
 ];
 
 impl Map<'_> {
-    /// Where somebody stands: at their place on the map if it is free, or else in front of it. So nobody lies under a machine
-    /// or on somebody else.
+    /// The point for a character: its position on the map if that is free, or else in front of it. This keeps it clear of nodes
+    /// and other characters.
     pub(crate) fn standing_point(&self, client: ClientId) -> Point {
         let shop =
             |node: Endpoint| (self.layout_point(node), self.extent(node).around(self.layout_point(node)));
         let mut taken: Vec<(Point, Rect)> =
             self.run.frame.nodes.iter().map(|node| shop(node.id.into())).collect();
         for person in self.run.frame.clients.iter().filter(|person| self.run.is_client_shown(person.id)) {
-            // Where several stand at one place, there is more room around it.
+            // If several share a position, there is more room around the second candidate.
             let places = [self.state.view.point(person.position), self.layout_point(person.id.into())];
             let extent = self.extent(person.id.into());
             let at = self.free_near(places, extent, &taken).unwrap_or(places[1]);

@@ -1,5 +1,5 @@
-//! Sites on the stage, at two scales. On the map of the world each is a plate, and only the ways between plates are to scale.
-//! Inside a site its machines are to scale, and the other sites are signs at the edge.
+//! Sites on the map, at two scales. On the world map each site is a card, and only the distances between cards are to scale.
+//! Inside a site its nodes are to scale, and the other sites are labels at the edge.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, SiteId};
@@ -10,7 +10,7 @@ use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::run::projection::{EDGE_KM, difference, project, sum, unproject};
 
-/// Of the map, in pixels.
+/// The greatest width at which the world map is drawn, in pixels.
 const WIDEST: f64 = 60_000.0;
 
 impl Map<'_> {
@@ -18,7 +18,7 @@ impl Map<'_> {
         self.run.has_sites() && self.state.inside.is_none()
     }
 
-    /// The site whose plate or sign stands for an endpoint; `None` if it is drawn at its own place.
+    /// The site on whose card or label an endpoint is shown; `None` if it is drawn at its own position.
     pub(crate) fn card_of(&self, endpoint: Endpoint) -> Option<SiteId> {
         self.run.site_of(endpoint).filter(|site| Some(*site) != self.state.inside)
     }
@@ -32,13 +32,14 @@ impl Map<'_> {
             && self.state.inside.is_none_or(|site| self.run.site_of(endpoint) == Some(site))
     }
 
-    /// A site's only machine takes the site along.
+    /// Whether the endpoint is its site's only node. Dragging it then moves the site too.
     pub(crate) fn is_its_site(&self, endpoint: Endpoint) -> bool {
         let is_alone = |site| self.run.session.scenario().nodes_at(site).map(Endpoint::from).eq([endpoint]);
         self.card_of(endpoint).is_some_and(is_alone)
     }
 
-    /// What moves the endpoint in the hand, or its site, to this place. `None` if it is on its way to another site.
+    /// The action that moves the dragged endpoint, or its site, to this position. `None` if it is being dragged to another
+    /// site.
     pub(crate) fn move_action(&self, endpoint: Endpoint, place: Position) -> Option<Action> {
         let Some(site) = self.run.site_of(endpoint) else { return Some(Action::Move(endpoint, place)) };
         if self.state.carries_site {
@@ -48,7 +49,7 @@ impl Map<'_> {
         self.state.inside.map(|_| Action::Move(endpoint, within))
     }
 
-    /// Where a site is, or where the hand has carried it.
+    /// A site's position, or its drag position while it is dragged.
     pub(crate) fn site_shown_at(&self, site: SiteId) -> Coordinates {
         let (at, state) = (self.run.frame.sites[site.index()], self.state);
         match state.moving {
@@ -59,7 +60,8 @@ impl Map<'_> {
         }
     }
 
-    /// The upper left corner of the world's map and its width. So close that a coast is a straight line, it says nothing.
+    /// The upper left corner and the width of the world map. `None` if the view is zoomed in so far that coasts are straight
+    /// lines.
     pub(crate) fn world(&self) -> Option<(Point, f64)> {
         let corner = Position { x_km: -EDGE_KM, y_km: -EDGE_KM };
         let width = 2.0 * f64::from(EDGE_KM) * self.state.view.scale;

@@ -74,7 +74,7 @@ impl Map<'_> {
         menu.item("add", texts::add(&k), texts::ADD_HINT, amounts);
         let insert = ask(Call::Insert { key, value });
         menu.item("insert", texts::insert(&k), texts::INSERT_HINT, insert);
-        // What the client's own node has.
+        // Offers the elements that the client's home node has.
         let home = self.run.frame.clients.get(id.index()).map(|client| client.home);
         let node = home.and_then(|home| self.run.frame.nodes.get(home.index()));
         let held = node.into_iter().flat_map(|node| &node.replica.keys).filter(|held| held.key == key);

@@ -11,8 +11,8 @@ use crate::map::picture::Cut;
 use crate::setup::controls::{self, Takes, list};
 use crate::{describe, units};
 
-/// The most links of a cable that are listed: those between two sites of 16 machines.
-const STRANDS: usize = 256;
+/// The most links of a cable that are listed: those between two sites of 16 nodes.
+const MOST_LISTED_LINKS: usize = 256;
 
 impl Map<'_> {
     pub(super) fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
@@ -32,7 +32,7 @@ impl Map<'_> {
         if cut != Cut::Both {
             menu.item("cut", texts::CUT, texts::BOTH_DIRECTIONS, Command::All(self.cut_actions(a, b, true)));
         }
-        if is_cable && (2..=STRANDS).contains(&self.link_count(a, b)) {
+        if is_cable && (2..=MOST_LISTED_LINKS).contains(&self.link_count(a, b)) {
             self.single_links(a, b, &mut menu);
         }
         if cut == Cut::No {
@@ -59,7 +59,7 @@ impl Map<'_> {
         menu
     }
 
-    /// The single links of a cable, each to cut or to heal.
+    /// Adds items that cut or heal the individual links of a cable.
     fn single_links(&self, a: Endpoint, b: Endpoint, menu: &mut Menu) {
         let (mut whole, mut cut) = (Vec::new(), Vec::new());
         let links = self.in_cable(a, b).into_iter().filter_map(|(a, b)| self.run.link(a, b));

@@ -58,20 +58,20 @@ impl Item {
     }
 }
 
-/// The state of something, and what can be done to it.
+/// The state of a target, and the actions that it offers.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Menu {
     pub title: String,
     /// The stable name of a group, such as `clock`.
     pub name: &'static str,
-    /// Its state, if that is worth a word beside the heading.
+    /// A short state to show beside the heading; may be empty.
     pub now: String,
     pub facts: Vec<(String, String)>,
     /// How many of the facts are shown above the items.
     pub leading_facts: usize,
     pub items: Vec<Item>,
     pub fields: Vec<Control>,
-    /// Rare actions, folded.
+    /// Collapsed groups of rarely used actions.
     pub groups: Vec<Self>,
 }
 

@@ -114,13 +114,13 @@ impl Map<'_> {
         if let Some(node) = scenario.nodes.get(id.index()) {
             let may_wait = controls::may_wait(scenario, id);
             let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
-            let machine = menu.group("machine", texts::MACHINE, list(Takes::FromStart, own));
-            self.region(node.region, machine);
+            let hardware = menu.group("machine", texts::MACHINE, list(Takes::FromStart, own));
+            self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());
     }
 
-    /// What happens to a whole region, if there are several.
+    /// Adds the actions on a whole region, if there are several regions.
     fn region(&self, region: u16, menu: &mut Menu) {
         let nodes = &self.run.session.scenario().nodes;
         if self.run.has_sites() || nodes.iter().all(|node| node.region == region) {
@@ -145,15 +145,15 @@ impl Map<'_> {
 
     fn commands(&self, id: NodeId, menu: &mut Menu) {
         for (index, command) in self.run.session.about().commands.iter().enumerate() {
-            let tell = |target| Action::Command(id, index as u8, target);
+            let send = |target| Action::Command(id, index as u8, target);
             let others = self.run.frame.nodes.iter().map(|node| node.id).filter(|other| *other != id);
-            let does = if command.target {
-                let to = |node: NodeId| (self.run.names.node(node).to_owned(), tell(Some(node)));
+            let effect = if command.target {
+                let to = |node: NodeId| (self.run.names.node(node).to_owned(), send(Some(node)));
                 Command::OneOf(others.map(to).collect())
             } else {
-                Command::One(tell(None))
+                Command::One(send(None))
             };
-            menu.item(command.id, command.title, command.summary, does);
+            menu.item(command.id, command.title, command.summary, effect);
         }
     }
 }

@@ -16,8 +16,8 @@ const SCANNED: u32 = 10;
 impl Map<'_> {
     /// The queries over several keys that a client can make.
     pub fn queries(&self, client: ClientId) -> Vec<Item> {
-        let is_split = self.run.session.is_sharded() && self.run.viewpoint.is_none();
-        if !is_split || self.run.names.clients.is_empty() {
+        let is_sharded = self.run.session.is_sharded() && self.run.viewpoint.is_none();
+        if !is_sharded || self.run.names.clients.is_empty() {
             return Vec::new();
         }
         let who = self.run.names.client(client);
@@ -42,12 +42,12 @@ impl Map<'_> {
     }
 
     pub(crate) fn membership(&self, node: NodeId) -> Vec<Item> {
-        let Some(split) = Shards::shown(self.run) else { return Vec::new() };
+        let Some(shards) = Shards::shown(self.run) else { return Vec::new() };
         let item = |name, text, hint, change| Item::new(name, text, hint, Action::Reshape(change));
         let leave = || item("leave", texts::LEAVE, texts::LEAVE_HINT, Reshape::Leave(node));
         let remove = texts::REMOVE_HINT;
         match self.run.frame.nodes[node.index()].status {
-            _ if !split.map.nodes.contains(&node) => {
+            _ if !shards.map.nodes.contains(&node) => {
                 vec![item("join", texts::JOIN, texts::JOIN_HINT, Reshape::Join(node))]
             }
             // The node that keeps the shard map has to stay.

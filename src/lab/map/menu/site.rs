@@ -17,21 +17,21 @@ use crate::units;
 impl Map<'_> {
     pub(super) fn site_menu(&self, site: SiteId) -> Menu {
         let scenario = self.run.session.scenario();
-        let (name, does) = (self.run.names.site(site), |what| Action::Site(site, what));
+        let (name, site_action) = (self.run.names.site(site), |what| Action::Site(site, what));
         let mut menu = Menu::new(texts::site(name));
         let mut links: Vec<LinkFrame> =
             scenario.members(site).into_iter().flat_map(|one| self.run.links_of(one)).collect();
         links.retain(|link| self.run.site_of(link.a) != self.run.site_of(link.b));
         if links.iter().any(|link| !(link.cut_forward && link.cut_back)) {
             let hint = texts::CUT_SITE_OFF_HINT;
-            menu.item("cut-site-off", texts::cut_site_off(name), hint, does(Together::CutOff));
+            menu.item("cut-site-off", texts::cut_site_off(name), hint, site_action(Together::CutOff));
         }
         if links.iter().any(|link| link.cut_forward || link.cut_back) {
             menu.item(
                 "rejoin-site",
                 texts::rejoin_site(name),
                 texts::REJOIN_SITE_HINT,
-                does(Together::Rejoin),
+                site_action(Together::Rejoin),
             );
         }
         let here = scenario.nodes_at(site);
@@ -40,19 +40,24 @@ impl Map<'_> {
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
         if !up.is_empty() {
             let hint = texts::crash_region_hint(count(&up));
-            menu.item("lose-site", texts::lose_site(name), hint, does(Together::Lose));
+            menu.item("lose-site", texts::lose_site(name), hint, site_action(Together::Lose));
         }
         if !down.is_empty() {
             let hint = texts::restart_region_hint(count(&down));
-            menu.item("bring-site-back", texts::bring_site_back(name), hint, does(Together::BringBack));
+            menu.item(
+                "bring-site-back",
+                texts::bring_site_back(name),
+                hint,
+                site_action(Together::BringBack),
+            );
         }
         menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Command::AddNode(site));
         menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Command::GoInside(site));
         menu
     }
 
-    /// Where a machine, a client or a site can be put, each with its name for [`topology::move_to`](crate::setup::topology::move_to): the other sites, then the regions of
-    /// the big clouds.
+    /// The places that a node, a client or a site can move to: the other sites, then the big clouds' regions. Each comes with
+    /// its name for [`topology::move_to`](crate::setup::topology::move_to).
     pub fn places_for(&self, target: Target) -> Vec<(String, String)> {
         let names = &self.run.names;
         let own = match target {
@@ -62,7 +67,7 @@ impl Map<'_> {
         };
         let others = names.sites.iter().filter(|name| own.is_some_and(|own| names.site(own) != *name));
         let cities = CITIES.iter().filter(|city| names.find_site(&city.site_name()).is_none());
-        // A list finds what is typed by its first letters, so regions are listed too.
+        // A list's type-ahead matches only the first letters, so regions get their own entries.
         let mut all = Vec::new();
         for city in cities {
             all.push((city.site_name(), city.name.to_owned()));
@@ -88,7 +93,7 @@ impl Map<'_> {
         }
     }
 
-    /// The name of something that can be renamed. Guided runs speak of theirs, so these stay.
+    /// The name of a target that can be renamed. Guided scenes refer to their names, so those are fixed.
     pub fn name_of(&self, target: Target) -> Option<&str> {
         match target {
             _ if !self.workspace.page.route.is_lab() => None,

@@ -24,7 +24,7 @@ pub struct EndpointMark {
     pub spoken: String,
 }
 
-/// Where a node stands, which decides where its name and its crown go.
+/// The card that a node is on, which decides where its name and its crown go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Housing {
     /// On a card of its own, with its name in the header.
@@ -85,7 +85,7 @@ pub(super) struct Marks<'a> {
     latencies_ms: &'a [Option<f64>],
     watched: Key,
     conceals: bool,
-    /// Whether single values matter: who has the seat, or where the one write has got to.
+    /// Whether single values matter: who has the seat, or how far a single write has spread.
     shows_values: bool,
     leader_term: Option<u64>,
 }
@@ -182,7 +182,7 @@ impl<'a> Marks<'a> {
             &queue,
         ];
         let spoken = joined(&spoken, ", ");
-        let is_news = node.replica.term > Some(0) && (leads || node.replica.term != self.leader_term);
+        let shows_term = node.replica.term > Some(0) && (leads || node.replica.term != self.leader_term);
         NodeMark {
             status: node.status,
             state,
@@ -192,7 +192,7 @@ impl<'a> Marks<'a> {
             value: self.shows_values.then_some(value),
             values,
             leads,
-            term: term.filter(|_| is_news),
+            term: term.filter(|_| shows_term),
             badge,
             queue: node.queue,
             ..mark(spoken)
@@ -231,7 +231,7 @@ impl<'a> Marks<'a> {
             .flatten()
             .filter(|_| is_served && !map.run.is_from_scene());
         let latency = latency.map_or_else(String::new, |latency| texts::ms(milliseconds(latency)));
-        let saw = if hidden { String::new() } else { self.truncate(client.id) };
+        let saw = if hidden { String::new() } else { self.last_outcome(client.id) };
         let label = match trouble {
             // The response about the seat is the point of that run.
             Some(Trouble::Stale(_)) if map.run.is_from_scene() && !saw.is_empty() => texts::stale(&saw),
@@ -250,7 +250,7 @@ impl<'a> Marks<'a> {
     }
 
     /// The outcome of the client's last operation on the watched key.
-    fn truncate(&self, client: ClientId) -> String {
+    fn last_outcome(&self, client: ClientId) -> String {
         let (map, history) = (self.map, self.map.run.session.cluster().history());
         match last_seen(history, client, self.watched) {
             Seen::Nothing => String::new(),
@@ -274,20 +274,20 @@ pub fn joined(parts: &[&str], separator: &str) -> String {
     parts.iter().copied().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
-pub(super) fn add_copies(mark: &mut NodeMark, split: &Shards<'_>) {
-    let mut copies = split.copies(mark.node);
+pub(super) fn add_copies(mark: &mut NodeMark, shards: &Shards<'_>) {
+    let mut copies = shards.copies(mark.node);
     let held: Vec<&str> = copies.iter().map(|copy| copy.label.as_str()).collect();
     if !held.is_empty() {
         mark.endpoint.spoken.push_str(&texts::holds_shards(held.join(", ")));
     }
-    mark.standing_by = !split.map.nodes.contains(&mark.node);
+    mark.standing_by = !shards.map.nodes.contains(&mark.node);
     if mark.standing_by {
         mark.endpoint.spoken.push_str(texts::STANDS_BY);
         if mark.status == Status::Up {
             (mark.badge, mark.label) = (texts::STANDBY.to_owned(), health::texts::NO_DATA.to_owned());
         }
     }
-    mark.lit = split.is_node_lit(mark.node);
+    mark.lit = shards.is_node_lit(mark.node);
     mark.more_blocks = copies.len().saturating_sub(BLOCKS);
     copies.truncate(BLOCKS);
     mark.blocks = copies;

@@ -1,4 +1,4 @@
-//! The ground of each side of a partition.
+//! Divides the map's background into a region for each side of a partition.
 
 use netsplit_sim::ids::Endpoint;
 
@@ -6,7 +6,7 @@ use crate::geometry::{Point, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SiteCard;
 
-/// The ground during a partition.
+/// The background regions during a partition.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lands {
     /// Polygons, each with the number of its side.
@@ -15,7 +15,8 @@ pub struct Lands {
     pub rifts: Vec<[Point; 2]>,
 }
 
-/// Around each plate, or each node. There is none if the partition runs through a plate or a crowd.
+/// Computes a region around each site card, or each node. There are none if the partition runs through a card or a large
+/// cluster.
 pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
     let loose = map.run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
     let loose = loose.filter(|node| map.card_of(*node).is_none() && !map.is_crowded());
@@ -27,7 +28,7 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
         return lands;
     }
     for &(side, at) in &owners {
-        let corners = land(at, owners.iter().map(|(_, at)| *at), map.state.size);
+        let corners = voronoi_cell(at, owners.iter().map(|(_, at)| *at), map.state.size);
         for (&from, &to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
             let middle = from.towards(to, 0.5);
             let is_as_near = |other: Point| (other.distance(middle) - at.distance(middle)).abs() < 0.01;
@@ -40,11 +41,11 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
     lands
 }
 
-/// The corners of the part of the stage that is nearer to a point than to any of the others: its Voronoi cell, cut out with one
-/// half-plane after another (Sutherland and Hodgman).
-fn land(at: Point, others: impl Iterator<Item = Point>, Size { width, height }: Size) -> Vec<Point> {
-    let stage = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point::new(x, y));
-    others.fold(stage.into(), |corners: Vec<Point>, other| {
+/// The corners of a point's Voronoi cell: the part of the map that is nearer to it than to any of the others. It is clipped
+/// against one half-plane after another (Sutherland and Hodgman).
+fn voronoi_cell(at: Point, others: impl Iterator<Item = Point>, Size { width, height }: Size) -> Vec<Point> {
+    let bounds = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)].map(|(x, y)| Point::new(x, y));
+    others.fold(bounds.into(), |corners: Vec<Point>, other| {
         let half = at.towards(other, 0.5);
         let beyond =
             |point: Point| (point.x - half.x) * (other.x - at.x) + (point.y - half.y) * (other.y - at.y);

@@ -57,7 +57,7 @@ pub struct LimitMark {
 
 pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     let (mut shown, chosen) = (shown_links(map), map.chosen_endpoint());
-    // The one that Tab goes to may be out of sight.
+    // The link that is the tab stop may be hidden.
     let ends = |link: &LinkFrame| (link.a, link.b);
     let stop = map.state.link_stop.filter(|stop| shown.iter().any(|link| ends(link) == *stop));
     let stop = stop.or(shown.first().map(ends));
@@ -113,14 +113,14 @@ fn mark(
     let round_trip = texts::ms(ms(2.0 * delay.as_ms()));
     let (cut, is_cable, [one, other]) = (Cut::of(map, link), map.is_cable(a, b), map.end_names(a, b));
     let lit = chosen.is_some_and(|endpoint| map.is_end(endpoint, link));
-    let torn = if is_cable && cut == Cut::No { map.cut_in(a, b).count() } else { 0 };
+    let cut_count = if is_cable && cut == Cut::No { map.cut_in(a, b).count() } else { 0 };
     let one_way = |from, to| (texts::cut_one_way(from, to), texts::spoken_cut_one_way(from, to));
     let (label, state) = match cut {
-        Cut::No if torn > 0 => {
-            let some = texts::some_are_cut(torn, map.link_count(a, b));
+        Cut::No if cut_count > 0 => {
+            let some = texts::some_are_cut(cut_count, map.link_count(a, b));
             (some.clone(), some)
         }
-        // A guided run has no highlighted trip whose label would say what the times are.
+        // A guided scene has no highlighted round trip whose label would explain the times.
         Cut::No if lit && !is_cable || map.run.is_guided => {
             (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_WHOLE.to_owned())
         }
@@ -138,7 +138,7 @@ fn mark(
         cut,
         cross: None,
         is_cable,
-        frayed: torn > 0,
+        frayed: cut_count > 0,
         label: Some((curve.at(0.5), label)),
         limit: None,
         lit,

@@ -1,4 +1,5 @@
-//! The stage: nodes, clients and links in pixels. Messages are in [`crate::map::flights`], because they move all the time.
+//! The map as plain data for drawing: nodes, clients and links in pixels. Messages are in [`crate::map::flights`], because they
+//! move all the time.
 
 mod endpoints;
 mod lands;
@@ -26,7 +27,7 @@ pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 /// The most blocks below a node.
 pub const BLOCKS: usize = 10;
 const ARROWS: usize = 40;
-/// A ghost nearer than this would lie under what was dragged.
+/// A ghost nearer than this would be hidden by the dragged item.
 const GHOST_APART: f64 = 75.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,10 +45,10 @@ pub struct MapPicture {
     pub scale: (f64, String),
     pub swipe: Option<(Point, Point)>,
     pub lands: Lands,
-    /// The name of the site that fills the stage.
+    /// The name of the site that fills the map.
     pub inside: Option<String>,
     pub cards: Vec<SiteCard>,
-    /// The map's upper left corner and its width, if there is one.
+    /// The world map's upper left corner and its width, if it is shown.
     pub map: Option<(Point, f64)>,
     pub has_shops: bool,
     pub is_sharded: bool,
@@ -75,7 +76,7 @@ pub enum Cut {
 }
 
 impl Cut {
-    /// No node sees that its links are cut.
+    /// From the viewpoint of a node, no link appears cut.
     pub(crate) fn of(map: Map<'_>, link: &LinkFrame) -> Self {
         match (link.cut_forward, link.cut_back) {
             _ if map.run.viewpoint.is_some() => Self::No,
@@ -95,8 +96,8 @@ pub struct MoveMark {
     pub to: Point,
 }
 
-/// The links that are drawn: all between nodes, and one from each client to its node. In a crowd only those of the chosen
-/// endpoint.
+/// The links that are drawn: all between nodes, and one from each client to its node. In a large cluster, only those of the
+/// selected endpoint.
 pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
     let is_shown = |link: &LinkFrame| match (link.a.node(), link.b.client()) {
         (Some(node), Some(client)) => {
@@ -118,9 +119,9 @@ pub(crate) fn shown_links(map: Map<'_>) -> Vec<LinkFrame> {
 impl Map<'_> {
     /// `latencies_ms` has each client's recent latency, as the meters show it.
     pub(crate) fn picture(&self, latencies_ms: &[Option<f64>]) -> MapPicture {
-        let mut stage = draw(*self, latencies_ms);
-        self.add_keys(&mut stage);
-        stage
+        let mut picture = draw(*self, latencies_ms);
+        self.add_keys(&mut picture);
+        picture
     }
 
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
@@ -133,12 +134,12 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
     let frame = &map.run.frame;
     let sees_all = map.run.viewpoint.is_none();
     let (scale_km, scale_pixels) = map.state.view.scale_bar();
-    let split = Shards::of(frame, map.run.pointed).filter(|_| sees_all);
+    let shards = Shards::of(frame, map.run.pointed).filter(|_| sees_all);
     let marks = Marks::new(map, latencies_ms);
     let drawn = frame.nodes.iter().filter(|node| map.is_drawn(node.id.into()));
     let mut nodes: Vec<NodeMark> = drawn.map(|node| marks.node(node)).collect();
-    if let Some(split) = &split {
-        nodes.iter_mut().for_each(|mark| add_copies(mark, split));
+    if let Some(shards) = &shards {
+        nodes.iter_mut().for_each(|mark| add_copies(mark, shards));
     }
     let clients = frame.clients.iter().filter(|client| map.is_drawn(client.id.into()));
     let mut cards = map.layout().cards.clone();
@@ -158,7 +159,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         keys: None,
         links: map.link_marks(),
         nodes,
-        moves: split.map_or_else(Vec::new, |split| move_marks(map, &split)),
+        moves: shards.map_or_else(Vec::new, |shards| move_marks(map, &shards)),
         clients: clients.map(|client| marks.client(client)).collect(),
         lands: lands::lands(map, &cards),
         cards,
@@ -184,7 +185,7 @@ fn ghost(map: Map<'_>) -> Option<Ghost> {
     (from.distance(to) > GHOST_APART).then_some(Ghost { from, to, label })
 }
 
-fn move_marks(map: Map<'_>, split: &Shards<'_>) -> Vec<MoveMark> {
+fn move_marks(map: Map<'_>, shards: &Shards<'_>) -> Vec<MoveMark> {
     let mark = |(from, to): (NodeId, NodeId)| {
         let (begin, end) = (map.point_of(from.into()), map.point_of(to.into()));
         MoveMark {
@@ -193,7 +194,7 @@ fn move_marks(map: Map<'_>, split: &Shards<'_>) -> Vec<MoveMark> {
             to: end.step(begin, map.radius_of(to.into()) + 12.0),
         }
     };
-    split.arrows().into_iter().take(ARROWS).map(mark).collect()
+    shards.arrows().into_iter().take(ARROWS).map(mark).collect()
 }
 
 /// The links that a line crosses, except those that are cut already.

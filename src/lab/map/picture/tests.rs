@@ -1,4 +1,4 @@
-//! What the stage shows of a small cluster.
+//! Tests the picture of the map: states, labels, and a layout without overlaps.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Client, Node};
@@ -58,11 +58,11 @@ fn a_client_is_joined_to_its_home_only() {
 }
 
 #[test]
-fn a_node_shows_its_state_and_tells_screen_readers_its_value() {
-    let stage = lay_out(&run());
-    assert_eq!((stage.nodes[0].label.as_str(), &stage.nodes[0].value), ("up to date", &None));
-    assert_eq!((stage.nodes[1].label.as_str(), stage.nodes[1].values), ("crashed", 0));
-    assert_eq!(stage.nodes[0].endpoint.spoken, "Node n1, backup, leads, term 3, up to date, k1 is v5");
+fn a_node_shows_its_state_and_gives_screen_readers_its_value() {
+    let picture = lay_out(&run());
+    assert_eq!((picture.nodes[0].label.as_str(), &picture.nodes[0].value), ("up to date", &None));
+    assert_eq!((picture.nodes[1].label.as_str(), picture.nodes[1].values), ("crashed", 0));
+    assert_eq!(picture.nodes[0].endpoint.spoken, "Node n1, backup, leads, term 3, up to date, k1 is v5");
 }
 
 #[test]
@@ -77,42 +77,42 @@ fn two_values_of_a_key_are_both_seen() {
 }
 
 #[test]
-fn only_a_running_node_wears_the_leaders_mark() {
+fn only_a_running_node_is_marked_as_leader() {
     let mut run = run();
     run.frame.nodes[2].lie = Some(netsplit_sim::action::Lie::TwoFaced);
-    let stage = lay_out(&run);
-    let leads: Vec<_> = stage.nodes.iter().map(|node| (node.leads, node.term.as_deref())).collect();
+    let picture = lay_out(&run);
+    let leads: Vec<_> = picture.nodes.iter().map(|node| (node.leads, node.term.as_deref())).collect();
     assert_eq!(leads, [(true, Some("term 3")), (false, None), (false, None)]);
-    assert_eq!(stage.nodes[2].badge, "backup · lies");
+    assert_eq!(picture.nodes[2].badge, "backup · lies");
 }
 
 #[test]
-fn a_endpoint_in_the_hand_carries_its_links_along_live() {
+fn links_follow_a_dragged_endpoint() {
     let n2 = Endpoint::from(NodeId(1));
-    let stage = lay_out_moving(&run(), Some((n2, Position { x_km: 2_000, y_km: 0 })));
-    let link = &stage.links[0];
+    let picture = lay_out_moving(&run(), Some((n2, Position { x_km: 2_000, y_km: 0 })));
+    let link = &picture.links[0];
     assert_eq!(link.label.as_ref().expect("a moving link is labelled").1, "2,000 km · 20 ms round trip");
-    assert!(stage.nodes[1].endpoint.moving);
+    assert!(picture.nodes[1].endpoint.moving);
 }
 
 #[test]
 fn a_swipe_crosses_the_links_between_its_ends() {
-    let stage = lay_out(&run());
-    let (n1, n2) = (stage.nodes[0].endpoint.at, stage.nodes[1].endpoint.at);
+    let picture = lay_out(&run());
+    let (n1, n2) = (picture.nodes[0].endpoint.at, picture.nodes[1].endpoint.at);
     let middle = n1.towards(n2, 0.5);
     let above = Point::new(middle.x, middle.y - 40.0);
     let below = Point::new(middle.x, middle.y + 40.0);
-    assert_eq!(crossed(&stage.links, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
-    assert_eq!(crossed(&stage.links, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
+    assert_eq!(crossed(&picture.links, above, below), vec![(NodeId(0).into(), NodeId(1).into())]);
+    assert_eq!(crossed(&picture.links, above, Point::new(middle.x + 5.0, middle.y - 5.0)), vec![]);
 }
 
 #[test]
 fn a_one_way_cut_says_its_direction() {
     let mut run = run();
     run.frame.links[0].cut_back = true;
-    let stage = lay_out(&run);
-    assert_eq!(stage.links[0].cut, Cut::Back);
-    assert_eq!(stage.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
+    let picture = lay_out(&run);
+    assert_eq!(picture.links[0].cut, Cut::Back);
+    assert_eq!(picture.links[0].label.as_ref().expect("room").1, "cut n2 to n1");
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn nothing_covers_anything_up_to_32_nodes() {
                 let mut lab = crate::shell::tests::page("#/lab");
                 lab.resize(size);
                 assert!(lab.load(scenario));
-                let (run, stage) = (lab.run(Side::A), lab.picture(Side::A));
+                let (run, picture) = (lab.run(Side::A), lab.picture(Side::A));
                 let own = run
                     .names
                     .endpoints()
@@ -168,16 +168,16 @@ fn nothing_covers_anything_up_to_32_nodes() {
                         }
                     })
                     .collect();
-                areas.extend(stage.cards.iter().map(|card| card.ground));
+                areas.extend(picture.cards.iter().map(|card| card.ground));
                 let is_bad = |(place, area): (usize, &Rect)| {
                     !area.inside(size) || areas[..place].iter().any(|other| other.overlap(area) > 1.0)
                 };
-                let is_too_terse = nodes == 3 && stage.detail != Detail::Cards
-                    || size.width > 600.0 && stage.detail == Detail::Dots;
+                let is_too_terse = nodes == 3 && picture.detail != Detail::Cards
+                    || size.width > 600.0 && picture.detail == Detail::Dots;
                 let bad = areas.iter().enumerate().find(|one| is_bad(*one));
                 if bad.is_some() || is_too_terse {
                     problems
-                        .push(format!("{nodes} nodes, {cities:?}, {size:?}: {:?}, {bad:?}", stage.detail));
+                        .push(format!("{nodes} nodes, {cities:?}, {size:?}: {:?}, {bad:?}", picture.detail));
                 }
             }
         }
@@ -189,11 +189,11 @@ fn nothing_covers_anything_up_to_32_nodes() {
 fn a_cable_bends_around_a_site_in_its_way() {
     use netsplit_scenario::edit::templates::round_robin;
     let lab = crate::map::health::tests::running(round_robin("raft", &["ashburn", "london", "singapore"], 3));
-    let stage = lab.picture(Side::A);
-    let (curve, london) = (stage.links[1].curve, stage.cards[1].ground);
-    assert!(london.meets(stage.cards[0].ground.centre, stage.cards[2].ground.centre));
+    let picture = lab.picture(Side::A);
+    let (curve, london) = (picture.links[1].curve, picture.cards[1].ground);
+    assert!(london.meets(picture.cards[0].ground.centre, picture.cards[2].ground.centre));
     assert!((0..=20).map(|step| curve.at(f64::from(step) / 20.0)).all(|at| !london.meets(at, at)));
     let top = curve.at(0.5);
-    let swiped = crossed(&stage.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
+    let swiped = crossed(&picture.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
     assert_eq!(swiped, [(NodeId(0).into(), NodeId(2).into())]);
 }

@@ -1,4 +1,4 @@
-//! The map's labels, and what screen readers are told of it.
+//! The map's labels and screen reader texts.
 
 use netsplit_texts::texts;
 

@@ -40,7 +40,7 @@ struct Distances<'a> {
 }
 
 impl Distances<'_> {
-    /// `None` if a message can't get there and back.
+    /// The one-way delay. `None` if a message can't get there and back.
     fn one_way_ms(&self, a: Endpoint, b: Endpoint) -> Option<f64> {
         let map = self.map;
         let is_up = |end: Endpoint| {

@@ -1,4 +1,4 @@
-//! Predictions against real runs.
+//! Compares the predicted write latencies with real runs.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};

@@ -1,4 +1,4 @@
-//! Looks up what was broken while an operation ran, who the leader was, and where a write was first applied.
+//! Looks up the faults that were active during an operation, the leader at a given time, and where a write was first applied.
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::describe::fault_spans::{self, FaultSpan, fault_spans};
@@ -178,7 +178,7 @@ impl Run {
         takeovers.collect()
     }
 
-    /// The node that had taken over last. Only Raft starts without one.
+    /// The last node to take over by this time. Only Raft starts without a leader.
     pub(crate) fn leader_at(&self, at: Time) -> Option<NodeId> {
         let first = (self.leader_word()? != texts::LEADER).then_some(NodeId(0));
         self.takeovers().iter().find(|(since, _)| *since <= at).map(|(_, node)| *node).or(first)

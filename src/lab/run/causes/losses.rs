@@ -64,8 +64,8 @@ impl Run {
         }
     }
 
-    /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other node
-    /// will take its log for its own.
+    /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other
+    /// node will adopt the leader's log.
     pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
         let leader = self.leader().filter(|_| !self.session.is_sharded())?;
         let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
@@ -76,10 +76,10 @@ impl Run {
         {
             return None;
         }
-        let machine = self.session.cluster();
-        let mut gone: Vec<OpId> = machine.losses().iter().map(|loss| loss.op).collect();
+        let cluster = self.session.cluster();
+        let mut gone: Vec<OpId> = cluster.losses().iter().map(|loss| loss.op).collect();
         gone.put_in_order();
-        let mut writes = machine.lacks(leader);
+        let mut writes = cluster.lacks(leader);
         writes.retain(|op| gone.binary_search(op).is_err());
         (!writes.is_empty()).then_some((leader, writes))
     }

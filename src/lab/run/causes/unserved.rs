@@ -17,7 +17,7 @@ pub(crate) struct Obstacle {
     pub(crate) fault: Option<Fault>,
     /// Follows “because”, such as `London can’t reach the primary`.
     pub(crate) reason: String,
-    /// The node where the request is stuck, and what that node does.
+    /// The node where the request is stuck, and a description of its state.
     pub(crate) stuck: Option<(NodeId, String)>,
     /// Whether the request reached a running node, so that another protocol might have served it.
     pub(crate) is_between_nodes: bool,

@@ -30,12 +30,12 @@ pub fn clock(ahead_ns: &mut i64, drift_ppm: &mut i32, form: &mut Form<'_>) {
         .number(("ppm", -most_ppm, most_ppm, 1.0, -most_ppm), drift_ppm);
 }
 
-/// What a node is like from the start.
+/// A node's initial settings.
 pub fn node(node: &mut Node, may_wait: bool, form: &mut Form<'_>) {
     form.settings(&|name| name != "spare" || may_wait, |each| settings::node(node, each));
 }
 
-/// Whether a node can begin on standby: only if there are shards, and another one keeps their map.
+/// Whether a node can start on standby: only with sharding, and if another node keeps the shard map.
 pub fn may_wait(scenario: &Scenario, id: NodeId) -> bool {
     scenario.partitioning.is_some() && id != NodeId(0)
 }
@@ -57,7 +57,7 @@ pub fn cluster(scenario: &mut Scenario, form: &mut Form<'_>) {
     if form.setting("keys", texts::KEYS, help).number(("", 1.0, most, 1.0, 20.0), &mut keys) {
         scenario.resize_keys(keys);
     }
-    // An entry is for all nodes; the control shows the first one's value.
+    // An entry applies to all nodes; the control shows the first one's value.
     let count = if form.is_entering() { scenario.nodes.len() } else { 1 };
     for node in scenario.nodes.iter_mut().take(count) {
         form.settings(&|name| !matches!(name, "region" | "spare"), |each| settings::node(node, each));

@@ -1,6 +1,6 @@
 //! The lab's controls. A [`Form`] visits the declarations of settings: those of a scenario (`scenario::settings`), of a
-//! protocol's parameters, and a few of the lab's own. It either lists their controls or puts a new value in its place,
-//! so what is shown is always what was entered.
+//! protocol's parameters, and a few of the lab's own. The same visit either lists their controls or stores a new value, so the
+//! displayed and the stored values always agree.
 
 mod cluster;
 pub(crate) mod texts;
@@ -68,7 +68,7 @@ pub fn list(takes: Takes, settings: impl FnOnce(&mut Form<'_>)) -> Vec<Control> 
     form.controls
 }
 
-/// Puts an entry in its place, within its range. `false` if none of these settings has that name.
+/// Stores an entry in the named setting, clamped to its range. `false` if none of these settings has that name.
 pub fn enter(name: &str, entry: &Entry, settings: impl FnOnce(&mut Form<'_>)) -> bool {
     let entered = Some((name, entry));
     let mut form = Form { entered, known: false, takes: Takes::Now, controls: Vec::new() };
@@ -85,7 +85,7 @@ pub struct Form<'a> {
 }
 
 impl Form<'_> {
-    /// Starts a setting. Its range and place come next.
+    /// Starts a setting. Call `number` or `choice` next.
     pub fn setting(&mut self, name: &str, title: &str, help: &str) -> &mut Self {
         let [name, title, help] = [name, title, help].map(str::to_owned);
         let field = Field::Choice { of: Vec::new(), chosen: String::new() };
@@ -106,7 +106,7 @@ impl Form<'_> {
         }
     }
 
-    /// The number in `place`. Returns whether it was entered now.
+    /// A control for the number in `place`. Returns whether this visit set it.
     pub(crate) fn number(&mut self, (unit, least, most, step, reach): Scale, place: &mut dyn Number) -> bool {
         let entry = self.entry();
         if let Some(Entry::Number(number)) = entry
@@ -121,7 +121,7 @@ impl Form<'_> {
         entry.is_some()
     }
 
-    /// One of these ids. Returns whether it was entered now.
+    /// A control that chooses one of these ids. Returns whether this visit set it.
     pub(crate) fn choice<'c>(
         &mut self,
         of: impl Iterator<Item = (&'c str, &'c str)>,
@@ -213,7 +213,7 @@ pub fn parameter(of: &Parameter, prefix: &str, value: &mut u64, nodes: u16, form
         Range::Replicas { .. } => {
             setting.number(("", least as f64, most as f64, 1.0, most as f64), value);
         }
-        // A slider over thousands can't be aimed. Larger numbers are typed.
+        // A slider over thousands of values is too imprecise, so larger numbers have to be typed.
         Range::Count { .. } => {
             setting.number(("", least as f64, most as f64, 1.0, most.min(least + 100) as f64), value);
         }

@@ -8,7 +8,7 @@ use netsplit_sim::time::Span;
 use super::{Form, texts};
 
 /// Everything except when the client sends.
-pub fn workload(client: &mut Client, nodes: &[String], is_split: bool, form: &mut Form<'_>) {
+pub fn workload(client: &mut Client, nodes: &[String], is_sharded: bool, form: &mut Form<'_>) {
     let mut home = match client.home {
         Home::Nearest => "nearest",
         Home::RoundRobin => "round-robin",
@@ -24,16 +24,17 @@ pub fn workload(client: &mut Client, nodes: &[String], is_split: bool, form: &mu
             _ => node.map_or(Home::Nearest, |node| Home::Node(NodeId(node as u16))),
         };
     }
-    let gathers = matches!(client.pace, Pace::Open { .. });
-    let (retries, backs_off, breaks) = (client.retries > 0, client.backoff > Span::ZERO, client.breaker > 0);
-    let asks_again = retries || client.hedge > Span::ZERO;
+    let can_batch = matches!(client.pace, Pace::Open { .. });
+    let (retries, backs_off, has_breaker) =
+        (client.retries > 0, client.backoff > Span::ZERO, client.breaker > 0);
+    let resends = retries || client.hedge > Span::ZERO;
     let shows = |name: &str| match name {
-        "mix_scan" | "mix_query_all" | "mix_pair" | "scan_keys" | "apart" => is_split,
-        "batch" | "linger_ms" => gathers,
+        "mix_scan" | "mix_query_all" | "mix_pair" | "scan_keys" | "apart" => is_sharded,
+        "batch" | "linger_ms" => can_batch,
         "backoff_ms" => retries,
         "backoff_jitter" => retries && backs_off,
-        "retry_budget" => asks_again,
-        "breaker_ms" => breaks,
+        "retry_budget" => resends,
+        "breaker_ms" => has_breaker,
         _ => true,
     };
     form.settings(&shows, |each| settings::workload(client, each));

@@ -90,7 +90,7 @@ impl Choice {
 
 pub fn parts(run: &Run, page: &Page) -> [Part; 4] {
     let part = |word, is_menu: bool, text, end| Part { text, word: is_menu.then_some(word), end };
-    // The ticket shops are a fixed story, and other places or sharding would make a task a different task.
+    // The ticket shops are a fixed story, and changing the placement or sharding would change an assignment.
     let is_free = !run.has_shops() && page.assignment().is_none();
     [
         part(Phrase::Nodes, !run.has_shops(), nodes::phrase(run), ""),
@@ -104,7 +104,7 @@ pub(crate) fn sentence(run: &Run, page: &Page) -> String {
     parts(run, page).map(|part| part.text + part.end).join(" ")
 }
 
-/// An example's description goes once the run differs from it, and a hint once something has happened.
+/// The scenario's note. An example's description is hidden once the run differs from it, and a hint once a step has run.
 pub fn note(run: &Run) -> &str {
     let scenario = run.session.scenario();
     let example = examples::origin(scenario);
@@ -131,8 +131,8 @@ pub fn choices(run: &Run, word: Phrase) -> Vec<Choice> {
 
 /// Keeps the replication phrase true of a changed cluster: “every backup” and “a majority” depend on its size.
 fn keep_mode(run: &Run, scenario: &mut Scenario) {
-    if let Some(rule) = replication_modes::current(&run.session) {
-        rule.apply(scenario);
+    if let Some(mode) = replication_modes::current(&run.session) {
+        mode.apply(scenario);
     }
 }
 
@@ -183,7 +183,7 @@ impl Headline {
             Change::Nothing => {}
             Change::Nodes(count) => nodes::resize_cluster(workspace, Side::A, count),
             Change::Placement(cities) => placement::move_to(workspace, Side::A, cities),
-            Change::Replication(rule) => return Some(rule),
+            Change::Replication(mode) => return Some(mode),
             Change::Sharding(scheme) => sharding::shard_by(workspace, Side::A, scheme),
         }
         None

@@ -13,8 +13,8 @@ fn is_unreplicated(run: &Run) -> bool {
     }
 }
 
-fn entry(rule: &'static ReplicationMode, is_chosen: bool) -> Choice {
-    Choice::new(rule.id, [rule.says, rule.explains, rule.system], is_chosen, Change::Replication(rule))
+fn entry(mode: &'static ReplicationMode, is_chosen: bool) -> Choice {
+    Choice::new(mode.id, [mode.says, mode.explains, mode.system], is_chosen, Change::Replication(mode))
 }
 
 /// Describes the present settings, whether the menu offers them or not.
@@ -23,20 +23,20 @@ pub(super) fn current(run: &Run) -> Choice {
     if is_unreplicated(run) {
         return Choice::new("single", replication_modes::no_replication(), true, Change::Nothing);
     }
-    let Some(mut rule) = replication_modes::current(session) else {
+    let Some(mut mode) = replication_modes::current(session) else {
         return Choice::custom(session.about().title.to_owned(), session.about().summary, "");
     };
     let setting = |id| replication_modes::setting(session, id);
     // With a replication factor of 1, “every backup” is none. A shard that has a backup anyway doesn't wait for it.
-    if setting("acks") == Some(0) && rule.id == "synchronous" {
-        rule = replication_modes::RULES.iter().find(|rule| rule.id == "asynchronous").unwrap_or(rule);
+    if setting("acks") == Some(0) && mode.id == "synchronous" {
+        mode = replication_modes::RULES.iter().find(|mode| mode.id == "asynchronous").unwrap_or(mode);
     }
     match ["r", "w", "reads", "writes"].map(setting) {
-        [Some(r), Some(w), Some(0), Some(0)] if rule.id == "custom-quorums" => {
+        [Some(r), Some(w), Some(0), Some(0)] if mode.id == "custom-quorums" => {
             let replicas = replication_modes::replication_factor(session);
-            Choice { says: texts::quorums(r.min(replicas), w.min(replicas)), ..entry(rule, true) }
+            Choice { says: texts::quorums(r.min(replicas), w.min(replicas)), ..entry(mode, true) }
         }
-        _ => entry(rule, true),
+        _ => entry(mode, true),
     }
 }
 
@@ -44,6 +44,6 @@ pub(super) fn choices(run: &Run) -> Vec<Choice> {
     let chosen = current(run).id;
     replication_modes::offered(run.session.scenario())
         .into_iter()
-        .map(|rule| entry(rule, rule.id == chosen))
+        .map(|mode| entry(mode, mode.id == chosen))
         .collect()
 }

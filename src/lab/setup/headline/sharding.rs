@@ -87,7 +87,7 @@ pub(super) fn shard_by(workspace: &mut Workspace, side: Side, scheme: Option<&st
         }
         if !was_sharded {
             let replicas = replication_modes::current(&workspace.runs[side].session)
-                .map_or(2, |rule| rule.least_replicas);
+                .map_or(2, |mode| mode.least_replicas);
             default("replicas", ParameterValue::Count(replicas.into()));
             default("placement", ParameterValue::Choice("spread".to_owned()));
             scenario.keys = scenario.keys.max(KEYS);

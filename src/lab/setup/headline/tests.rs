@@ -17,7 +17,7 @@ use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 
-const WORDS: [Phrase; 4] = [Phrase::Nodes, Phrase::Placement, Phrase::Replication, Phrase::Sharding];
+const PHRASES: [Phrase; 4] = [Phrase::Nodes, Phrase::Placement, Phrase::Replication, Phrase::Sharding];
 
 pub(crate) fn begun(example: &str, ms: u64) -> Lab {
     let mut lab = lab();
@@ -77,7 +77,7 @@ fn every_entry_of_every_example_leads_to_its_phrase() {
 #[test]
 fn every_offered_entry_has_an_explanation_and_a_system() {
     let lab = begun(WELCOME, 0);
-    for choice in WORDS.into_iter().flat_map(|word| headline::choices(lab.run(Side::A), word)) {
+    for choice in PHRASES.into_iter().flat_map(|word| headline::choices(lab.run(Side::A), word)) {
         assert!(choice.explains.ends_with('.') && !choice.system.is_empty(), "{}", choice.says);
     }
     let eventual = headline::choices(lab.run(Side::A), Phrase::Replication)
@@ -193,12 +193,12 @@ fn a_backup_without_a_primary_offers_its_promotion() {
 }
 
 #[test]
-fn no_word_gets_around_a_lock() {
+fn no_menu_bypasses_a_lock() {
     let mut lab = begun(WELCOME, 0);
     let locked =
         Scenario { locked: Lock::ALL.into_iter().collect(), ..lab.run(Side::A).session.scenario().clone() };
     lab.load(locked.clone());
-    for word in WORDS {
+    for word in PHRASES {
         lab.apply(|lab| lab.choose_phrase(word, 1));
         assert!(*lab.run(Side::A).session.scenario() == locked, "{word:?}");
     }
