@@ -1,4 +1,4 @@
-//! Cutting a module in two takes the linker's notes on what refers to what.
+//! Makes the linker emit relocations, which are needed to split the WebAssembly module in two.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

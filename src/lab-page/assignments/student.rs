@@ -1,4 +1,4 @@
-//! The task as a student sees it: its words, which goals are reached, and the token to hand in.
+//! The student's view of an assignment: its text, the goals reached so far, and the token to submit.
 
 use netsplit_lab::Effect;
 use netsplit_lab::page::job_queue::Batch;
@@ -8,16 +8,16 @@ use crate::widgets::fields::{link, press, words_field};
 use crate::widgets::prelude::*;
 
 pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
-    let Some(task) =
+    let Some(assignment) =
         lab.assignment().filter(|_| !lab.present.is_on() && lab.page().panel != Panel::ASSIGNMENT)
     else {
         return Html::default();
     };
     let handle = &handle.to(To::A);
-    let free: Vec<&str> = task.terms.free.iter().map(|part| part.words()).collect();
+    let free: Vec<&str> = assignment.terms.free.iter().map(|part| part.words()).collect();
     html! {
         <section class="task" aria-label={texts::YOUR_TASK}>
-            <p>{ task.terms.words.clone() }</p>
+            <p>{ assignment.terms.words.clone() }</p>
             { goals(lab) }
             <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, handle.press(|lab, _| lab.edit_assignment())) }</p>
             <details data-control="hand-in">
@@ -38,10 +38,10 @@ pub(crate) fn to_copy(name: &'static str, label: &'static str, text: String, han
     }
 }
 
-/// How the run on the stage does.
+/// The goals, and whether the current run meets each one.
 pub(crate) fn goals(lab: &Lab) -> Html {
     let own = lab.assignments.batch(Batch::Own).marks.first();
-    let goals = lab.assignment().into_iter().flat_map(|task| &task.terms.goals).enumerate().map(|(place, goal)| {
+    let goals = lab.assignment().into_iter().flat_map(|assignment| &assignment.terms.goals).enumerate().map(|(place, goal)| {
         let reached = own.and_then(|own| own.judged.as_ref().ok()?.get(place));
         let sign = reached.map_or("…", |reached| if reached.holds { "✓" } else { "✗" });
         html! {

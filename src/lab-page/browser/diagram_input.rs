@@ -1,5 +1,5 @@
-//! Dragging, scrolling, pinching and pressing on a diagram, and its size. The listeners are the browser's own, because
-//! components can't keep the wheel from scrolling the page.
+//! Drag, scroll, pinch, click and resize events on a diagram. It uses native listeners, because Yew's listeners can't stop the
+//! wheel from scrolling the page.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,17 +16,17 @@ use yew::prelude::*;
 use super::texts;
 use crate::widgets::icons::sign;
 
-/// Pointers that move less than this many pixels press.
-const STILL: f64 = 4.0;
-/// The window grows by this power of e for each pixel.
+/// A pointer that moves less than this many pixels counts as a click.
+const DRAG_THRESHOLD: f64 = 4.0;
+/// Scrolling by one pixel scales the time window by e to this power.
 const WHEEL: f64 = 0.002;
-/// In pixels, for wheels that count lines.
+/// Pixels per line, for wheels that report lines.
 const LINE: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {
     Window(WindowIntent),
-    /// Where, and whether by a finger.
+    /// The position, and whether it was a touch.
     Pressed(Point, bool),
     Sized(Size),
 }
@@ -39,8 +39,8 @@ struct Pointers {
 }
 
 impl Pointers {
-    /// Returns whether it was down.
-    fn let_go(&mut self, id: i32) -> bool {
+    /// Returns whether the pointer was down.
+    fn release(&mut self, id: i32) -> bool {
         let count = self.down.len();
         self.down.retain(|(pointer, _)| *pointer != id);
         self.down.len() < count
@@ -51,7 +51,7 @@ impl Pointers {
         let Some(place) = self.down.iter().position(|(pointer, _)| *pointer == id) else { return Vec::new() };
         let before = self.down[place].1;
         let along = !scrolls || (to.x - self.start.x).abs() >= (to.y - self.start.y).abs();
-        self.moved |= (along && to.distance(self.start) > STILL) || self.down.len() > 1;
+        self.moved |= (along && to.distance(self.start) > DRAG_THRESHOLD) || self.down.len() > 1;
         if !self.moved {
             return Vec::new();
         }
@@ -60,7 +60,7 @@ impl Pointers {
             [(_, a), (_, b), ..] => {
                 let other = if place == 0 { *b } else { *a };
                 let (was, is) = (before.distance(other).max(8.0), to.distance(other).max(8.0));
-                // What is between the fingers stays there.
+                // Zoom around the midpoint of the two fingers.
                 let at = Some(f64::midpoint(to.x, other.x));
                 vec![
                     WindowIntent::Dragged((to.x - before.x) / 2.0),
@@ -137,7 +137,7 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
                 if pointers.down.is_empty() {
                     (pointers.start, pointers.moved) = (at, false);
                 }
-                pointers.let_go(event.pointer_id());
+                pointers.release(event.pointer_id());
                 pointers.down.push((event.pointer_id(), at));
             }
         }),
@@ -146,27 +146,30 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             let was_moved = pointers.moved;
             let intents = pointers.moved(event.pointer_id(), at, event.pointer_type() == "touch");
             if !was_moved && pointers.moved {
-                // Not earlier, or presses would not reach what they are on. Refused if the pointer is gone already.
+                // Capturing any earlier would keep clicks from reaching their target. Fails if the pointer is already gone.
                 let _ = plot.ground.set_pointer_capture(event.pointer_id());
             }
             intents.into_iter().for_each(|intent| plot.on.emit(Gesture::Window(intent)));
         }),
         listen(ground, "pointerup", plot, |plot, event: &PointerEvent| {
             let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
-            let was_down = pointers.let_go(event.pointer_id());
-            if was_down && !pointers.moved && pointers.down.is_empty() && at.distance(pointers.start) <= STILL
+            let was_down = pointers.release(event.pointer_id());
+            if was_down
+                && !pointers.moved
+                && pointers.down.is_empty()
+                && at.distance(pointers.start) <= DRAG_THRESHOLD
             {
                 plot.on.emit(Gesture::Pressed(at, event.pointer_type() != "mouse"));
             }
         }),
         listen(ground, "pointercancel", plot, |plot, event: &PointerEvent| {
-            plot.pointers.borrow_mut().let_go(event.pointer_id());
+            plot.pointers.borrow_mut().release(event.pointer_id());
         }),
         listen(ground, "pointerleave", plot, |plot, event: &PointerEvent| {
-            // It left before it became a drag, so it presses nothing.
+            // The pointer left before a drag began, so this isn't a click.
             let pointers = &mut *plot.pointers.borrow_mut();
             if !pointers.moved {
-                pointers.let_go(event.pointer_id());
+                pointers.release(event.pointer_id());
             }
         }),
     ]
@@ -179,7 +182,7 @@ fn room(element: &Element) -> Size {
 /// Stops observing when it is dropped.
 pub(crate) struct Watch {
     observer: ResizeObserver,
-    _told: Closure<dyn FnMut()>,
+    _callback: Closure<dyn FnMut()>,
 }
 
 impl Drop for Watch {
@@ -188,14 +191,14 @@ impl Drop for Watch {
     }
 }
 
-/// Acts now, and whenever the element changes its size.
+/// Calls `act` immediately, and whenever the element is resized.
 pub(crate) fn watch(element: &Element, act: impl Fn(&Element) + 'static) -> Option<Watch> {
     act(element);
     let own = element.clone();
-    let told = Closure::<dyn FnMut()>::new(move || act(&own));
-    let observer = ResizeObserver::new(told.as_ref().unchecked_ref()).ok()?;
+    let callback = Closure::<dyn FnMut()>::new(move || act(&own));
+    let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
     observer.observe(element);
-    Some(Watch { observer, _told: told })
+    Some(Watch { observer, _callback: callback })
 }
 
 pub(crate) fn keystroke(event: &KeyboardEvent) -> Keystroke {

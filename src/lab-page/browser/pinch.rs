@@ -1,10 +1,10 @@
-//! Two fingers on the stage: spread or pinch to zoom, move both to pan.
+//! Two-finger gestures on the map: pinch to zoom, and move both fingers to pan.
 
 use std::collections::BTreeMap;
 
 use netsplit_lab::geometry::Point;
 
-/// The zoom of one press or one notch of the wheel.
+/// The zoom factor of one click or one notch of the wheel.
 pub(crate) const ZOOM: f64 = 1.25;
 
 pub(crate) enum Moved {
@@ -25,7 +25,7 @@ pub(crate) struct Pinch {
 }
 
 impl Pinch {
-    /// Returns how many fingers are down. A second one ends what the first one did.
+    /// Returns how many fingers are down. A second finger cancels the first one's gesture.
     pub(crate) fn down(&mut self, finger: i32, at: Point) -> usize {
         self.fingers.insert(finger, at);
         self.pinching |= self.fingers.len() > 1;
@@ -54,7 +54,7 @@ impl Pinch {
         counts
     }
 
-    /// Another pointer may be on a button meanwhile.
+    /// Whether this pointer controls the gesture. Another one may be on a button at the same time.
     fn leads(&self, pointer: i32) -> bool {
         self.fingers.is_empty() || self.fingers.contains_key(&pointer)
     }

@@ -1,4 +1,4 @@
-//! The browser behind a few functions: storage, clipboard, media queries, addresses, focus, panics.
+//! Thin wrappers around browser APIs: storage, clipboard, media queries, addresses, focus and panics.
 
 use std::cell::RefCell;
 
@@ -26,23 +26,23 @@ thread_local! {
     static ADDRESS: RefCell<AddressState> = RefCell::default();
 }
 
-/// How the browser's address follows the run on the stage.
+/// The state that keeps the browser's address in sync with the open run.
 #[derive(Default)]
 struct AddressState {
-    /// The run's address when it was last told.
+    /// The run's address, as last passed to [`remember_run`].
     run: String,
     number: u64,
     /// The number of the run that is open now.
     open: u64,
-    /// The address after `#` when it was last opened or written. If the browser is at another one already, that one must not get
-    /// this run.
+    /// The fragment that was last opened or written. If the browser has since navigated to another one, that history entry must
+    /// not be overwritten with this run.
     hash: Option<String>,
     /// Whether `run` belongs to the run that is open.
-    is_told: bool,
+    is_current: bool,
 }
 
 pub(crate) fn value(event: &Event) -> String {
-    // A list is no input, but its value is read the same way.
+    // A `<select>` isn't an `<input>`, but its value is read the same way.
     event.target().map_or_else(String::new, |on| on.unchecked_into::<HtmlInputElement>().value())
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn store(key: &str, value: &str) {
     if key == saved_runs::OPEN {
         ADDRESS.with_borrow_mut(|shown| shown.open = value.parse().unwrap_or_default());
     } else if let Some(storage) = storage(key) {
-        // If the storage is full or forbidden, a preference is lost, nothing more.
+        // If storage is full or blocked, only a preference is lost.
         let _ = storage.set_item(key, value);
     }
 }
@@ -105,16 +105,16 @@ pub(crate) fn preferences() -> Preferences {
 
 pub(crate) fn apply(theme: Theme) {
     // Without the attribute the page follows the system.
-    mark("data-theme", (theme != Theme::Auto).then(|| theme.name()));
+    set_root_attribute("data-theme", (theme != Theme::Auto).then(|| theme.name()));
 }
 
 /// Large type and high contrast for a projector.
 pub(crate) fn project(on: bool) {
-    mark("data-present", on.then_some(""));
+    set_root_attribute("data-present", on.then_some(""));
 }
 
-/// Fails only for a bad name.
-fn mark(name: &str, value: Option<&str>) {
+/// Sets or removes an attribute of the root element. Errors are ignored, because only an invalid name causes one.
+fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().document_element() else { return };
     let _ = match value {
         Some(value) => root.set_attribute(name, value),
@@ -122,7 +122,7 @@ fn mark(name: &str, value: Option<&str>) {
     };
 }
 
-/// More than 1 on a projector, or if a person has asked the browser for larger type.
+/// Greater than 1 on a projector, or if the user has set a larger font size in the browser.
 pub(crate) fn type_scale() -> f64 {
     let root = document().document_element();
     let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
@@ -130,20 +130,19 @@ pub(crate) fn type_scale() -> f64 {
     size.trim_end_matches("px").parse().map_or(1.0, |size: f64| (size / 16.0).clamp(1.0, 4.0))
 }
 
-/// How many pixels of the page one pixel of the stage takes. On a projector everything is drawn larger, in a small embedded
-/// frame smaller.
-pub(crate) fn map_scale(stage: &Element) -> f64 {
-    let (width, height) = (f64::from(stage.client_width()), f64::from(stage.client_height()));
-    if matches!(stage.closest(".in-embed"), Ok(Some(_))) {
+/// Page pixels per map pixel. The map is drawn larger on a projector, and smaller in a small embedded frame.
+pub(crate) fn map_scale(map: &Element) -> f64 {
+    let (width, height) = (f64::from(map.client_width()), f64::from(map.client_height()));
+    if matches!(map.closest(".in-embed"), Ok(Some(_))) {
         (width / 420.0).min(height / 300.0).clamp(0.45, 1.0)
-    } else if matches!(stage.closest("[data-present]"), Ok(Some(_))) {
-        // By the wall and not by the stage: the back row is no nearer when two runs share it.
-        document().document_element().map_or(1.0, |wall| f64::from(wall.client_width()) / 960.0).max(1.0)
-    } else if matches!(stage.closest(".crowd"), Ok(Some(_))) {
+    } else if matches!(map.closest("[data-present]"), Ok(Some(_))) {
+        // Scale by the screen's width, not the map's: the back row is just as far away when two runs share the screen.
+        document().document_element().map_or(1.0, |root| f64::from(root.client_width()) / 960.0).max(1.0)
+    } else if matches!(map.closest(".crowd"), Ok(Some(_))) {
         // Dozens of nodes have to fit; their names don't matter.
         (width / 1100.0).min(height / 720.0).clamp(0.36, 2.0)
-    } else if matches!(stage.closest(".calm, .guided"), Ok(Some(_))) {
-        // It grows with the root font size, and shrinks until three cards fit, as long as their words can be read.
+    } else if matches!(map.closest(".calm, .guided"), Ok(Some(_))) {
+        // The scale grows with the root font size, and shrinks until three cards fit, as long as their text stays legible.
         let wanted = type_scale().max((width / 900.0).min(height / 600.0).min(2.5));
         wanted.min(width / 500.0).min(height / 420.0).max(0.7 * type_scale())
     } else {
@@ -151,9 +150,9 @@ pub(crate) fn map_scale(stage: &Element) -> f64 {
     }
 }
 
-pub(crate) fn map_size(stage: &Element) -> Size {
-    let scale = map_scale(stage);
-    Size { width: f64::from(stage.client_width()) / scale, height: f64::from(stage.client_height()) / scale }
+pub(crate) fn map_size(map: &Element) -> Size {
+    let scale = map_scale(map);
+    Size { width: f64::from(map.client_width()) / scale, height: f64::from(map.client_height()) / scale }
 }
 
 pub(crate) fn full_screen() {
@@ -166,7 +165,7 @@ pub(crate) fn full_screen() {
     }
 }
 
-/// Changes the address without opening it: the page shows it already.
+/// Changes the address without navigating, because the page already shows that content.
 pub(crate) fn push_address(hash: &str) {
     keep_run();
     let open = ADDRESS.with_borrow(|shown| shown.open);
@@ -184,11 +183,11 @@ pub(crate) fn run_number() -> Option<u64> {
 }
 
 pub(crate) fn arrived(hash: &str) {
-    ADDRESS.with_borrow_mut(|shown| (shown.hash, shown.is_told) = (Some(hash.to_owned()), false));
+    ADDRESS.with_borrow_mut(|shown| (shown.hash, shown.is_current) = (Some(hash.to_owned()), false));
 }
 
 pub(crate) fn copy(text: &str, done: Callback<bool>) {
-    // If the browser gives pages no clipboard, `static/scripts/boot.js` has provided one.
+    // If the browser has no clipboard API, `static/scripts/boot.js` has installed a polyfill.
     let taken = window().navigator().clipboard().write_text(text);
     spawn_local(async move { done.emit(taken.await.is_ok()) });
 }
@@ -209,7 +208,7 @@ fn endpoint_id(endpoint: Endpoint) -> String {
     }
 }
 
-/// In front of every id on the second stage of a comparison.
+/// The prefix of every id on the second map of a comparison.
 pub(crate) const OF_B: &str = "b-";
 
 pub(crate) fn target_of(id: &str) -> Option<Target> {
@@ -252,7 +251,7 @@ pub(crate) fn show(id: &str) {
     focus(id);
 }
 
-/// The stage gets the focus if the element is gone, such as a message that has arrived.
+/// Focuses the map instead if the element is gone, for example a message that has been delivered.
 pub(crate) fn focus(id: &str) {
     let element = document().get_element_by_id(id).or_else(|| document().get_element_by_id("stage"));
     let Some(element) = element else { return };
@@ -265,13 +264,13 @@ pub(crate) fn focus(id: &str) {
 
 pub(crate) fn remember_run(address: String) {
     ADDRESS.with_borrow_mut(|shown| {
-        (shown.run, shown.number, shown.is_told) = (address, shown.open, true);
+        (shown.run, shown.number, shown.is_current) = (address, shown.open, true);
         shown.hash.get_or_insert_with(hash);
     });
 }
 
-/// Puts the open run into the page's address, for when somebody comes back or reloads. The browser keeps the run's number beside
-/// it, because the page remembers more of the run than the address says.
+/// Writes the open run to the page's address, so that it survives a reload or back navigation. The run's number goes into the
+/// history state, because the page stores more about the run than the address holds.
 pub(crate) fn keep_run() {
     ADDRESS.with_borrow_mut(|shown| {
         let here = hash();
@@ -283,11 +282,11 @@ pub(crate) fn keep_run() {
         let is_there =
             address.is_none_or(|address| window().location().href().is_ok_and(|here| here == address));
         let is_kept = is_there && run_number() == Some(shown.number);
-        if is_kept || !shown.is_told || shown.hash != Some(here) {
+        if is_kept || !shown.is_current || shown.hash != Some(here) {
             return;
         }
         if let Ok(history) = window().history() {
-            // An embedding page may forbid it; then the run begins anew.
+            // An embedding page may forbid this, in which case the run restarts.
             let _ = history.replace_state_with_url(&(shown.number as f64).into(), "", address);
         }
         shown.hash = Some(hash());
@@ -331,7 +330,7 @@ fn blob(text: &str, kind: &str) -> Option<Blob> {
     Blob::new_with_str_sequence_and_options(&parts, &options).ok()
 }
 
-/// The picture is twice as fine as on the page.
+/// Saves the SVG as a bitmap, at twice its resolution on the page.
 pub(crate) fn save_pixels(name: String, svg: &str, (width, height): (f64, f64), refused: Callback<String>) {
     let picture = blob(svg, "image/svg+xml");
     spawn_local(async move {
@@ -373,14 +372,14 @@ fn save_blob(name: &str, blob: &web_sys::Blob) {
         link.set_download(name);
         link.click();
     }
-    // By then the browser has begun to read it.
+    // By then the browser has started reading the blob.
     gloo::timers::callback::Timeout::new(1_000, move || {
         let _ = Url::revoke_object_url(&address);
     })
     .forget();
 }
 
-/// Two if the browser does not tell.
+/// Defaults to two if the browser doesn't report a number.
 fn cores() -> u8 {
     let cores = window().navigator().hardware_concurrency();
     if cores >= 1.0 { cores.min(64.0) as u8 } else { 2 }
@@ -393,19 +392,19 @@ pub(crate) fn file_address(path: &str) -> String {
     folder.unwrap_or_default() + path
 }
 
-/// `None` if it can't be loaded.
+/// Calls `done` with the file's text, or `None` if it can't be loaded.
 pub(crate) fn fetch(path: &str, done: Callback<Option<String>>) {
     let answer = window().fetch_with_str(&file_address(path));
     spawn_local(async move {
-        // Some hosts answer with a page of their own for a missing file; the digest tells them apart.
+        // Some hosts respond to a missing file with a page of their own; the digest check detects that.
         let answer = answer.await.ok().and_then(|answer| answer.dyn_into::<web_sys::Response>().ok());
         match answer.filter(web_sys::Response::ok).and_then(|answer| answer.text().ok()) {
-            Some(text) => tell_text(text, done),
+            Some(text) => await_text(text, done),
             None => done.emit(None),
         }
     });
 }
 
-pub(crate) fn tell_text(text: Promise, done: Callback<Option<String>>) {
+pub(crate) fn await_text(text: Promise, done: Callback<Option<String>>) {
     spawn_local(async move { done.emit(text.await.ok().and_then(|text| text.as_string())) });
 }

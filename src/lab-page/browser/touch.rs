@@ -1,5 +1,5 @@
-//! Corrects what browsers make of fingers and wheels on sliders, numbers and buttons. The window listens, before the elements
-//! do.
+//! Works around how browsers handle touch and wheel input on sliders, number fields and buttons. The listeners are on the
+//! window, and run before those of the elements.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,8 +10,8 @@ use netsplit_lab::geometry::Point;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement, PointerEvent};
 
-/// Fingers that move less than this many pixels press.
-const STILL: f64 = 8.0;
+/// A finger that moves less than this many pixels counts as a tap.
+const DRAG_THRESHOLD: f64 = 8.0;
 
 /// A touch that may become a tap, a drag or a scroll.
 struct Finger {
@@ -21,10 +21,10 @@ struct Finger {
 }
 
 enum On {
-    /// Browsers move a slider at once, but the finger may be about to scroll. Until that is known it stays at `before`; the
-    /// browser wanted it at `asked`.
+    /// Browsers move a slider immediately, but the finger may be about to scroll. Until that is known, the slider stays at
+    /// `before`; `asked` is the value that the browser wanted.
     Slider { slider: HtmlInputElement, before: String, asked: Option<String> },
-    /// Touched while another finger holds something: browsers don't make that a click.
+    /// Touched while another finger is down. Browsers don't treat that as a click.
     Button(HtmlElement),
 }
 
@@ -32,8 +32,8 @@ enum On {
 struct Fingers {
     down: Vec<Finger>,
     /// Sliders with a new value that is not confirmed yet.
-    told: Vec<HtmlInputElement>,
-    /// A button was pressed already, so the browser's own click must not follow.
+    unconfirmed: Vec<HtmlInputElement>,
+    /// A button has already been clicked here, so the browser's own click must be suppressed.
     pressed: bool,
 }
 
@@ -46,9 +46,9 @@ pub(crate) fn listeners() -> Vec<EventListener> {
         EventListener::new_with_options(&window(), name, options, move |event| act(&fingers, event))
     };
     vec![
-        on("pointerdown", |fingers, event| came(&mut fingers.borrow_mut(), event)),
-        on("pointermove", |fingers, event| moved(&mut fingers.borrow_mut(), event)),
-        on("pointerup", left),
+        on("pointerdown", |fingers, event| on_down(&mut fingers.borrow_mut(), event)),
+        on("pointermove", |fingers, event| on_move(&mut fingers.borrow_mut(), event)),
+        on("pointerup", on_up),
         on("pointercancel", |fingers, event| {
             take(&mut fingers.borrow_mut(), event);
         }),
@@ -57,9 +57,9 @@ pub(crate) fn listeners() -> Vec<EventListener> {
                 event.prevent_default();
             }
         }),
-        on("input", |fingers, event| told(&mut fingers.borrow_mut(), event)),
-        on("change", |fingers, event| confirmed(&mut fingers.borrow_mut(), event)),
-        on("wheel", |_, event| scrolled(event)),
+        on("input", |fingers, event| on_input(&mut fingers.borrow_mut(), event)),
+        on("change", |fingers, event| on_change(&mut fingers.borrow_mut(), event)),
+        on("wheel", |_, event| on_wheel(event)),
     ]
 }
 
@@ -71,7 +71,7 @@ fn input(event: &Event, kind: &str) -> Option<HtmlInputElement> {
     event.target()?.dyn_into::<HtmlInputElement>().ok().filter(|input| input.type_() == kind)
 }
 
-fn came(fingers: &mut Fingers, event: &Event) {
+fn on_down(fingers: &mut Fingers, event: &Event) {
     let Some(pointer) = event.dyn_ref::<PointerEvent>().filter(|event| event.pointer_type() == "touch")
     else {
         return;
@@ -89,13 +89,13 @@ fn came(fingers: &mut Fingers, event: &Event) {
     fingers.down.push(Finger { pointer: pointer.pointer_id(), began: place(pointer), on });
 }
 
-fn moved(fingers: &mut Fingers, event: &Event) {
+fn on_move(fingers: &mut Fingers, event: &Event) {
     let Some(event) = event.dyn_ref::<PointerEvent>() else { return };
-    // Along the slider, the finger drags it; across, it scrolls.
+    // Moving along the slider drags it; moving across it scrolls.
     fingers.down.retain(|finger| {
         let at = place(event);
         let (along, across) = ((at.x - finger.began.x).abs(), (at.y - finger.began.y).abs());
-        finger.pointer != event.pointer_id() || along < STILL || along < across
+        finger.pointer != event.pointer_id() || along < DRAG_THRESHOLD || along < across
     });
 }
 
@@ -105,13 +105,13 @@ fn take(fingers: &mut Fingers, event: &Event) -> Option<Finger> {
     Some(fingers.down.swap_remove(place))
 }
 
-fn left(fingers: &RefCell<Fingers>, event: &Event) {
+fn on_up(fingers: &RefCell<Fingers>, event: &Event) {
     let finger = take(&mut fingers.borrow_mut(), event);
     let (Some(finger), Some(pointer)) = (finger, event.dyn_ref::<PointerEvent>()) else { return };
-    if finger.began.distance(place(pointer)) >= STILL {
+    if finger.began.distance(place(pointer)) >= DRAG_THRESHOLD {
         return;
     }
-    // Both cause events that come back here, so nothing may be borrowed.
+    // Both cases fire events that re-enter this module, so nothing may be borrowed.
     match finger.on {
         On::Slider { slider, asked: Some(asked), .. } => {
             slider.set_value(&asked);
@@ -127,7 +127,7 @@ fn left(fingers: &RefCell<Fingers>, event: &Event) {
     }
 }
 
-fn told(fingers: &mut Fingers, event: &Event) {
+fn on_input(fingers: &mut Fingers, event: &Event) {
     let Some(slider) = input(event, "range") else { return };
     let held = fingers.down.iter_mut().find_map(|finger| match &mut finger.on {
         On::Slider { slider: held, before, asked } if *held == slider => Some((before, asked)),
@@ -139,23 +139,23 @@ fn told(fingers: &mut Fingers, event: &Event) {
             slider.set_value(before);
             event.stop_immediate_propagation();
         }
-        None if fingers.told.contains(&slider) => {}
-        None => fingers.told.push(slider),
+        None if fingers.unconfirmed.contains(&slider) => {}
+        None => fingers.unconfirmed.push(slider),
     }
 }
 
-/// After a finger that scrolled there is nothing to confirm, and the value may be rounded.
-fn confirmed(fingers: &mut Fingers, event: &Event) {
+/// A finger that scrolled has nothing to confirm, and the slider's value may have been rounded.
+fn on_change(fingers: &mut Fingers, event: &Event) {
     let Some(slider) = input(event, "range") else { return };
-    let count = fingers.told.len();
-    fingers.told.retain(|known| *known != slider);
-    if fingers.told.len() == count {
+    let count = fingers.unconfirmed.len();
+    fingers.unconfirmed.retain(|known| *known != slider);
+    if fingers.unconfirmed.len() == count {
         event.stop_immediate_propagation();
     }
 }
 
-/// A wheel changes the number that has the focus, though the person only wants to scroll.
-fn scrolled(event: &Event) {
+/// Stops the wheel from changing the focused number field when the user only wants to scroll.
+fn on_wheel(event: &Event) {
     let number = input(event, "number").or_else(|| input(event, "range"));
     if let Some(number) = number.filter(|number| document().active_element().as_ref() == Some(number)) {
         let _ = number.blur();

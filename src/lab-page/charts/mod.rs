@@ -1,5 +1,5 @@
-//! Every chart of the page, with its legend and its numbers. It can be read with a pointer or the arrow keys, and saved. The
-//! component itself knows which place is read, so that moving a pointer draws nothing else.
+//! The component that draws every chart, with its legend and data table. A chart can be inspected with a pointer or the arrow
+//! keys, and saved. The inspected point is local state, so that moving the pointer re-renders nothing else.
 
 pub(crate) mod panel;
 pub(crate) mod texts;
@@ -16,7 +16,7 @@ use crate::browser::platform;
 use crate::widgets::fields::options;
 use crate::widgets::prelude::*;
 
-/// Until the page has been measured.
+/// The width until the element has been measured.
 const WIDTH: f64 = 276.0;
 
 #[derive(Properties)]
@@ -24,28 +24,28 @@ pub(crate) struct ChartProps {
     pub(crate) figure: Rc<Chart>,
     #[prop_or_default]
     pub(crate) select: Callback<OpId>,
-    /// For runs with more numbers than the figure shows.
+    /// For runs with more data than the chart shows.
     #[prop_or_default]
     pub(crate) save: Option<Callback<MouseEvent>>,
 }
 
-/// The callbacks always do the same, so only another figure needs another drawing.
+/// The callbacks never change their behaviour, so only a different chart needs a re-render.
 impl PartialEq for ChartProps {
     fn eq(&self, other: &Self) -> bool {
         self.figure == other.figure
     }
 }
 
-/// Where type is larger, a chart has less room.
+/// The width available to a chart. A larger font size reduces it.
 #[hook]
 fn use_width(place: &NodeRef) -> f64 {
     let (place, width) = (place.clone(), use_state_eq(|| WIDTH));
-    let told = width.setter();
+    let set_width = width.setter();
     use_effect_with((), move |()| {
         let measure = move |element: &Element| match f64::from(element.client_width()) {
             // Hidden elements have no width.
             0.0 => {}
-            width => told.set(width / platform::type_scale()),
+            width => set_width.set(width / platform::type_scale()),
         };
         let kept = place.cast::<Element>().and_then(|element| watch(&element, measure));
         move || drop(kept)
@@ -59,7 +59,7 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
     let figure = &props.figure;
     let drawing = Rc::new(Drawing::new(figure, use_width(&frame)));
     let (width, height) = drawing.size;
-    // By its id, because the chart may move on below the pointer.
+    // Stored by id, because the chart may scroll under the pointer.
     let at = use_state_eq(|| None::<u64>);
     let found = at.and_then(|id| figure.places.iter().position(|place| place.id == id));
     let read = found.and_then(|place| figure.places.get(place));
@@ -73,7 +73,7 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
     let (set, reach) = (at.setter(), under.clone());
     let onpointermove = move |event: PointerEvent| set.set(reach(&event).map(|place| place.id));
     let set = at.setter();
-    // A lifted finger leaves too, but the reading should stay.
+    // Lifting a finger also fires `pointerleave`, but the readout should stay.
     let onpointerleave = move |event: PointerEvent| {
         if event.pointer_type() == "mouse" {
             set.set(None);
@@ -84,7 +84,7 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
         Callback::from(move |event: MouseEvent| {
             let place = under(&event);
             at.set(place.as_ref().map(|place| place.id));
-            // Columns can only be read.
+            // Columns can be inspected, but not selected.
             if let Some(op) = place.filter(|place| place.y.is_some()).and_then(|place| place.op) {
                 select.emit(op);
             }
@@ -118,17 +118,17 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
     let steps = figure.steps().max(1);
     let selects = figure.places.iter().any(|place| place.op.is_some());
     let words = read.map_or_else(String::new, |place| place.words.clone());
-    let told = if words.is_empty() { texts::NONE_CHOSEN.to_owned() } else { words.clone() };
+    let value_text = if words.is_empty() { texts::NONE_CHOSEN.to_owned() } else { words.clone() };
     html! {
         <figure class="chart" data-chart={figure.name.clone()} ref={frame}>
-            // The reading replaces the heading, so that nothing moves.
+            // The readout replaces the heading, so that the layout doesn't shift.
             <figcaption data-reading={words.clone()}>
                 <span><b>{ figure.title.clone() }</b>{ " " }{ figure.about.clone() }</span>
                 if read.is_some() { <b class="read-off">{ words }</b> }
             </figcaption>
             <svg viewBox={format!("0 0 {width:.0} {height:.0}")} role="slider" tabindex="0" ref={svg} aria-label={format!("{} {}", figure.spoken, if selects { texts::CHART_KEYS_SELECT } else { texts::CHART_KEYS })}
                 aria-valuemin="1" aria-valuemax={steps.to_string()} aria-valuenow={(found.unwrap_or(0).min(steps - 1) + 1).to_string()}
-                aria-valuetext={told} {onpointermove} {onpointerleave} {onclick} {onkeydown}>
+                aria-valuetext={value_text} {onpointermove} {onpointerleave} {onclick} {onkeydown}>
                 { for drawing.shapes.iter().map(shape) }
                 if let Some(place) = read { <path class="cursor" d={drawing.cursor(figure, place)} /> }
             </svg>
@@ -145,8 +145,8 @@ pub(crate) fn ChartView(props: &ChartProps) -> Html {
 
 fn shape(shape: &Shape) -> Html {
     match shape {
-        Shape::Path(class, path, told) => html! {
-            <path class={class.clone()} d={path.clone()}>if !told.is_empty() { <title>{ told.clone() }</title> }</path>
+        Shape::Path(class, path, tooltip) => html! {
+            <path class={class.clone()} d={path.clone()}>if !tooltip.is_empty() { <title>{ tooltip.clone() }</title> }</path>
         },
         Shape::Text(class, (x, y), words) => {
             html! { <text class={class.clone()} x={format!("{x:.1}")} y={format!("{y:.1}")}>{ words.clone() }</text> }
@@ -172,7 +172,7 @@ fn saves(figure: &Rc<Chart>, save: Option<Callback<MouseEvent>>) -> Html {
     }
 }
 
-/// For people who can't see the chart, or would rather read. Built only when it is open.
+/// The chart's data as a table, for users who can't see the chart or prefer numbers. Built only while it is open.
 #[component]
 fn Numbers(ChartProps { figure, select, .. }: &ChartProps) -> Html {
     let table = &figure.table;

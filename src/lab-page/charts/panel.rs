@@ -19,8 +19,9 @@ fn Charts(HandleProps { handle }: &HandleProps) -> Html {
         Rc::new(lab.views[side].charts.draw(&mut lab.workspace.runs[side], lab.percentiles.quantity()));
     let ((chart, kinds), charts) =
         (lab.shown_views().charts.shown(lab.shown_run()), &lab.shown_views().charts);
-    let has_eyes = lab.shown_run().viewpoint.is_some();
-    let all: Vec<_> = ChartKind::ALL.into_iter().filter(|(chart, ..)| !has_eyes || chart.is_own()).collect();
+    let has_viewpoint = lab.shown_run().viewpoint.is_some();
+    let all: Vec<_> =
+        ChartKind::ALL.into_iter().filter(|(chart, ..)| !has_viewpoint || chart.is_own()).collect();
     let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
     html! {
         <div class="series" data-chart={chart.name()} data-windows={figure.table.rows.len().to_string()}>

@@ -1,4 +1,4 @@
-//! Two runs in lockstep: the row above the stages, and the panel that compares them.
+//! Comparing two runs in lockstep: the bar above the maps, and the comparison panel.
 
 mod table;
 pub(crate) mod texts;
@@ -34,7 +34,7 @@ pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
         return html! {};
     }
     let handle = handle.to(To::A);
-    let (chosen, same, calm) =
+    let (chosen, same, is_simple) =
         (lab.workspace.runs.chosen(), compare::is_same_run(&lab.workspace.runs), lab.page().is_simple());
     let side = |(sides, name, title): (Sides, &str, &'static str)| {
         let choose = handle.press(move |lab, _| lab.choose_sides(sides));
@@ -43,14 +43,14 @@ pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
     let keep = |_: Side| handle.press(move |lab, side| lab.workspace.end_comparison(side));
     html! {
         <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
-            if !calm {
+            if !is_simple {
                 <div class="compare-sides" role="group" aria-label={texts::CONTROLS_CHANGE}>
                     <span aria-hidden="true">{ texts::CONTROLS_CHANGE }</span>
                     { for Sides::ALL.into_iter().map(side) }
                 </div>
             }
             <p>{ texts::HAPPENS_ON_BOTH }
-                if !calm { { texts::panels_show(lab.shown_side().letter()) } }
+                if !is_simple { { texts::panels_show(lab.shown_side().letter()) } }
                 if same { <b>{ texts::SAME_SO_FAR }</b> }
             </p>
             <div class="compare-keep" role="group" aria-label={texts::END_COMPARISON}>

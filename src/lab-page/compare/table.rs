@@ -1,4 +1,4 @@
-//! What two runs come to: what differs between them, their promises, figures and charts.
+//! The comparison panel: how the settings of two runs differ, and their guarantees, metrics and charts.
 
 use std::rc::Rc;
 
@@ -37,8 +37,8 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
             <details data-control="compare-all" open={!lab.page().is_simple()}>
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
                 if is_long { { differs(&table.differs) } }
-                { verdicts(&table.verdicts) }
-                { figures(&table) }
+                { check_rows(&table.verdicts) }
+                { metric_rows(&table) }
                 <ChartView figure={Rc::new(latency.clone())} />
                 <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), handle) }</label>
                 <ChartView figure={Rc::new(spread.clone())} />
@@ -63,7 +63,7 @@ pub(crate) fn gist(table: &CompareTable, titles: &[String; 2]) -> Html {
     table.gist().into_iter().map(figure).collect()
 }
 
-/// Unfolded while B is still a copy.
+/// The suggested changes. Expanded while run B is still identical to run A.
 fn offered(presets: &[Preset], open: bool, changes: &str, handle: &Handle) -> Html {
     html! {
         <details class="compare-offered" data-control="compare-with" {open}>
@@ -111,7 +111,7 @@ fn way(trend: Trend) -> &'static str {
     }
 }
 
-fn verdicts(rows: &[ResultComparison]) -> Html {
+fn check_rows(rows: &[ResultComparison]) -> Html {
     let state = |check: &CheckResult| {
         let (look, state) = check.look();
         html! { <td class={classes!("compare-state", look)}>{ result_icon(check.sign()) }<span>{ state }</span></td> }
@@ -138,7 +138,7 @@ fn verdicts(rows: &[ResultComparison]) -> Html {
     }
 }
 
-fn figures(table: &CompareTable) -> Html {
+fn metric_rows(table: &CompareTable) -> Html {
     let row = |row: &MetricComparison| {
         let (class, metric) = (way(row.trend), &row.figure.metric);
         let raw = |value: Option<f64>| value.map(|value| value.to_string());

@@ -1,4 +1,4 @@
-//! Break a promise: by hand first, and then by a hunt for the smallest fault.
+//! The fault search panel. The user tries to violate a guarantee by hand, and can then search for the smallest fault that does.
 
 pub(crate) mod texts;
 
@@ -16,7 +16,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let fault_search = &lab.fault_search;
     let is_running = fault_search.search().is_some_and(|search| search.answer().is_none());
-    let promises =
+    let guarantees =
         LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.shown_run().shows_shards());
     let means =
         LIVE.iter().find(|checker| checker.name == fault_search.promise()).map(|checker| checker.explanation);
@@ -24,7 +24,7 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
         <section class="hunt" data-running={is_running.to_string()}>
             <label>{ texts::THE_PROMISE }
                 <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
-                    { options(promises.map(|checker| (checker.name, checker.title)), fault_search.promise()) }
+                    { options(guarantees.map(|checker| (checker.name, checker.title)), fault_search.promise()) }
                 </select></label>
             <p class="small">{ means }</p>
             if !lab.fault_search.shows_failure(lab.shown_run()) { <p data-control="hunt-own">{ own_try }</p> }

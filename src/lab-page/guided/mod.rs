@@ -1,4 +1,4 @@
-//! Below the stage of a guided run: one sentence, and what can be pressed.
+//! The strip below the map in a guided scene: one sentence and its buttons.
 
 pub(crate) mod texts;
 
@@ -20,53 +20,55 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
             <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
         };
     };
-    let talk = guide.dialogue(scene);
+    let dialogue = guide.dialogue(scene);
     let turn = |open: bool| {
         let explains = explains.clone();
         Callback::from(move |_: MouseEvent| explains.set(open))
     };
-    let (step, state) = step(&talk);
+    let (step, state) = step(&dialogue);
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
             if let Some(plot) = lab.guided.plot(&lab.workspace) { <ChartView figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
-            <div class="talk" data-step={step} data-state={state} data-id={talk.current_beat().name.clone()}>
-                if talk.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
-                <p class="say">{ told(&talk, talk.text()) }</p>
-                if let Some(answer) = talk.answer().filter(|_| !talk.is_bet_revealed()) {
+            <div class="talk" data-step={step} data-state={state} data-id={dialogue.current_beat().name.clone()}>
+                if dialogue.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
+                <p class="say">{ rich_text(&dialogue, dialogue.text()) }</p>
+                if let Some(answer) = dialogue.answer().filter(|_| !dialogue.is_bet_revealed()) {
                     <p class="bet">{ texts::YOUR_BET }<b>{ answer.say.clone() }</b></p>
                 }
                 <p class="row">
-                    { for talk.buttons(Vec::new()).into_iter().map(|one| button(one, handle)) }
-                    if talk.is_over() {
+                    { for dialogue.buttons(Vec::new()).into_iter().map(|one| button(one, handle)) }
+                    if dialogue.is_over() {
                         <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
                         <button type="button" data-control="open-in-lab" onclick={handle.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::PLAY_WITH_THIS }</button>
                         <a class="button primary" href="theatre.html#/chapter/1">{ texts::WHAT_NEXT }</a>
                     }
                 </p>
             </div>
-            if *explains && talk.is_over() { { why(&talk, turn(false)) } }
+            if *explains && dialogue.is_over() { { why(&dialogue, turn(false)) } }
         </section>
     }
 }
 
-/// For tools: the kind of beat, and its state.
-fn step(talk: &Dialogue<'_>) -> (&'static str, &'static str) {
-    match (&talk.current_beat().cue, talk.waits) {
+/// The kind of beat and its state, for `data-*` attributes.
+fn step(dialogue: &Dialogue<'_>) -> (&'static str, &'static str) {
+    match (&dialogue.current_beat().cue, dialogue.waits) {
         (Cue::Bet(_), true) => ("predict", "open"),
         (_, true) => ("do", "now"),
-        _ if talk.is_over() => ("meaning", "shown"),
-        _ if talk.ended => ("outcome", "shown"),
+        _ if dialogue.is_over() => ("meaning", "shown"),
+        _ if dialogue.ended => ("outcome", "shown"),
         _ => ("do", "watching"),
     }
 }
 
-/// Measured numbers stand out.
-fn told(talk: &Dialogue<'_>, text: &str) -> Html {
-    let part = |told: netsplit_scenario::claims::template::Phrase| match told.measures.as_str() {
-        "" | "bet" => linked(&told.text),
-        measures => html! { <span class="measured" data-outcome={measures.to_owned()}>{ told.text }</span> },
+/// Renders a text, with measured numbers highlighted.
+fn rich_text(dialogue: &Dialogue<'_>, text: &str) -> Html {
+    let part = |phrase: netsplit_scenario::claims::template::Phrase| match phrase.measures.as_str() {
+        "" | "bet" => linked(&phrase.text),
+        measures => {
+            html! { <span class="measured" data-outcome={measures.to_owned()}>{ phrase.text }</span> }
+        }
     };
-    talk.render_phrases(text).into_iter().map(part).collect()
+    dialogue.render_phrases(text).into_iter().map(part).collect()
 }
 
 fn button(Button { label: say, press, is_primary: main, .. }: Button, handle: &Handle) -> Html {
@@ -83,11 +85,11 @@ fn button(Button { label: say, press, is_primary: main, .. }: Button, handle: &H
     }
 }
 
-fn why(talk: &Dialogue<'_>, close: Callback<MouseEvent>) -> Html {
-    let (section, address) = &talk.scene.section;
+fn why(dialogue: &Dialogue<'_>, close: Callback<MouseEvent>) -> Html {
+    let (section, address) = &dialogue.scene.section;
     html! {
         <div class="why" role="dialog" aria-label={texts::WHY}>
-            { for talk.scene.why.iter().map(|text| html! { <p>{ told(talk, text) }</p> }) }
+            { for dialogue.scene.why.iter().map(|text| html! { <p>{ rich_text(dialogue, text) }</p> }) }
             <p>{ texts::READ_MORE }<a href={address.clone()} target="_blank" rel="noopener noreferrer">{ section.clone() }</a></p>
             <button type="button" data-control="why-close" onclick={close}>{ texts::CLOSE }</button>
         </div>

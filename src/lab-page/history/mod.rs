@@ -1,4 +1,4 @@
-//! The page that judges a history from a file: its operations, the verdict of every model, and the witness.
+//! The page that checks a history from a file. It shows the operations, the result for each model, and the witness.
 
 pub(crate) mod texts;
 
@@ -74,7 +74,7 @@ fn read_file(handle: &Handle, file: &File) {
     }
 }
 
-/// Asks what the columns of a table mean. What is known is chosen already.
+/// Asks what each column of a table means. Recognised columns are preselected.
 fn columns(unclear: &Unclear, handle: &Handle) -> Html {
     let field = |(at, sought): (usize, &Sought)| {
         let choose = handle.enter(move |lab, _, place| lab.history.choose_column(at, place.parse().ok()));
@@ -162,7 +162,7 @@ fn verdict(verdict: &Judgement, history: &History, handle: &Handle) -> Html {
     }
 }
 
-/// Of a long history, those around the witness.
+/// Draws the operations. For a long history, draws only those around the witness.
 fn operations_of(opened: &Opened, history: &History) -> Html {
     let verdict = opened.verdicts.iter().find(|verdict| verdict.name == history.model());
     let lit = verdict.map_or(&[][..], |verdict| &verdict.operations);

@@ -1,4 +1,4 @@
-//! The page that judges histories, and the worker that reads them.
+//! Tests the page that checks histories, and the worker that parses them.
 
 use netsplit_lab::history::FILE_BYTES;
 use netsplit_lab::shell::To;
@@ -6,7 +6,7 @@ use netsplit_lab::shell::To;
 use crate::shell::tests::{TestWorkers, page, picture, values};
 
 #[test]
-fn a_history_is_read_judged_and_drawn() {
+fn a_history_is_read_checked_and_drawn() {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
     let (mut lab, html) = picture(lab, "history");
@@ -34,7 +34,7 @@ fn a_history_is_read_judged_and_drawn() {
     lab.history.choose_key("y".to_owned());
     let (mut lab, html) = picture(lab, "history");
     assert_eq!(values(&html, "data-lit").len(), 2);
-    // A bad file is explained, and what was open stays.
+    // An invalid file is explained, and the open history stays open.
     workers.take(lab.dispatch(To::A, &|lab, _| {
         lab.history.open_file(&mut lab.workspace.out, "wrong.txt", Ok("hello".to_owned()));
     }));

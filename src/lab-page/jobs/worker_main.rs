@@ -1,5 +1,5 @@
-//! The worker: a second module, loaded only for long work. Tasks come in as bytes, and reports go out as bytes. What the work
-//! is, `experiments` knows.
+//! The web worker: a separate module, loaded only for long jobs. It receives tasks and sends reports, both as bytes. The work
+//! itself is defined in `experiments`.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,13 +10,13 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
 
-/// A worker reports, and looks for new tasks, this often.
+/// How often the worker reports and checks for new tasks.
 const SLICE_MS: f64 = 30.0;
 
 fn main() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let bench = Rc::new(RefCell::new(Bench::default()));
-    // A message to oneself comes back at once; a timer would be delayed by the browser.
+    // A message to itself arrives immediately, whereas the browser would delay a timer.
     let Ok(channel) = MessageChannel::new() else { return };
     let again = channel.port2();
     let on_slice = {
@@ -32,9 +32,9 @@ fn main() {
             match task_of(&bytes) {
                 Some(task) => {
                     bench.borrow_mut().begin(task);
-                    knock(&again);
+                    schedule_slice(&again);
                 }
-                // The page can't read an empty report, and says that the versions differ.
+                // The page can't decode an empty report, so it reports a version mismatch.
                 None => post(&scope, &Array::of1(&Uint8Array::new_with_length(0))),
             }
         })
@@ -56,7 +56,7 @@ fn slice(scope: &DedicatedWorkerGlobalScope, bench: &Rc<RefCell<Bench>>, again: 
         send(scope, &reports);
     }
     if bench.is_busy() {
-        knock(again);
+        schedule_slice(again);
     }
 }
 
@@ -64,11 +64,11 @@ fn now_ms(scope: &DedicatedWorkerGlobalScope) -> f64 {
     scope.performance().map_or(f64::INFINITY, |performance| performance.now())
 }
 
-fn knock(again: &MessagePort) {
+fn schedule_slice(again: &MessagePort) {
     let _ = again.post_message(&wasm_bindgen::JsValue::NULL);
 }
 
-/// An empty list says that the worker has loaded.
+/// An empty list signals that the worker has loaded.
 fn send(scope: &DedicatedWorkerGlobalScope, reports: &[Report]) {
     let list: Array =
         reports.iter().map(|report| Uint8Array::from(report_bytes(report).as_slice())).collect();

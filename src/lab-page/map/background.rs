@@ -12,12 +12,12 @@ use crate::widgets::shapes::{circle, line, path, px, rect, text};
 const TINTS: [&str; 3] = ["land side-0", "land side-1", "land side-2"];
 const CORNER: f64 = 7.0;
 
-pub(crate) fn ground(stage: &MapPicture) -> Html {
-    // One path for each tint, or seams would show between its pieces.
+pub(crate) fn ground(picture: &MapPicture) -> Html {
+    // One path per tint, or seams would show between the pieces.
     let land = |(tint, class): (usize, &'static str)| {
         let mut d = String::new();
         for (_, corners) in
-            stage.lands.pieces.iter().filter(|(side, _)| usize::from(*side) % TINTS.len() == tint)
+            picture.lands.pieces.iter().filter(|(side, _)| usize::from(*side) % TINTS.len() == tint)
         {
             for (place, corner) in corners.iter().enumerate() {
                 d += &format!("{}{} {}", if place == 0 { 'M' } else { 'L' }, px(corner.x), px(corner.y));
@@ -28,10 +28,10 @@ pub(crate) fn ground(stage: &MapPicture) -> Html {
     html! {
         <>
             <g>{ for TINTS.into_iter().enumerate().filter_map(land) }</g>
-            if let Some((corner, width)) = stage.map {
+            if let Some((corner, width)) = picture.map {
                 <image href={file_address("static/land.svg")} x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
             }
-            <g>{ for stage.lands.rifts.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
+            <g>{ for picture.lands.rifts.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
         </>
     }
 }
@@ -50,7 +50,7 @@ pub(crate) fn card(area: Rect, title: &str) -> Html {
     html! { <>{ rect("floor", area, CORNER) }{ path("board", header) }{ text("title", centre.x, top + 17.0, title) }</> }
 }
 
-/// Below its nodes. All of it takes the pointer.
+/// A site card, drawn below its nodes. Its whole area receives pointer events.
 pub(crate) fn site_card(site: &SiteCard, prefix: &str) -> Html {
     let Rect { centre, half_width, half_height } = site.ground;
     let header = Point::new(centre.x, centre.y - half_height + SIGN / 2.0);

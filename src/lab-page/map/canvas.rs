@@ -1,4 +1,4 @@
-//! The canvases, painted at every frame past the virtual DOM: the messages on the stage, and the space-time diagram.
+//! Paints the canvases on every frame, bypassing the virtual DOM: the messages on the map, and the space-time diagram.
 
 use std::f64::consts::TAU;
 
@@ -11,7 +11,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::browser::platform;
 
-/// In pixels, at the left edge.
+/// The width of a name at the left edge, in pixels.
 const NAME: f64 = 38.0;
 
 pub(crate) struct Painter {
@@ -33,8 +33,8 @@ impl Painter {
     }
 
     pub(crate) fn read_colours(&mut self) {
-        // Browsers return a custom property as it was written. Only as the `color` of an element is it resolved for the theme,
-        // and the canvas has no other use for one.
+        // Browsers return a custom property as it was written, and resolve it for the theme only when it is an element's
+        // `color`. The canvas doesn't otherwise use its `color`.
         let Ok(Some(computed)) = window().get_computed_style(&self.canvas) else { return };
         let value = |name: &str| computed.get_property_value(name).unwrap_or_default();
         let colour = |(name, _): &(&str, &str)| {
@@ -45,7 +45,7 @@ impl Painter {
         self.font = format!("12px {}", value("font-family"));
     }
 
-    /// Setting the size takes longer than clearing, so that happens only if it has changed.
+    /// Resizing is slower than clearing, so the canvas is resized only if its size has changed.
     pub(crate) fn begin(&mut self, size: Size, ratio: f64) -> &CanvasRenderingContext2d {
         if size != self.size || (ratio - self.ratio).abs() > 1e-9 {
             (self.size, self.ratio) = (size, ratio);
@@ -61,7 +61,7 @@ impl Painter {
 
     pub(crate) fn messages(&mut self, size: Size, flights: &[Flight]) {
         // On a projector the canvas is enlarged.
-        let scale = self.canvas.parent_element().map_or(1.0, |stage| platform::map_scale(&stage));
+        let scale = self.canvas.parent_element().map_or(1.0, |map| platform::map_scale(&map));
         let context = self.begin(size, (window().device_pixel_ratio() * scale).clamp(1.0, 4.0));
         context.set_line_join("round");
         context.set_line_cap("round");
@@ -119,8 +119,8 @@ impl Pen for Painter {
     }
 }
 
-/// A message is a dot, hollow if it is a client's request or a response. A cross is a lost message. One
-/// that is held has a ring and two bars, as on a pause button.
+/// Draws a message as a dot, hollow for a client's request or a response. A lost message is a cross. A held message has a ring
+/// and two bars, like a pause button.
 pub(crate) fn message(flight: &Flight, pen: &mut dyn Pen) {
     let (at, strength) = (flight.at, flight.strength.clamp(0.0, 1.0));
     let around = |x: f64, y: f64| Point::new(at.x + x, at.y + y);

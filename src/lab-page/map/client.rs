@@ -1,4 +1,4 @@
-//! A client on the map: a label with its name and its latency, and its trouble in a second line.
+//! A client on the map: a label with its name and latency, and any problem on a second line.
 
 use netsplit_lab::geometry::{Point, Rect};
 use netsplit_lab::map::health::Trouble;
@@ -11,10 +11,10 @@ use crate::widgets::prelude::*;
 use crate::widgets::shapes::{fitted, rect, symbol, translate};
 
 const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
-/// The width of the person with the gap after it.
+/// The width of the person icon, including the gap after it.
 const ICON: f64 = 18.0;
 const FONT_SIZE: f64 = 16.0;
-/// The widest second line. A longer one gets a smaller font.
+/// The maximum width of the second line. A longer one gets a smaller font.
 const LABEL_ROOM: f64 = 106.0;
 
 pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Option<&Handle>) -> Html {
@@ -38,7 +38,7 @@ pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Op
         (Some(trouble), Some(handle)) => {
             let (onclick, onkeydown) = handle
                 .press_or_key(move |lab, side| lab.why.open(&mut lab.workspace, side, trouble.subject()));
-            // It reaches below the label, so that a finger can hit it.
+            // The hit area extends below the label, so that it is large enough for a finger.
             let reach = Rect::around(Point::new(0.0, first / 2.0 + second - 4.0), side, second - 2.0);
             html! {
                 <g class="why-button" role="button" data-why={endpoint.name.clone()} {onclick} {onkeydown}

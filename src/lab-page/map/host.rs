@@ -1,4 +1,4 @@
-//! A stage on the page: its elements, its canvas, its size and its pointers. A comparison has two.
+//! Hosts one map on the page: its elements, canvas, size and pointer listeners. A comparison has two.
 
 use std::rc::Rc;
 
@@ -18,18 +18,18 @@ use crate::widgets::prelude::*;
 
 struct Attached {
     brush: Painter,
-    _hands: Vec<EventListener>,
+    _listeners: Vec<EventListener>,
     _watch: Option<Watch>,
 }
 
 pub(crate) struct MapHost {
-    /// In front of every id: nothing, or [`platform::OF_B`].
+    /// The prefix of every id: empty, or [`platform::OF_B`].
     prefix: &'static str,
     handle: Handle,
     element: NodeRef,
     canvas: NodeRef,
-    /// `None` for the second stage while nothing is compared.
-    stage: Option<Rc<MapPicture>>,
+    /// `None` for the second map when there is no comparison.
+    picture: Option<Rc<MapPicture>>,
     attached: Option<Attached>,
     flights: Vec<Flight>,
 }
@@ -49,7 +49,7 @@ impl MapHost {
             handle,
             element: NodeRef::default(),
             canvas: NodeRef::default(),
-            stage: None,
+            picture: None,
             attached: None,
             flights: Vec::new(),
         }
@@ -58,23 +58,23 @@ impl MapHost {
     /// Returns whether anything changed.
     pub(crate) fn renew(&mut self) -> bool {
         if !self.prefix.is_empty() && !self.handle.read().is_comparing() {
-            return self.stage.take().is_some();
+            return self.picture.take().is_some();
         }
-        let stage = self.handle.look(|lab, side| lab.picture(side));
-        let is_new = self.stage.as_deref() != Some(&stage);
+        let picture = self.handle.look(|lab, side| lab.picture(side));
+        let is_new = self.picture.as_deref() != Some(&picture);
         if is_new {
-            self.stage = Some(stage.into());
+            self.picture = Some(picture.into());
         }
         is_new
     }
 
     /// The title is for comparisons.
     pub(crate) fn view(&self, handle: &Handle, title: Option<&String>) -> Html {
-        let Some(stage) = &self.stage else { return html! {} };
+        let Some(picture) = &self.picture else { return html! {} };
         let handle = handle.to(self.handle.target());
 
         html! {
-            <MapView stage={stage.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
+            <MapView picture={picture.clone()} handle={handle.clone()} prefix={self.prefix} title={title.cloned().unwrap_or_default()}
                 canvas={self.canvas.clone()} ground={self.element.clone()}>
                 { crate::results::status::why_badges(&handle) }
                 <MenuView {handle} />
@@ -95,7 +95,8 @@ impl MapHost {
         let Some(brush) = Painter::new(canvas) else { return };
         let handle = self.handle.clone();
         let _watch = watch(&element, move |element| measure(&handle, element));
-        self.attached = Some(Attached { brush, _hands: input::listeners(&element, &self.handle), _watch });
+        self.attached =
+            Some(Attached { brush, _listeners: input::listeners(&element, &self.handle), _watch });
     }
 
     pub(crate) fn measure(&self) {
@@ -110,18 +111,18 @@ impl MapHost {
         }
     }
 
-    /// Draws the messages, and writes what changes at every frame into the elements.
+    /// Draws the messages, and updates the attributes that change on every frame.
     pub(crate) fn paint(&mut self) {
-        let (Some(stage), Some(attached)) = (&self.stage, &mut self.attached) else { return };
+        let (Some(picture), Some(attached)) = (&self.picture, &mut self.attached) else { return };
         let flights = &mut self.flights;
         let (now, hash, over) = self.handle.look(|lab, side| {
             lab.map(side).flights(flights);
             (lab.run(side).session.now(), lab.run(side).session.hash(), lab.maps[side].hovered().is_some())
         });
-        attached.brush.messages(stage.size, flights);
+        attached.brush.messages(picture.size, flights);
         let Some(element) = self.element.cast::<Element>() else { return };
         let lab = self.handle.read();
-        let told = [
+        let attributes = [
             ("data-run-time-ns", now.0.to_string()),
             ("data-in-flight", flights.len().to_string()),
             ("data-run-hash", hex(hash)),
@@ -129,8 +130,8 @@ impl MapHost {
             ("data-playing", lab.clock().playing.to_string()),
             ("data-replaying", lab.clock().rebuilding.to_string()),
         ];
-        for (name, value) in told {
-            // Fails only for a bad name.
+        for (name, value) in attributes {
+            // Fails only for an invalid name.
             let _ = element.set_attribute(name, &value);
         }
     }

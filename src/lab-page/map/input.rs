@@ -21,7 +21,7 @@ struct MapEvents {
 }
 
 impl MapEvents {
-    /// In the map's own pixels, which a projector enlarges.
+    /// The event's position in map pixels, which are enlarged on a projector.
     fn place(&self, event: &MouseEvent) -> Point {
         let at = diagram_input::place(&self.element, event);
         let scale = platform::map_scale(&self.element);
@@ -61,7 +61,7 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
             map.left(event, |lab, side, _| lab.maps[side].cancel(&mut lab.workspace));
         }),
         listen(element, "contextmenu", &map, |map, event: &MouseEvent| {
-            // The menu keeps the browser's own, for copying numbers.
+            // Inside a menu, keep the browser's context menu, so that numbers can be copied.
             let touched = event.target_dyn_into::<Element>();
             if let Some(touched) = touched.filter(|on| matches!(on.closest(".menu"), Ok(None))) {
                 event.prevent_default();
@@ -85,8 +85,8 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
                 map.handle.act(move |lab, side| lab.maps[side].zoom(at, closer));
             }
         }),
-        // A finger on a node or a client drags it. Anywhere else it may scroll the page, and then the browser takes the pointer
-        // away. In an embed it may do so from everywhere.
+        // A finger on a node or a client drags it. Anywhere else it may scroll the page, in which case the browser cancels the
+        // pointer. In an embed it may scroll from anywhere.
         listen(element, "touchstart", &map, |_, event: &Event| {
             let is_on_endpoint = |on: &Element| {
                 matches!(on.closest("[data-node], [data-client], [data-site]"), Ok(Some(_)))
@@ -96,11 +96,11 @@ pub(crate) fn listeners(element: &Element, handle: &Handle) -> Vec<EventListener
                 event.prevent_default();
             }
         }),
-        // Or the tap would also press what has just opened below the finger.
+        // Otherwise the tap would also click whatever has just opened under the finger.
         listen(element, "touchend", &map, |_, event: &Event| {
             if event.cancelable() && event.target_dyn_into().is_some_and(|on| !presses_itself(&on)) {
                 event.prevent_default();
-                // This also keeps the browser from ending what is being typed, so that is done here.
+                // That also stops the browser from blurring the field being edited, so blur it here.
                 let typed = document().active_element().and_then(|on| on.dyn_into::<HtmlInputElement>().ok());
                 let _ = typed.map(|field| field.blur());
             }
@@ -119,7 +119,7 @@ fn down(map: &MapEvents, event: &PointerEvent) {
     if is_finger && map.pinch.borrow_mut().down(event.pointer_id(), at) > 1 {
         return map.handle.act(|lab, side| lab.maps[side].cancel(&mut lab.workspace));
     }
-    // Refused if the pointer is gone already.
+    // Fails if the pointer is already gone.
     let _ = map.element.set_pointer_capture(event.pointer_id());
     let (on, touch) = (target_under(&touched), event.pointer_type() != "mouse");
     map.handle.act(move |lab, side| lab.press_map(side, on, at, touch));

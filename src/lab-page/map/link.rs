@@ -51,7 +51,7 @@ fn stroke(
     }
 }
 
-/// Whatever lies on the link lets clicks through, so that they cut or heal it. The label beside a cable opens its menu.
+/// Labels on the link let clicks through, so that a click cuts or heals it. The label beside a link opens its menu.
 pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
     if mark.label.is_none() && mark.cross.is_none() && mark.limit.is_none() {
         return None;

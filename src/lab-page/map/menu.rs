@@ -1,4 +1,4 @@
-//! The menu of a node, a client or a link, beside it on the stage.
+//! The menu of a node, client or link, shown next to it on the map.
 
 use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::map::menu::model::{Command, Item, Menu};
@@ -37,13 +37,12 @@ pub(crate) fn MenuView(HandleProps { handle }: &HandleProps) -> Html {
     html.unwrap_or_default()
 }
 
-/// What the place of a menu depends on: the middle and the radius of its subject, the size of the stage, and the number of
-/// lines.
+/// The inputs that determine a menu's position: its subject's centre and radius, the map's size, and the number of lines.
 type Place = (Point, f64, Size, usize);
 
-/// On the side with more room, and never beyond the edges of the stage.
+/// Positions the menu on the side with more room, within the bounds of the map.
 fn put(card: &HtmlElement, &(at, reach, size, _): &Place) {
-    let scale = card.parent_element().map_or(1.0, |stage| map_scale(&stage));
+    let scale = card.parent_element().map_or(1.0, |map| map_scale(&map));
     let (at, reach) = (Point::new(at.x * scale, at.y * scale), reach * scale);
     let size = Size { width: size.width * scale, height: size.height * scale };
     let (width, height) = (f64::from(card.offset_width()), f64::from(card.offset_height()));
@@ -137,7 +136,7 @@ pub(crate) fn choices(
     }
 }
 
-/// Folded, because it is rarely needed.
+/// A group of items, collapsed because it is rarely needed.
 pub(crate) fn group(lab: &Lab, group: Menu, of: Target, handle: &Handle) -> Html {
     let side = handle.side(lab);
     let Menu { name, title, now, items, fields, .. } = group;

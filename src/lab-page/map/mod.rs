@@ -1,4 +1,4 @@
-//! The stage: links below, the canvas of messages, endpoints above. One unit is one CSS pixel.
+//! The map, in layers: links at the bottom, then the canvas of messages, then the endpoints. One unit is one CSS pixel.
 
 pub(crate) mod background;
 pub(crate) mod canvas;
@@ -29,14 +29,14 @@ use node::node;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct MapProps {
-    pub(crate) stage: Rc<MapPicture>,
+    pub(crate) picture: Rc<MapPicture>,
     pub(crate) handle: Handle,
     pub(crate) canvas: NodeRef,
     pub(crate) ground: NodeRef,
-    /// In front of every id: the second stage of a comparison needs its own.
+    /// The prefix of every id, because the second map of a comparison needs its own ids.
     #[prop_or_default]
     pub(crate) prefix: &'static str,
-    /// In a comparison: which run this is.
+    /// The run's title in a comparison.
     #[prop_or_default]
     pub(crate) title: AttrValue,
     pub(crate) children: Html,
@@ -44,9 +44,9 @@ pub(crate) struct MapProps {
 
 #[component]
 pub(crate) fn MapView(props: &MapProps) -> Html {
-    let (size, handle) = (props.stage.size, &props.handle);
-    // Newcomers zoom with two fingers or the wheel. The button to undo that appears when it is needed.
-    let (calm, fitted) = handle.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
+    let (size, handle) = (props.picture.size, &props.handle);
+    // The simple layout zooms only by pinch or wheel. The button that resets the zoom appears when it is needed.
+    let (is_simple, fitted) = handle.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
     let view_box = format!("0 0 {:.0} {:.0}", size.width, size.height);
     let fit = handle.press(|lab, side| lab.maps[side].fit(&lab.workspace));
     let middle = Point::new(size.width / 2.0, size.height / 2.0);
@@ -56,31 +56,31 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
     html! {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
-            if !calm { <WatchedKey handle={handle.clone()} /> }
+            if !is_simple { <WatchedKey handle={handle.clone()} /> }
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::STAGE}>
-                <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.stage) }</svg>
+                <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
-                    { ways(&props.stage, prefix) }
-                    if let Some((from, to)) = props.stage.swipe {
+                    { lower_layer(&props.picture, prefix) }
+                    if let Some((from, to)) = props.picture.swipe {
                         <line class="swipe" x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
                     }
                 </svg>
                 <canvas class="layer" ref={props.canvas.clone()} aria-hidden="true"></canvas>
                 <svg class="layer sites" viewBox={view_box} role="group" aria-label={texts::NODES_AND_CLIENTS}>
-                    { endpoints(&props.stage, prefix, Some(handle)) }
+                    { endpoints(&props.picture, prefix, Some(handle)) }
                 </svg>
-                if let Some(site) = &props.stage.inside {
+                if let Some(site) = &props.picture.inside {
                     <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, handle.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
                 }
-                if !props.stage.leaderless.is_empty() { <p class="leaderless">{ props.stage.leaderless.clone() }</p> }
-                if !calm {
+                if !props.picture.leaderless.is_empty() { <p class="leaderless">{ props.picture.leaderless.clone() }</p> }
+                if !is_simple {
                 <button type="button" class="quiet closer" data-control="closer" title={texts::ZOOM_IN_WITH_KEY}
                     aria-label={texts::ZOOM_IN} onclick={closer}>{ icon(Icon::CLOSER) }</button>
                 <button type="button" class="quiet further" data-control="further" title={texts::ZOOM_OUT_WITH_KEY}
                     aria-label={texts::ZOOM_OUT} onclick={further}>{ icon(Icon::FURTHER) }</button>
                 }
-                if !calm || !fitted {
+                if !is_simple || !fitted {
                 <button type="button" class="quiet fit" data-control="fit" title={texts::SHOW_EVERYTHING}
                     aria-label={texts::SHOW_EVERYTHING} onclick={fit}>{ icon(Icon::FIT) }</button>
                 }
@@ -91,11 +91,11 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
     }
 }
 
-/// What is drawn below the messages.
-pub(crate) fn ways(stage: &MapPicture, prefix: &str) -> Html {
+/// The layer below the messages.
+pub(crate) fn lower_layer(picture: &MapPicture, prefix: &str) -> Html {
     html! {
         <>
-            // Both stages of a comparison use these.
+            // Both maps of a comparison use these.
             if prefix.is_empty() {
                 <defs>
                     <marker id="one-way" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="7"
@@ -107,28 +107,28 @@ pub(crate) fn ways(stage: &MapPicture, prefix: &str) -> Html {
                     </marker>
                 </defs>
             }
-            <g>{ for stage.ghost.iter().map(ghost) }</g>
-            { for stage.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
-            { for stage.cards.iter().map(|one| site_card(one, prefix)) }
-            <g class={(stage.links.len() > LABELLED_LINKS).then_some("dense")}>
-                { for stage.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
+            <g>{ for picture.ghost.iter().map(ghost) }</g>
+            { for picture.links.iter().filter(|mark| mark.is_cable).map(|mark| link(mark, prefix)) }
+            { for picture.cards.iter().map(|one| site_card(one, prefix)) }
+            <g class={(picture.links.len() > LABELLED_LINKS).then_some("dense")}>
+                { for picture.links.iter().filter(|mark| !mark.is_cable).map(|mark| link(mark, prefix)) }
             </g>
-            { for stage.moves.iter().map(moving) }
+            { for picture.moves.iter().map(moving) }
         </>
     }
 }
 
-/// What is drawn above the messages. A saved picture has no menu buttons, so it passes no `handle`.
-pub(crate) fn endpoints(stage: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
+/// The layer above the messages. A saved picture has no menu buttons, so it passes no `handle`.
+pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
     html! {
         <>
-            { for stage.links.iter().filter_map(|mark| link::labels(mark, handle)) }
-            { for stage.clients.iter().map(|mark| client(mark, stage.detail, prefix, handle)) }
-            { for stage.nodes.iter().map(|mark| node(mark, stage, prefix, handle)) }
-            { crate::map::keys::overlay(stage) }
-            { shapes::text("map-hint", stage.size.width / 2.0, stage.size.height - 10.0, stage.hint) }
+            { for picture.links.iter().filter_map(|mark| link::labels(mark, handle)) }
+            { for picture.clients.iter().map(|mark| client(mark, picture.detail, prefix, handle)) }
+            { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
+            { crate::map::keys::overlay(picture) }
+            { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             // A map of the world has no scale that is right everywhere.
-            if stage.cards.is_empty() || stage.inside.is_some() { { scale(stage) } }
+            if picture.cards.is_empty() || picture.inside.is_some() { { scale(picture) } }
         </>
     }
 }
@@ -154,9 +154,9 @@ fn menu_button(target: Target, name: &str, at: Point, handle: &Handle) -> Html {
     }
 }
 
-fn scale(stage: &MapPicture) -> Html {
-    let (length, text) = &stage.scale;
-    let y = stage.size.height - 18.0;
+fn scale(picture: &MapPicture) -> Html {
+    let (length, text) = &picture.scale;
+    let y = picture.size.height - 18.0;
     let path = format!("M16 {}v6h{}v-6", px(y - 6.0), px(*length));
     html! {
         <g class="scale" aria-label={texts::scale(text)} role="img">
@@ -171,7 +171,7 @@ fn scale(stage: &MapPicture) -> Html {
 fn WatchedKey(HandleProps { handle }: &HandleProps) -> Html {
     let (keys, watched) =
         handle.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
-    // Both stages of a comparison use the same key.
+    // Both maps of a comparison use the same key.
     let choose = handle.to(To::A).enter(|lab, _, key| lab.workspace.watch(Key(key.parse().unwrap_or(0))));
     html! {
         if keys > 1 {

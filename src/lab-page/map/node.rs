@@ -17,17 +17,17 @@ const CROWN: &str = "M-12 0l-2-15 8 7 6-10 6 10 8-7-2 15z";
 const CHECK: &str = "M-9.5 0l7 7.5 12.5-15";
 const CROSS: &str = "M-8-8l16 16m0-16l-16 16";
 const PAUSE: &str = "M-5-9v18M5-9v18";
-/// The fringe below the sign of a shop.
+/// The awning below a shop's sign.
 const AWNING: &str = "M-53-1a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0a10.6 5 0 0 0 21.2 0z";
 const CENTRE: Point = Point { x: 0.0, y: 0.0 };
 
-pub(super) fn node(mark: &NodeMark, stage: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
-    let (endpoint, radius) = (&mark.endpoint, stage.detail.radius());
+pub(super) fn node(mark: &NodeMark, picture: &MapPicture, prefix: &str, handle: Option<&Handle>) -> Html {
+    let (endpoint, radius) = (&mark.endpoint, picture.detail.radius());
     let class = classes!(
         "site",
         "node",
-        (stage.detail != Detail::Cards).then_some("compact"),
-        (stage.detail == Detail::Dots).then_some("disc"),
+        (picture.detail != Detail::Cards).then_some("compact"),
+        (picture.detail == Detail::Dots).then_some("disc"),
         mark.state.map(ReplicaState::id),
         mark.leads.then_some("leads"),
         endpoint.selected.then_some("selected"),
@@ -38,8 +38,8 @@ pub(super) fn node(mark: &NodeMark, stage: &MapPicture, prefix: &str, handle: Op
     let id = prefix.to_owned() + &element_id(Target::Endpoint(mark.node.into()));
     let blocks: Vec<&str> = mark.blocks.iter().map(|block| block.label.as_str()).collect();
     // With sharding, the node's keys are drawn on a tray that takes the place of the disc.
-    let has_tray = stage.is_sharded && stage.detail != Detail::Dots;
-    let tray = netsplit_lab::map::keys::dots::tray(CENTRE, stage.detail);
+    let has_tray = picture.is_sharded && picture.detail != Detail::Dots;
+    let tray = netsplit_lab::map::keys::dots::tray(CENTRE, picture.detail);
     let own_card = Extent { above: mark.cell.above + SIGN, ..mark.cell }.around(CENTRE);
     html! {
         <g key={id.clone()} {class} transform={translate(endpoint.at)}>
@@ -57,12 +57,12 @@ pub(super) fn node(mark: &NodeMark, stage: &MapPicture, prefix: &str, handle: Op
                 }
             </g>
             // The label says all this already; a screen reader need not read it twice.
-            if stage.detail != Detail::Dots {
+            if picture.detail != Detail::Dots {
                 <g aria-hidden="true">
-                    if !stage.is_sharded { { face(mark, stage.detail) } }
-                    { words(mark, stage) }
-                    { rank(mark, stage.detail) }
-                    if stage.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
+                    if !picture.is_sharded { { face(mark, picture.detail) } }
+                    { words(mark, picture) }
+                    { rank(mark, picture.detail) }
+                    if picture.keys.as_ref().is_none_or(|keys| keys.has_letters) { { shards(mark) } }
                 </g>
             }
             if let Some(handle) = handle.filter(|_| endpoint.selected && !endpoint.moving) {
@@ -72,7 +72,7 @@ pub(super) fn node(mark: &NodeMark, stage: &MapPicture, prefix: &str, handle: Op
     }
 }
 
-/// The content of the disc: a value, a number of writes, or a sign.
+/// The content of the disc: a value, a number of writes, or a symbol.
 fn face(mark: &NodeMark, detail: Detail) -> Html {
     let (radius, has_words) = (detail.radius(), detail == Detail::Cards);
     let sign = |d| symbol("glyph", d, CENTRE, radius / Detail::Cards.radius());
@@ -91,7 +91,7 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
         (Some(ReplicaState::Down), ..) => sign(CROSS),
         (Some(ReplicaState::Unreachable), ..) => figure("?"),
         (Some(ReplicaState::Uncommitted(writes)), ..) => figure(&format!("+{writes}")),
-        // Without words, only the minus tells it from a diverged replica for those who can't see the colour.
+        // Without a label, only the minus sign distinguishes it from a diverged replica for users who can't see the colour.
         (Some(ReplicaState::Behind(writes)), ..) if !has_words => figure(&format!("−{writes}")),
         (Some(ReplicaState::Behind(writes) | ReplicaState::Diverged(writes)), ..) => {
             figure(&writes.to_string())
@@ -99,12 +99,12 @@ fn face(mark: &NodeMark, detail: Detail) -> Html {
     }
 }
 
-fn words(mark: &NodeMark, stage: &MapPicture) -> Html {
+fn words(mark: &NodeMark, picture: &MapPicture) -> Html {
     let (name, Extent { side, above, .. }) = (mark.endpoint.name.as_str(), mark.cell);
     let queue = if mark.queue > 1 { texts::queued(mark.queue) } else { String::new() };
-    if stage.detail != Detail::Cards {
-        let note = match mark.state.filter(|state| stage.is_sharded && *state != ReplicaState::UpToDate) {
-            // The keys fill the tray, and its colour must not be the only sign.
+    if picture.detail != Detail::Cards {
+        let note = match mark.state.filter(|state| picture.is_sharded && *state != ReplicaState::UpToDate) {
+            // The keys fill the tray, and colour must not be the only cue.
             Some(ReplicaState::Behind(writes)) => format!("−{writes}"),
             Some(ReplicaState::Unreachable) => "?".to_owned(),
             Some(_) => mark.label.clone(),
@@ -116,18 +116,18 @@ fn words(mark: &NodeMark, stage: &MapPicture) -> Html {
     let has_header = mark.housing == Housing::Card;
     let state = match mark.state {
         // The tray has no room for the number.
-        Some(state @ ReplicaState::Behind(_)) if stage.is_sharded => state.description(),
+        Some(state @ ReplicaState::Behind(_)) if picture.is_sharded => state.description(),
         _ => mark.label.clone(),
     };
     let parts = [if has_header { "" } else { name }, &mark.badge, &queue];
-    // A long role does without the dots before it gets smaller.
+    // A long role drops the dots before its font shrinks.
     let is_long =
         netsplit_lab::map::layout::detail::text_width(&joined(&parts, " · "), 13.0) > 2.0 * side - 8.0;
     let role = joined(&parts, if is_long { " " } else { " · " });
     html! {
         <>
             if has_header { { fitted("title", -above - 7.0, name, 16.0, 2.0 * side) } }
-            if has_header && stage.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
+            if has_header && picture.has_shops { { symbol("awning", AWNING, Point::new(0.0, -above), side / 53.0) } }
             { fitted("state", 42.0, &state, 14.5, 2.0 * side - 8.0) }
             { fitted("badge", 58.0, &role, 13.0, 2.0 * side - 8.0) }
         </>

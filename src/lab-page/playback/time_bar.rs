@@ -18,7 +18,7 @@ pub(crate) struct BarProps {
     pub(crate) moving: Moving,
 }
 
-/// What moves at every frame. It is written straight into the elements, past the virtual DOM.
+/// The parts that move on every frame. They are updated directly, bypassing the virtual DOM.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Moving {
     scrub: NodeRef,
@@ -36,7 +36,7 @@ impl Moving {
         if let Some(scrub) = self.scrub.cast::<HtmlInputElement>() {
             scrub.set_max(&format!("{:.6}", end.as_ms()));
             scrub.set_value(&format!("{:.6}", shown.as_ms()));
-            // Fails only for a bad name.
+            // Fails only for an invalid name.
             let _ = scrub.set_attribute("aria-valuetext", &words);
         }
         if let Some(track) = self.track.cast::<Element>() {
@@ -86,7 +86,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let marks = lab.shown_run().marks();
     let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
     let words = units::speed(SPEEDS[speed]);
-    // A newcomer needs only play and the slider.
+    // The simple layout has only the play button and the slider.
     let few = lab.page().is_simple() && !lab.page().steps
         || lab.present.is_on() && !lab.present.showing().stops.is_empty();
     html! {

@@ -1,4 +1,4 @@
-//! The three ways onto the list: the open run, a choice from the shelves, and a pasted link.
+//! The three ways to add to the presentation list: the open run, an entry from the catalogue, and a pasted link.
 
 use std::rc::Rc;
 
@@ -27,12 +27,12 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
             platform::fetch(FILES[0], with_scenes.into());
         }
     });
-    // A button adds, and not the choice itself: on some systems every arrow key is a choice.
+    // Adding takes a button, because on some systems every arrow key in a `<select>` fires a change.
     let add = |field: &NodeRef| {
         let (field, offered) = (field.clone(), Rc::clone(&offered));
         handle.listen(move |handle, event: SubmitEvent| {
             event.prevent_default();
-            // A list is no input, but its value is read the same way.
+            // A `<select>` isn't an `<input>`, but its value is read the same way.
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
             let address = field.value().trim().to_owned();
             field.set_value("");

@@ -1,4 +1,4 @@
-//! In front of a class: the panel that prepares a list, and the bar while presenting.
+//! Presenting to a class: the panel that prepares the list, the presenter's bar, and the keyboard shortcuts.
 
 mod adding;
 mod scene;

@@ -1,5 +1,5 @@
-//! A scene on the wall. The theatre is a page of its own, and plays in a frame so that the wall stays in full screen.
-//! `static/scripts/wall.js` is the other end.
+//! A scene in a presentation. The scenes page is a separate page, so it plays in an iframe to keep the presentation in full
+//! screen. `static/scripts/wall.js` is the other end of the message channel.
 
 use gloo::events::EventListener;
 use gloo::utils::window;
@@ -11,7 +11,7 @@ use crate::widgets::prelude::*;
 
 pub(super) fn frame(lab: &Lab, handle: &Handle) -> Html {
     match lab.present.kind() {
-        // A frame that changed its address would add a step to the browser's history.
+        // Changing the iframe's address would add an entry to the browser's history.
         Kind::Scene(_) => {
             html! { <div class="wall-scene"><Frame key={lab.present.entries_shown()} handle={handle.clone()} /></div> }
         }
@@ -27,9 +27,9 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
         move |()| {
             let listener = EventListener::new(&window(), "message", move |event| {
                 let message: &MessageEvent = event.unchecked_ref();
-                let is_own = message.source().map(JsCast::unchecked_into) == theatre(&frame);
+                let is_own = message.source().map(JsCast::unchecked_into) == scene_window(&frame);
                 if let Some(what) =
-                    message.data().as_string().filter(|_| is_own).and_then(|word| meant(&word))
+                    message.data().as_string().filter(|_| is_own).and_then(|word| action_for(&word))
                 {
                     handle.act(what);
                 }
@@ -41,10 +41,10 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
     use_effect_with(lab.present.showing().scene_keys.clone(), {
         let frame = frame.clone();
         move |keys| {
-            let Some(theatre) = theatre(&frame) else { return };
+            let Some(scene_window) = scene_window(&frame) else { return };
             for key in keys.iter().skip(sent.replace(keys.len())) {
-                // To any origin, because the one file has none. It fails only for a bad origin.
-                let _ = theatre.post_message(&(*key).into(), "*");
+                // Post to any origin, because the single-file build has none. Fails only for an invalid origin.
+                let _ = scene_window.post_message(&(*key).into(), "*");
             }
         }
     });
@@ -52,12 +52,12 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
     html! { <iframe ref={frame} name="netsplit-wall" title={slide.title.clone()} src={list::address(slide)} /> }
 }
 
-fn theatre(frame: &NodeRef) -> Option<Window> {
+fn scene_window(frame: &NodeRef) -> Option<Window> {
     let window = js_sys::Reflect::get(&frame.cast::<Element>()?.into(), &"contentWindow".into()).ok()?;
     (!window.is_null()).then(|| window.unchecked_into())
 }
 
-fn meant(word: &str) -> Option<fn(&mut Lab, Side)> {
+fn action_for(word: &str) -> Option<fn(&mut Lab, Side)> {
     Some(match word {
         "through" => |lab, _| lab.present.set_scene_finished(true),
         "playing" => |lab, _| lab.present.set_scene_finished(false),

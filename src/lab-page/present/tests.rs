@@ -1,4 +1,4 @@
-//! A presentation as it is drawn.
+//! Tests the rendering of presentations.
 
 use netsplit_lab::Lab;
 use netsplit_scenario::{Scenario, Session};
@@ -15,7 +15,7 @@ fn link(seed: u64) -> String {
 }
 
 #[test]
-fn the_panel_and_the_wall_are_drawn_at_every_step() {
+fn the_panel_and_the_presentation_are_drawn_at_every_step() {
     let mut lab = page("");
     lab.present.toggle_preparing();
     let draw = |lab: &mut Lab, of: &'static str, run: &str, has: &str| {

@@ -1,4 +1,4 @@
-//! The verdicts: what the run kept so far, what it broke, and the evidence.
+//! The check results: the guarantees that have held so far, those that were violated, and the evidence.
 
 use netsplit_checkers::VerdictKind;
 use netsplit_lab::playback;
@@ -13,13 +13,13 @@ use crate::widgets::fields::word;
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 
-/// Always shown, because people ask first whether data is lost.
-const FIRST_LAMP: &str = "no-lost-writes";
+/// Always shown, because users first want to know whether data was lost.
+const FIRST_CHECK: &str = "no-lost-writes";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CheckListProps {
     pub(crate) handle: Handle,
-    /// Shows only lost writes and what is broken, and counts the rest.
+    /// Shows only lost writes and violations, and counts the rest.
     #[prop_or_default]
     pub(crate) brief: bool,
 }
@@ -32,12 +32,12 @@ pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Ht
         (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
     let session = &lab.shown_run().session;
     let shown =
-        |check: &&CheckResult| !brief || check.name == FIRST_LAMP || check.kind == VerdictKind::Broken;
+        |check: &&CheckResult| !brief || check.name == FIRST_CHECK || check.kind == VerdictKind::Broken;
     let others = results.iter().filter(|check| !shown(check) && check.kind == VerdictKind::Holds).count();
     html! {
         <>
             <ul class="lamps" aria-label={texts::VERDICTS}>{ for results.iter().filter(shown).map(|check| {
-                let gone = (check.name == FIRST_LAMP).then_some(()).and_then(|()| self::gone(&gone, check.open, session, handle));
+                let gone = (check.name == FIRST_CHECK).then_some(()).and_then(|()| self::gone(&gone, check.open, session, handle));
                 self::check(check, gone, lab.workspace.shows_results(side), handle)
             }) }</ul>
             if *brief {

@@ -16,7 +16,7 @@ pub(crate) fn Headline(HandleProps { handle }: &HandleProps) -> Html {
         <div class={classes!("headline", (length > LONG).then_some("long"), open.map(|_| "open"))}>
             <h1>{ for parts.into_iter().map(|part| phrase(part, open, handle)) }</h1>
             if let Some(word) = open {
-                // It takes the click that closes the menu, which would otherwise cut a link below.
+                // The backdrop catches the click that closes the menu, which would otherwise cut a link below.
                 <div class="backdrop" onclick={handle.press(|lab, _| lab.headline.close_menu(&mut lab.workspace.out))}></div>
                 <ul data-word={word.name()} aria-labelledby={word.name()}>
                     { for headline::choices(lab.shown_run(), word).into_iter().enumerate().map(|(number, choice)| entry(word, number, choice, handle)) }

@@ -1,4 +1,5 @@
-//! The choice of protocols, and what the chosen one promises. The protocols describe themselves; nothing here knows one.
+//! The protocol picker, and the guarantees of the chosen protocol. Protocols describe themselves, so nothing here is specific
+//! to one.
 
 use netsplit_lab::results::checks::CheckResult;
 use netsplit_scenario::describe::consistency;
@@ -72,7 +73,7 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
             <table class="promises">
                 <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::MADE }</th>
                     <th scope="col">{ texts::SO_FAR }</th></tr></thead>
-                <tbody>{ for results.iter().map(promise) }</tbody>
+                <tbody>{ for results.iter().map(guarantee_row) }</tbody>
             </table>
             <details>
                 <summary>{ survived(&contract, nodes) }</summary>
@@ -86,7 +87,7 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
     }
 }
 
-fn promise(check: &CheckResult) -> Html {
+fn guarantee_row(check: &CheckResult) -> Html {
     html! {
         <tr class={classes!(check.kind.name(), check.promised.then_some("made"))} data-promise={check.name} title={check.explanation}>
             <th scope="row">{ word(check.name, check.title) }</th>

@@ -1,4 +1,4 @@
-//! Dragging in the panel: what was picked up and where it is dropped, read off the elements under the pointer.
+//! Drag and drop in the sharding panel. The dragged item and the drop target are read from the elements under the pointer.
 
 use gloo::utils::document;
 use netsplit_lab::geometry::Point;
@@ -13,8 +13,8 @@ use crate::browser::platform::target_of;
 use crate::widgets::fields::set_lengths;
 use crate::widgets::prelude::*;
 
-/// Pointers that move less than this press and don't drag.
-const SLACK: f64 = 6.0;
+/// A pointer that moves less than this counts as a click, not a drag.
+const DRAG_THRESHOLD: f64 = 6.0;
 
 /// Reads `data-drag`: `split:12`, `shard:12`, `shard:12:0` or `node:3`.
 fn thing(text: &str) -> Option<Thing> {
@@ -53,13 +53,13 @@ pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, handle: &Hand
     let Some(drag) = held.as_mut().filter(|drag| drag.pointer == event.pointer_id()) else { return };
     let at = place_of(event);
     if !drag.moves {
-        if at.distance(drag.began) < SLACK {
+        if at.distance(drag.began) < DRAG_THRESHOLD {
             return;
         }
         drag.moves = true;
-        // The page's root hands events on, so the panel has to be looked for.
+        // Yew delegates events to the page's root, so the panel has to be looked up.
         if let Some(panel) = touched(event, ".split") {
-            // Refused if the pointer is gone already.
+            // Fails if the pointer is already gone.
             let _ = panel.set_pointer_capture(drag.pointer);
         }
     }
@@ -72,7 +72,7 @@ pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, handle: &Hand
 }
 
 pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
-    let Some(Drag { thing, moves: true, .. }) = let_go(held, event) else { return };
+    let Some(Drag { thing, moves: true, .. }) = release(held, event) else { return };
     let at = place_of(event);
     if let Thing::Split(from) = thing {
         hold(handle, from, at.x);
@@ -85,7 +85,7 @@ pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle)
 }
 
 pub(super) fn cancel(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
-    if let Some(Drag { thing: Thing::Split(_), .. }) = let_go(held, event) {
+    if let Some(Drag { thing: Thing::Split(_), .. }) = release(held, event) {
         handle.act(|lab, side| lab.sharding.cancel_drag(side));
     }
 }
@@ -104,8 +104,8 @@ fn hold(handle: &Handle, from: Key, x: f64) {
     }
 }
 
-/// Only for its own pointer: another one may be on a button meanwhile.
-fn let_go(held: &mut Option<Drag>, event: &PointerEvent) -> Option<Drag> {
+/// Ends the drag, but only for its own pointer: another one may be on a button at the same time.
+fn release(held: &mut Option<Drag>, event: &PointerEvent) -> Option<Drag> {
     let drag = held.take_if(|drag| drag.pointer == event.pointer_id())?;
     show(None);
     mark(None);
@@ -126,7 +126,7 @@ fn border_under(handle: &Handle, x: f64) -> Option<Key> {
     (bar.width() > 0.0).then(|| border_at((x - bar.left()) / bar.width(), keys))
 }
 
-/// A node's card or a zone of the panel, or a node on the stage.
+/// The drop target at a point: a node's card, a zone of the panel, or a node on the map.
 fn under(at: Point) -> Option<(Element, Place)> {
     let found = document().element_from_point(at.x as f32, at.y as f32)?;
     let found = found.closest("[data-drop], [data-node]").ok()??;

@@ -1,5 +1,5 @@
-//! How the data is split: the keys as a bar or a ring, the nodes with their replicas, what moves, and figures. Everything that
-//! can be dragged has buttons too.
+//! The sharding panel: the key space as a bar or a ring, the nodes with their replicas, moves in progress, and metrics. Every
+//! drag action also has a button.
 
 mod drag;
 pub(crate) mod texts;
@@ -45,7 +45,7 @@ const MOVES: usize = 6;
 struct ShardingView<'a> {
     handle: &'a Handle,
     lab: &'a Lab,
-    split: Shards<'a>,
+    sharding: Shards<'a>,
     load: Load,
     space: Space,
 }
@@ -53,38 +53,38 @@ struct ShardingView<'a> {
 #[component]
 fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
     let held = use_mut_ref(|| None::<Drag>);
-    let hand = |does: fn(&mut Option<Drag>, &PointerEvent, &Handle)| {
+    let drag_handler = |action: fn(&mut Option<Drag>, &PointerEvent, &Handle)| {
         let held = held.clone();
-        handle.listen(move |handle, event| does(&mut held.borrow_mut(), &event, handle))
+        handle.listen(move |handle, event| action(&mut held.borrow_mut(), &event, handle))
     };
     let lab = &*handle.read();
-    let (Some(split), Some(about)) = (Shards::shown(lab.shown_run()), lab.shown_run().scheme()) else {
+    let (Some(sharding), Some(about)) = (Shards::shown(lab.shown_run()), lab.shown_run().scheme()) else {
         return html! {};
     };
-    let load = Load::of(lab.shown_run().session.cluster().history(), split.map, lab.shown_run().frame.now);
-    let space = Space::of(split.map, about.ordered, &load);
-    let shown = ShardingView { handle, lab, split, load, space };
-    let (shape, caption) = match shown.space.shape {
+    let load = Load::of(lab.shown_run().session.cluster().history(), sharding.map, lab.shown_run().frame.now);
+    let space = Space::of(sharding.map, about.ordered, &load);
+    let view = ShardingView { handle, lab, sharding, load, space };
+    let (shape, caption) = match view.space.shape {
         Shape::Ranges => ("ranges", texts::RANGES),
         Shape::Ring => ("ring", texts::RING),
         Shape::Owners => ("owners", texts::OWNERS),
     };
-    let version = shown.split.map.version;
+    let version = view.sharding.map.version;
     html! {
         <div class="split" data-map-version={version.to_string()} data-space={shape}
-            onpointerdown={hand(drag::down)} onpointermove={hand(drag::moved)} onpointerup={hand(drag::up)}
-            onpointercancel={hand(drag::cancel)} ondblclick={handle.listen(drag::cut)}>
+            onpointerdown={drag_handler(drag::down)} onpointermove={drag_handler(drag::moved)} onpointerup={drag_handler(drag::up)}
+            onpointercancel={drag_handler(drag::cancel)} ondblclick={handle.listen(drag::cut)}>
             <p class="split-head"><b>{ about.title }</b><span class="unit">{ texts::map_version(version) }</span></p>
-            if shown.space.shape == Shape::Ring { { shown.ring() } } else { { shown.bar() } }
+            if view.space.shape == Shape::Ring { { view.ring() } } else { { view.bar() } }
             <p class="small">{ caption }</p>
-            { heat(shown.load.most) }
+            { heat(view.load.most) }
             <CheckList handle={handle.clone()} brief=true />
             if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
-            { for shown.split.shards.iter().filter(|shard| shown.split.is_chosen(shard)).map(|shard| shown.card(shard)) }
-            { shown.nodes() }
-            { shown.moves() }
-            { figures(lab) }
-            { asks(lab, handle) }
+            { for view.sharding.shards.iter().filter(|shard| view.sharding.is_chosen(shard)).map(|shard| view.card(shard)) }
+            { view.nodes() }
+            { view.moves() }
+            { metrics(lab) }
+            { query_list(lab, handle) }
             <div class="ghost" aria-hidden="true" hidden=true></div>
         </div>
     }
@@ -98,7 +98,7 @@ fn at(share: f64) -> String {
     format!("{:.3}%", share * 100.0)
 }
 
-/// Clockwise from the top; `share` is of a full turn.
+/// A point on the ring. `share` is a fraction of a full turn, clockwise from the top.
 fn on_ring(share: f64, radius: f64) -> (f64, f64) {
     let angle = std::f64::consts::TAU * share;
     (RING / 2.0 + libm::sin(angle) * radius, RING / 2.0 - libm::cos(angle) * radius)
@@ -135,9 +135,9 @@ impl ShardingView<'_> {
         names.join(", ")
     }
 
-    /// Bar and ring draw a shard differently; everything else is here.
+    /// Wraps a shard's drawing, from the bar or the ring, in the attributes and handlers that both need.
     fn shard(&self, shard: &Labelled<'_>, drawing: Html) -> Html {
-        let Self { handle, split, load, .. } = self;
+        let Self { handle, sharding, load, .. } = self;
         let (key, members) = (shard.first, &shard.shard.members);
         let (owners, up) = (self.names(members), self.running(shard));
         let (reach, running) = match up {
@@ -152,11 +152,11 @@ impl ShardingView<'_> {
             units::three_digits(load.by_shard[shard.place]),
             running,
         );
-        let chosen = split.is_chosen(shard);
+        let chosen = sharding.is_chosen(shard);
         let class = classes!(
             "shard",
             format!("heat-{}", load.heat(shard.place)),
-            split.is_lit(shard).then_some("lit"),
+            sharding.is_lit(shard).then_some("lit"),
             chosen.then_some("chosen"),
             (up == 0).then_some("unreadable"),
         );
@@ -176,7 +176,7 @@ impl ShardingView<'_> {
 
     fn running(&self, shard: &Labelled<'_>) -> usize {
         let serves = |node: &&NodeId| {
-            let copy = self.split.view(**node, shard.shard.id);
+            let copy = self.sharding.view(**node, shard.shard.id);
             self.lab.shown_run().frame.nodes[node.index()].status == Status::Up
                 && copy.is_some_and(|copy| copy.state == ShardState::Serving)
         };
@@ -184,11 +184,11 @@ impl ShardingView<'_> {
     }
 
     fn is_tick_lit(&self, tick: &Tick) -> bool {
-        self.split.at(tick.shard).is_some_and(|shard| self.split.is_lit(shard))
+        self.sharding.at(tick.shard).is_some_and(|shard| self.sharding.is_lit(shard))
     }
 
     fn bar(&self) -> Html {
-        let Self { split, space, .. } = self;
+        let Self { sharding, space, .. } = self;
         let ranges = space.shape == Shape::Ranges;
         let tick = |tick: &Tick| {
             let x = at(tick.at);
@@ -197,10 +197,10 @@ impl ShardingView<'_> {
         };
         html! {
             <svg class="space" data-bar="true" data-splits={ranges.then_some("true")} width="100%" height={px(BAR + TALL + 8.0)} role="group"
-                aria-label={texts::the_keys(units::count(split.shards.len() as u64, "shard"))}>
-                { for space.pieces.iter().filter_map(|piece| Some(self.bar_piece(piece, split.at(piece.shard)?))) }
-                <g class="ticks" aria-hidden="true" data-keys={split.map.owners.len().to_string()}>{ for space.ticks.iter().map(tick) }</g>
-                { for split.shards.iter().filter(|shard| ranges && shard.first.0 > 0).map(|shard| self.split_point(shard)) }
+                aria-label={texts::the_keys(units::count(sharding.shards.len() as u64, "shard"))}>
+                { for space.pieces.iter().filter_map(|piece| Some(self.bar_piece(piece, sharding.at(piece.shard)?))) }
+                <g class="ticks" aria-hidden="true" data-keys={sharding.map.owners.len().to_string()}>{ for space.ticks.iter().map(tick) }</g>
+                { for sharding.shards.iter().filter(|shard| ranges && shard.first.0 > 0).map(|shard| self.split_point(shard)) }
             </svg>
         }
     }
@@ -218,7 +218,7 @@ impl ShardingView<'_> {
                 <rect class="area" x={x.clone()} y="1" width={width.clone()} height={px(BAR)} />
                 if self.running(shard) == 0 { <rect class="hatched" {x} y="1" {width} height={px(BAR)} /> }
                 if labelled { <text class="label" x={middle.clone()} y={if named { "18" } else { "26" }}>{ shard.label.clone() }</text> }
-                // For a screen reader, a space between the two texts.
+                // A space between the two texts, for screen readers.
                 { " " }
                 if named { <text class="owners" x={middle} y="34">{ owners }</text> }
             </>
@@ -226,14 +226,14 @@ impl ShardingView<'_> {
     }
 
     fn split_point(&self, shard: &Labelled<'_>) -> Html {
-        let Self { handle, lab, split, .. } = self;
+        let Self { handle, lab, sharding, .. } = self;
         let key = shard.first;
         let held = lab.sharding.drag(lab.shown_side()).filter(|shift| shift.from == key);
         let now = held.map_or(key, |shift| shift.to);
-        let (least, most) = split.room(key);
-        let before = split.holder(Key(key.0 - 1)).map_or("", |before| &before.label);
+        let (least, most) = sharding.room(key);
+        let before = sharding.holder(Key(key.0 - 1)).map_or("", |before| &before.label);
         let spoken = texts::split_point(&shard.label, describe::key(now), before);
-        let x = at(f64::from(now.0) / split.map.owners.len() as f64);
+        let x = at(f64::from(now.0) / sharding.map.owners.len() as f64);
         let onkeydown = handle.keys(move |sign, shift| {
             let far = if shift { 10 } else { 1 };
             match sign {
@@ -266,8 +266,8 @@ impl ShardingView<'_> {
     }
 
     fn ring(&self) -> Html {
-        let Self { split, space, .. } = self;
-        let (points, keys) = (points(split.map), split.map.owners.len());
+        let Self { sharding, space, .. } = self;
+        let (points, keys) = (points(sharding.map), sharding.map.owners.len());
         let shard = |shard: &Labelled<'_>| {
             let mine = || space.pieces.iter().filter(|piece| piece.shard == shard.place);
             let path: String = mine().map(arc).collect();
@@ -289,7 +289,7 @@ impl ShardingView<'_> {
             some.map(tick).collect()
         };
         let nodes = self.lab.shown_run().frame.nodes.iter().map(|node| node.id);
-        let lit: Vec<NodeId> = nodes.filter(|node| split.is_node_lit(*node)).collect();
+        let lit: Vec<NodeId> = nodes.filter(|node| sharding.is_node_lit(*node)).collect();
         let point = |&(share, node, named): &(f64, NodeId, bool)| {
             let ((x1, y1), (x2, y2)) = (on_ring(share, OUTER), on_ring(share, OUTER + 6.0));
             let (x, y) = on_ring(share, OUTER + 18.0);
@@ -302,8 +302,8 @@ impl ShardingView<'_> {
         };
         html! {
             <svg class="space ring" viewBox={format!("0 0 {RING} {RING}")} width={px(RING)} height={px(RING)} role="group"
-                aria-label={texts::the_ring(units::count(split.shards.len() as u64, "shard"), points.len())}>
-                { for split.shards.iter().map(shard) }
+                aria-label={texts::the_ring(units::count(sharding.shards.len() as u64, "shard"), points.len())}>
+                { for sharding.shards.iter().map(shard) }
                 <g aria-hidden="true" class="ticks" data-keys={keys.to_string()}><path class="tick" d={ticks(false)} /><path class="tick lit" d={ticks(true)} /></g>
                 <g aria-hidden="true">{ for points.iter().map(point) }</g>
                 <text class="centre" x={px(RING / 2.0)} y={px(RING / 2.0 + 4.0)}>{ units::count(keys as u64, "key") }</text>
@@ -311,13 +311,13 @@ impl ShardingView<'_> {
         }
     }
 
-    /// Everything that can be done to a shard, for people who would rather not drag.
+    /// The selected shard's card, with every action on it, for users who would rather not drag.
     fn card(&self, shard: &Labelled<'_>) -> Html {
-        let Self { handle, split, load, space, .. } = self;
+        let Self { handle, sharding, load, space, .. } = self;
         let (key, members, up) = (shard.first, &shard.shard.members, self.running(shard));
-        let keys: Vec<Key> = split.map.held(shard.shard.id).collect();
+        let keys: Vec<Key> = sharding.map.held(shard.shard.id).collect();
         let others: Vec<NodeId> =
-            split.map.nodes.iter().copied().filter(|node| !members.contains(node)).collect();
+            sharding.map.nodes.iter().copied().filter(|node| !members.contains(node)).collect();
         let ordered = space.shape == Shape::Ranges;
         let change = |name, text: &str, hint, change: Reshape| {
             single(
@@ -328,13 +328,13 @@ impl ShardingView<'_> {
                 handle.press(move |lab, side| lab.sharding.reshape(&mut lab.workspace, side, change.clone())),
             )
         };
-        let mut told = vec![
-            (texts::KEYS_OF_SHARD.to_owned(), format!("{} ({})", in_words(&keys), keys.len())),
+        let mut rows = vec![
+            (texts::KEYS_OF_SHARD.to_owned(), format!("{} ({})", describe_keys(&keys), keys.len())),
             (texts::ON_NODES.to_owned(), self.names(members)),
             (texts::LOAD.to_owned(), texts::per_second(units::three_digits(load.by_shard[shard.place]))),
         ];
         if up < members.len() {
-            told.push((texts::REPLICAS_UP.to_owned(), texts::place_of(up, members.len())));
+            rows.push((texts::REPLICAS_UP.to_owned(), texts::place_of(up, members.len())));
         }
         let move_from = |from: NodeId| {
             let text = texts::move_from(self.names(&[from]));
@@ -347,7 +347,7 @@ impl ShardingView<'_> {
             <section class="chosen-shard" aria-label={texts::shard(&shard.label)} data-chosen={shard.label.clone()}>
                 <header><h3>{ texts::shard(&shard.label) }</h3>
                     { closer(None, handle.press(move |lab, side| toggle_shard_card(lab.run_mut(side), key))) }</header>
-                { facts(told) }
+                { facts(rows) }
                 <div class="items">
                     { for members.iter().copied().map(move_from) }
                     { self.choices("copy-shard", texts::ADD_REPLICA.to_owned(), &others, move |lab, side, to| lab.sharding.assign_shard(&mut lab.workspace, side, key, None, to, true)) }
@@ -368,10 +368,11 @@ impl ShardingView<'_> {
         name: &'static str,
         text: String,
         nodes: &[NodeId],
-        does: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
+        action: impl Fn(&mut Lab, Side, NodeId) + Copy + 'static,
     ) -> Html {
-        let choice =
-            |&node: &NodeId| (self.names(&[node]), self.handle.press(move |lab, side| does(lab, side, node)));
+        let choice = |&node: &NodeId| {
+            (self.names(&[node]), self.handle.press(move |lab, side| action(lab, side, node)))
+        };
         if nodes.is_empty() {
             html! {}
         } else {
@@ -380,9 +381,9 @@ impl ShardingView<'_> {
     }
 
     fn nodes(&self) -> Html {
-        let Self { handle, lab, split, space, .. } = self;
-        let large = split.shards.len() <= BLOCKS && space.shape == Shape::Ranges;
-        let is_inside = |node: &NodeFrame| split.map.nodes.contains(&node.id);
+        let Self { handle, lab, sharding, space, .. } = self;
+        let large = sharding.shards.len() <= BLOCKS && space.shape == Shape::Ranges;
+        let is_inside = |node: &NodeFrame| sharding.map.nodes.contains(&node.id);
         let zone = |inside: bool| {
             let frame = &lab.shown_run().frame;
             let nodes = frame.nodes.iter().filter(|node| is_inside(node) == inside);
@@ -410,14 +411,14 @@ impl ShardingView<'_> {
     }
 
     fn node(&self, frame: &NodeFrame, inside: bool, large: bool) -> Html {
-        let Self { handle, lab, split, .. } = self;
+        let Self { handle, lab, sharding, .. } = self;
         let (node, name) = (frame.id, lab.shown_run().names.node(frame.id).to_owned());
         let view = frame.replica.sharding.as_ref();
         let keeps_map = view.is_some_and(|view| view.keeps_map);
-        let behind = view.map(|view| view.map.version).filter(|version| *version < split.map.version);
-        let copies = split.copies(node);
+        let behind = view.map(|view| view.map.version).filter(|version| *version < sharding.map.version);
+        let copies = sharding.copies(node);
         let bytes: u64 =
-            copies.iter().filter_map(|copy| split.view(node, copy.id)).map(|copy| copy.bytes).sum();
+            copies.iter().filter_map(|copy| sharding.view(node, copy.id)).map(|copy| copy.bytes).sum();
         let state = match frame.status {
             Status::Down => texts::CRASHED,
             Status::Paused => texts::PAUSED,
@@ -432,7 +433,7 @@ impl ShardingView<'_> {
         };
         let class = classes!(
             "node-card",
-            split.is_node_lit(node).then_some("lit"),
+            sharding.is_node_lit(node).then_some("lit"),
             (frame.status != Status::Up).then_some("down")
         );
         let point = |node| handle.on(move |lab, side, _: PointerEvent| lab.run_mut(side).pointed.node = node);
@@ -463,7 +464,7 @@ impl ShardingView<'_> {
 
     /// A node's replica of a shard.
     fn copy(&self, copy: &ShardCopy, node: NodeId, large: bool) -> Html {
-        let Self { handle, split, load, .. } = self;
+        let Self { handle, sharding, load, .. } = self;
         let (key, share, owner) = (copy.key, copy.share, self.names(&[node]));
         let class = classes!(
             "copy-block",
@@ -480,10 +481,10 @@ impl ShardingView<'_> {
             "arriving" => texts::arriving(units::percent(share.unwrap_or_default())),
             _ => texts::NOT_HERE_YET.to_owned(),
         };
-        let bytes = split.view(node, copy.id).map_or(0, |view| view.bytes);
+        let bytes = sharding.view(node, copy.id).map_or(0, |view| view.bytes);
         let spoken = texts::replica_spoken(&copy.label, state, units::grouped(bytes as f64));
-        // A replica that is still arriving can't be moved on.
-        let can_move = copy.place.is_some_and(|place| split.map.shards[place].members.contains(&node));
+        // A replica that is still arriving can't be moved again.
+        let can_move = copy.place.is_some_and(|place| sharding.map.shards[place].members.contains(&node));
         let drop = move |sign: &str, _| match sign {
             "Delete" | "Backspace" => {
                 act(move |lab, side| lab.sharding.remove_replica(&mut lab.workspace, side, key, node))
@@ -506,33 +507,33 @@ impl ShardingView<'_> {
     }
 
     fn moves(&self) -> Html {
-        let moves = &self.split.map.moves;
+        let moves = &self.sharding.map.moves;
         html! {
             <div class="moves" data-moves={moves.len().to_string()}>
                 <h3>{ texts::MOVING_NOW }</h3>
                 if moves.is_empty() { <p class="nothing">{ texts::NOTHING_MOVES }</p> }
-                <ul>{ for moves.iter().take(MOVES).map(|coming| self.coming(coming)) }</ul>
+                <ul>{ for moves.iter().take(MOVES).map(|shard_move| self.shard_move(shard_move)) }</ul>
                 if moves.len() > MOVES { <p class="small">{ texts::and_more(moves.len() - MOVES) }</p> }
             </div>
         }
     }
 
-    /// A shard on its way to its new nodes.
-    fn coming(&self, coming: &Move) -> Html {
-        let Self { split, .. } = self;
-        let (id, new, keys) = (coming.to.id, &coming.to.members, coming.to.keys.len() as u32);
-        let here = new.iter().map(|node| match split.view(*node, id).map(|copy| copy.state) {
+    /// A shard that is moving to new nodes.
+    fn shard_move(&self, shard_move: &Move) -> Html {
+        let Self { sharding, .. } = self;
+        let (id, new, keys) = (shard_move.to.id, &shard_move.to.members, shard_move.to.keys.len() as u32);
+        let here = new.iter().map(|node| match sharding.view(*node, id).map(|copy| copy.state) {
             Some(ShardState::Arriving { have, of }) => (have, of),
             Some(ShardState::Serving | ShardState::Sealed) => (keys, keys),
             None => (0, keys),
         });
         let (have, of) = here.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
-        let progress = if coming.sealing || (of > 0 && have >= of) {
+        let progress = if shard_move.sealing || (of > 0 && have >= of) {
             texts::STOPPING_OLD.to_owned()
         } else {
             texts::place_of(units::grouped(have.into()), units::count(of.into(), "key"))
         };
-        let old = coming.from.iter().filter_map(|id| split.map.shard(*id));
+        let old = shard_move.from.iter().filter_map(|id| sharding.map.shard(*id));
         let mut old: Vec<NodeId> = old.flat_map(|shard| shard.members.clone()).collect();
         old.put_in_order();
         old.dedup();
@@ -543,7 +544,7 @@ impl ShardingView<'_> {
         let (leaving, joining) = (without(&old, new), without(new, &old));
         let way =
             if leaving == joining { texts::rebuilt_on(joining) } else { format!("{leaving} → {joining}") };
-        let label = split.replaced(coming).filter(|_| coming.from.len() == 1);
+        let label = sharding.replaced(shard_move).filter(|_| shard_move.from.len() == 1);
         let what = label.map_or_else(|| units::count(keys.into(), "key"), str::to_owned);
         let share = f64::from(have) / f64::from(of.max(1));
         html! {
@@ -558,7 +559,7 @@ impl ShardingView<'_> {
 }
 
 /// Such as `k1 to k15`, or `k3, k9 and 4 more`.
-fn in_words(keys: &[Key]) -> String {
+fn describe_keys(keys: &[Key]) -> String {
     let follow = keys.windows(2).all(|pair| pair[1].0 == pair[0].0 + 1);
     let name = |key: &Key| describe::key(*key);
     match keys {
@@ -570,7 +571,7 @@ fn in_words(keys: &[Key]) -> String {
     }
 }
 
-fn figures(lab: &Lab) -> Html {
+fn metrics(lab: &Lab) -> Html {
     let Some(measured) = lab.shown_run().session.sharding_in(&lab.shown_run().frame) else { return html! {} };
     let (balance, moved) = (measured.balance, measured.moved);
     // Without any load there is nothing to balance.
@@ -594,7 +595,7 @@ fn figures(lab: &Lab) -> Html {
     }
 }
 
-fn asks(lab: &Lab, handle: &Handle) -> Html {
+fn query_list(lab: &Lab, handle: &Handle) -> Html {
     let side = lab.shown_side();
     let client = lab.setup.client(side).unwrap_or(ClientId(0));
     let history = lab.shown_run().session.cluster().history();

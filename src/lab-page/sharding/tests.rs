@@ -1,4 +1,4 @@
-//! The split of the data, driven like a page.
+//! Tests the sharding panel, driving the lab as the page does.
 
 use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::{Entry, Field};
@@ -11,7 +11,7 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
-use super::in_words;
+use super::describe_keys;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, keep, picture, play};
 
@@ -100,7 +100,7 @@ fn it_is_drawn_in_every_state() {
 }
 
 #[test]
-fn the_shards_say_who_has_them_and_who_runs() {
+fn shards_show_their_owners_and_running_replicas() {
     let mut lab = open(FIGURE);
     lab.act_by_menu(Action::Crash(NodeId(1)));
     let (_, html) = picture(lab, "split");
@@ -117,7 +117,7 @@ fn the_shards_say_who_has_them_and_who_runs() {
 }
 
 #[test]
-fn a_shards_card_does_by_buttons_what_dragging_does() {
+fn a_shard_card_has_a_button_for_each_drag_action() {
     let mut lab = open(RANGES);
     toggle_shard_card(lab.run_mut(Side::A), Key(0));
     let (mut lab, html) = picture(lab, "split");
@@ -137,7 +137,7 @@ fn a_shards_card_does_by_buttons_what_dragging_does() {
 }
 
 #[test]
-fn what_moves_says_from_whom_to_whom_and_how_far_it_is() {
+fn a_move_shows_its_source_target_and_progress() {
     let mut lab = open(RING);
     lab.apply(|lab| {
         lab.sharding.set_membership(&mut lab.workspace, Side::A, Reach::BothRuns, NodeId(4), true);
@@ -154,8 +154,8 @@ fn what_moves_says_from_whom_to_whom_and_how_far_it_is() {
 }
 
 #[test]
-fn keys_are_told_in_a_few_words() {
-    let of = |keys: &[u32]| in_words(&keys.iter().copied().map(Key).collect::<Vec<_>>());
+fn keys_are_described_briefly() {
+    let of = |keys: &[u32]| describe_keys(&keys.iter().copied().map(Key).collect::<Vec<_>>());
     assert_eq!(of(&[3]), "k4");
     assert_eq!(of(&[3, 4, 5]), "k4 to k6");
     assert_eq!(of(&[0, 2]), "k1 and k3");

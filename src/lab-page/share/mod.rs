@@ -1,5 +1,4 @@
-//! The card that shares a run: link, QR code, frame for other pages, locks, files and pictures. Files that are dropped on the
-//! page come in here too.
+//! The share card: link, QR code, embed snippet, locks, files and pictures. It also handles files that are dropped on the page.
 
 mod picture;
 #[cfg(test)]
@@ -34,7 +33,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     });
     let lab = handle.read();
     let Some(card) = lab.share.card() else { return html! {} };
-    let stage = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
+    let save_map = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
     let diagram = |form: &'static str| {
         handle.press(move |lab, side| {
             pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form);
@@ -93,8 +92,8 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                 <summary data-control="share-pictures">{ texts::PICTURES }</summary>
                 <p class="small">{ texts::PICTURES_SAY }</p>
                 <p class="exports">
-                    { press("save-stage-svg", texts::STAGE_SVG, stage("svg")) }
-                    { press("save-stage-png", texts::STAGE_PNG, stage("png")) }
+                    { press("save-stage-svg", texts::STAGE_SVG, save_map("svg")) }
+                    { press("save-stage-png", texts::STAGE_PNG, save_map("png")) }
                     { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
                     { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
                 </p>
@@ -143,7 +142,7 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
     }
 }
 
-/// Always dark on white, or a reader can't read it.
+/// Draws a QR code. It is always dark on white, or scanners can't read it.
 pub(crate) fn squares(code: &Code) -> Html {
     html! {
         <svg class="squares" viewBox={format!("0 0 {0} {0}", code.side)} shape-rendering="crispEdges" role="img"
@@ -222,7 +221,7 @@ pub(crate) fn LockedLine(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-/// What an embed has besides its stage; `None` if the page is no embed.
+/// The footer below an embed's map; `None` if the page isn't an embed.
 pub(crate) fn embed_foot(lab: &Lab) -> Option<Html> {
     let address = whole_page(lab.page())?;
     Some(html! {
@@ -236,8 +235,8 @@ pub(crate) fn drops(handle: &Handle) -> impl Iterator<Item = EventListener> {
         let (handle, options) = (handle.clone(), EventListenerOptions::enable_prevent_default());
         EventListener::new_with_options(&window(), name, options, move |event| {
             let Some(event) = event.dyn_ref::<DragEvent>() else { return };
-            // The event also comes when the pointer moves from one element to another; only at the window's edge there is no
-            // next one.
+            // The event also fires when the pointer moves between elements. Only at the window's edge is there no related
+            // target.
             if name == "dragleave" && event.related_target().is_some() {
                 return;
             }
@@ -245,7 +244,7 @@ pub(crate) fn drops(handle: &Handle) -> impl Iterator<Item = EventListener> {
             let files = data.filter(|data| data.types().includes(&"Files".into(), 0));
             let is_over = name == "dragover" && files.is_some();
             if let Some(root) = document().document_element() {
-                // Fails only for a bad name.
+                // Fails only for an invalid name.
                 let _ = root.toggle_attribute_with_force("data-dropping", is_over);
             }
             if name == "dragleave" || files.is_none() {

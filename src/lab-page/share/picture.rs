@@ -1,5 +1,5 @@
-//! The stage as a picture that stands alone, for slides and handouts: what the page draws, with a style sheet of its own, always
-//! on white.
+//! The map as a standalone SVG, for slides and handouts. It has the same drawing as the page, with its own style sheet and a
+//! white background.
 
 use netsplit_lab::geometry::Size;
 use netsplit_lab::map::flights::Flight;
@@ -11,7 +11,7 @@ use yew::virtual_dom::VNode;
 use super::texts;
 use crate::map::background::ground;
 use crate::map::canvas::message;
-use crate::map::{endpoints, ways};
+use crate::map::{endpoints, lower_layer};
 
 /// The page's own rules for the map.
 const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
@@ -35,7 +35,7 @@ const MAP_COLOURS: [(&str, &str); 12] = [
     ("--side-2", "#dedcd7"),
 ];
 
-/// Without the cascade layer around the rules, and without custom properties, because drawing programs know neither.
+/// The style sheet, without the cascade layer and custom properties, because drawing programs support neither.
 fn style() -> String {
     let rules = MARKS.split_once('{').map_or("", |(_, rules)| rules.trim_end().trim_end_matches('}'));
     let colours = COLOURS.iter().chain(&MAP_COLOURS);
@@ -44,10 +44,10 @@ fn style() -> String {
     })
 }
 
-pub(super) fn svg(stage: &MapPicture, flights: &[Flight]) -> String {
-    // The map is a file of its own, which the picture could not fetch.
-    let stage = &MapPicture { map: None, ..stage.clone() };
-    let Size { width, height } = stage.size;
+pub(super) fn svg(picture: &MapPicture, flights: &[Flight]) -> String {
+    // The world map is a separate file, which the picture couldn't fetch.
+    let picture = &MapPicture { map: None, ..picture.clone() };
+    let Size { width, height } = picture.size;
     let style = style();
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width:.0} {height:.0}\" width=\"{width:.0}\" height=\"{height:.0}\">\
@@ -55,16 +55,16 @@ pub(super) fn svg(stage: &MapPicture, flights: &[Flight]) -> String {
         texts::A_CLUSTER,
         COLOURS[PAPER].1
     );
-    write(&ground(stage), &mut out);
-    write(&ways(stage, ""), &mut out);
+    write(&ground(picture), &mut out);
+    write(&lower_layer(picture, ""), &mut out);
     out.push_str("<g stroke-linejoin=\"round\" stroke-linecap=\"round\">");
     out.push_str(&drawn(|pen| flights.iter().for_each(|flight| message(flight, pen))));
     out.push_str("</g>");
-    write(&endpoints(stage, "", None), &mut out);
+    write(&endpoints(picture, "", None), &mut out);
     out + "</svg>\n"
 }
 
-/// Leaves out what only hands and screen readers need.
+/// Serialises a node, leaving out the parts that are only for interaction and screen readers.
 fn write(node: &VNode, out: &mut String) {
     match node {
         VNode::VText(text) => out.push_str(&escaped(&text.text)),
@@ -108,20 +108,20 @@ mod tests {
     }
 
     #[test]
-    fn the_picture_holds_what_the_stage_shows_and_nothing_from_elsewhere() {
+    fn the_picture_matches_the_map_and_is_self_contained() {
         let mut lab = fresh();
         play(&mut lab, 100);
-        let mut stage = lab.picture(Side::A);
+        let mut picture = lab.picture(Side::A);
         let mut flights = Vec::new();
         lab.map(Side::A).flights(&mut flights);
-        stage.nodes[0].endpoint.name = "a<b>&\"c\"".to_owned();
-        let svg = svg(&stage, &flights);
+        picture.nodes[0].endpoint.name = "a<b>&\"c\"".to_owned();
+        let svg = svg(&picture, &flights);
         assert!(svg.contains("a&lt;b&gt;&amp;&quot;c&quot;") && !svg.contains("a<b"));
-        for name in stage.nodes.iter().skip(1).map(|node| &node.endpoint.name) {
+        for name in picture.nodes.iter().skip(1).map(|node| &node.endpoint.name) {
             assert!(svg.contains(&format!(">{name}")), "{name}");
         }
-        assert_eq!(svg.matches("class=\"wire\"").count(), stage.links.len());
-        assert_eq!(svg.matches("<line ").count(), 2 * stage.links.len() + stage.moves.len());
+        assert_eq!(svg.matches("class=\"wire\"").count(), picture.links.len());
+        assert_eq!(svg.matches("<line ").count(), 2 * picture.links.len() + picture.moves.len());
         for foreign in ["href", "var(", "style=", "<script", "NaN", "inf"] {
             assert!(!svg.contains(foreign), "{foreign}");
         }

@@ -57,7 +57,7 @@ fn the_card_says_what_became_of_the_link() {
 }
 
 #[test]
-fn a_lock_is_in_the_link_and_taken_out_again_gives_the_first_link() {
+fn adding_and_removing_a_lock_restores_the_link() {
     let mut lab = shared();
     let free = card(&lab).address.clone();
     lab.report_copy(&free, true);
@@ -71,7 +71,7 @@ fn a_lock_is_in_the_link_and_taken_out_again_gives_the_first_link() {
 }
 
 #[test]
-fn what_is_locked_is_told_with_the_way_out() {
+fn locks_are_listed_with_a_way_to_unlock() {
     let mut lab = shared();
     lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Time);
     lab.share.toggle_lock(&lab.workspace.runs[Side::A], &lab.workspace.page, Lock::Move);

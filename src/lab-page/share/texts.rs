@@ -42,7 +42,7 @@ texts! {
     HANDOUT = "A handout to print";
 }
 
-/// The key below the map on a handout.
+/// The legend below the map on a handout.
 pub(crate) const MARKS: &[(&str, &str)] = &[
     (
         "disc",

@@ -1,4 +1,4 @@
-//! What a screen reader is told: the latest sentence, no faster than a person can listen.
+//! The live region for screen readers. It announces the latest sentence, no faster than the user can listen.
 
 use web_sys::Element;
 use yew::prelude::*;

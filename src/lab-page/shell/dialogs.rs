@@ -1,4 +1,4 @@
-//! The help, and notices.
+//! The help dialog and notices.
 
 use gloo::timers::callback::Interval;
 use netsplit_lab::page::announcer::Verbosity;
@@ -26,11 +26,11 @@ struct OneNoticeProps {
     handle: Handle,
 }
 
-/// How long a slow reader needs for a word, and to notice it.
+/// How long a slow reader needs per word, and to spot the notice.
 const WORD_MS: u32 = 500;
 const LOOK_MS: u32 = 4_000;
 
-/// It goes once it can have been read, but not from under a pointer or the focus.
+/// A notice disappears once there has been time to read it, unless it is hovered or focused.
 #[component]
 fn OneNotice(props: &OneNoticeProps) -> Html {
     let (place, notice, handle) = (use_node_ref(), &props.notice, &props.handle);
@@ -39,7 +39,7 @@ fn OneNotice(props: &OneNoticeProps) -> Html {
     {
         let (place, away) = (place.clone(), away.clone());
         let words = notice.text.split_whitespace().count() as u32;
-        // What can be tried again stays.
+        // A notice that offers a retry stays.
         let stays = notice.tone == Tone::Retry;
         use_effect_with(number, move |_| {
             let timer = Interval::new(LOOK_MS + words * WORD_MS, move || {
@@ -80,7 +80,7 @@ pub(crate) fn Help(HandleProps { handle }: &HandleProps) -> Html {
     });
     // Escape closes the dialog without asking the lab.
     let close = handle.on(|lab, _, ()| lab.workspace.page.help = false);
-    let choose_telling =
+    let choose_verbosity =
         handle.enter(|lab, _, name| lab.announcer.choose_level(name, &mut lab.workspace.out));
     let chosen = Verbosity::ALL.into_iter().find(|(level, ..)| *level == lab.announcer.level());
     html! {
@@ -99,7 +99,7 @@ pub(crate) fn Help(HandleProps { handle }: &HandleProps) -> Html {
             <label class="check"><input type="checkbox" data-control="shortcuts" checked={lab.page().shortcuts}
                 onchange={handle.on(|lab, _, _| lab.workspace.page.toggle_shortcuts(&mut lab.workspace.out))} />{ texts::SHORTCUTS }</label>
             <label class="check telling">{ texts::SCREEN_READER }
-                <select data-control="telling" onchange={choose_telling}>
+                <select data-control="telling" onchange={choose_verbosity}>
                     { options(Verbosity::ALL.map(|(_, name, title)| (name, title)), chosen.map_or("", |(_, name, _)| name)) }
                 </select></label>
         </dialog>

@@ -1,4 +1,4 @@
-//! The browser's events: keys anywhere, pointers and focus on the stage, and changes of the window.
+//! Page-wide browser events: keyboard shortcuts, touch fixes, and changes to the window, the address and storage.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
@@ -16,7 +16,7 @@ use crate::widgets::handle::Request;
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
-/// If they have changed: writing a run as links takes some milliseconds.
+/// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
 const STORE_EVERY_MS: u32 = 3_000;
 
 pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
@@ -31,10 +31,10 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         _ => None,
     });
     let is_field = tag == "textarea" || (tag == "input" && !matches!(kind.as_str(), "range" | "checkbox"));
-    // A field that is only there to be copied has no use for Escape.
+    // A read-only field, which exists to be copied, has no use for Escape.
     let escapes = event.key() == "Escape" && on.as_ref().is_some_and(|on| on.has_attribute("readonly"));
     if is_field && !escapes {
-        // A field keeps the focus after it has changed the run. Only words that are still being typed are the field's to undo.
+        // A field keeps the focus after it has changed the run. It handles undo itself only while its text is unconfirmed.
         let is_settled = on
             .is_some_and(|on| on.matches("[type=number], [readonly], [data-settled=true]").unwrap_or(false));
         return command.filter(|_| is_settled);
@@ -72,8 +72,8 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
     let presses = matches!(tag.as_str(), "button" | "summary" | "a");
     let times = if key.shift { 10 } else { 1 };
     key.find(|sign| match sign {
-        // A mouse leaves the focus on what it pressed, and Space still plays. If the keyboard brought the focus there, Space
-        // presses it.
+        // A mouse click leaves the focus on a button, and Space should still toggle playback. If the button was focused by
+        // keyboard, Space activates it.
         " " if !presses && !slides => request(|lab, _| lab.workspace.clock.toggle_play()),
         " " if presses && !focus_is_visible(on.as_ref()) => {
             request(|lab, _| lab.workspace.clock.toggle_play())
@@ -105,7 +105,7 @@ fn request(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Request> {
     Some(Request::new(To::A, what))
 }
 
-/// In the order of the tabs.
+/// The view that a digit key opens, in the order of the tabs.
 fn view_of(key: &str) -> Option<Panel> {
     let number: usize = key.parse().ok()?;
     lazy::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
@@ -133,25 +133,25 @@ fn focus_is_visible(element: Option<&Element>) -> bool {
 
 #[derive(Clone)]
 pub(crate) enum BrowserEvent {
-    /// The stage may have changed its size.
+    /// The map may have been resized.
     Measured,
     Key(KeyboardEvent),
-    /// Somebody is here, and may soon want the tools.
+    /// The user has interacted with the page, and may soon need the tools.
     Pressed,
-    /// The tools have arrived, or failed to.
+    /// The tools have loaded, or failed to load.
     Fetched,
     /// Another tab may have stored a preference.
     Stored,
-    /// The colours of the system or the pixels of the screen changed.
+    /// The system's colour scheme or the screen's pixel ratio changed.
     Restyled,
 }
 
-pub(crate) fn listeners(tell: &Callback<BrowserEvent>, handle: &Handle) -> Vec<EventListener> {
-    let on_window = |name: &'static str, told: BrowserEvent| {
-        let tell = tell.clone();
-        EventListener::new(&window(), name, move |_| tell.emit(told.clone()))
+pub(crate) fn listeners(callback: &Callback<BrowserEvent>, handle: &Handle) -> Vec<EventListener> {
+    let on_window = |name: &'static str, message: BrowserEvent| {
+        let callback = callback.clone();
+        EventListener::new(&window(), name, move |_| callback.emit(message.clone()))
     };
-    let of_keys = tell.clone();
+    let of_keys = callback.clone();
     let options = EventListenerOptions::enable_prevent_default();
     let keys = EventListener::new_with_options(&window(), "keydown", options, move |event| {
         if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
@@ -174,7 +174,7 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, handle: &Handle) -> Vec<E
         }
     };
     let leaves = store.clone();
-    // It runs as long as the page.
+    // The timer runs for the lifetime of the page.
     Interval::new(STORE_EVERY_MS, store).forget();
     let mut listeners = vec![
         keys,
@@ -185,16 +185,17 @@ pub(crate) fn listeners(tell: &Callback<BrowserEvent>, handle: &Handle) -> Vec<E
         on_window("keydown", BrowserEvent::Pressed),
         on_window("resize", BrowserEvent::Measured),
         on_window("storage", BrowserEvent::Stored),
-        // The browser may have put the page aside, and told it nothing meanwhile.
+        // The browser may have kept the page in its back/forward cache, where it gets no events.
         on_window("pageshow", BrowserEvent::Stored),
     ];
     listeners.extend(touch::listeners());
     for query in ["(prefers-color-scheme: dark)", "print"] {
         let Ok(Some(list)) = window().match_media(query) else { continue };
-        let tell = tell.clone();
+        let callback = callback.clone();
         let target: &JsValue = list.as_ref();
         if let Some(target) = target.dyn_ref::<web_sys::EventTarget>() {
-            listeners.push(EventListener::new(target, "change", move |_| tell.emit(BrowserEvent::Restyled)));
+            listeners
+                .push(EventListener::new(target, "change", move |_| callback.emit(BrowserEvent::Restyled)));
         }
     }
     listeners

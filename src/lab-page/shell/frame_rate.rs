@@ -1,13 +1,13 @@
-//! How often the page is drawn: at every frame what moves, a few times a second the panels, and nothing while nothing changes.
+//! Decides how often to render: animations on every frame, panels a few times a second, and nothing while the page is idle.
 
-/// While the run plays, in milliseconds.
+/// The interval between panel renders while the run plays.
 const PANELS_EVERY_MS: f64 = 200.0;
-/// The panels rest this many times as long as they took.
-const PANELS_REST: f64 = 12.0;
-/// Frames go on for a moment after the last change, so that the crosses of lost messages are seen.
+/// The interval between panel renders, as a multiple of the time that the last one took.
+const PANELS_BACKOFF: f64 = 12.0;
+/// Frames continue briefly after the last change, so that the crosses of lost messages are visible.
 const SETTLE_FRAMES: u32 = 3;
-/// How long a hand has to rest before the figures of a long run are summed up again.
-const HAND_RESTS_MS: f64 = 250.0;
+/// How long a drag has to pause before the metrics of a long run are recomputed.
+const DRAG_PAUSE_MS: f64 = 250.0;
 
 pub(crate) struct FrameRate {
     pub(crate) dirty: bool,
@@ -15,7 +15,7 @@ pub(crate) struct FrameRate {
     frame_ms: f64,
     panels_ms: f64,
     panels_every_ms: f64,
-    beaten_ms: Option<f64>,
+    render_began_ms: Option<f64>,
     held_until_ms: Option<f64>,
 }
 
@@ -28,15 +28,15 @@ impl FrameRate {
             frame_ms: now_ms,
             panels_ms: 0.0,
             panels_every_ms,
-            beaten_ms: None,
+            render_began_ms: None,
             held_until_ms: None,
         }
     }
 
-    /// A few frames follow. `rested`: no frame was due, so no time has passed since.
-    pub(crate) fn wake(&mut self, rested: Option<f64>) {
+    /// Schedules a few more frames. `idle_until` is the current time if the loop was idle, so that idle time isn't counted.
+    pub(crate) fn wake(&mut self, idle_until: Option<f64>) {
         self.settle = SETTLE_FRAMES;
-        self.frame_ms = rested.unwrap_or(self.frame_ms);
+        self.frame_ms = idle_until.unwrap_or(self.frame_ms);
     }
 
     /// Returns how long the last frame lasted, in milliseconds.
@@ -49,26 +49,26 @@ impl FrameRate {
         self.settle > 0 || self.held_until_ms.is_some()
     }
 
-    /// Lets the panels wait, so that the stage can follow the slider.
+    /// Defers rendering the panels, so that the map can keep up with the slider.
     pub(crate) fn hold(&mut self, now_ms: f64) {
-        self.held_until_ms = Some(now_ms + HAND_RESTS_MS);
+        self.held_until_ms = Some(now_ms + DRAG_PAUSE_MS);
     }
 
-    /// Whether the panels are due.
-    pub(crate) fn beats(&mut self, moves: bool, at_ms: f64, now_ms: f64) -> bool {
+    /// Whether to render the panels in this frame.
+    pub(crate) fn should_render(&mut self, moves: bool, at_ms: f64, now_ms: f64) -> bool {
         self.held_until_ms.take_if(|until| *until <= now_ms);
         let is_due = self.dirty || (moves && at_ms - self.panels_ms > self.panels_every_ms);
-        let beats = is_due && self.held_until_ms.is_none();
-        if beats {
-            (self.panels_ms, self.beaten_ms, self.dirty) = (at_ms, Some(now_ms), false);
+        let should_render = is_due && self.held_until_ms.is_none();
+        if should_render {
+            (self.panels_ms, self.render_began_ms, self.dirty) = (at_ms, Some(now_ms), false);
         }
-        beats
+        should_render
     }
 
-    /// Summing up a long run takes time, so its panels are drawn less often.
+    /// Records that the panels have rendered. A long run's metrics take time to compute, so its panels render less often.
     pub(crate) fn drawn(&mut self, now_ms: f64) {
-        if let Some(began) = self.beaten_ms.take() {
-            self.panels_every_ms = ((now_ms - began) * PANELS_REST).clamp(PANELS_EVERY_MS, 1_500.0);
+        if let Some(began) = self.render_began_ms.take() {
+            self.panels_every_ms = ((now_ms - began) * PANELS_BACKOFF).clamp(PANELS_EVERY_MS, 1_500.0);
         }
     }
 }
@@ -85,8 +85,8 @@ mod tests {
         let drawn = frames.find(|at| {
             assert!(pace.settles(), "no frame would follow");
             pace.frame(*at);
-            pace.beats(false, *at, *at)
+            pace.should_render(false, *at, *at)
         });
-        assert_eq!((drawn, pace.settles()), (Some(HAND_RESTS_MS), false));
+        assert_eq!((drawn, pace.settles()), (Some(DRAG_PAUSE_MS), false));
     }
 }

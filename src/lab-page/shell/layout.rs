@@ -1,4 +1,4 @@
-//! What is around the stage: the top line, the caption, the panels beside it and the views below.
+//! The layout around the map: the header, the caption, the panels beside the map and the views below it.
 
 use netsplit_lab::compare;
 use netsplit_lab::playback::{bookmarks, branches};
@@ -13,7 +13,7 @@ use crate::widgets::icons::{Icon, button, icon};
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
-/// Newcomers see only the ways out and sharing; the rest is in a menu.
+/// The simple layout shows only navigation and sharing; the rest is in a menu.
 #[component]
 pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
@@ -21,12 +21,12 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
     let (route, theme) = (&lab.page().route, lab.page().theme.next());
     let theme_words = texts::colours(lab.page().theme.name(), theme.name());
     let presents = lab.present.is_on() || lab.present.is_preparing();
-    let calm = lab.page().is_simple() || route.is_chapter();
+    let is_simple = lab.page().is_simple() || route.is_chapter();
     let places = html! {
         <nav aria-label={texts::PAGES}>
             <a href="theatre.html#/chapter/1" aria-current={current(route.is_chapter())}>{ texts::CHAPTER_1 }</a>
             <a href="#/lab" aria-current={current(route.is_lab())}>{ texts::LAB }</a>
-            if calm { <a href="course.html">{ texts::LESSONS_FOR_A_CLASS }</a> }
+            if is_simple { <a href="course.html">{ texts::LESSONS_FOR_A_CLASS }</a> }
             <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>
             <a href="#/evidence" aria-current={current(route.is_evidence())}>{ texts::HOW_DO_WE_KNOW }</a>
         </nav>
@@ -42,7 +42,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
                 aria-expanded={if presents { "true" } else { "false" }} onclick={handle.press(|lab, _| lab.present.toggle_preparing())}>
                 { icon(Icon::PRESENT) }<span>{ texts::PRESENT }</span>
             </button>
-            if route.is_lab() && !calm {
+            if route.is_lab() && !is_simple {
                 { button(Icon::FIT, texts::HIDE_TOOLS, "tools", false, handle.press(|lab, _| lab.workspace.page.toggle_tools(&mut lab.workspace.out))) }
             }
             { button(Icon::THEME, theme_words, "theme", false, handle.press(move |lab, _| lab.workspace.page.choose_theme(theme, &mut lab.workspace.out))) }
@@ -56,11 +56,11 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
             if lab.page().is_simple() {
                 { name_field("title", texts::NAME_THIS_RUN, &lab.shown_run().session.scenario().title, handle.to(To::Each).enter(|lab, side, title| topology::retitle(&mut lab.workspace, side, &title))) }
             }
-            if calm {
+            if is_simple {
                 <div class="tools">
                     if route.is_chapter() { <a class="to-chapter" href="theatre.html#/chapter/1">{ texts::CHAPTER_1 }</a> }
                     { share }
-                    // The browser closes it on Escape and on a press elsewhere.
+                    // The browser closes it on Escape or a click elsewhere.
                     <button type="button" data-control="more" popovertarget="more">{ texts::MORE }</button>
                     <div class="menu-more" id="more" popover="auto">{ places }<p>{ tools }</p></div>
                 </div>
@@ -87,7 +87,7 @@ pub(crate) fn Caption(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-/// The panels. Newcomers get a row of buttons under the map, and a panel opens in its place.
+/// The panels. The simple layout has a row of buttons under the map, and a panel opens in its place.
 #[component]
 pub(crate) fn ToolPanels(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
@@ -100,7 +100,7 @@ pub(crate) fn ToolPanels(HandleProps { handle }: &HandleProps) -> Html {
     }
     let beside = tools.map_or(&[][..], |tools| tools.beside);
     let shown = panels::find(beside, lab.page().panel).filter(is_there);
-    let task = tools.map(|tools| (tools.task)(handle)).unwrap_or_default();
+    let assignment = tools.map(|tools| (tools.assignment)(handle)).unwrap_or_default();
     if lab.page().is_simple() {
         let back = handle.to(To::A).press(|lab, _| compare::close_panel(&mut lab.workspace));
         let opened = if lab.page().panel == Panel::SETUP {
@@ -110,7 +110,7 @@ pub(crate) fn ToolPanels(HandleProps { handle }: &HandleProps) -> Html {
         };
         return html! {
             <aside class={classes!("panels", opened.is_some().then_some("has-tool"))} id="inside" tabindex="-1" aria-label={opened.as_ref().map_or(texts::THIS_RUN, |(title, _)| *title)}>
-                { task }
+                { assignment }
                 if let Some((title, view)) = opened {
                     <header class="opened"><h2>{ title }</h2>{ button(Icon::CLOSE, texts::BACK_TO_THE_RUN, "panel-close", false, back) }</header>
                     { view }
@@ -135,9 +135,9 @@ pub(crate) fn ToolPanels(HandleProps { handle }: &HandleProps) -> Html {
         <aside class={classes!("panels", (has_only_meters && !present.shows_question()).then_some("empty"))} id="inside" tabindex="-1" aria-label={shown.shows}>
             <h2 class="unseen">{ shown.shows }</h2>
             <div class="panel-choice" role="group" aria-label={texts::PANELS}>{ for beside.iter().filter(is_there).map(choice) }</div>
-            { task }
-            if present.shows_question() { { lazy::show(|tools| tools.talk, handle) } }
-            // In front of a class, the meters tell the outcome.
+            { assignment }
+            if present.shows_question() { { lazy::show(|tools| tools.question, handle) } }
+            // In a presentation, the meters show the outcome.
             if present.shows_outcome() && !has_only_meters { { (shown.view)(handle) } }
         </aside>
     }
@@ -153,8 +153,8 @@ pub(crate) fn Dock(HandleProps { handle }: &HandleProps) -> Html {
                 aria-expanded={if lab.page().dock == Some(panel) { "true" } else { "false" }}>{ tab.title }</button>
         }
     };
-    let calm = lab.page().is_simple();
-    if calm && lab.page().dock.is_none() {
+    let is_simple = lab.page().is_simple();
+    if is_simple && lab.page().dock.is_none() {
         return Html::default();
     }
     let Some(tools) = lazy::wanted() else { return Html::default() };
@@ -163,7 +163,7 @@ pub(crate) fn Dock(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section id="dock" tabindex="-1" class={if open.is_some() { "dock open" } else { "dock" }} aria-label={texts::VIEWS_OF_THE_RUN}>
             <div class="dock-row">
-                if calm {
+                if is_simple {
                     <h2>{ open.map_or("", |tab| tab.shows) }</h2>
                 } else {
                     <div class="dock-tabs" role="group" aria-label={texts::VIEWS}>{ for tools.below.iter().map(tab) }</div>
@@ -172,7 +172,7 @@ pub(crate) fn Dock(HandleProps { handle }: &HandleProps) -> Html {
                     if lab.page().route.is_lab() { { compare_button(handle) } }
                     { button(Icon::FORK, texts::FORK, "fork", false, handle.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }
                     { button(Icon::FLAG, texts::BOOKMARK_NOW, "bookmark", false, handle.to(To::A).press(|lab, _| bookmarks::begin(&mut lab.workspace))) }
-                    if calm { { button(Icon::CLOSE, texts::CLOSE_VIEW, "dock-close", false, close) } }
+                    if is_simple { { button(Icon::CLOSE, texts::CLOSE_VIEW, "dock-close", false, close) } }
                 </div>
             </div>
             if let Some(tab) = open { <div class="dock-view" data-view={tab.panel.0}>{ (tab.view)(handle) }</div> }

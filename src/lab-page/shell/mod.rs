@@ -1,5 +1,5 @@
-//! The one component with state. It passes on what people and the browser do, performs the effects, and runs the frame loop.
-//! Frames come only while something moves.
+//! The root component, which owns the lab. It forwards user actions and browser events, performs the effects, and runs the
+//! frame loop. Frames are requested only while something moves.
 
 pub(crate) mod announcer;
 pub(crate) mod dialogs;
@@ -54,15 +54,15 @@ pub(crate) struct Shell {
     /// The link that is printed with the page.
     address: NodeRef,
     live_region: LiveRegion,
-    /// Two in a comparison.
-    stages: [MapHost; 2],
+    /// The second is used only in a comparison.
+    maps: [MapHost; 2],
     frame: Option<AnimationFrame>,
     frame_rate: FrameRate,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
     _keeper: gloo::timers::callback::Interval,
-    /// Gets the focus once everything is drawn.
+    /// The element to focus after the next render.
     focus: Option<String>,
-    /// Is scrolled into view then.
+    /// The element to scroll into view after the next render.
     show: Option<&'static str>,
     services: Option<Box<dyn Services>>,
     /// Effects that wait for the tools.
@@ -95,7 +95,7 @@ impl Component for Shell {
         let mut shell = Self {
             services: lazy::here().map(|tools| (tools.services)(&page)),
             waiting: Vec::new(),
-            stages: [MapHost::of_a(&handle), MapHost::of_b(&handle)],
+            maps: [MapHost::of_a(&handle), MapHost::of_b(&handle)],
             _listeners: events::listeners(&ctx.link().callback(Msg::Browser), &page)
                 .into_iter()
                 .chain(share::drops(&page))
@@ -111,8 +111,8 @@ impl Component for Shell {
             show: None,
             crowd: false,
         };
-        shell.stages.iter_mut().for_each(|stage| {
-            stage.renew();
+        shell.maps.iter_mut().for_each(|host| {
+            host.renew();
         });
         shell.perform(ctx, effects);
         shell
@@ -127,7 +127,7 @@ impl Component for Shell {
         let page = handle.to(To::A);
         let titles = handle.look(|lab, _| lab.side_titles());
         let lab = handle.read();
-        let calm = lab.page().is_simple();
+        let is_simple = lab.page().is_simple();
         let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
         let embedded = embed_foot(&lab);
         let class = classes!(
@@ -142,7 +142,7 @@ impl Component for Shell {
             lab.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
-            calm.then_some("calm")
+            is_simple.then_some("calm")
         );
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let notices = || html! { <Notices handle={page.clone()} /> };
@@ -157,35 +157,35 @@ impl Component for Shell {
                 // It stays in the document while another page is shown, because its elements are observed.
                 <main {class} hidden={route.is_page()}>
                     <div class="middle">
-                        if calm && titles.is_none() { <Headline handle={handle.clone()} /> }
+                        if is_simple && titles.is_none() { <Headline handle={handle.clone()} /> }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
                         <div class="stages">
-                            { for self.stages.iter().enumerate().map(|(side, stage)| {
-                                stage.view(handle, titles.as_ref().map(|titles| &titles[side]))
+                            { for self.maps.iter().enumerate().map(|(side, host)| {
+                                host.view(handle, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
-                        if lab.present.is_on() { { lazy::show(|tools| tools.wall, &page) } }
+                        if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
                             <Caption handle={handle.clone()} />
-                            // At the foot of the stage, where it covers nothing.
+                            // At the bottom of the map, where it covers nothing.
                             if !route.is_page() { { notices() } }
                         </div>
                         <WhyPanel handle={page.clone()} />
                         <LockedLine handle={page.clone()} />
-                        if !route.is_chapter() && !calm { { time_bar() } }
+                        if !route.is_chapter() && !is_simple { { time_bar() } }
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
                         if let Some(foot) = embedded { { foot } } else if !route.is_chapter() { <Dock handle={handle.clone()} /> }
                     </div>
-                    <div class="results" hidden={!calm && !lab.shows_meters()}>
-                        if calm { { time_bar() } }
+                    <div class="results" hidden={!is_simple && !lab.shows_meters()}>
+                        if is_simple { { time_bar() } }
                         if lab.shows_meters() { <Meters handle={page.clone()} /> }
                     </div>
                     if route.is_chapter() { { lazy::show(|tools| tools.strip, &page) } }
                     if !route.is_embed() && !route.is_chapter() { <ToolPanels handle={handle.clone()} /> }
-                    if route.is_lab() && !calm { { lazy::show(|tools| tools.controls, handle) } }
+                    if route.is_lab() && !is_simple { { lazy::show(|tools| tools.controls, handle) } }
                 </main>
-                // One child either way: with one more, Yew would build the stage anew, without its listeners.
+                // Always exactly one child: with an extra one, Yew would rebuild the map without its listeners.
                 if let Some(tools) = lazy::here() { { (tools.help)(&page) } }
                 { self.live_region.view() }
             </>
@@ -197,7 +197,7 @@ impl Component for Shell {
             self.wake(ctx);
         }
         self.frame_rate.drawn(platform::clock_ms());
-        self.stages.iter_mut().for_each(MapHost::rendered);
+        self.maps.iter_mut().for_each(MapHost::rendered);
         let crowd = self.handle.look(|lab, _| lab.guided.is_crowded(&lab.workspace));
         if std::mem::replace(&mut self.crowd, crowd) != crowd {
             ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
@@ -216,14 +216,14 @@ impl Component for Shell {
 impl Shell {
     fn take(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Do(command) => self.does(ctx, &command),
+            Msg::Do(command) => self.dispatch(ctx, &command),
             Msg::Browser(BrowserEvent::Key(event)) => {
                 let presents = lazy::here()
                     .and_then(|tools| (tools.present_key)(&self.handle.read(), &keystroke(&event), &event));
                 let command = presents.map(|what| Request::new(To::A, what));
                 if let Some(command) = command.or_else(|| events::key(&self.handle.read(), &event)) {
                     event.prevent_default();
-                    self.does(ctx, &command);
+                    self.dispatch(ctx, &command);
                 }
             }
             Msg::Browser(BrowserEvent::Pressed) => Self::fetch_tools(ctx, true),
@@ -234,13 +234,13 @@ impl Shell {
                 self.frame_rate.dirty = true;
                 self.wake(ctx);
             }
-            Msg::Browser(BrowserEvent::Measured) => self.stages.iter().for_each(MapHost::measure),
+            Msg::Browser(BrowserEvent::Measured) => self.maps.iter().for_each(MapHost::measure),
             Msg::Browser(BrowserEvent::Stored) => {
                 self.handle.to(To::A).act(|lab, _| lab.load_storage(platform::stored));
             }
             Msg::Browser(BrowserEvent::Restyled) => {
                 self.read_colours();
-                // At once: a page that is being printed gets no more frames.
+                // Paint immediately, because a page that is being printed gets no more frames.
                 self.paint();
                 self.wake(ctx);
             }
@@ -249,10 +249,10 @@ impl Shell {
         false
     }
 
-    fn does(&mut self, ctx: &Context<Self>, command: &Request) {
+    fn dispatch(&mut self, ctx: &Context<Self>, command: &Request) {
         let pointed = self.handle.read().maps[Side::A].pointed_message();
         let before = self.handle.read().run(Side::A).session.seek_target();
-        let effects = self.handle.write().dispatch(command.to, &*command.what);
+        let effects = self.handle.write().dispatch(command.to, &*command.action);
         self.perform(ctx, effects);
         let went_back =
             |session: &Session| session.thinned_until().is_some() && session.seek_target() < before;
@@ -302,7 +302,7 @@ impl Shell {
                 Effect::Projector(on) => {
                     platform::project(on);
                     self.read_colours();
-                    // The stage changes its size with the next layout.
+                    // The map is resized by the next layout.
                     ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
                 }
                 Effect::FullScreen => platform::full_screen(),
@@ -327,7 +327,7 @@ impl Shell {
         self.frame = Some(request_animation_frame(move |at_ms| link.send_message(Msg::Frame(at_ms))));
     }
 
-    /// One frame: time passes, what moves is drawn, and components hear of everything else that changed.
+    /// Runs one frame: advances time, paints the animations, and re-renders the components if anything else changed.
     fn animate(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         self.frame = None;
         let passed = self.frame_rate.frame(at_ms);
@@ -335,20 +335,20 @@ impl Shell {
         let mut has_time = || platform::clock_ms() - began < FRAME_BUDGET_MS;
         let was_rebuilding = self.handle.read().clock().rebuilding;
         let effects = self.handle.write().tick(passed, &mut has_time);
-        // The result of a replay is shown at once, because no more frames may follow.
+        // Show the result of a replay immediately, because no more frames may follow.
         self.frame_rate.dirty |=
             !effects.is_empty() || (was_rebuilding && !self.handle.read().clock().rebuilding);
         self.perform(ctx, effects);
 
         let mut changed = false;
-        for stage in &mut self.stages {
-            changed |= stage.renew();
+        for host in &mut self.maps {
+            changed |= host.renew();
         }
         let moves = self.handle.read().is_animating();
         // The latency meter follows a drag even while the run is paused.
         let is_holding = self.handle.read().is_holding();
-        if self.frame_rate.beats(moves || is_holding, at_ms, platform::clock_ms()) {
-            self.handle.beat();
+        if self.frame_rate.should_render(moves || is_holding, at_ms, platform::clock_ms()) {
+            self.handle.advance_version();
             changed = true;
             self.remember();
         }
@@ -364,21 +364,21 @@ impl Shell {
     }
 
     fn paint(&mut self) {
-        self.stages.iter_mut().for_each(MapHost::paint);
+        self.maps.iter_mut().for_each(MapHost::paint);
         self.services.iter_mut().for_each(|services| services.paint());
     }
 
     fn read_colours(&mut self) {
-        self.stages.iter_mut().for_each(MapHost::read_colours);
+        self.maps.iter_mut().for_each(MapHost::read_colours);
         self.services.iter_mut().for_each(|services| services.read_colours());
     }
 
-    /// The run's address: for print, for the card that a panic shows, and for people who come back.
+    /// Updates the run's address, which is used for printing, on the panic card, and when the user comes back.
     fn remember(&mut self) {
         let address = self.handle.read().workspace.address();
         if let Some(link) = self.address.cast::<Element>() {
             link.set_text_content(address.as_deref());
-            // Fails only for a bad name.
+            // Fails only for an invalid name.
             let _ = link.set_attribute("href", address.as_deref().unwrap_or_default());
         }
         if let Some(address) = address {

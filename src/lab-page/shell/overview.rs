@@ -1,4 +1,4 @@
-//! The row under the map: the examples, and the way to every other tool.
+//! The row under the map: the examples, and a menu of all other tools.
 
 use netsplit_lab::compare;
 
@@ -36,7 +36,7 @@ pub(crate) fn Overview(HandleProps { handle }: &HandleProps) -> Html {
 /// The menu covers the map, so it closes once a tool is chosen.
 fn close_menu() {
     if let Some(menu) = gloo::utils::document().get_element_by_id("closer") {
-        // Fails only for a bad name.
+        // Fails only for an invalid name.
         let _ = menu.remove_attribute("open");
     }
 }

@@ -1,4 +1,5 @@
-//! What can be opened beside the stage and below it. **A panel is one file and its two lines here.**
+//! Lists the panels beside the map and the views below it. To add one, declare its [`Tab`] in its feature's folder and list it
+//! here.
 
 use crate::widgets::prelude::*;
 

@@ -72,7 +72,7 @@ pub(crate) const KEY_HELP: &[(&str, &str)] = &[
     ("F5, Esc", "start presenting the list; stop"),
 ];
 
-/// What the help says, each with the word that it begins with.
+/// The paragraphs of the help, each with its leading word.
 pub(crate) const HELP_SAYS: &[(&str, &str)] = &[
     (
         "Cards",

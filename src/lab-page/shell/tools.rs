@@ -1,7 +1,7 @@
 //! Everything that the first screen does not need: panels, sharing, presenting, other pages, workers.
 //!
-//! The deployed site has all this in a second module, which is fetched at the first press, or when an address asks for it.
-//! The build cuts the program at [`TOOLS`]: whatever is reached only through it goes there. So the first screen's code must
+//! The deployed site has all this in a second module, which is fetched on the first click, or when an address needs it.
+//! The build splits the program at [`TOOLS`]: whatever is reached only through it goes there. So the first screen's code must
 //! not name a panel or one of these components; it asks [`lazy`].
 
 use netsplit_lab::Effect;
@@ -27,9 +27,9 @@ pub(crate) static TOOLS: Tools = Tools {
     compare_bar: view::<compare::CompareBar>,
     share: view::<share::ShareCard>,
     present: view::<present::PresentView>,
-    wall: view::<views::PresentationView>,
-    talk: |handle| views::talk(&handle.read(), handle),
-    task: |handle| student::card(&handle.read(), handle),
+    presentation: view::<views::PresentationView>,
+    question: |handle| views::question_card(&handle.read(), handle),
+    assignment: |handle| student::card(&handle.read(), handle),
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
     history: view::<history::HistoryView>,
@@ -58,13 +58,14 @@ async fn second_module() -> Result<&'static Tools, ()> {
     Ok(&TOOLS)
 }
 
-/// A program in one piece has them from the start.
+/// A single-module build has the tools from the start.
 pub(crate) fn load_if_built_in() {
     #[cfg(any(test, not(feature = "in-two")))]
     lazy::set(State::Here(&TOOLS));
 }
 
-/// Fetches them if something wants them. After a press, also if nothing does yet, or if the last try failed.
+/// Fetches the tools if they are wanted. After a click, it also fetches them if they aren't wanted yet or the last attempt
+/// failed.
 pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
     if matches!((lazy::state(), is_pressed), (State::Wanted, _) | (State::Missing | State::Failed, true)) {
         lazy::set(State::Coming);

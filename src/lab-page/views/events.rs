@@ -14,7 +14,7 @@ use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab = Tab::new::<Events>(Panel::EVENTS, texts::EVENTS_TAB);
 
-/// In pixels, until a row has been measured.
+/// The row height in pixels, until a row has been measured.
 const ROW: f64 = 26.0;
 /// More rows than fit are drawn, so that fast scrolling shows no gap.
 const MARGIN: usize = 6;
@@ -113,7 +113,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
             let (revealed, filtered) = &mut *shown.borrow_mut();
             look(*follows || filter != filtered);
             filtered.clone_from(filter);
-            // A new selection scrolls into view once. After that, scrolling is left to the person.
+            // A new selection scrolls into view once. After that, scrolling is left to the user.
             if revealed != selected && (selected.is_none() || row.is_some()) {
                 *revealed = *selected;
                 row.iter().for_each(|row| reveal(list, *row));
@@ -191,13 +191,13 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
     }
 }
 
-/// `None` if the record was cut since the list was made.
+/// `None` if the trace was truncated after the list was built.
 fn row(lab: &Lab, place: usize, handle: &Handle) -> Option<Html> {
     let listed = lab.shown_views().events.listed();
     let id = EventId(*listed.get(place)?);
-    let machine = lab.shown_run().session.cluster();
-    let event = machine.trace().get(id.index())?;
-    let [endpoint, _] = endpoints(event.kind, machine.history());
+    let cluster = lab.shown_run().session.cluster();
+    let event = cluster.trace().get(id.index())?;
+    let [endpoint, _] = endpoints(event.kind, cluster.history());
     let is_selected = selected(lab) == Some(id);
     Some(html! {
         <div key={id.0} id={format!("event-{}", id.0)} role="option" class={if is_selected { "happened-row selected" } else { "happened-row" }}
@@ -235,7 +235,7 @@ mod tests {
         let (_, html) = picture(lab, "events");
         assert!(html.matches("role=\"option\"").count() < 40);
         assert!(html.contains(&format!("aria-posinset=\"{length}\" aria-setsize=\"{length}\"")));
-        // The list must not move while somebody reads further up.
+        // The list must not move while the user is reading further up.
         let above = Viewport { top: Some(20), room: 10 };
         assert_eq!((above.rows(500), above.rows(900)), (14..36, 14..36));
         assert_eq!(above.rows(25), 9..25);
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_leads_as_far_as_the_list_is_high() {
+    fn page_down_moves_by_the_height_of_the_list() {
         let keys = ["ArrowUp", "PageDown", "Home", "x"];
         assert_eq!(keys.map(|key| steps(key, 10)), [Some(-1), Some(10), Some(isize::MIN), None]);
     }

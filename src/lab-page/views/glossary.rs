@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_word_that_can_be_looked_up_is_in_the_index() {
+    fn every_linked_term_is_in_the_glossary() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/terms");
         let index = terms::unpack(&terms::pack(&folder).expect("no mistakes")).expect("what was packed");
         let verdicts = netsplit_checkers::ALL.iter().map(|checker| terms::address(checker.name));

@@ -1,5 +1,5 @@
-//! Whatever is selected, in full. Nodes, clients, links and messages show the content of their menus; operations and events say
-//! what caused them and what they caused.
+//! Details of the selection. Nodes, clients, links and messages show the content of their menus; operations and events show
+//! their causes and effects.
 
 use netsplit_lab::map::menu::model::{Command, Menu};
 use netsplit_sim::ids::MessageId;
@@ -93,8 +93,8 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
     let asked = units::playhead(operation.invoked);
     menu.fact(texts::ASKED, asked.clone());
-    let nobody = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
-    menu.fact(texts::ASKED_NODE, operation.node.map_or(nobody, |node| names.node(node)));
+    let no_node = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
+    menu.fact(texts::ASKED_NODE, operation.node.map_or(no_node, |node| names.node(node)));
     menu.item("go-call", texts::GO_TO_CALL, asked, Command::GoTo(operation.invoked_event));
     if let Some(at) = operation.returned {
         menu.fact(texts::ANSWERED, units::playhead(at));

@@ -1,5 +1,5 @@
-//! What is inside a node, as the protocol describes it, with the messages on their way and what happened. Nothing here knows a
-//! protocol.
+//! A node's internal state, as its protocol describes it, with its messages in flight and recent events. Nothing here is
+//! specific to a protocol.
 
 use netsplit_lab::map::messages::LISTED;
 use netsplit_lab::page::announcer::describe_state;
@@ -17,7 +17,7 @@ use crate::widgets::prelude::*;
 pub(crate) const PANEL: Tab = Tab::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
 
 const MOST: usize = 12;
-/// The view of the data has them all.
+/// The maximum number of log entries shown here. The replicas view shows them all.
 const ENTRIES: usize = 48;
 const HAPPENED: usize = 16;
 
@@ -25,9 +25,9 @@ const HAPPENED: usize = 16;
 fn NodeState(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let frame = &lab.shown_run().frame;
-    // Through the eyes of one node, the others and the messages are out of sight.
-    let eyes = lab.shown_run().viewpoint;
-    let node = eyes.or(lab.shown_run().inspected).and_then(|node| frame.nodes.get(node.index()));
+    // From one node's viewpoint, the other nodes and the messages are hidden.
+    let viewpoint = lab.shown_run().viewpoint;
+    let node = viewpoint.or(lab.shown_run().inspected).and_then(|node| frame.nodes.get(node.index()));
     let chosen = node.map(|node| node.id);
     let (listed, more) = lab.shown_run().listed(frame.nodes.iter().map(|node| node.id));
     let choose = handle.enter(|lab, side, node| lab.inspect_node(side, node.parse().ok().map(NodeId)));
@@ -97,14 +97,15 @@ fn keys(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
     let held = &node.replica.keys;
     let keys: Vec<&[KeyView]> = held.chunk_by(|one, next| one.key == next.key).collect();
     let points_here = held.iter().any(|held| lab.shown_run().pointed_write == Some(held.op));
-    let told = if points_here { selected_write::explain(lab.shown_run(), lab.page()) } else { Vec::new() };
+    let explanation =
+        if points_here { selected_write::explain(lab.shown_run(), lab.page()) } else { Vec::new() };
     html! {
         <>
             <h3>{ texts::ITS_DATA }</h3>
             if keys.is_empty() { <p class="nothing">{ texts::NOTHING_WRITTEN }</p> }
             <dl class="copy-of">{ for keys.iter().take(MOST).map(|values| key(lab, values, handle)) }</dl>
             if keys.len() > MOST { <p class="small">{ texts::more_keys(keys.len() - MOST) }</p> }
-            <div role="status">{ for told.into_iter().map(|text| html! { <p class="told">{ text }</p> }) }</div>
+            <div role="status">{ for explanation.into_iter().map(|text| html! { <p class="told">{ text }</p> }) }</div>
         </>
     }
 }
@@ -141,7 +142,7 @@ fn log(lab: &Lab, view: &LogView, handle: &Handle) -> Html {
     let lit = selected_write::highlighted(lab.shown_run(), lab.page());
     let entries = &view.entries[view.entries.len().saturating_sub(ENTRIES)..];
     let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, handle)).collect();
-    // The place after the last entry, if something points there.
+    // The index after the last entry, in case a mark points there.
     let next = view.entries.last().map_or(view.compacted, |entry| entry.index) + 1;
     if view.marks.iter().any(|(_, index)| *index == next) {
         let index = html! { <span class="index">{ next.to_string() }</span> };
@@ -203,7 +204,7 @@ fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], handle: &Han
     }
 }
 
-/// Such as `next n2`.
+/// The marks that point at a log index, such as `next n2`.
 fn marks(view: &LogView, index: u64) -> Html {
     let here = view.marks.iter().filter(|(_, at)| *at == index);
     here.map(|(name, _)| html! { <span class="points">{ "↑ " }{ name.clone() }</span> }).collect()
@@ -256,12 +257,12 @@ fn messages(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
 }
 
 fn events(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
-    let machine = lab.shown_run().session.cluster();
+    let cluster = lab.shown_run().session.cluster();
     let mine = |kind: EventKind| match (kind, of) {
         (EventKind::Noted { node, .. }, Some(of)) => node == of,
         _ => true,
     };
-    let latest = lab.shown_run().markers.latest(machine.trace());
+    let latest = lab.shown_run().markers.latest(cluster.trace());
     let latest: Vec<_> = latest
         .filter(|(_, event)| mine(event.kind) && lab.shown_run().is_visible(event))
         .take(HAPPENED)
@@ -272,7 +273,7 @@ fn events(lab: &Lab, of: Option<NodeId>, handle: &Handle) -> Html {
             if latest.is_empty() { <p class="nothing">{ texts::NOTHING_HAPPENED }</p> }
             <ol class="happened" data-happened={latest.len().to_string()}>
                 { for latest.iter().map(|(id, event)| {
-                    let words = describe::event(*id, machine, lab.shown_run().session.about(), &lab.shown_run().names);
+                    let words = describe::event(*id, cluster, lab.shown_run().session.about(), &lab.shown_run().names);
                     html! { <li>{ moment(event.at, words, handle) }</li> }
                 }) }
             </ol>

@@ -1,6 +1,6 @@
-//! Each client's operations over time, from call to answer: all that the checkers judge by. A bar without a right end is still
-//! waiting; a dashed one has an unknown outcome. While the history is linearizable, each tick is a moment at which its operation
-//! may have taken effect. Otherwise the operations of the witness are marked.
+//! Each client's operations over time, from call to response, which is all that the checkers see. A bar without a right end is
+//! still pending; a dashed one has an unknown outcome. While the history is linearizable, each tick is a moment at which its
+//! operation may have taken effect. Otherwise the operations of the witness are marked.
 
 use netsplit_lab::views::operations;
 use netsplit_lab::views::operations::bars::{Bar, Bars, ROW, bars};
@@ -23,7 +23,7 @@ pub(crate) const PANEL: Tab = Tab::new::<Operations>(Panel::OPERATIONS, texts::O
 const AXIS: f64 = 22.0;
 /// In pixels: one letter in a bar, and the space beside the text.
 const LETTER: (f64, f64) = (6.3, 8.0);
-const TOLD: usize = 60;
+const MAX_NARRATED: usize = 60;
 
 #[component]
 fn Operations(HandleProps { handle }: &HandleProps) -> Html {
@@ -57,9 +57,9 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
         Some(_) => operation.returned_event,
         None => operation.invoked_event,
     });
-    let onkeydown = handle.keys(move |sign, shift| means(sign, shift, goes_to));
+    let onkeydown = handle.keys(move |sign, shift| key_action(sign, shift, goes_to));
     let points = drawn.bars.iter().filter(|bar| bar.point.is_some()).count();
-    let told = drawn.bars.iter().take(TOLD).map(|bar| &history.operations[bar.op.index()]);
+    let narrated = drawn.bars.iter().take(MAX_NARRATED).map(|bar| &history.operations[bar.op.index()]);
     html! {
         <div class="op-view">
             <div class="op-bar">
@@ -85,18 +85,18 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
                 { texts::drawn(window.words(), units::count(drawn.bars.len() as u64, "operation")) }
             </p>
             <p class="unseen" id="op-keys">{ texts::OPERATIONS_KEYS }</p>
-            // Nobody could follow a list that changes all the time.
+            // A screen reader user couldn't follow a list that keeps changing.
             if !lab.clock().playing && !drawn.bars.is_empty() {
                 <ol class="unseen" aria-label={texts::OPERATIONS_IN_VIEW}>
-                    { for told.map(|one| html! { <li data-op={one.id.0.to_string()}>{ sentence(lab, one) }</li> }) }
+                    { for narrated.map(|one| html! { <li data-op={one.id.0.to_string()}>{ sentence(lab, one) }</li> }) }
                 </ol>
             }
         </div>
     }
 }
 
-/// `goes_to`: the event that the selected operation ends with.
-fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
+/// The action for a key. `goes_to` is the last event of the selected operation.
+fn key_action(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
     if let Some(intent) = window_key(sign, shift) {
         return act(move |lab, side| {
             lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
@@ -141,10 +141,10 @@ fn means(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> {
     }
 }
 
-/// What the ticks mean, and how much is left out; or why nothing is shown.
+/// Explains the ticks and how much is left out, or why nothing is shown.
 fn notes(lab: &Lab, left_out: usize) -> String {
-    let (verdict, note) = if let Some(eyes) = lab.shown_run().viewpoint {
-        ("", texts::sees_no_operations(lab.shown_run().names.node(eyes)))
+    let (verdict, note) = if let Some(viewpoint) = lab.shown_run().viewpoint {
+        ("", texts::sees_no_operations(lab.shown_run().names.node(viewpoint)))
     } else if lab.shown_run().session.cluster().history().operations.is_empty() {
         ("", texts::NO_REQUESTS.to_owned())
     } else {
@@ -230,7 +230,7 @@ fn bar(lab: &Lab, bar: &Bar, handle: &Handle) -> Html {
     }
 }
 
-/// For a query, its first operation speaks for all.
+/// Describes an operation. A query is described by its first operation.
 fn sentence(lab: &Lab, operation: &Operation) -> String {
     let (history, names) = (lab.shown_run().session.cluster().history(), &lab.shown_run().names);
     let about = lab.shown_run().session.about();
@@ -268,8 +268,8 @@ fn short(operation: &Operation, history: &History) -> String {
 
 fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
     let (lines, source) = explained(lab.shown_run(), operation);
-    let broken = lab.shown_views().operations.broken();
-    let broken = broken.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));
+    let violations = lab.shown_views().operations.broken();
+    let violations = violations.iter().filter(|(_, witness)| witness.operations.contains(&operation.id));
     let go = |event: EventId| handle.press(move |lab, side| playback::go_to(&mut lab.workspace, side, event));
     html! {
         <section class="op-card" aria-label={texts::SELECTED_OPERATION} tabindex="0" data-op={operation.id.0.to_string()}>
@@ -277,7 +277,7 @@ fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
                 <p class="op-title">{ format!("{}: {}", lab.shown_run().names.client(operation.client), describe::call(operation.call)) }</p>
                 { closer(Some("operation-close"), handle.press(|lab, side| lab.run_mut(side).select(None))) }
             </header>
-            { for broken.map(|(title, witness)| html! {
+            { for violations.map(|(title, witness)| html! {
                 <p class="op-broken"><b>{ texts::promise_broken(title) }</b>{ witness.sentence.clone() }</p>
             }) }
             { for lines.into_iter().map(|line| html! { <p>{ line }</p> }) }
@@ -321,11 +321,11 @@ mod tests {
         assert!(html.contains("op-card") && html.contains(": broken. "), "{html}");
         lab.run_mut(Side::A).select(None);
         let mut press = |sign| {
-            means(sign, false, None).expect("a key of the timeline")(&mut lab, Side::A);
+            key_action(sign, false, None).expect("a key of the timeline")(&mut lab, Side::A);
             lab.run(Side::A).selected_operation().map(|operation| operation.id)
         };
         let latest = press("ArrowRight");
         assert!(press("ArrowLeft") < latest && press("ArrowRight") == latest);
-        assert!(means("Escape", false, None).is_none(), "it closes something else");
+        assert!(key_action("Escape", false, None).is_none(), "it closes something else");
     }
 }

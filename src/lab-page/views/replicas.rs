@@ -1,5 +1,5 @@
-//! The keys and logs of all replicas as tables that follow the playhead. Cells that differ from the newest replica are marked
-//! with a sign and a word, and so are new ones.
+//! The keys and logs of all replicas, as tables that follow the playhead. Cells that are new or differ from the newest replica
+//! are marked with a symbol and a word.
 
 use netsplit_lab::page::announcer::describe_state;
 use netsplit_lab::views::replicas::keys::{Cell, PAGE, Row, State, changed, keys};
@@ -20,16 +20,17 @@ const VALUES: usize = 4;
 /// While the run plays, changes of the last quarter of a second count as new.
 const MOMENT: f64 = 0.25;
 
-/// What is above the table, the table, and what is below.
+/// The content above the table, the table, and the content below it.
 type Part = [Html; 3];
 
 #[component]
 fn ReplicasPanel(HandleProps { handle }: &HandleProps) -> Html {
     let scroll = use_node_ref();
     let lab = &*handle.read();
-    let (session, eyes) = (&lab.shown_run().session, lab.shown_run().viewpoint);
+    let (session, viewpoint) = (&lab.shown_run().session, lab.shown_run().viewpoint);
     let nodes = lab.shown_run().frame.nodes.iter().map(|node| node.id);
-    let (nodes, more) = lab.shown_run().listed(nodes.filter(|node| eyes.is_none_or(|eyes| eyes == *node)));
+    let (nodes, more) =
+        lab.shown_run().listed(nodes.filter(|node| viewpoint.is_none_or(|viewpoint| viewpoint == *node)));
     let nodes: Vec<&NodeFrame> =
         nodes.iter().map(|node| &lab.shown_run().frame.nodes[node.index()]).collect();
     let logs = Logs::of(lab.shown_run(), &nodes);
@@ -49,7 +50,7 @@ fn ReplicasPanel(HandleProps { handle }: &HandleProps) -> Html {
     } else {
         ("keys", texts::KEYS_OF_NODES, key_part(lab, &nodes, &logs, handle))
     };
-    let whose = eyes.map(|eyes| texts::through_eyes(lab.shown_run().names.node(eyes)));
+    let whose = viewpoint.map(|viewpoint| texts::through_eyes(lab.shown_run().names.node(viewpoint)));
     html! {
         <div class="data" data-part={name}>
             <div class="data-controls">
@@ -82,7 +83,7 @@ fn head(lab: &Lab, nodes: &[&NodeFrame], corner: &'static str, below: &[String])
     html! { <thead><tr><th scope="col">{ corner }</th>{ for nodes.iter().enumerate().map(column) }</tr></thead> }
 }
 
-/// A press selects the write in every view.
+/// A written value. Clicking it selects the write in every view.
 fn written(lab: &Lab, op: OpId, class: String, words: Html, handle: &Handle) -> Html {
     let is_selected = selected(lab) == Some(op);
     html! {
@@ -328,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn through_the_eyes_of_a_node_there_is_only_its_column() {
+    fn a_viewpoint_shows_only_its_own_column() {
         let mut lab = raft();
         lab.run_mut(Side::A).viewpoint = Some(NodeId(2));
         for logs in [false, true] {

@@ -9,17 +9,17 @@ use web_sys::{Element, File, HtmlElement, HtmlInputElement, Node};
 use yew::virtual_dom::{VNode, VTag};
 
 use super::texts;
-use crate::browser::platform::tell_text;
+use crate::browser::platform::await_text;
 use crate::widgets::prelude::*;
 
 pub(crate) type Press = Callback<MouseEvent>;
 
-/// A word that leads to its entry in the index.
+/// A term that links to its glossary entry.
 pub(crate) fn word(name: &str, words: &'static str) -> Html {
     html! { <a class="word" href={terms::address(name)}>{ words }</a> }
 }
 
-/// A text whose words lead to the index.
+/// A text whose terms link to the glossary.
 pub(crate) fn linked(text: &str) -> Html {
     let piece = |(words, address): (&str, Option<String>)| match address {
         Some(href) => html! { <a class="word" {href}>{ words.to_owned() }</a> },
@@ -41,7 +41,7 @@ pub(crate) fn options<N: Into<AttrValue>, W: Into<AttrValue>>(
     of.into_iter().map(option).collect()
 }
 
-/// A list of nodes or clients, to choose one or all of them.
+/// A dropdown that selects one node or client, or all of them.
 pub(crate) fn all_or_one(
     [id, control, label, all]: [&'static str; 4],
     names: &[String],
@@ -62,8 +62,8 @@ struct TypedProps {
     field: Html,
 }
 
-/// Yew writes a field's value whenever it draws it, and while the run plays the page is drawn all the time. So what was typed
-/// stays until it is confirmed, or until there is a new value.
+/// Yew overwrites a field's value on every render, and the page renders constantly while the run plays. This component keeps
+/// the typed text until it is confirmed or the value changes.
 #[component]
 fn Typed(TypedProps { field }: &TypedProps) -> Html {
     let (place, shown) = (use_node_ref(), use_mut_ref(|| None));
@@ -94,18 +94,18 @@ fn Typed(TypedProps { field }: &TypedProps) -> Html {
     field.into()
 }
 
-/// An `<input>` that keeps what somebody is typing.
+/// An `<input>` that keeps what the user is typing across renders.
 pub(crate) fn typed(field: Html) -> Html {
     html! { <Typed {field} /> }
 }
 
-/// Each letter counts at once: Escape and slide remotes don't take the focus away from the field, so it never reports a change.
+/// A text field that reports every keystroke. Escape and slide remotes don't blur the field, so it would never fire `change`.
 pub(crate) fn words_field(
     handle: &Handle,
     (name, label, value): (&'static str, String, &str),
     write: impl Fn(&mut Lab, Side, String) + 'static,
 ) -> Html {
-    // After Enter, the clicker's keys must not be typed into it.
+    // Blur on Enter, so that a slide remote's keys aren't typed into the field.
     let onkeydown = |event: KeyboardEvent| {
         let _ = event
             .target_dyn_into::<HtmlElement>()
@@ -118,7 +118,7 @@ pub(crate) fn words_field(
     }
 }
 
-/// A name that is changed where it stands.
+/// A name that is edited in place.
 pub(crate) fn name_field(
     control: &'static str,
     label: &'static str,
@@ -131,7 +131,7 @@ pub(crate) fn name_field(
     })
 }
 
-/// The first column needs no visible heading.
+/// A table's header row. The first column's heading is for screen readers only.
 pub(crate) fn head(first: &'static str, others: &[&'static str]) -> Html {
     html! {
         <thead><tr><th scope="col"><span class="unseen">{ first }</span></th>
@@ -148,13 +148,13 @@ pub(crate) fn file(
     let onchange = move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         field.files().and_then(|files| files.get(0)).into_iter().for_each(|file| take.emit(file));
-        // Or the browser would not report the same file twice.
+        // Otherwise choosing the same file again would fire no event.
         field.set_value("");
     };
     html! { <label class="file"><input type="file" data-control={name} {accept} {onchange} /><span>{ words }</span></label> }
 }
 
-/// Passes on the file's name and its text, or what is wrong.
+/// Reads a file, and calls `take` with its name and either its text or an error message.
 pub(crate) fn read(
     handle: &Handle,
     file: &File,
@@ -169,7 +169,7 @@ pub(crate) fn read(
     let done = handle.on(move |lab, side, text: Option<String>| {
         take(lab, side, &name, text.ok_or_else(|| texts::unreadable(&name)));
     });
-    tell_text(file.text(), done);
+    await_text(file.text(), done);
 }
 
 pub(crate) fn press(name: impl Into<AttrValue>, words: impl Into<AttrValue>, onclick: Press) -> Html {
@@ -191,7 +191,7 @@ pub(crate) fn toggle(
     }
 }
 
-/// An instant of the run with what happened then. A press takes the playhead there.
+/// A time in the run and what happened then. Clicking it moves the playhead there.
 pub(crate) fn moment(at: Time, words: String, handle: &Handle) -> Html {
     html! {
         <button type="button" class="text" onclick={handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>
@@ -199,7 +199,7 @@ pub(crate) fn moment(at: Time, words: String, handle: &Handle) -> Html {
     }
 }
 
-/// Acts on an element once it is drawn, and again whenever `of` changes.
+/// Calls `act` on an element once it is rendered, and again whenever `of` changes.
 #[hook]
 pub(crate) fn use_drawn<E: AsRef<Node> + From<JsValue> + 'static, T: PartialEq + 'static>(
     place: &NodeRef,
@@ -233,7 +233,7 @@ pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
     }
 }
 
-/// Through the object model, because the page's Content-Security-Policy forbids style attributes.
+/// Sets pixel lengths through the CSSOM, because the page's Content-Security-Policy forbids style attributes.
 pub(crate) fn set_lengths(element: &HtmlElement, lengths: &[(&str, f64)]) {
     for (name, length) in lengths {
         let _ = element.style().set_property(name, &format!("{length}px"));

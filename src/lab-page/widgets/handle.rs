@@ -15,31 +15,32 @@ pub(crate) type Act = Box<dyn Fn(&mut Lab, Side)>;
 type SharedAct = Rc<dyn Fn(&mut Lab, Side)>;
 type Handler<E> = Rc<dyn Fn(&mut Lab, Side, E)>;
 
-pub(crate) fn act(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
-    Some(Box::new(what))
+pub(crate) fn act(action: impl Fn(&mut Lab, Side) + 'static) -> Option<Act> {
+    Some(Box::new(action))
 }
 
 #[derive(Clone)]
 pub(crate) struct Request {
     pub(crate) to: To,
-    pub(crate) what: SharedAct,
-    /// It only follows the pointer, so the panels need not be drawn again.
+    pub(crate) action: SharedAct,
+    /// The request only tracks the pointer, so the panels don't need to re-render.
     pub(crate) follows: bool,
 }
 
 impl Request {
-    pub(crate) fn new(to: To, what: impl Fn(&mut Lab, Side) + 'static) -> Self {
-        Self { to, what: Rc::new(what), follows: false }
+    pub(crate) fn new(to: To, action: impl Fn(&mut Lab, Side) + 'static) -> Self {
+        Self { to, action: Rc::new(action), follows: false }
     }
 }
 
-/// The lab at one moment. Yew draws a component again when its properties differ, and they differ with each beat.
+/// A component's access to the lab. Yew re-renders a component when its properties differ, and handles differ whenever
+/// `version` has advanced.
 #[derive(Clone)]
 pub(crate) struct Handle {
     lab: Rc<RefCell<Lab>>,
-    beat: u64,
+    version: u64,
     to: To,
-    does: Callback<Request>,
+    dispatch: Callback<Request>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -49,13 +50,13 @@ pub(crate) struct HandleProps {
 
 impl PartialEq for Handle {
     fn eq(&self, other: &Self) -> bool {
-        self.beat == other.beat && self.to == other.to && Rc::ptr_eq(&self.lab, &other.lab)
+        self.version == other.version && self.to == other.to && Rc::ptr_eq(&self.lab, &other.lab)
     }
 }
 
 impl Handle {
-    pub(crate) fn new(lab: Lab, does: Callback<Request>) -> Self {
-        Self { lab: Rc::new(RefCell::new(lab)), beat: 0, to: To::Shown, does }
+    pub(crate) fn new(lab: Lab, dispatch: Callback<Request>) -> Self {
+        Self { lab: Rc::new(RefCell::new(lab)), version: 0, to: To::Shown, dispatch }
     }
 
     #[cfg(test)]
@@ -63,16 +64,16 @@ impl Handle {
         Rc::into_inner(self.lab).expect("no component is left").into_inner()
     }
 
-    pub(crate) fn beat(&mut self) {
-        self.beat += 1;
+    pub(crate) fn advance_version(&mut self) {
+        self.version += 1;
     }
 
-    /// Drop it before anything else is read or done.
+    /// Drop the guard before any other read or action.
     pub(crate) fn read(&self) -> Ref<'_, Lab> {
         self.lab.borrow()
     }
 
-    /// For views that first update what they remember of the run.
+    /// For views that update their cached data before rendering.
     pub(crate) fn write(&self) -> RefMut<'_, Lab> {
         self.lab.borrow_mut()
     }
@@ -101,71 +102,71 @@ impl Handle {
         Self { to, ..self.clone() }
     }
 
-    pub(crate) fn act(&self, what: impl Fn(&mut Lab, Side) + 'static) {
-        self.does.emit(Request::new(self.to, what));
+    pub(crate) fn act(&self, action: impl Fn(&mut Lab, Side) + 'static) {
+        self.dispatch.emit(Request::new(self.to, action));
     }
 
-    pub(crate) fn follow(&self, what: impl Fn(&mut Lab, Side) + 'static) {
-        self.does.emit(Request { follows: true, ..Request::new(self.to, what) });
+    pub(crate) fn follow(&self, action: impl Fn(&mut Lab, Side) + 'static) {
+        self.dispatch.emit(Request { follows: true, ..Request::new(self.to, action) });
     }
 
-    /// Use `handle.on(…).reform(…)` to read what only the event knows.
-    pub(crate) fn on<E: Clone + 'static>(&self, what: impl Fn(&mut Lab, Side, E) + 'static) -> Callback<E> {
-        self.on_any(Rc::new(what))
+    /// Use `handle.on(…).reform(…)` to extract data from the event.
+    pub(crate) fn on<E: Clone + 'static>(&self, action: impl Fn(&mut Lab, Side, E) + 'static) -> Callback<E> {
+        self.on_any(Rc::new(action))
     }
 
     /// Compiled once for each kind of event, not for each handler.
-    fn on_any<E: Clone + 'static>(&self, what: Handler<E>) -> Callback<E> {
+    fn on_any<E: Clone + 'static>(&self, action: Handler<E>) -> Callback<E> {
         let handle = self.clone();
-        Callback::from(move |told: E| {
-            let what = Rc::clone(&what);
-            handle.act(move |lab, side| what(lab, side, told.clone()));
+        Callback::from(move |event: E| {
+            let action = Rc::clone(&action);
+            handle.act(move |lab, side| action(lab, side, event.clone()));
         })
     }
 
     /// For handlers that have to look at the event first.
     pub(crate) fn listen<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let handle = self.clone();
-        Callback::from(move |told| act(&handle, told))
+        Callback::from(move |event| act(&handle, event))
     }
 
-    pub(crate) fn press(&self, what: impl Fn(&mut Lab, Side) + 'static) -> Callback<yew::MouseEvent> {
-        self.press_any(Rc::new(what))
+    pub(crate) fn press(&self, action: impl Fn(&mut Lab, Side) + 'static) -> Callback<yew::MouseEvent> {
+        self.press_any(Rc::new(action))
     }
 
-    fn press_any(&self, what: SharedAct) -> Callback<yew::MouseEvent> {
-        let command = Request { to: self.to, what, follows: false };
-        self.does.reform(move |_| command.clone())
+    fn press_any(&self, action: SharedAct) -> Callback<yew::MouseEvent> {
+        let command = Request { to: self.to, action, follows: false };
+        self.dispatch.reform(move |_| command.clone())
     }
 
-    /// For SVG elements that act as buttons: Enter and Space have to press them too.
+    /// For SVG elements that act as buttons, which Enter and Space must also activate.
     pub(crate) fn press_or_key(
         &self,
-        what: impl Fn(&mut Lab, Side) + Clone + 'static,
+        action: impl Fn(&mut Lab, Side) + Clone + 'static,
     ) -> (Callback<yew::MouseEvent>, Callback<KeyboardEvent>) {
-        let pushed = what.clone();
+        let pushed = action.clone();
         let pushed = move |sign: &str, _| match sign {
             "Enter" | " " => act(pushed.clone()),
             _ => None,
         };
-        (self.press(what), self.keys(pushed))
+        (self.press(action), self.keys(pushed))
     }
 
     pub(crate) fn enter<E: AsRef<Event> + 'static>(
         &self,
-        what: impl Fn(&mut Lab, Side, String) + 'static,
+        action: impl Fn(&mut Lab, Side, String) + 'static,
     ) -> Callback<E> {
-        self.on(what).reform(|event: E| value(event.as_ref()))
+        self.on(action).reform(|event: E| value(event.as_ref()))
     }
 
-    /// Keys that mean something here go no further.
+    /// Handles keys. A key that maps to an action doesn't propagate.
     pub(crate) fn keys(
         &self,
-        means: impl Fn(&str, bool) -> Option<Act> + 'static,
+        key_action: impl Fn(&str, bool) -> Option<Act> + 'static,
     ) -> Callback<KeyboardEvent> {
         self.listen(move |handle, event: KeyboardEvent| {
             let key = keystroke(&event);
-            if let Some(act) = key.find(|sign| means(sign, key.shift)) {
+            if let Some(act) = key.find(|sign| key_action(sign, key.shift)) {
                 event.prevent_default();
                 event.stop_propagation();
                 handle.act(act);

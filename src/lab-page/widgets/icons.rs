@@ -1,4 +1,4 @@
-//! The icons: a few strokes each, on a grid of 24.
+//! The icons: a few strokes each, on a 24 × 24 grid.
 
 use netsplit_checkers::VerdictKind;
 use yew::prelude::*;
@@ -29,7 +29,7 @@ impl Icon {
     pub(crate) const CROWN: Self = Self("M3 18V7l5 5 4-8 4 8 5-5v11z");
 }
 
-/// Hidden from screen readers: the button has words.
+/// Hidden from screen readers, because the button has a label.
 pub(crate) fn icon(icon: Icon) -> Html {
     let is_filled = [Icon::PLAY, Icon::CROWN].contains(&icon);
     html! {
@@ -66,7 +66,7 @@ pub(crate) fn button(
     sign(icon(which), words, name, disabled, onclick)
 }
 
-/// A button that shows only a sign. Its words are read aloud, and shown to a pointer that rests on it.
+/// A button that shows only a symbol. Its label is read by screen readers and shown as a tooltip.
 pub(crate) fn sign(
     sign: Html,
     words: impl Into<AttrValue>,

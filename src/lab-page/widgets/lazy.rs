@@ -1,4 +1,4 @@
-//! How the first screen gets at the [tools](crate::shell::tools), which may not have arrived yet.
+//! Gives the first screen access to the [tools](crate::shell::tools), which may not have loaded yet.
 
 use std::cell::Cell;
 
@@ -17,9 +17,9 @@ pub(crate) struct Tools {
     pub(crate) compare_bar: View,
     pub(crate) share: View,
     pub(crate) present: View,
-    pub(crate) wall: View,
-    pub(crate) talk: View,
-    pub(crate) task: View,
+    pub(crate) presentation: View,
+    pub(crate) question: View,
+    pub(crate) assignment: View,
     pub(crate) strip: View,
     pub(crate) evidence: View,
     pub(crate) history: View,
@@ -31,9 +31,9 @@ pub(crate) struct Tools {
     pub(crate) services: fn(&Handle) -> Box<dyn Services>,
 }
 
-/// What the tools do outside of any component.
+/// The work that the tools do outside of any component.
 pub(crate) trait Services {
-    /// For effects that the shell does not know.
+    /// Performs an effect that the shell doesn't handle itself.
     fn perform(&mut self, effect: Effect);
     fn paint(&mut self);
     fn read_colours(&mut self);
@@ -42,7 +42,7 @@ pub(crate) trait Services {
 #[derive(Clone, Copy)]
 pub(crate) enum State {
     Missing,
-    /// Something on the screen waits for them.
+    /// Something on the screen is waiting for the tools.
     Wanted,
     Coming,
     Failed,
@@ -65,7 +65,7 @@ pub(crate) fn here() -> Option<&'static Tools> {
     if let State::Here(tools) = STATE.get() { Some(tools) } else { None }
 }
 
-/// Like [`here`], and they are fetched if they are missing.
+/// Like [`here`], but requests the tools if they are missing.
 pub(crate) fn wanted() -> Option<&'static Tools> {
     if matches!(STATE.get(), State::Missing) {
         STATE.set(State::Wanted);
@@ -73,7 +73,7 @@ pub(crate) fn wanted() -> Option<&'static Tools> {
     here()
 }
 
-/// One of the tools, or a line in its place.
+/// Renders one of the tools, or a placeholder until it has loaded.
 pub(crate) fn show(tool: fn(&Tools) -> View, handle: &Handle) -> Html {
     wanted().map_or_else(placeholder, |tools| tool(tools)(handle))
 }

@@ -1,4 +1,4 @@
-//! What nearly every component needs.
+//! The imports that nearly every component needs.
 
 pub(crate) use netsplit_lab::page::panels::Panel;
 pub(crate) use netsplit_lab::run::selection::Selected;

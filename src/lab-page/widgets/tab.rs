@@ -1,4 +1,4 @@
-//! How a panel is listed: each file in `panels` declares one `Tab`, and `panels.rs` lists them.
+//! [`Tab`] describes a panel. Each panel declares one, and [`crate::shell::panels`] lists them.
 
 use netsplit_lab::Lab;
 use netsplit_lab::page::panels::Panel;
@@ -6,7 +6,7 @@ use yew::{BaseComponent, Html, html};
 
 use crate::widgets::handle::{Handle, HandleProps};
 
-/// What a panel or a view is called on its tab, its heading, and what it is for.
+/// A panel's tab label, heading and description.
 pub(crate) type TabTexts = [&'static str; 3];
 
 pub(crate) struct Tab {
@@ -26,7 +26,7 @@ pub(crate) fn view<C: BaseComponent<Properties = HandleProps>>(handle: &Handle) 
 }
 
 impl Tab {
-    /// A panel that is always there.
+    /// A panel that is always available.
     pub(crate) const fn new<C: BaseComponent<Properties = HandleProps>>(
         panel: Panel,
         [title, shows, says]: TabTexts,

@@ -1,4 +1,4 @@
-//! Operations as bars, a lane for each session. Only their order counts, so every call and every return has a column of its own.
+//! Draws operations as bars, with a lane per session. Only their order matters, so every call and return gets its own column.
 
 use netsplit_experiments::files::Drawn;
 use netsplit_sim::sorting::InOrder;
@@ -59,7 +59,7 @@ impl<'a> Timeline<'a> {
         self.scale.names + self.scale.column * (self.events.len() as f64 + self.scale.rest)
     }
 
-    /// Lanes and bars. With `whole`, a screen reader is told that instead of each bar.
+    /// Draws the lanes and bars. If `whole` is given, screen readers get that summary instead of each bar.
     pub(crate) fn draw(&self, title: &'static str, whole: Option<String>, bars: Html) -> Html {
         let (class, role) =
             if whole.is_some() { ("operations tiny", Some("img")) } else { ("operations", None) };

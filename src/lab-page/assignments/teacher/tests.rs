@@ -9,7 +9,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, page, picture};
 
 #[test]
-fn whatever_gets_no_mark_is_listed_and_stays_through_a_reload() {
+fn ungraded_submissions_are_listed_and_survive_a_reload() {
     let mut lab = fresh();
     lab.apply(|lab| lab.edit_assignment());
     let token = Token::new("Mina", &lab.assignment().expect("it is set").start);

@@ -1,4 +1,4 @@
-//! The page “How do we know?”: published figures, beside what this browser measures.
+//! The “How do we know?” page, which compares published figures with measurements made in this browser.
 
 use netsplit_experiments::literature::{Figure, HEADINGS, Heading};
 use netsplit_lab::jobs::evidence::Evidence;

@@ -1,4 +1,4 @@
-//! The page with figures of the literature, and the worker that measures them.
+//! Tests the page of published figures, and the worker that measures them.
 
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_lab::Lab;
@@ -7,7 +7,7 @@ use netsplit_lab::shell::To;
 use crate::shell::tests::{TestWorkers, page, picture, values};
 
 #[test]
-fn figures_stand_there_only_when_they_were_measured() {
+fn figures_appear_only_once_measured() {
     let mut workers = TestWorkers::default();
     let (mut lab, html) = picture(page("#/evidence"), "evidence");
     assert!(values(&html, "data-state").iter().all(|state| *state == "new") && !html.contains("<table"));

@@ -1,4 +1,5 @@
-//! Many runs: one or two settings over several values, each with several seeds. The chart grows as runs end.
+//! The parameter sweep panel: one or two settings vary over several values, each with several seeds. The chart fills in as runs
+//! finish.
 
 use netsplit_experiments::knob::Knob;
 use netsplit_lab::charts::formula_plot::{self, Plot};
@@ -93,13 +94,13 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
             <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress>
             <p class="small" data-control="sweep-status">{ status }</p>
             { for plot.map(|plot| html! { <ChartView key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
-            { broken(handle, runs) }
+            { violations(handle, runs) }
         </>
     }
 }
 
-/// For each value, the first run that lost a write or broke a promise.
-fn broken(handle: &Handle, runs: &SweepRuns) -> Html {
+/// For each value, the first run that lost a write or violated a guarantee.
+fn violations(handle: &Handle, runs: &SweepRuns) -> Html {
     let row = |cell| {
         let (job, verdict) = runs.results.broke(cell)?;
         let checker = netsplit_checkers::LIVE.iter().find(|checker| checker.name == verdict);
@@ -124,7 +125,7 @@ fn broken(handle: &Handle, runs: &SweepRuns) -> Html {
     }
 }
 
-/// A measure that was chosen after the runs has no chart until they are run again.
+/// A metric that was chosen after the sweep has no chart until the sweep is run again.
 fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
     let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure())?;
     let known = form.measures().iter().find(|(name, ..)| *name == form.measure());
@@ -151,7 +152,7 @@ fn select(
 }
 
 fn text(handle: &Handle, name: &'static str, label: &'static str, value: &str, help: &str) -> Html {
-    // At every key, or the next drawing would put the old text back.
+    // Update on every keystroke, or the next render would restore the old text.
     let oninput = handle.enter(move |lab, side, text| lab.sweep.fill(&lab.workspace.runs[side], name, text));
     html! {
         <label class="field"><span>{ label }</span>

@@ -1,4 +1,4 @@
-//! The panel of many runs with workers that run them.
+//! Tests the parameter sweep panel together with its workers.
 
 use netsplit_checkers::VerdictKind;
 use netsplit_experiments::sweep::Outcome;
@@ -16,7 +16,7 @@ use super::plot;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, settle};
 
-/// The fields by their names after `sweep-`.
+/// Fills in fields, given by their names without the `sweep-` prefix.
 fn fill(lab: &mut Lab, fields: &[(&str, &str)]) {
     for (field, text) in fields {
         lab.sweep.fill(&lab.workspace.runs[Side::A], &format!("sweep-{field}"), (*text).to_owned());
@@ -72,7 +72,7 @@ fn many_runs_fill_a_chart() {
     assert_eq!(of_form(|form| *form == Form::Line)[0].len(), 3, "the light floor is under it");
     workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.save(&mut lab.workspace.out)));
     assert!(workers.saved[0].0.ends_with(".csv") && workers.saved[0].1.starts_with("acks,base_ms,measure,"));
-    // Another figure needs no new runs, unless it was not measured.
+    // Another metric needs no new runs, unless it was not measured.
     fill(&mut lab, &[("measure", "availability_by_time")]);
     assert_eq!(of(&lab).map(|plot| plot.taken), Some(6));
     fill(&mut lab, &[("measure", "read.max_ms")]);
@@ -128,10 +128,10 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
 }
 
 #[test]
-fn a_run_that_broke_something_opens_in_the_lab() {
+fn a_run_with_a_violation_opens_in_the_lab() {
     let mut workers = TestWorkers::default();
     let mut lab = fresh();
-    // n3 is made primary by force, and throws away what it has not heard of.
+    // n3 is forcibly promoted, and the writes that it hasn't received are discarded.
     let cut = Action::Cut(NodeId(0).into(), NodeId(2).into());
     for (ms, action) in [(500, cut), (1_000, Action::Command(NodeId(2), 2, None)), (1_500, Action::HealAll)] {
         lab.apply(|lab| playback::scrub_anywhere(&mut lab.workspace, Side::A, Time(ms * 1_000_000)));

@@ -1,5 +1,5 @@
-//! The workers: one for each desk, started when there is something to do. Each loads `worker.rs`, a module of its own. What a
-//! worker reports goes to the lab, and so do tasks that no worker took.
+//! Manages the web workers: one per job queue, started on demand. Each runs `worker_main.rs` as a separate module. Their
+//! reports are passed to the lab, and so are tasks that no worker accepted.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -18,16 +18,16 @@ use crate::browser::platform::file_address;
 use crate::widgets::prelude::*;
 
 const SCRIPT: &str = "static/worker.js";
-/// How long the worker's module may take to load: the slowest line that could load the page itself.
-const PATIENCE_MS: u32 = 20_000;
+/// The timeout for loading a worker's module. It allows for the slowest connection that could load the page itself.
+const LOAD_TIMEOUT_MS: u32 = 20_000;
 
 struct Running {
     worker: Worker,
-    /// Tasks from before its module has loaded; `None` from then on.
+    /// Tasks that were queued before the module loaded; `None` once it has.
     waiting: Rc<RefCell<Option<Vec<Task>>>>,
-    _heard: Closure<dyn FnMut(MessageEvent)>,
-    _broke: Closure<dyn FnMut(web_sys::Event)>,
-    _late: Timeout,
+    _on_message: Closure<dyn FnMut(MessageEvent)>,
+    _on_error: Closure<dyn FnMut(web_sys::Event)>,
+    _timeout: Timeout,
 }
 
 pub(crate) struct Workers {
@@ -73,10 +73,10 @@ impl Running {
     fn new(queue: JobQueue, handle: &Handle) -> Option<Self> {
         let worker = Worker::new(&file_address(SCRIPT)).ok()?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
-        let heard = {
+        let on_message = {
             let (handle, waiting, worker) = (handle.clone(), Rc::clone(&waiting), worker.clone());
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-                // Its first message says that the module has loaded.
+                // The first message signals that the module has loaded.
                 for task in waiting.take().into_iter().flatten() {
                     post(&worker, &task);
                 }
@@ -87,25 +87,25 @@ impl Running {
                 }
             })
         };
-        let broke = {
+        let on_error = {
             let (handle, waiting) = (handle.clone(), Rc::clone(&waiting));
             move || {
                 let undone = waiting.take().unwrap_or_default();
                 handle.act(move |lab, _| lab.on_worker_lost(queue, undone.clone()));
             }
         };
-        let late = {
-            let (broke, waiting) = (broke.clone(), Rc::clone(&waiting));
-            Timeout::new(PATIENCE_MS, move || {
+        let timeout = {
+            let (on_error, waiting) = (on_error.clone(), Rc::clone(&waiting));
+            Timeout::new(LOAD_TIMEOUT_MS, move || {
                 if waiting.borrow().is_some() {
-                    broke();
+                    on_error();
                 }
             })
         };
-        let broke = Closure::<dyn FnMut(web_sys::Event)>::new(move |_: web_sys::Event| broke());
-        worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(broke.as_ref().unchecked_ref()));
-        Some(Self { worker, waiting, _heard: heard, _broke: broke, _late: late })
+        let on_error = Closure::<dyn FnMut(web_sys::Event)>::new(move |_: web_sys::Event| on_error());
+        worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
+        Some(Self { worker, waiting, _on_message: on_message, _on_error: on_error, _timeout: timeout })
     }
 }
 

@@ -1,4 +1,4 @@
-//! What is handed to workers, whether they come or not.
+//! Tests the tasks that are sent to workers, including workers that fail to start.
 
 use netsplit_experiments::literature::HEADINGS;
 use netsplit_experiments::work::Task;
@@ -21,7 +21,7 @@ fn asked(effects: &[Effect]) -> Vec<(JobQueue, Task)> {
 }
 
 #[test]
-fn what_no_worker_came_for_rests_until_a_person_asks_again() {
+fn a_task_whose_worker_failed_waits_until_the_user_retries() {
     let mut lab = fresh();
     lab.toggle_play();
     lab.workspace.page.panel = Panel::MODELS;
@@ -30,7 +30,7 @@ fn what_no_worker_came_for_rests_until_a_person_asks_again() {
     let lost = lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(JobQueue::Models, vec![judge.clone()]));
     assert!(lost.contains(&Effect::Stop(JobQueue::Models)));
     let number = lab.workspace.out.notices().last().expect("it says so").number;
-    // The run goes on; nothing is asked of a worker that is not there, not even when the notice is gone.
+    // The run continues. No task is sent to a missing worker, even after the notice has gone.
     assert!(asked(&lab.tick(50.0, &mut || true)).is_empty());
     lab.dismiss_notice(number);
     assert!(asked(&lab.tick(50.0, &mut || true)).is_empty());
@@ -41,7 +41,7 @@ fn what_no_worker_came_for_rests_until_a_person_asks_again() {
 }
 
 #[test]
-fn everything_else_is_asked_again_at_once() {
+fn other_tasks_are_retried_immediately() {
     let mut lab = fresh();
     let all = |lab: &mut Lab| lab.evidence.measure(&mut lab.workspace.out, HEADINGS);
     let export = |lab: &mut Lab| files::export(&lab.workspace.runs[Side::A], "edn", &mut lab.workspace.out);
@@ -78,7 +78,7 @@ fn the_run_is_written_for_other_tools() {
     }
     assert!(workers.saved.is_empty());
     workers.all(&mut lab);
-    // One desk does one thing at a time: the last form that was asked for.
+    // A job queue runs one job at a time: here, the format that was requested last.
     assert_eq!(workers.saved.len(), 1);
     assert!(workers.saved[0].0.contains("shiviz") && workers.saved[0].1.len() > 100);
     workers.take(lab.dispatch(To::A, &|lab, side| {

@@ -18,15 +18,15 @@ pub(crate) const PICTURE_STYLE: &str = ".key-dot{fill:var(--ink-3);opacity:.7}.k
 .key-route,.key-origin,.ring-line,.ring-arc{fill:none;stroke:var(--ink-3)}.key-origin{stroke-dasharray:2 2}.ring-ground{fill:var(--paper)}\
 .ring-arc{stroke-width:5}.ring-arc.marked{stroke:var(--ink);stroke-width:9}.keys text{fill:var(--ink)}.ring text{font-size:13px;text-anchor:middle}.keys-title{font-weight:600}";
 
-pub(crate) fn overlay(stage: &MapPicture) -> Html {
-    let Some(keys) = &stage.keys else { return Html::default() };
+pub(crate) fn overlay(picture: &MapPicture) -> Html {
+    let Some(keys) = &picture.keys else { return Html::default() };
     let radius = px(keys.dot_radius);
     html! {
         <g class="keys" aria-hidden="true">
             { keys.ring.as_ref().map(ring) }
             <g>{ for keys.dots.iter().filter_map(|dot| route(dot, &radius)) }</g>
             <g>{ for keys.dots.iter().map(|dot| circle(dot.at, &radius, dot.from.is_some())) }</g>
-            { summary(keys, stage) }
+            { summary(keys, picture) }
         </g>
     }
 }
@@ -50,14 +50,14 @@ fn route(dot: &Dot, radius: &str) -> Option<Html> {
     })
 }
 
-/// The count, its comparison, and what the dots mean, as far as there is room.
-fn summary(keys: &KeysOverlay, stage: &MapPicture) -> Html {
-    let large = (stage.size.width / 22.0).min(stage.size.height / 12.0).clamp(18.0, 38.0);
+/// The key count, its comparison and the legend, as far as they fit.
+fn summary(keys: &KeysOverlay, picture: &MapPicture) -> Html {
+    let large = (picture.size.width / 22.0).min(picture.size.height / 12.0).clamp(18.0, 38.0);
     let (title, comparison) =
         keys.summary.as_ref().map_or((&keys.total, ""), |summary| (&summary.title, &summary.comparison));
     let legend = if comparison.is_empty() || large > 30.0 { keys.legend.as_str() } else { "" };
     // Inside a site, the corner has the button that leads back to the map.
-    let mut y = if stage.inside.is_some() { 44.0 } else { 0.0 };
+    let mut y = if picture.inside.is_some() { 44.0 } else { 0.0 };
     let lines = [
         ("keys-title", title.as_str(), large),
         ("keys-comparison", comparison, (large * 0.55).max(15.0)),

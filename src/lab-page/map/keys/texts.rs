@@ -1,4 +1,4 @@
-//! The words of the keys on the map.
+//! The texts of the keys on the map.
 
 use netsplit_texts::texts;
 

@@ -1,4 +1,4 @@
-//! What a class sees: the question with its tickets, and the view that makes the point.
+//! The audience's side of a presentation: the question with its tickets, and the view that shows the outcome.
 
 mod solutions;
 
@@ -16,8 +16,8 @@ use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
 
-/// Beside the stage: nothing that answers before the run does.
-pub(crate) fn talk(lab: &Lab, handle: &Handle) -> Html {
+/// The question, beside the map. It must not give away the outcome before the run does.
+pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
     let present = &lab.present;
     let bet = present.entry().filter(|slide| slide.has_bet());
     html! {
@@ -38,7 +38,7 @@ struct CodeProps {
     base: String,
 }
 
-/// Before every bet, so that latecomers find it too.
+/// Shown before every prediction, so that latecomers see it too.
 #[component]
 fn TicketCode(CodeProps { base }: &CodeProps) -> Html {
     let folder = base.rsplit_once('/').filter(|_| base.starts_with("http"));
@@ -66,7 +66,7 @@ fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
     slide.answers.iter().enumerate().filter(|(_, answer)| !answer.is_empty()).map(ticket).collect()
 }
 
-/// In place of the stages, or below two of them.
+/// Shown in place of the maps, or below them if there are two.
 #[component]
 pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &mut *handle.write();
@@ -181,7 +181,7 @@ fn keys(lab: &Lab, side: Side) -> Html {
     }
 }
 
-/// The first terms keep clear of the colours of tickets.
+/// The hues of the first terms avoid the colours of the tickets.
 fn term_hue(term: Option<u64>) -> String {
     format!("version-{}", 2 * term.unwrap_or(0) % u64::from(HUES))
 }

@@ -1,4 +1,4 @@
-//! Three solutions of a task side by side: their machines, and after the reveal what their runs measured.
+//! Three solutions to an assignment, side by side: their nodes and, after the reveal, the metrics of their runs.
 
 use netsplit_experiments::assignment::contrast::{Solution, solution};
 

@@ -61,7 +61,7 @@ fn explain(handle: &Handle, (side, subject): (Side, Subject)) {
         .act(move |lab, side| lab.why.open(&mut lab.workspace, side, subject));
 }
 
-/// A number with the hooks that say which metric it is, and of which window.
+/// A number, with `data-*` attributes for its metric and its time window.
 fn number(number: &Number, role: &'static str) -> Html {
     let is_metric = !number.metric.is_empty();
     let hook = |value: String| is_metric.then_some(value);

@@ -1,4 +1,4 @@
-//! The texts around the meters. Those of the numbers and flags come with them.
+//! The texts around the meters. Numbers and flags carry their own texts.
 
 use netsplit_texts::texts;
 

@@ -1,4 +1,5 @@
-//! Consistency models: which of them the run kept, drawn as what implies what, and for each a small history that breaks it.
+//! The consistency models panel: a graph of which model implies which, with the run's result for each, and a small history that
+//! violates each.
 
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::models::{Availability, MODELS, Model};
@@ -18,7 +19,7 @@ pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODE
 
 const BOX: (f64, f64) = (62.0, 36.0);
 
-/// Each model's box: its middle, and its title in one line or two.
+/// Each model's box: its centre, and its title on one or two lines.
 const PLACES: [(&str, f64, f64, &str); 13] = [
     ("linearizable", 128.0, 20.0, texts::LINEARIZABLE_BOX),
     ("sequential", 63.0, 82.0, texts::SEQUENTIAL_BOX),
@@ -41,11 +42,11 @@ const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, 
 fn ModelsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let models = &lab.models;
-    // Begins with the strongest model that is broken.
-    let broken = || {
+    // Default to the strongest model that is violated.
+    let first_violated = || {
         PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == Some(VerdictKind::Broken))
     };
-    let chosen = models.chosen().or_else(broken).unwrap_or(PLACES[0].0);
+    let chosen = models.chosen().or_else(first_violated).unwrap_or(PLACES[0].0);
     let status = match models.judged() {
         _ if !models.problem().is_empty() => models.problem().to_owned(),
         None => texts::JUDGING.to_owned(),
@@ -76,14 +77,13 @@ fn find(name: &str) -> Option<&'static Model> {
     MODELS.iter().find(|model| model.checker == name)
 }
 
-fn judgement<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
-    of.iter().find(|judgement| judgement.name == name)
+fn check_result<'a>(of: &'a [Judgement], name: &str) -> Option<&'a Judgement> {
+    of.iter().find(|check_result| check_result.name == name)
 }
 
-/// `holds`, `broken`, `unknown` or `new`.
 /// `None` until the worker has checked the run.
 fn state(models: &Models, name: &str) -> Option<VerdictKind> {
-    judgement(models.found(), name).map(|found| found.kind)
+    check_result(models.found(), name).map(|found| found.kind)
 }
 
 fn state_name(state: Option<VerdictKind>) -> &'static str {
@@ -152,7 +152,7 @@ fn model(
 }
 
 fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
-    let found = judgement(models.found(), model.checker);
+    let found = check_result(models.found(), model.checker);
     let state = state(models, model.checker);
     let implies: Vec<&str> =
         model.implies.iter().filter_map(|name| find(name)).map(|model| model.title).collect();
@@ -176,7 +176,7 @@ fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
                 }
             </p>
             <h4>{ texts::SMALLEST_BREAK }</h4>
-            { tiny(model, judgement(models.small(), model.checker)) }
+            { tiny(model, check_result(models.small(), model.checker)) }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The panel of models on runs that are judged.
+//! Tests the consistency models panel on checked runs.
 
 use netsplit_checkers::models::MODELS;
 use netsplit_lab::Lab;
@@ -15,7 +15,7 @@ fn frames(lab: &mut Lab, workers: &mut TestWorkers, count: u32) {
 }
 
 #[test]
-fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
+fn the_run_is_checked_only_while_the_panel_is_open() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
     lab.open_example(1);
     frames(&mut lab, &mut workers, 1);
@@ -31,7 +31,7 @@ fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
     workers.all(&mut lab);
     let (lab, html) = picture(lab, "models");
     assert!(!values(&html, "data-state").contains(&"new"));
-    // The live verdict agrees.
+    // The live check agrees.
     let (mut lab, clients) = picture(lab, "clients");
     let check = values(&clients, "data-verdict").into_iter().zip(values(&clients, "data-state"));
     let check = check.into_iter().find(|(name, _)| *name == "linearizable").expect("it is there").1;
@@ -48,7 +48,7 @@ fn the_run_is_judged_while_the_panel_is_open_and_only_then() {
 }
 
 #[test]
-fn every_model_explains_itself_by_a_history_that_breaks_it() {
+fn every_model_shows_a_history_that_violates_it() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
     lab.workspace.page.panel = Panel::MODELS;
     frames(&mut lab, &mut workers, 1);

@@ -85,7 +85,7 @@ pub(crate) fn marked(text: &str) -> Html {
     pieces(text).into_iter().map(piece).collect()
 }
 
-/// Its content comes with the tools, so that the first screen loads without it.
+/// Its content is loaded with the tools, so that the first screen doesn't wait for it.
 #[component]
 pub(crate) fn WhyPanel(HandleProps { handle }: &HandleProps) -> Html {
     let Some(side) = handle.read().why.side() else { return Html::default() };

@@ -1,4 +1,4 @@
-//! The form of random faults.
+//! The form that configures random faults.
 
 use netsplit_lab::setup::controls::{Takes, list};
 use netsplit_lab::workspace::locks::Lock;

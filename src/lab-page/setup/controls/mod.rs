@@ -1,4 +1,4 @@
-//! The lab's left column: every setting of the run, and its changes. Nothing here knows a protocol.
+//! The lab's left column: all of the run's settings, and its scripted changes. Nothing here is specific to a protocol.
 
 mod faults;
 mod row;
@@ -119,7 +119,7 @@ fn client_picker(lab: &Lab, handle: &Handle) -> Html {
     all_or_one(words, &lab.shown_run().names.clients, chosen, choose)
 }
 
-/// Operations that the protocol refuses are folded, with the reason.
+/// Operations that the protocol doesn't support are collapsed, with the reason.
 fn workload(lab: &Lab, handle: &Handle) -> Html {
     let Some(client) = lab.setup.clients(lab.shown_side(), lab.shown_run()).first().copied() else {
         return Html::default();
@@ -150,7 +150,7 @@ fn workload(lab: &Lab, handle: &Handle) -> Html {
     }
 }
 
-/// The time bar's marks as a list, for people who can't see or hit them.
+/// The time bar's marks as a list, for users who can't see or click them.
 fn script(lab: &Lab, handle: &Handle) -> Html {
     let marks = lab.shown_run().marks();
     if marks.is_empty() {

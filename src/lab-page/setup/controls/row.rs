@@ -51,7 +51,7 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
                     }
                 }
                 Field::Number { value, least, most, step, reach, unit } => {
-                    // Hides floating-point dust.
+                    // Hide floating-point rounding errors.
                     let text = plain((value * 1e6).round() / 1e6);
                     let confirm = confirm(text.clone(), (*least, *most), &entered);
                     let dragged = entered.reform(|event: InputEvent| {
@@ -83,7 +83,7 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
     }
 }
 
-/// Takes the nearest number that is allowed.
+/// Clamps an entered number to the allowed range.
 fn confirm(shown: String, (least, most): (f64, f64), entered: &Callback<(Entry, bool)>) -> Callback<Event> {
     let entered = entered.clone();
     Callback::from(move |event: Event| {
@@ -99,7 +99,7 @@ fn confirm(shown: String, (least, most): (f64, f64), entered: &Callback<(Entry, 
     })
 }
 
-/// Steps count from the least value, so a fine step keeps round numbers within reach.
+/// A slider's steps start at its minimum, so a fine step keeps round numbers reachable.
 fn slider_step(least: f64, step: f64, reach: f64) -> String {
     if (least / step).fract().abs() > 1e-9 || reach - least < step { "any".to_owned() } else { plain(step) }
 }

@@ -1,4 +1,4 @@
-//! What the page says of a run in its stable attributes (docs/develop/page-hooks.md), while the run goes on.
+//! Tests the page's stable attributes (docs/develop/page-hooks.md) while a run plays.
 
 use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::side::Side;
@@ -21,7 +21,7 @@ fn html(lab: &mut Lab, of: &'static str) -> String {
     html
 }
 
-/// The tags that have a hook, such as `data-copy="serving"`, each with the text behind it.
+/// The tags that have a hook, such as `data-copy="serving"`, each with the text that follows it.
 fn tags<'a>(html: &'a str, hook: &str) -> Vec<&'a str> {
     html.split('<').filter(|tag| tag.contains(hook)).collect()
 }
@@ -36,7 +36,7 @@ fn number(html: &str, hook: &str, attribute: &str) -> f64 {
     value(tag, attribute).parse().unwrap_or_else(|_| panic!("no number: {tag}"))
 }
 
-/// The lab on an example, at a second of the run for each of a person's.
+/// Opens an example, playing in real time.
 fn open(title: &str) -> Lab {
     let mut lab = fresh();
     let example = examples::ALL.iter().position(|example| example.title == title);
@@ -64,7 +64,7 @@ fn play_until(lab: &mut Lab, what: &str, is_true: impl Fn(&mut Lab) -> bool) {
     panic!("never: {what}");
 }
 
-/// The shards: label, owners, how many keys, and how many copies can be asked.
+/// The shards: label, owners, number of keys, and how many replicas are reachable.
 fn shards(split: &str) -> Vec<(String, String, u32, String)> {
     let of = |tag: &str, name: &str| value(tag, name).to_owned();
     let shard = |tag: &&str| {
@@ -135,7 +135,7 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     assert!((figure("keys_moved_least") - 12.0).abs() < 1e-9, "its fair share");
     // A key that is written while it is copied is sent again.
     assert!(figure("keys_moved") <= f64::from(2 * gained));
-    // The workload goes on, over what has moved.
+    // The workload continues on the keys that have moved.
     lab.choose_speed(15);
     play(&mut lab, 200);
     lab.workspace.page.panel = Panel::RESULTS;
@@ -172,7 +172,7 @@ fn the_chapters_figure_says_what_can_be_read_while_n2_is_down_and_after() {
     assert_eq!(reach(&mut lab).1.to_bits(), 1.0f64.to_bits());
 }
 
-/// Who holds each key, as the stage shows it for one key after the other.
+/// The nodes that hold each key, as the map shows them for each key in turn.
 fn holders(lab: &mut Lab) -> Vec<String> {
     let holder = |key| {
         lab.apply(|lab| lab.workspace.watch(Key(key)));
@@ -183,7 +183,7 @@ fn holders(lab: &mut Lab) -> Vec<String> {
     (0..60).map(holder).collect()
 }
 
-/// What the list says of a query, once it is answered: its state, keys answered for, keys asked for, shards asked; and its words.
+/// Runs a query and returns its list entry: (state, keys answered, keys requested, shards queried), and its text.
 fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
     let newest = |lab: &mut Lab| {
         let split = html(lab, "split");
@@ -259,7 +259,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     );
 }
 
-/// Nodes and a client beside each of the first ones.
+/// A scenario in which each of the first `clients` nodes has a client beside it.
 fn cluster(head: &str, clients: usize) -> String {
     let node = |n| format!("[[nodes]]\nname = \"n{n}\"\nx_km = {}\ny_km = {}\n", n * 1_000, n % 2 * 1_500);
     let client = |n| {
@@ -275,7 +275,7 @@ fn cluster(head: &str, clients: usize) -> String {
 
 #[test]
 fn a_change_that_the_cluster_refuses_says_why() {
-    // All keys are on each node: none of them can be spared.
+    // Every node holds all keys, so none can be removed.
     let head = "keys = 6\n[protocol]\nname = \"quorum\"\n[partitioning]\nscheme = \"ring\"\nreplicas = 3\n";
     let mut lab = open_text(&cluster(head, 1));
     play(&mut lab, 10);
@@ -291,7 +291,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
 }
 
 #[test]
-fn without_epochs_a_cut_makes_two_primaries_and_the_page_names_what_that_breaks() {
+fn without_epochs_a_partition_makes_two_primaries_and_the_page_names_the_violation() {
     let head = "keys = 1\n[protocol]\nname = \"primary-backup\"\nacks = 0\nfailover = \"automatic\"\nepochs = \"off\"\nreads = \"any\"\n";
     let cut = |other| format!("[[script]]\nat_ms = 500\naction = \"cut\"\nbetween = [\"n1\", \"{other}\"]\n");
     let mut lab = open_text(&(cluster(head, 2) + &cut("n2") + &cut("n3")));

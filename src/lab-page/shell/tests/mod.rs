@@ -1,4 +1,4 @@
-//! The whole page as HTML, drawn natively. What only a browser can do is in `tests/browser`.
+//! Renders the whole page to HTML natively. Tests that need a browser are in `tests/browser`.
 
 pub(crate) mod driver;
 mod hooks;
@@ -71,12 +71,12 @@ pub(crate) fn play(lab: &mut Lab, frames: u32) {
     lab.toggle_play();
 }
 
-/// Workers that do at once what they are asked.
+/// Fake workers that run their tasks synchronously.
 #[derive(Default)]
 pub(crate) struct TestWorkers {
     benches: BTreeMap<JobQueue, Bench>,
     pub(crate) tasks: Vec<Task>,
-    /// Names and texts.
+    /// The name and content of each saved file.
     pub(crate) saved: Vec<(String, String)>,
 }
 
@@ -125,7 +125,7 @@ struct PictureProps {
 
 type Draw = fn(&Handle) -> Html;
 
-/// What the page shows besides panels.
+/// The parts of the page other than panels.
 const PARTS: &[(&str, Draw)] = &[
     ("top", |handle| html! { <Header handle={handle.to(To::A)} /> }),
     ("dock", |handle| html! { <Dock handle={handle.clone()} /> }),
@@ -142,14 +142,14 @@ const PARTS: &[(&str, Draw)] = &[
     ("share", |handle| html! { <ShareCard handle={handle.to(To::A)} /> }),
     ("locked", |handle| html! { <LockedLine handle={handle.to(To::A)} /> }),
     ("present", |handle| html! { <PresentView handle={handle.to(To::A)} /> }),
-    ("hidden", |handle| crate::present::views::talk(&handle.read(), handle)),
+    ("hidden", |handle| crate::present::views::question_card(&handle.read(), handle)),
     ("notices", |handle| html! { <Notices handle={handle.to(To::A)} /> }),
     ("help", |handle| html! { <Help handle={handle.to(To::A)} /> }),
     ("compare-bar", |handle| html! { <CompareBar handle={handle.clone()} /> }),
     ("stage", |handle| {
-        let mut stage = MapHost::of_a(handle);
-        stage.renew();
-        stage.view(handle, None)
+        let mut host = MapHost::of_a(handle);
+        host.renew();
+        host.view(handle, None)
     }),
     ("evidence", |handle| html! { <EvidenceView handle={handle.clone()} /> }),
     ("history", |handle| html! { <HistoryView handle={handle.clone()} /> }),
@@ -240,7 +240,7 @@ fn runs() -> Vec<(String, Lab)> {
     runs
 }
 
-/// Writes the HTML down, to see what a change of the code does to it: `PICTURES=$PWD/before cargo test -p netsplit-lab-page`.
+/// Saves the HTML, to compare it before and after a change: `PICTURES=$PWD/before cargo test -p netsplit-lab-page`.
 pub(crate) fn keep(of: &str, run: &str, html: &str) {
     if let Some(folder) = std::env::var_os("PICTURES") {
         let folder = PathBuf::from(folder).join(of);
@@ -443,7 +443,7 @@ fn every_control_menu_and_selected_thing_is_drawn() {
             let html;
             (lab, html) = picture(lab, "menu");
             keep("menu", &format!("{name}-{target:?}"), &html);
-            // Locked settings are off and say why, and a locked node can't be moved.
+            // Locked settings are disabled and say why, and a locked node can't be moved.
             let locked = lab.run(Side::A).is_locked(Lock::Faults);
             assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
             assert!(!locked || !html.contains("data-place"), "{html}");

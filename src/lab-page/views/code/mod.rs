@@ -78,7 +78,7 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
                             { texts::function_at(function.path, function.from, function.to) }
                         </span></h2>
                 }
-                if let Some((id, _, ran)) = shown && let Some(because) = told(lab, id) {
+                if let Some((id, _, ran)) = shown && let Some(because) = describe_event(lab, id) {
                     <p class="code-because">{ texts::BECAUSE }<b>{ because }</b>
                         { for ran.filter(|ran| ran.handled != id).and_then(|ran| link(lab, texts::CAUSED_BY, ran.handled, handle)) }
                     </p>
@@ -121,15 +121,15 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-/// `None` if the event is out of sight.
-fn told(lab: &Lab, id: EventId) -> Option<String> {
+/// Describes an event; `None` if it isn't visible.
+fn describe_event(lab: &Lab, id: EventId) -> Option<String> {
     let event = lab.shown_run().session.cluster().trace().get(id.index())?;
     let is_visible = lab.shown_run().is_visible(event);
     is_visible.then(|| texts::event_at(lab.shown_run().describe_event(id), units::playhead(event.at)))
 }
 
 fn link(lab: &Lab, before: &str, id: EventId, handle: &Handle) -> Option<Html> {
-    let words = told(lab, id)?;
+    let words = describe_event(lab, id)?;
     let select = handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))));
     Some(html! { <span class="code-link">{ before }{ fields::link("code-cause", words, select) }</span> })
 }

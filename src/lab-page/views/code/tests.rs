@@ -1,4 +1,4 @@
-//! The code that ran, as it is drawn.
+//! Tests the rendering of the code view.
 
 use super::*;
 use crate::shell::tests::{lab_at, picture};

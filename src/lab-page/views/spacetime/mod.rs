@@ -41,14 +41,14 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
     let (run, state) = (lab.shown_run(), &lab.shown_views().spacetime);
     let (selected, causes) = (narration::selected(run, state), narration::causes(run, state, &picture));
     let note = narration::note(run, state, &picture);
-    // Nobody could follow a list that changes all the time.
-    let told = if lab.clock().playing { Vec::new() } else { narration::events(run, &picture) };
+    // A screen reader user couldn't follow a list that keeps changing.
+    let narrated = if lab.clock().playing { Vec::new() } else { narration::events(run, &picture) };
     let has_place = !state.causality().is_empty();
     // An operation has two events, each with its own past and future.
     let is_event = !matches!(run.selected, Some(Selected::Operation(_)));
     let one = state.causality().first().filter(|_| is_event);
     let dot = picture.dots.iter().find(|dot| dot.role == Role::Selected);
-    let is_told = !selected.is_empty();
+    let has_selection = !selected.is_empty();
     let onkeydown = handle.keys(move |sign, shift| {
         if let Some(change) = window_key(sign, shift) {
             return act(move |lab, side| {
@@ -66,7 +66,7 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
                     );
                 })
             }
-            "Escape" if is_told => act(|lab, side| lab.run_mut(side).select(None)),
+            "Escape" if has_selection => act(|lab, side| lab.run_mut(side).select(None)),
             "h" => act(|lab, side| lab.views[side].spacetime.toggle_routine()),
             "Enter" if has_place => {
                 act(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))
@@ -120,9 +120,9 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
             </div>
             <p class="unseen" id="st-summary">{ narration::summary(state, &picture) }</p>
             <p class="unseen" id="st-keys">{ texts::SPACE_TIME_KEYS }</p>
-            if !told.is_empty() {
+            if !narrated.is_empty() {
                 <ol class="unseen" aria-label={texts::EVENTS_IN_VIEW}>
-                    { for told.into_iter().map(|(event, text)| html! {
+                    { for narrated.into_iter().map(|(event, text)| html! {
                         <li data-event={event.0.to_string()}
                             aria-current={(run.selected == Some(Selected::Event(event))).then_some("true")}>{ text }</li>
                     }) }
@@ -156,7 +156,7 @@ fn kinds(lab: &Lab, handle: &Handle) -> Html {
 #[derive(Default)]
 pub(crate) struct Diagram {
     brush: Option<Painter>,
-    /// And how many pixels of the screen one pixel takes.
+    /// The picture that was last painted, and its pixel ratio.
     shown: Option<(Picture, f64)>,
 }
 

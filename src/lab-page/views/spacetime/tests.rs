@@ -1,4 +1,4 @@
-//! The hand and the keys on the space-time diagram.
+//! Tests pointer and keyboard input on the space-time diagram.
 
 use netsplit_lab::geometry::Point;
 use netsplit_lab::views::spacetime::picture::Shape;
@@ -6,7 +6,7 @@ use netsplit_lab::views::spacetime::picture::Shape;
 use super::*;
 
 #[test]
-fn a_press_selects_the_event_and_says_what_it_has_to_do_with_the_rest() {
+fn a_click_selects_the_event_and_shows_its_causal_relations() {
     let mut lab = crate::shell::tests::lab_at(400);
     let dots = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).dots;
     let dot = dots.iter().find(|dot| dot.shape == Shape::Return).expect("one");
