@@ -11,7 +11,7 @@ use netsplit_sim::action::{Action, Reshape};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 
-use super::describe_keys;
+use super::card::describe_keys;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{fresh, keep, picture, play};
 
