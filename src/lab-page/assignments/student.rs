@@ -4,7 +4,8 @@ use netsplit_lab::Effect;
 use netsplit_lab::page::job_queue::Batch;
 
 use super::texts;
-use crate::widgets::fields::{link, press, words_field};
+use crate::widgets::buttons::{link, press};
+use crate::widgets::fields::words_field;
 use crate::widgets::prelude::*;
 
 pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {

@@ -13,8 +13,8 @@ use web_sys::Element;
 
 use crate::browser::diagram_input::{self, watch};
 use crate::browser::platform;
-use crate::widgets::fields::options;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 /// The width until the element has been measured.
 const WIDTH: f64 = 276.0;

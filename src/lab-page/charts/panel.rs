@@ -6,7 +6,7 @@ use netsplit_lab::charts::choice::{ChartKind, Kinds, REACHES};
 
 use super::{ChartView, texts};
 use crate::charts::{choice, spread_choice};
-use crate::widgets::fields::press;
+use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab = Tab::new::<Charts>(Panel::CHARTS, texts::CHARTS_TAB);

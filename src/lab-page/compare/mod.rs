@@ -6,7 +6,7 @@ pub(crate) mod texts;
 use netsplit_lab::compare;
 use netsplit_lab::workspace::runs::Sides;
 
-use crate::widgets::fields::toggle;
+use crate::widgets::buttons::toggle;
 use crate::widgets::prelude::*;
 
 pub(crate) use table::{ComparePanel, gist};

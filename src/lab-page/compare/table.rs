@@ -8,9 +8,10 @@ use netsplit_lab::workspace::runs::Sides;
 
 use super::texts;
 use crate::charts::{ChartView, spread_choice};
-use crate::widgets::fields::{head, link};
+use crate::widgets::buttons::link;
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
+use crate::widgets::tables::head;
 
 #[component]
 pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {

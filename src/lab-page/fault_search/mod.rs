@@ -5,8 +5,9 @@ pub(crate) mod texts;
 use netsplit_checkers::LIVE;
 use netsplit_lab::fault_search::{MEANS, Search};
 
-use crate::widgets::fields::{link, options, press};
+use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 pub(crate) const PANEL: Tab = Tab::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
 

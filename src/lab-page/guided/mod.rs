@@ -8,8 +8,8 @@ use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
 
 use crate::charts::ChartView;
-use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
+use crate::widgets::terms::linked;
 
 #[component]
 pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {

@@ -10,9 +10,11 @@ use netsplit_lab::history::{FILE_BYTES, History};
 use netsplit_sim::sorting::InOrder;
 use web_sys::{DragEvent, File};
 
-use crate::widgets::fields::{file, link, options, read};
+use crate::widgets::buttons::link;
+use crate::widgets::files::{file, read};
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 use crate::widgets::shapes::px;
 use crate::widgets::timeline::{Scale, Timeline};
 

@@ -13,10 +13,14 @@ use web_sys::HtmlElement;
 use super::texts;
 use crate::browser::platform::{element_id, map_scale};
 use crate::setup::controls::control_row;
-use crate::widgets::fields::{Press, facts, name_field, options, set_lengths, typed, use_drawn};
+use crate::widgets::buttons::Press;
+use crate::widgets::dom::{set_lengths, use_drawn};
+use crate::widgets::fields::{name_field, typed};
 use crate::widgets::handle::act;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
+use crate::widgets::tables::facts;
 
 /// Takes the focus when it opens. Escape closes it.
 #[component]

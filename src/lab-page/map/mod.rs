@@ -18,9 +18,10 @@ use netsplit_lab::map::picture::{LABELLED_LINKS, MapPicture, MoveMark};
 
 use crate::browser::pinch::ZOOM;
 use crate::map::background::{ghost, ground};
-use crate::widgets::fields::{options, press};
+use crate::widgets::buttons::press;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 use crate::widgets::shapes::{self, px};
 use background::site_card;
 use client::client;

@@ -6,7 +6,8 @@ use netsplit_scenario::model::Bookmark;
 use web_sys::{HtmlFormElement, HtmlInputElement};
 
 use super::texts;
-use crate::widgets::fields::{press, typed};
+use crate::widgets::buttons::press;
+use crate::widgets::fields::typed;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 

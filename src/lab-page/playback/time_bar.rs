@@ -8,9 +8,9 @@ use netsplit_scenario::session::Stride;
 use web_sys::{Element, HtmlInputElement};
 
 use super::texts;
-use crate::widgets::fields::options;
 use crate::widgets::icons::{Icon, button, icon};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BarProps {

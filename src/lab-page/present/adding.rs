@@ -8,8 +8,8 @@ use web_sys::HtmlInputElement;
 
 use super::texts;
 use crate::browser::platform;
-use crate::widgets::fields::options;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 #[component]
 pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {

@@ -14,9 +14,12 @@ use netsplit_lab::units::SPEEDS;
 use netsplit_lab::{Effect, Route};
 use web_sys::{HtmlElement, HtmlInputElement};
 
-use crate::widgets::fields::{options, press, toggle, use_drawn, words_field};
+use crate::widgets::buttons::{press, toggle};
+use crate::widgets::dom::use_drawn;
+use crate::widgets::fields::words_field;
 use crate::widgets::icons::{Icon, button, closer, sign};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<fn(&mut Lab, Side)> {
     let (presents, prepares) = (lab.present.is_on(), lab.present.is_preparing());

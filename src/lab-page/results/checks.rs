@@ -9,9 +9,9 @@ use netsplit_scenario::metrics::lost_writes::LossGroup;
 
 use super::texts;
 use crate::results::status::why_button;
-use crate::widgets::fields::word;
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
+use crate::widgets::terms::word;
 
 /// Always shown, because users first want to know whether data was lost.
 const FIRST_CHECK: &str = "no-lost-writes";

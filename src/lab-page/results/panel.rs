@@ -11,8 +11,9 @@ use netsplit_scenario::metrics::Series;
 use super::texts;
 use crate::charts::ChartView;
 use crate::results::checks::CheckList;
-use crate::widgets::fields::{head, link};
+use crate::widgets::buttons::link;
 use crate::widgets::prelude::*;
+use crate::widgets::tables::head;
 
 pub(crate) const PANEL: Tab = Tab::new::<ResultsPanel>(Panel::RESULTS, texts::CLIENTS_TAB);
 

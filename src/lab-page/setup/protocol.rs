@@ -6,8 +6,8 @@ use netsplit_scenario::describe::consistency;
 use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
 use super::texts;
-use crate::widgets::fields::word;
 use crate::widgets::prelude::*;
+use crate::widgets::terms::word;
 
 pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
     let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());

@@ -3,7 +3,7 @@
 use netsplit_lab::setup::revision::{offers_fixes, rerun_with_fixes};
 
 use super::texts;
-use crate::widgets::fields::press;
+use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 
 pub(crate) fn offer(lab: &Lab, handle: &Handle) -> Html {

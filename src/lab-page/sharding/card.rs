@@ -7,9 +7,9 @@ use netsplit_sim::action::Reshape;
 
 use super::{ShardingView, texts};
 use crate::map::menu::{choices, single};
-use crate::widgets::fields::facts;
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
+use crate::widgets::tables::facts;
 
 impl ShardingView<'_> {
     /// The selected shard's card, with every action on it, for users who would rather not drag.

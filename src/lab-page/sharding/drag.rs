@@ -10,7 +10,7 @@ use web_sys::{Element, HtmlElement, MouseEvent, PointerEvent};
 use yew::TargetCast;
 
 use crate::browser::platform::target_of;
-use crate::widgets::fields::set_lengths;
+use crate::widgets::dom::set_lengths;
 use crate::widgets::prelude::*;
 
 /// A pointer that moves less than this counts as a click, not a drag.

@@ -19,9 +19,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 
 use crate::browser::platform;
-use crate::widgets::fields::{file, options, press, read, use_drawn};
+use crate::widgets::buttons::press;
+use crate::widgets::dom::use_drawn;
+use crate::widgets::files::{file, read};
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 #[component]
 pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {

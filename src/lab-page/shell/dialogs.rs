@@ -6,10 +6,12 @@ use netsplit_lab::page::outbox::{Notice, Tone};
 use web_sys::{Element, HtmlDialogElement};
 
 use super::texts;
-use crate::widgets::fields::{options, press, use_drawn};
+use crate::widgets::buttons::press;
+use crate::widgets::dom::use_drawn;
 use crate::widgets::icons::{Icon, closer, icon};
 use crate::widgets::lazy;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 #[component]
 pub(crate) fn Notices(HandleProps { handle }: &HandleProps) -> Html {

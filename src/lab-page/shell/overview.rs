@@ -3,9 +3,10 @@
 use netsplit_lab::compare;
 
 use super::texts;
-use crate::widgets::fields::{example_menu, link};
+use crate::widgets::buttons::link;
 use crate::widgets::lazy::{self, Tools};
 use crate::widgets::prelude::*;
+use crate::widgets::select::example_menu;
 
 #[component]
 pub(crate) fn Overview(HandleProps { handle }: &HandleProps) -> Html {

@@ -8,9 +8,11 @@ use netsplit_lab::views::events::{Filter, KINDS, endpoints, kind};
 use web_sys::HtmlElement;
 
 use super::texts;
-use crate::widgets::fields::{link, options, set_lengths, toggle, use_drawn};
+use crate::widgets::buttons::{link, toggle};
+use crate::widgets::dom::{set_lengths, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 pub(crate) const PANEL: Tab = Tab::new::<Events>(Panel::EVENTS, texts::EVENTS_TAB);
 

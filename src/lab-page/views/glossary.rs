@@ -1,8 +1,8 @@
 //! The glossary panel: the terms that apply to every run, followed by those from the profile of the run's protocol.
 
 use super::texts;
-use crate::widgets::fields::linked;
 use crate::widgets::prelude::*;
+use crate::widgets::terms::linked;
 
 pub(crate) const PANEL: Tab = Tab::new::<Glossary>(Panel("words"), texts::WORDS_TAB);
 

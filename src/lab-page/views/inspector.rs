@@ -7,9 +7,9 @@ use netsplit_sim::trace::{Event, EventKind};
 
 use super::texts;
 use crate::map::menu::{group, item};
-use crate::widgets::fields::facts;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
+use crate::widgets::tables::facts;
 
 const LOOK_AHEAD: usize = 20_000;
 const EFFECTS: usize = 4;

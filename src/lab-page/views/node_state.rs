@@ -10,9 +10,10 @@ use netsplit_sim::trace::EventKind;
 use super::texts;
 use crate::browser::platform::element_id;
 use crate::views::inspector::Inspector;
-use crate::widgets::fields::{all_or_one, moment};
+use crate::widgets::buttons::moment;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
+use crate::widgets::select::all_or_one;
 
 pub(crate) const PANEL: Tab = Tab::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
 

@@ -12,7 +12,7 @@ use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
-use crate::widgets::fields::link;
+use crate::widgets::buttons::link;
 use crate::widgets::handle::{Act, act};
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;

@@ -10,7 +10,9 @@ use netsplit_sim::trace::EventKind;
 use web_sys::Element;
 
 use super::texts;
-use crate::widgets::fields::{link, toggle, typed, use_drawn};
+use crate::widgets::buttons::{link, toggle};
+use crate::widgets::dom::use_drawn;
+use crate::widgets::fields::typed;
 use crate::widgets::icons::sign;
 use crate::widgets::prelude::*;
 

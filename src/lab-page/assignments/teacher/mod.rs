@@ -10,8 +10,11 @@ use netsplit_scenario::model::limits;
 
 use super::texts;
 use crate::assignments::student::{goals, to_copy};
-use crate::widgets::fields::{file, link, options, press, read, toggle, words_field};
+use crate::widgets::buttons::{link, press, toggle};
+use crate::widgets::fields::words_field;
+use crate::widgets::files::{file, read};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 pub(crate) const PANEL: Tab = Tab {
     is_there: |lab| lab.assignment().is_some(),

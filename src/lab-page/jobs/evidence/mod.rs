@@ -4,7 +4,7 @@ use netsplit_experiments::literature::{Figure, HEADINGS, Heading};
 use netsplit_lab::jobs::evidence::Evidence;
 
 use super::texts;
-use crate::widgets::fields::{link, press};
+use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
 
 #[component]

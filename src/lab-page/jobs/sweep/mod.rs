@@ -7,8 +7,10 @@ use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
 
 use super::texts;
 use crate::charts::ChartView;
-use crate::widgets::fields::{head, link, options, press};
+use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
+use crate::widgets::tables::head;
 
 pub(crate) const PANEL: Tab = Tab::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
 

@@ -9,7 +9,7 @@ use netsplit_lab::map::keys::ring::{Arc, Ring};
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::sharding::membership::can_change_membership;
 
-use crate::widgets::fields::press;
+use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
 

@@ -9,10 +9,11 @@ use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
 use super::texts;
-use crate::widgets::fields::{link, word};
+use crate::widgets::buttons::link;
 use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
+use crate::widgets::terms::word;
 use crate::widgets::timeline::{Scale, Timeline};
 
 pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);

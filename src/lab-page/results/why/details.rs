@@ -5,8 +5,8 @@ use netsplit_lab::results::why::lost_writes;
 use netsplit_lab::run::causes::Subject;
 
 use crate::results::status::texts;
-use crate::widgets::fields::facts;
 use crate::widgets::prelude::*;
+use crate::widgets::tables::facts;
 
 pub(super) fn details(lab: &mut Lab, side: Side) -> Html {
     let lost = match lab.why.subject() {

@@ -11,8 +11,9 @@ use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use super::texts;
 use crate::setup::protocol::{contract, gallery};
-use crate::widgets::fields::{all_or_one, moment};
+use crate::widgets::buttons::moment;
 use crate::widgets::prelude::*;
+use crate::widgets::select::all_or_one;
 
 pub(crate) use row::control_row;
 
@@ -103,7 +104,7 @@ fn examples(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <div class="try">
             <label class="kicker" for="example">{ texts::TRY }</label>
-            { crate::widgets::fields::example_menu(lab, handle) }
+            { crate::widgets::select::example_menu(lab, handle) }
             <p class="note">{ headline::note(lab.shown_run()) }</p>
             { crate::setup::revision::offer(lab, handle) }
         </div>

@@ -5,8 +5,9 @@ use web_sys::HtmlInputElement;
 
 use crate::browser::platform::{element_id, value};
 use crate::setup::texts;
-use crate::widgets::fields::{options, typed};
+use crate::widgets::fields::typed;
 use crate::widgets::prelude::*;
+use crate::widgets::select::options;
 
 /// `of`: a node or a link; `None` for the whole run.
 pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: bool, handle: &Handle) -> Html {

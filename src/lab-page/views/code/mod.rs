@@ -10,7 +10,8 @@ use web_sys::HtmlElement;
 
 use super::texts;
 use crate::browser::platform;
-use crate::widgets::fields::{self, press, use_drawn};
+use crate::widgets::buttons::{self, press};
+use crate::widgets::dom::use_drawn;
 use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: Tab = Tab::new::<Code>(Panel::CODE, texts::CODE_TAB);
@@ -131,7 +132,7 @@ fn describe_event(lab: &Lab, id: EventId) -> Option<String> {
 fn link(lab: &Lab, before: &str, id: EventId, handle: &Handle) -> Option<Html> {
     let words = describe_event(lab, id)?;
     let select = handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Event(id))));
-    Some(html! { <span class="code-link">{ before }{ fields::link("code-cause", words, select) }</span> })
+    Some(html! { <span class="code-link">{ before }{ buttons::link("code-cause", words, select) }</span> })
 }
 
 fn nothing(lab: &Lab) -> &'static str {
@@ -183,7 +184,7 @@ fn foot(file: Option<&Fetched>, expanded: bool, handle: &Handle) -> Html {
             <span class="code-legend"><i class="code-bar" aria-hidden="true"></i>{ texts::BAR_MEANS }</span>
             <span class={classes!("code-note", class)} data-compiled={is_compiled.map(|is| is.to_string())}>{ note }</span>
             if is_compiled.is_some() {
-                { fields::link("code-expand", if expanded { texts::ONLY_FUNCTION } else { texts::WHOLE_FILE },
+                { buttons::link("code-expand", if expanded { texts::ONLY_FUNCTION } else { texts::WHOLE_FILE },
                     handle.press(move |lab, side| lab.views[side].code.show_file(!expanded))) }
             }
         </footer>

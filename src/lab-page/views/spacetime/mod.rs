@@ -11,7 +11,8 @@ use wasm_bindgen::JsCast;
 use super::texts;
 use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
 use crate::map::canvas::Painter;
-use crate::widgets::fields::{link, set_lengths, use_drawn};
+use crate::widgets::buttons::link;
+use crate::widgets::dom::{set_lengths, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
 

@@ -1,0 +1,40 @@
+//! Choosing a file, and reading it as text.
+
+use web_sys::{File, HtmlInputElement};
+
+use super::texts;
+use crate::browser::platform::await_text;
+use crate::widgets::prelude::*;
+
+pub(crate) fn file(
+    name: &'static str,
+    accept: Option<&'static str>,
+    words: &'static str,
+    take: Callback<File>,
+) -> Html {
+    let onchange = move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        field.files().and_then(|files| files.get(0)).into_iter().for_each(|file| take.emit(file));
+        // Otherwise choosing the same file again would fire no event.
+        field.set_value("");
+    };
+    html! { <label class="file"><input type="file" data-control={name} {accept} {onchange} /><span>{ words }</span></label> }
+}
+
+/// Reads a file, and calls `take` with its name and either its text or an error message.
+pub(crate) fn read(
+    handle: &Handle,
+    file: &File,
+    most_bytes: usize,
+    take: fn(&mut Lab, Side, &str, Result<String, String>),
+) {
+    let name = file.name();
+    if file.size() > most_bytes as f64 {
+        let why = texts::too_large(&name, most_bytes >> 20);
+        return handle.act(move |lab, side| take(lab, side, &name, Err(why.clone())));
+    }
+    let done = handle.on(move |lab, side, text: Option<String>| {
+        take(lab, side, &name, text.ok_or_else(|| texts::unreadable(&name)));
+    });
+    await_text(file.text(), done);
+}

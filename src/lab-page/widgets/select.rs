@@ -1,0 +1,54 @@
+//! Dropdowns and their options.
+
+use netsplit_lab::setup;
+
+use super::texts;
+use crate::widgets::prelude::*;
+
+/// Each option is its value and its text.
+pub(crate) fn options<N: Into<AttrValue>, W: Into<AttrValue>>(
+    of: impl IntoIterator<Item = (N, W)>,
+    chosen: &str,
+) -> Html {
+    let option = |(name, words): (N, W)| {
+        let (name, words) = (name.into(), words.into());
+        let selected = name == chosen;
+        html! { <option value={name} {selected}>{ words }</option> }
+    };
+    of.into_iter().map(option).collect()
+}
+
+/// A dropdown that selects one node or client, or all of them.
+pub(crate) fn all_or_one(
+    [id, control, label, all]: [&'static str; 4],
+    names: &[String],
+    chosen: Option<u16>,
+    onchange: Callback<Event>,
+) -> Html {
+    let ones = names.iter().enumerate().map(|(number, name)| (number.to_string(), name.clone()));
+    let chosen = chosen.map_or_else(|| "all".to_owned(), |number| number.to_string());
+    let of = [("all".to_owned(), all.to_owned())].into_iter().chain(ones);
+    html! {
+        <div class="control choice"><label for={id}>{ label }</label>
+            <select {id} data-control={control} {onchange}>{ options(of, &chosen) }</select></div>
+    }
+}
+
+pub(crate) fn example_menu(lab: &Lab, handle: &Handle) -> Html {
+    let scenario = lab.shown_run().session.scenario();
+    let title = if scenario.title.is_empty() { texts::CUSTOM_RUN } else { &scenario.title };
+    let choose = handle
+        .to(To::A)
+        .enter(|lab, _, number| setup::examples::open(&mut lab.workspace, number.parse().unwrap_or(0)));
+    let (chosen, own) =
+        (lab.workspace.example().map(|number| number.to_string()), [(String::new(), title.to_owned())]);
+    let all = netsplit_lab::examples::ALL
+        .iter()
+        .enumerate()
+        .map(|(number, example)| (number.to_string(), example.title.to_owned()));
+    html! {
+        <select id="example" class="example" data-control="example" onchange={choose}>
+            { options(own.into_iter().filter(|_| chosen.is_none()).chain(all), chosen.as_deref().unwrap_or_default()) }
+        </select>
+    }
+}
