@@ -33,23 +33,13 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             "PageDown" if presents => Some(|lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided)),
             "PageUp" if presents => Some(|lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided)),
             "b" | "." if presents && !types => Some(|lab, _| lab.present.toggle_black(&mut lab.workspace)),
-            "1" if presents && !types => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(0)))
-            }
-            "2" if presents && !types => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(1)))
-            }
-            "3" if presents && !types => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(2)))
-            }
-            "4" if lab.present.is_scene_shown() => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(3)))
-            }
-            "5" if lab.present.is_scene_shown() => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, Some(4)))
-            }
+            "1" if presents && !types => Some(|lab, _| count_hands(lab, Some(0))),
+            "2" if presents && !types => Some(|lab, _| count_hands(lab, Some(1))),
+            "3" if presents && !types => Some(|lab, _| count_hands(lab, Some(2))),
+            "4" if lab.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(3))),
+            "5" if lab.present.is_scene_shown() => Some(|lab, _| count_hands(lab, Some(4))),
             "0" if presents && !types && lab.present.showing().tally != [0; ANSWERS] => {
-                Some(|lab, _| lab.present.count_hands(&mut lab.workspace, &mut lab.guided, None))
+                Some(|lab, _| count_hands(lab, None))
             }
             "F5" if presents => Some(|lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided)),
             "PageDown" if lab.present.is_from_link() => {
@@ -63,6 +53,10 @@ pub(crate) fn key(lab: &Lab, key: &Keystroke, event: &KeyboardEvent) -> Option<f
             _ => None,
         }
     })
+}
+
+fn count_hands(lab: &mut Lab, answer: Option<usize>) {
+    lab.present.count_hands(&mut lab.workspace, &mut lab.guided, answer);
 }
 
 #[component]

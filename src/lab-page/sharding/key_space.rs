@@ -74,13 +74,11 @@ impl ShardingView<'_> {
         let x = at(f64::from(now.0) / sharding.map.owners.len() as f64);
         let onkeydown = handle.keys(move |sign, shift| {
             let far = if shift { 10 } else { 1 };
+            let nudge =
+                |by| act(move |lab, side| lab.sharding.nudge_split_point(&mut lab.workspace, side, key, by));
             match sign {
-                "ArrowLeft" | "ArrowDown" => {
-                    act(move |lab, side| lab.sharding.nudge_split_point(&mut lab.workspace, side, key, -far))
-                }
-                "ArrowRight" | "ArrowUp" => {
-                    act(move |lab, side| lab.sharding.nudge_split_point(&mut lab.workspace, side, key, far))
-                }
+                "ArrowLeft" | "ArrowDown" => nudge(-far),
+                "ArrowRight" | "ArrowUp" => nudge(far),
                 "Enter" => act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side)),
                 "Escape" => act(|lab, side| lab.sharding.cancel_drag(side)),
                 "Delete" | "Backspace" => {

@@ -102,39 +102,22 @@ fn key_action(sign: &str, shift: bool, goes_to: Option<EventId>) -> Option<Act> 
             lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent);
         });
     }
+    let move_by = |right: isize, down: isize| {
+        act(move |lab, side| {
+            let workspace = &mut lab.workspace;
+            lab.views[side].operations.move_selection(
+                &mut workspace.runs[side],
+                right,
+                down,
+                &mut workspace.out,
+            );
+        })
+    };
     match (sign, goes_to) {
-        ("ArrowLeft", _) => act(|lab, side| {
-            lab.views[side].operations.move_selection(
-                &mut lab.workspace.runs[side],
-                -1,
-                0,
-                &mut lab.workspace.out,
-            );
-        }),
-        ("ArrowRight", _) => act(|lab, side| {
-            lab.views[side].operations.move_selection(
-                &mut lab.workspace.runs[side],
-                1,
-                0,
-                &mut lab.workspace.out,
-            );
-        }),
-        ("ArrowUp", _) => act(|lab, side| {
-            lab.views[side].operations.move_selection(
-                &mut lab.workspace.runs[side],
-                0,
-                -1,
-                &mut lab.workspace.out,
-            );
-        }),
-        ("ArrowDown", _) => act(|lab, side| {
-            lab.views[side].operations.move_selection(
-                &mut lab.workspace.runs[side],
-                0,
-                1,
-                &mut lab.workspace.out,
-            );
-        }),
+        ("ArrowLeft", _) => move_by(-1, 0),
+        ("ArrowRight", _) => move_by(1, 0),
+        ("ArrowUp", _) => move_by(0, -1),
+        ("ArrowDown", _) => move_by(0, 1),
         ("Escape", Some(_)) => act(|lab, side| lab.run_mut(side).select(None)),
         ("Enter", Some(event)) => act(move |lab, side| playback::go_to(&mut lab.workspace, side, event)),
         _ => None,
