@@ -15,12 +15,12 @@ use crate::page::panels::Panel;
 use crate::workspace::Workspace;
 
 impl Assignments {
-    /// After a reload, the answers to the open task are marked again.
+    /// After a reload, regrades the stored submissions for the open assignment.
     pub(crate) fn recall_answers(&mut self, workspace: &mut Workspace) {
-        let Some((task, answers)) = self.stored.split_once('\n') else { return };
+        let Some((assignment_code, answers)) = self.stored.split_once('\n') else { return };
         if workspace.page.mode.assignment.is_some()
             && self.answers.is_empty()
-            && task == self.assignment.code()
+            && assignment_code == self.assignment.code()
         {
             let (mut tokens, mut ungraded) = (String::new(), Vec::new());
             for line in answers.split_inclusive('\n') {
@@ -53,7 +53,7 @@ impl Assignments {
         }
     }
 
-    /// For the run that was graded last, solved or not. `None` without a name.
+    /// The token for the user's last graded run, solved or not. `None` until the student has entered a name.
     pub fn own_token(&self) -> Option<String> {
         let own = self.batch(Batch::Own).marks.first().filter(|_| !self.student.trim().is_empty())?;
         Some(Token::new(&self.student, &own.link).to_string())
@@ -63,7 +63,7 @@ impl Assignments {
         self.submit(out, Batch::Guesses, GUESSES.into(), Vec::new());
     }
 
-    /// Adds the tokens in a text to those that are there. `file` is empty for a paste.
+    /// Adds the tokens in `text` to the submissions. `file` is empty for pasted text.
     pub fn read_answers(&mut self, workspace: &mut Workspace, file: &str, text: &str) {
         let source = if file.is_empty() { texts::PASTED_TEXT } else { file };
         match Submissions::read(text) {
@@ -85,13 +85,13 @@ impl Assignments {
                 }
                 self.add_answers(workspace, new, ungraded);
             }
-            // A stray key press in the field is no submission.
+            // A stray key press in the field is not a submission.
             Err(why) if file.is_empty() => workspace.out.notify(Tone::Bad, why),
             Err(why) => self.add_answers(workspace, Vec::new(), vec![format!("{source}: {why}")]),
         }
     }
 
-    /// Skips what is there already, so that a newer export can be opened on top of an older one.
+    /// Skips known submissions, so that a newer export can be opened on top of an older one.
     pub(crate) fn add_answers(
         &mut self,
         workspace: &mut Workspace,

@@ -1,4 +1,4 @@
-//! The assignment that is open, and the marks that have come in for it.
+//! The open assignment, its submissions and their grades.
 
 pub(crate) mod grading;
 pub(crate) mod texts;
@@ -21,31 +21,31 @@ use crate::run::Run;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
-/// The key under which this tab alone keeps the answers for a reload: the task's code, and on each line a token, or
-/// [`UNGRADED`] and a sentence.
+/// The key under which this tab stores the submissions for a reload. The value is the assignment's code, followed by lines that
+/// each hold a token, or [`UNGRADED`] and a reason.
 pub const ANSWERS: &str = "netsplit.answers";
 pub(crate) const UNGRADED: &str = "! ";
 
 #[derive(Default)]
 pub struct Assignments {
-    /// It stays when another run is opened, so that its marks are there after the Back button.
+    /// Kept when another run is opened, so that the Back button returns to its grades.
     assignment: Assignment,
 
     student: String,
-    /// The tokens that the lecturer has brought.
+    /// The submitted tokens that the lecturer has loaded.
     answers: Vec<Token>,
-    /// A sentence for each file or line that may be a submission and got no mark.
+    /// A reason for each file or line that may be a submission but could not be graded.
     ungraded: Vec<String>,
-    /// What is stored under [`ANSWERS`].
+    /// The text stored under [`ANSWERS`].
     stored: String,
-    /// The run that was sent to the judge last: its number, branch, and count of changes.
+    /// The run that was last sent for grading: its id, branch and edit revision.
     sent: Option<(u64, usize, u64)>,
     batches: [Marks; 3],
 }
 
 #[derive(Default)]
 pub struct Marks {
-    /// Marks of earlier rounds may still be on their way.
+    /// Identifies the latest request, because grades for earlier ones may still be in flight.
     round: u32,
     pub marks: Vec<Mark>,
     pub of: usize,
@@ -65,8 +65,8 @@ impl Assignments {
         page.assignment().map(|_| &self.assignment)
     }
 
-    /// Opens an assignment by its code, and then the given run or else its first cluster. `is_restored`: that run is open
-    /// already.
+    /// Opens an assignment by its code, with the given run or else its starting cluster. `is_restored` means that the run is
+    /// already open.
     pub(crate) fn open(
         &mut self,
         workspace: &mut Workspace,
@@ -132,7 +132,7 @@ impl Assignments {
         }
     }
 
-    /// A presentation's entry with the most different solutions, side by side and without names.
+    /// A slide that shows the most dissimilar solutions side by side, without the students' names.
     pub(crate) fn solutions_slide(&self) -> Result<Slide, String> {
         let marks = &self.batch(Batch::Answers).marks;
         let links: Vec<String> = most_different(marks).iter().filter_map(|mark| mark.nameless()).collect();

@@ -1,4 +1,4 @@
-//! What the charts over time can show.
+//! The options of the chart panel: the kind of chart, the operations, the time range and the quantity.
 
 use netsplit_scenario::metrics::Quantity;
 use netsplit_sim::history::CallKind;
@@ -12,7 +12,7 @@ pub enum ChartKind {
     Latency,
     Distribution,
     Throughput,
-    /// The share of time, and of operations, that is served.
+    /// The fraction of time, and of operations, in which clients are served.
     Availability,
     /// How old the values are that clients read.
     Staleness,
@@ -23,7 +23,7 @@ pub enum ChartKind {
 }
 
 impl ChartKind {
-    /// Each with its name in the page and in files, and its title.
+    /// Each chart with its id, which the page and file names use, and its title.
     pub const ALL: [(Self, &'static str, &'static str); 9] = [
         (Self::Latency, "latency", texts::LATENCY_OVER_TIME),
         (Self::Distribution, "distribution", texts::DISTRIBUTION),
@@ -45,7 +45,7 @@ impl ChartKind {
         matches!(self, Self::Latency | Self::Throughput | Self::Availability)
     }
 
-    /// Whether a node knows it without asking others.
+    /// Whether a node can measure it locally.
     pub fn is_own(self) -> bool {
         matches!(self, Self::Queue | Self::Utilisation)
     }
@@ -56,7 +56,7 @@ pub enum Kinds {
     #[default]
     All,
     Reads,
-    /// Everything that changes something.
+    /// All operations that modify data.
     Other,
 }
 
@@ -72,7 +72,7 @@ impl Kinds {
     }
 }
 
-/// How much of the run can be in view, with name and title.
+/// The time ranges to choose from, each with its id and title.
 pub const REACHES: [(Option<Span>, &str, &str); 4] = [
     (None, "run", texts::WHOLE_RUN),
     (Some(Span::from_s(10)), "10s", texts::LAST_10_S),

@@ -1,9 +1,9 @@
-//! Charts that compare measurements with a formula. For a guided run, there is a point for every beat that was watched
-//! to its end. For a sweep, there is the mean of each cell with its confidence interval, and a line for each value of
-//! the second knob.
+//! Charts that compare measurements with a formula. For a guided scene, there is a point for every beat that was watched to its
+//! end. For a sweep, there is the mean of each cell with its confidence interval, and a line for each value of the second
+//! parameter.
 //!
-//! The axes fit the curves from the start, so that points stay where they appeared. The curves appear with the first
-//! point: before, they would give the answer away.
+//! The axes fit the curves from the start, so that points stay where they appeared. The curves appear with the first point: any
+//! earlier, they would give the answer away.
 
 use std::rc::Rc;
 
@@ -17,8 +17,8 @@ use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{self, Cell, Chart, Form, Place, Row, Series, Table};
 use crate::units;
 
-const STRETCHES: u32 = 60;
-/// If the largest value is more than this many times the least, the axis is logarithmic.
+const SEGMENTS: u32 = 60;
+/// If the largest value is more than this many times the smallest, the axis is logarithmic.
 const SPAN_OF_A_LINEAR_AXIS: f64 = 30.0;
 const INKS: [&str; 4] = ["other-0", "other-1", "other-2", "other-3"];
 
@@ -30,7 +30,7 @@ pub struct Plot {
 }
 
 impl Plot {
-    /// The figure with this name. `empty` says how its points will appear.
+    /// The chart under this name. `empty` is shown until it has points.
     pub fn named(&self, name: &str, empty: &'static str) -> Rc<Chart> {
         Rc::new(Chart { name: name.to_owned(), empty, ..self.figure.clone() })
     }
@@ -44,21 +44,21 @@ struct Line {
 
 struct Point {
     x: f64,
-    /// The place as a number or a name.
+    /// The x value, as a number or a name.
     head: Cell,
     measured: Option<f64>,
     half: Option<f64>,
     formula: Option<f64>,
 }
 
-/// The chart of a guided run. `value` is the measured value of a point, once it is known.
+/// The chart of a guided scene. `value` is the measured value of a point, once it is known.
 pub fn curves(chart: &Curves, value: &dyn Fn(&Expression) -> Option<f64>) -> Plot {
     let places = chart.series.iter().flat_map(|series| &series.points).map(|point| point.x);
-    let across = places_of(places.map(|x| (x, units::tick(x))).collect(), chart.x_is_log, &chart.x);
+    let across = axis_with_ticks(places.map(|x| (x, units::tick(x))).collect(), chart.x_is_log, &chart.x);
     let (first, last) = (across.share(across.ticks[0].0), 1.0);
     let line = |series: &curves::Series| {
-        let share = |part: u32| first + (last - first) * f64::from(part) / f64::from(STRETCHES);
-        let along = (0..=STRETCHES).map(|part| across.value(share(part)));
+        let share = |part: u32| first + (last - first) * f64::from(part) / f64::from(SEGMENTS);
+        let along = (0..=SEGMENTS).map(|part| across.value(share(part)));
         let point = |point: &curves::Point| Point {
             x: point.x,
             head: Cell::Number(Some(point.x)),
@@ -105,14 +105,14 @@ pub fn of_sweep(
     // Choices are side by side, in the order in which they were asked for.
     let places: Vec<f64> =
         if is_choice { (0..values.len()).map(|place| place as f64).collect() } else { values.clone() };
-    // Shares are shown in percent.
+    // Fractions are shown as percentages.
     let (scale, unit) = if unit == "share" { (100.0, "%") } else { (1.0, unit) };
-    let seconds = sweep.plan().axes.get(1).map_or(&[0.0][..], |axis| &axis.values);
+    let second_values = sweep.plan().axes.get(1).map_or(&[0.0][..], |axis| &axis.values);
     let mut formulas = Vec::new();
     let mut lines: Vec<Line> = Vec::new();
-    for (second, value) in seconds.iter().enumerate() {
+    for (second, value) in second_values.iter().enumerate() {
         let mut point = |first: usize| {
-            let cell = first * seconds.len() + second;
+            let cell = first * second_values.len() + second;
             let summary = results.summary(cell, measure).map(|summary| summary.times(scale));
             let theory = sweep.theory(cell, measure);
             formulas.extend(theory.as_ref().map(|theory| {
@@ -148,7 +148,7 @@ pub fn of_sweep(
         (*place, if is_choice { knob.value_text(*value) } else { units::tick(*value) })
     });
     let x = if knob.unit.is_empty() { knob.title.clone() } else { format!("{}, {}", knob.title, knob.unit) };
-    let across = places_of(ticks.collect(), is_log, &x);
+    let across = axis_with_ticks(ticks.collect(), is_log, &x);
     let key = texts::MEAN_OF_SEEDS;
     let mut plot = lay_out(title, unit, across, &lines, key, formulas.into_iter().next());
     if !scenario.is_empty() {
@@ -157,8 +157,8 @@ pub fn of_sweep(
     plot
 }
 
-/// An axis with a tick at every measured place. The first is a little away from the vertical axis.
-fn places_of(mut ticks: Vec<(f64, String)>, is_log: bool, title: &str) -> Axis {
+/// An axis with a tick at every measured x value. The first tick is set slightly off the vertical axis.
+fn axis_with_ticks(mut ticks: Vec<(f64, String)>, is_log: bool, title: &str) -> Axis {
     ticks.put_in_order_by(|a, b| a.0.total_cmp(&b.0));
     ticks.dedup_by(|a, b| a.0 == b.0);
     let (least, most) = (ticks.first().map_or(0.0, |tick| tick.0), ticks.last().map_or(1.0, |tick| tick.0));
@@ -176,7 +176,7 @@ fn lay_out(
     formula: Option<String>,
 ) -> Plot {
     let has_names = lines.iter().any(|line| !line.name.is_empty());
-    let has_halves = lines.iter().flat_map(|line| &line.points).any(|point| point.half.is_some());
+    let has_intervals = lines.iter().flat_map(|line| &line.points).any(|point| point.half.is_some());
     let shown = formula.is_some();
     let (mut series, mut curves, mut rows) = (Vec::new(), Vec::new(), Vec::new());
     for (place, line) in lines.iter().enumerate() {
@@ -196,20 +196,20 @@ fn lay_out(
         series.push(marks);
         curves.extend(curve);
         rows.extend(line.points.iter().map(|point| {
-            let half = has_halves.then_some(point.half);
+            let half = has_intervals.then_some(point.half);
             let values = [point.measured].into_iter().chain(half).chain([point.formula.filter(|_| shown)]);
             let mut row = Row::new(point.head.clone(), values);
             row.cells.splice(0..0, has_names.then(|| Cell::Text(line.name.clone())));
             row
         }));
     }
-    // Curves are drawn on top of the measurements, but the axis fits them from the start.
+    // Curves are drawn on top of the measurements, but the axis is scaled to fit them from the start.
     let highest = lines.iter().flat_map(|line| &line.curve).filter_map(|(_, value)| *value);
     let up = Axis::from_zero(highest.chain(series.iter().flat_map(Series::values)).fold(0.0, f64::max));
     series.extend(curves);
     let mut columns = vec![(across.title.clone(), ""), (texts::measured(unit), "")];
     columns.splice(0..0, has_names.then(|| (texts::LINE.to_owned(), "")));
-    columns.extend(has_halves.then(|| ("±".to_owned(), "")));
+    columns.extend(has_intervals.then(|| ("±".to_owned(), "")));
     columns.push((texts::by_formula(unit), ""));
     let table = Table { columns, rows, ..Table::default() };
     let points = lines.iter().flat_map(|line| &line.points).enumerate();
@@ -257,7 +257,8 @@ mod tests {
                 y: text("ms"),
                 series: vec![series],
             };
-            let value = |sum: &Expression| sum.value(&|_| None).filter(|x| *x < 4.0).map(|x| 10.0 * x);
+            let value =
+                |expression: &Expression| expression.value(&|_| None).filter(|x| *x < 4.0).map(|x| 10.0 * x);
             let before = super::curves(&chart, &|_| None).figure;
             let plot = super::curves(&chart, &value);
             assert_eq!((plot.taken, plot.of), (2, 3));

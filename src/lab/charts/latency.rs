@@ -1,5 +1,5 @@
-//! Latency over time: a dot for every operation where it ended, as high as it took. For one run, with the limit that
-//! light sets, or for two that are compared.
+//! Latency over time: a dot for every operation, placed by its end time and its latency. The chart shows either one run with
+//! its speed-of-light limit, or the two runs of a comparison.
 
 use netsplit_scenario::metrics::{Point, PointOutcome, Quantity};
 use netsplit_sim::history::CallKind;
@@ -15,15 +15,15 @@ use crate::describe::{self, Names};
 use crate::run::Run;
 use crate::units;
 
-/// The most operations that are drawn: the latest.
+/// Only this many of the latest operations are drawn.
 const LATEST: usize = 400;
 const ROWS: usize = 30;
-/// How many parts the table of two compared runs has.
+/// The number of time intervals in the table of a comparison.
 const PARTS: u64 = 6;
 /// With more changes than this, their lines would hide the chart.
 const CHANGES: usize = 40;
 
-/// A time axis with the trouble and the changes behind it. Through the eyes of a node, neither is in sight.
+/// An empty plot over time, with the faults and changes in its background. Both are hidden from the viewpoint of a node.
 pub fn past(run: &Run, from: Time, to: Time) -> Plot {
     let now = run.session.now();
     let across = Axis::time(from, to);
@@ -69,18 +69,18 @@ pub fn dots(points: &[Point], lit: &[OpId]) -> Vec<Series> {
     series
 }
 
-/// Operations as places that can be read and selected.
+/// The operations as places that the user can inspect and select.
 pub fn places(points: &[Point], names: &Names) -> impl Iterator<Item = Place> {
     points.iter().map(|point| {
         let (x, y) = at(point);
-        // Different from the numbers of windows.
+        // The high bit keeps these ids apart from those of windows.
         let id = 1 << 63 | u64::from(point.op.0);
-        Place { id, x: Some(x), y, words: told(point, names), op: Some(point.op) }
+        Place { id, x: Some(x), y, words: describe_point(point, names), op: Some(point.op) }
     })
 }
 
 /// Such as `c1: write 4.20 ms, at 132.05 ms`.
-fn told(point: &Point, names: &Names) -> String {
+fn describe_point(point: &Point, names: &Names) -> String {
     let (client, kind) = (names.client(point.client), describe::call_kind(point.kind));
     let (took, ended) = (units::ms(point.latency_ms), units::playhead(point.ended));
     if point.outcome != PointOutcome::Success {
@@ -94,7 +94,7 @@ fn latest(run: &Run) -> &[Point] {
     &points[points.len().saturating_sub(LATEST)..]
 }
 
-/// The first instant from which on every operation has a dot.
+/// The earliest time from which every operation has a dot.
 fn begin(latest: &[&[Point]]) -> Time {
     let full = latest.iter().filter(|points| points.len() == LATEST);
     full.filter_map(|points| points.first()).map(|point| point.ended).max().unwrap_or(Time::ZERO)
@@ -104,8 +104,8 @@ fn begin(latest: &[&[Point]]) -> Time {
 fn floors(run: &Run) -> Vec<(String, f64)> {
     let floor = |client: &netsplit_sim::frame::ClientFrame| {
         let link = run.session.cluster().link(client.home.into(), client.id.into());
-        let there = light(link.map_or(0.0, |link| link.distance_km));
-        (run.names.client(client.id).to_owned(), 2.0 * there.as_ms())
+        let one_way = light(link.map_or(0.0, |link| link.distance_km));
+        (run.names.client(client.id).to_owned(), 2.0 * one_way.as_ms())
     };
     let mut all: Vec<(String, f64)> =
         run.frame.clients.iter().map(floor).filter(|(_, ms)| *ms > 0.0).collect();
@@ -182,7 +182,8 @@ pub fn compared(runs: [&Run; 2]) -> Chart {
             points.iter().partition(|point| point.outcome == PointOutcome::Success);
         let of = |points: Vec<&Point>| points.into_iter().map(at).collect::<Vec<_>>();
         places.extend(points.iter().map(|point| {
-            let ((x, y), words) = (at(point), format!("{}, {}", names[side], told(point, &runs[side].names)));
+            let ((x, y), words) =
+                (at(point), format!("{}, {}", names[side], describe_point(point, &runs[side].names)));
             Place { id: (side as u64) << 32 | u64::from(point.op.0), x: Some(x), y, words, op: None }
         }));
         plot.series.push(Series::new(names[side], Form::DOTS, ink, of(ended)));

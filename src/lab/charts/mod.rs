@@ -1,8 +1,8 @@
 //! Charts over time.
 //!
-//! A chart cuts the run into windows and shows one point for each. Where nothing was measured there is a gap, never a
-//! zero. Rates are drawn only for windows that are over. Behind the lines are the times of trouble and the changes, and
-//! over them the formula, if theory has one for this run.
+//! A chart divides the run into windows and shows one point for each. A window without measurements is a gap, never a zero.
+//! Rates are drawn only for finished windows. Faults and changes are drawn behind the lines, and the theoretical value over
+//! them if a formula applies to this run.
 
 pub mod chart;
 pub mod choice;
@@ -30,10 +30,10 @@ use crate::run::Run;
 use crate::run::selection::Selected;
 use crate::units;
 use choice::{ChartKind, Kinds};
-use measure::{Ask, Measured, Windows};
+use measure::{Measured, Query, Windows};
 use theory::formulas;
 
-/// The most windows in view; there are at least half as many.
+/// The maximum number of windows in view. There are at least half as many.
 const WINDOWS: f64 = 64.0;
 
 struct Column {
@@ -49,7 +49,7 @@ struct Column {
 pub struct Charts {
     chart: ChartKind,
     kinds: Kinds,
-    /// How much of the run is shown, up to now; `None`: all of it.
+    /// The length of the time range, which ends at the playhead. `None` shows the whole run.
     reach: Option<Span>,
     windows: Windows,
 }
@@ -75,7 +75,8 @@ impl Charts {
         self.reach = reach;
     }
 
-    /// Saves every operation that ended in the time in view. A single node doesn't know those.
+    /// Saves every operation that ended in the visible time range. Does nothing from the viewpoint of a node, which can't know
+    /// them.
     pub fn save_operations(&self, run: &mut Run, out: &mut Outbox) {
         if run.viewpoint.is_none() {
             let (from, to) = self.view(run);
@@ -84,15 +85,15 @@ impl Charts {
         }
     }
 
-    /// The chart to show. Through the eyes of a node, only what it knows of itself.
+    /// The chart to show. From the viewpoint of a node, only charts of its own work are available.
     pub fn shown(&self, run: &Run) -> (ChartKind, Kinds) {
         let hidden = run.viewpoint.is_some() && !self.chart.is_own();
         let chart = if hidden { ChartKind::Queue } else { self.chart };
         (chart, if chart.takes_kinds() { self.kinds } else { Kinds::All })
     }
 
-    /// The time in view. The whole run goes to the end of the time bar, so that the chart stays put when somebody goes
-    /// back.
+    /// The visible time range. The whole run extends to the end of the time bar, so that the chart stays put when the user
+    /// rewinds.
     pub fn view(&self, run: &Run) -> (Time, Time) {
         let now = run.session.now();
         match self.reach {
@@ -115,32 +116,33 @@ impl Charts {
                 Time(now.0.saturating_add(1)),
             );
             formulas.retain(|_| matches!(of, "read" | "write" | "all"));
-            let mut figure = spread(&[("", measured)], of);
+            let mut distribution = spread(&[("", measured)], of);
             for formula in formulas {
-                let plot = &mut figure.plots[0];
+                let plot = &mut distribution.plots[0];
                 plot.up = Axis::from_zero(plot.up.to.max(formula.value));
                 plot.series.push(Series::level(formula.name, "", "formula", &plot.across, formula.value));
-                figure.notes.push(formula.text);
+                distribution.notes.push(formula.text);
             }
-            return Chart { name, ..figure };
+            return Chart { name, ..distribution };
         }
         let nodes: Vec<NodeId> = (0..run.names.nodes.len()).map(|node| NodeId(node as u16)).collect();
-        let (nodes, more) =
-            run.listed(nodes.into_iter().filter(|node| run.viewpoint.is_none_or(|eyes| eyes == *node)));
+        let (nodes, more) = run.listed(
+            nodes.into_iter().filter(|node| run.viewpoint.is_none_or(|viewpoint| viewpoint == *node)),
+        );
         let more = more.filter(|_| chart.is_own());
         let step = Span((nice_at_least(to.since(from).0 as f64 / WINDOWS) + 0.5) as u64).max(Span(1));
-        let is_split = run.session.is_sharded();
+        let is_sharded = run.session.is_sharded();
         let names: Vec<&str> = nodes.iter().map(|node| run.names.node(*node)).collect();
-        let (title, titles, counts, columns) = plan(chart, &names, is_split);
+        let (title, titles, counts, columns) = plan(chart, &names, is_sharded);
         let metrics = run.session.cached_metrics();
-        let felt = match chart {
+        let outages = match chart {
             ChartKind::Availability => {
                 metrics.outages(run.session.cluster().history(), |kind| kinds.has(kind))
             }
             _ => Outages::default(),
         };
-        let ask = Ask { chart, kinds, step, nodes, is_split, metrics, felt, now };
-        let windows = self.windows.between(&ask, from.0.div_ceil(step.0), now.0.min(to.0) / step.0 + 1);
+        let query = Query { chart, kinds, step, nodes, is_sharded, metrics, outages, now };
+        let windows = self.windows.between(&query, from.0.div_ceil(step.0), now.0.min(to.0) / step.0 + 1);
 
         let operations: Vec<_> =
             windows.iter().flat_map(|(_, measured)| measured.dots.iter().copied()).collect();
@@ -150,7 +152,7 @@ impl Charts {
         };
         let axes = past(run, from, to);
         let middle = |number: u64| Time(number * step.0 + step.0 / 2).as_ms();
-        // The title says everything about a single line.
+        // A single line needs no legend, because the title describes it.
         let has_keys = columns.iter().filter(|column| column.drawn.is_some()).count() > titles.len();
         let line = |(place, column): (usize, &Column)| {
             let (plot, ink) = column.drawn?;
@@ -197,14 +199,14 @@ impl Charts {
             let (from, to) = (Time(number * step.0).as_ms(), Time((number + 1) * step.0).as_ms());
             // Bands end at the playhead, and so may the last window.
             let lasts = |band: &&Band| band.to > from || band.to >= now.as_ms();
-            let broken = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
-            let mut trouble: Vec<&str> = broken.map(|band| band.text.as_str()).collect();
-            trouble.dedup();
+            let overlapping = axes.bands.iter().filter(|band| band.from < to).filter(lasts);
+            let mut faults: Vec<&str> = overlapping.map(|band| band.text.as_str()).collect();
+            faults.dedup();
             let count =
                 (!counts.is_empty()).then_some((!measured.is_cleared).then_some(measured.count as f64));
             let values = [Some(to)].into_iter().chain(count).chain(measured.values.iter().copied());
             let mut row = Row::new(Cell::Number(Some(from)), values);
-            row.cells.push(Cell::Text(trouble.join(", ")));
+            row.cells.push(Cell::Text(faults.join(", ")));
             row
         };
         let rows = windows.iter().map(row).collect();
@@ -241,7 +243,7 @@ impl Charts {
 fn plan<'a>(
     chart: ChartKind,
     nodes: &[&'a str],
-    is_split: bool,
+    is_sharded: bool,
 ) -> (&'static str, Vec<&'a str>, &'static str, Vec<Column>) {
     let of = |columns: &[(&'static str, &'static str, usize, &'static str)]| {
         let column = |&(key, unit, plot, ink): &(&'static str, _, _, _)| Column {
@@ -282,7 +284,7 @@ fn plan<'a>(
         ChartKind::Visible => {
             let missing =
                 Column { title: texts::NOT_VISIBLE_YET.to_owned(), key: "", unit: "copies", drawn: None };
-            let columns = both.into_iter().chain((!is_split).then_some(missing)).collect();
+            let columns = both.into_iter().chain((!is_sharded).then_some(missing)).collect();
             (texts::VISIBLE_MS, vec![""], texts::WRITES, columns)
         }
         ChartKind::Queue => {

@@ -1,4 +1,4 @@
-//! Distributions by percentile, drawn as HdrHistogram does it, and availability in nines.
+//! Distributions by percentile, drawn in the style of HdrHistogram, and availability in nines.
 
 use netsplit_scenario::metrics::distribution::{Distribution, QUANTILES};
 use netsplit_sim::sorting::InOrder;
@@ -13,9 +13,9 @@ use crate::units;
 
 /// The percentiles go up to this many nines.
 const NINES: f64 = 4.0;
-const STRETCHES: u32 = 80;
+const SEGMENTS: u32 = 80;
 /// Percentiles besides those that every chart shows.
-const BESIDES: [(f64, &str); 6] =
+const EXTRA_PERCENTILES: [(f64, &str); 6] =
     [(0.1, "p10"), (0.25, "p25"), (0.75, "p75"), (0.95, "p95"), (0.995, "p99.5"), (0.9995, "p99.95")];
 
 /// The distribution of a quantity up to now. The names are empty for a single run.
@@ -39,13 +39,13 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
         // Beyond 1 − 1/n, every percentile would be the longest sample.
         let last = libm::log10(measured.count().max(1) as f64).min(NINES);
         let point = |step: u32| {
-            let nines = last * f64::from(step) / f64::from(STRETCHES);
+            let nines = last * f64::from(step) / f64::from(SEGMENTS);
             (nines, measured.quantile_ms(1.0 - libm::pow(10.0, -nines)))
         };
         let ink = if name.is_empty() { "first" } else { ["other-0", "other-1"][place.min(1)] };
-        series.push(Series::new(name, Form::Line, ink, (0..=STRETCHES).map(point).collect()));
+        series.push(Series::new(name, Form::Line, ink, (0..=SEGMENTS).map(point).collect()));
     }
-    let mut shares: Vec<(f64, &str)> = BESIDES.into_iter().chain(QUANTILES).collect();
+    let mut shares: Vec<(f64, &str)> = EXTRA_PERCENTILES.into_iter().chain(QUANTILES).collect();
     shares.put_in_order_by(|a, b| a.0.total_cmp(&b.0));
     let count = runs.iter().map(|(_, measured)| measured.count()).max().unwrap_or(1);
     let (mut at, mut rows) = (Vec::new(), Vec::new());
@@ -60,9 +60,9 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
             rows.push(Row::new(Cell::Text(percentile.to_owned()), values));
         }
     }
-    // The usual percentiles, in numbers.
+    // The usual percentiles are also listed as text.
     let marks = rows.iter().map(|row: &Row| (row.cells[0].text(""), row));
-    let marks = marks.filter(|(name, _)| BESIDES.iter().all(|(_, other)| name != other));
+    let marks = marks.filter(|(name, _)| EXTRA_PERCENTILES.iter().all(|(_, other)| name != other));
     let note = |(place, (name, _)): (usize, &(&str, Distribution))| {
         let marks = marks.clone().map(|(name, row)| format!("{name} {}", row.cells[place + 1].text("ms")));
         format!("{name} {}", marks.collect::<Vec<_>>().join(" · ")).trim().to_owned()
@@ -91,7 +91,7 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
     }
 }
 
-/// Availability in nines and as downtime a year, and the share of operations.
+/// Describes availability in nines, as downtime per year, and as a fraction of operations.
 pub(crate) fn availability(run: &Run) -> String {
     let metrics = run.session.cached_metrics();
     let [time, nines, lost, operations] =
@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_of_nines_reads_as_it_is_published() {
+    fn downtime_per_year_matches_the_published_table_of_nines() {
         let year =
             |share: f64| duration(netsplit_scenario::metrics::availability::downtime_per_year_s(share));
         let published = ["36.5 days", "3.65 days", "8.77 hours", "52.6 minutes", "5.26 minutes", "31.6 s"];
@@ -157,8 +157,8 @@ mod tests {
         for ms in 1..=100 {
             measured.add(netsplit_sim::time::Span::from_ms(ms));
         }
-        let figure = spread(&[("", measured)], "read");
-        let points = &figure.plots[0].series[0].points;
+        let chart = spread(&[("", measured)], "read");
+        let points = &chart.plots[0].series[0].points;
         let (first, last) = (points[0], points[points.len() - 1]);
         assert!(first.0 == 0.0 && (last.0 - 2.0).abs() < 1e-9, "{last:?}");
         assert!(
@@ -166,7 +166,7 @@ mod tests {
             "{first:?} {last:?}"
         );
         assert!(points.windows(2).all(|pair| pair[1].1 >= pair[0].1));
-        assert_eq!(figure.places.len(), 8, "up to p99 and the longest");
-        assert!(figure.places[4].words.starts_with("percentile p90 · at most 90"), "{:?}", figure.places[4]);
+        assert_eq!(chart.places.len(), 8, "up to p99 and the longest");
+        assert!(chart.places[4].words.starts_with("percentile p90 · at most 90"), "{:?}", chart.places[4]);
     }
 }

@@ -108,7 +108,7 @@ fn the_windows_add_up_to_the_run() {
 }
 
 #[test]
-fn what_is_over_is_measured_once_and_another_past_anew() {
+fn finished_windows_are_cached_until_the_past_changes() {
     let mut lab = page();
     lab.views[Side::A].charts.reach = Some(Span::from_s(1));
     play_to(&mut lab, 1_500);
@@ -120,7 +120,7 @@ fn what_is_over_is_measured_once_and_another_past_anew() {
     assert!(more <= 3, "{more} windows were measured anew");
     let kept = after.table.rows.iter().filter(|row| before.table.rows.contains(row)).count();
     assert!(kept > 30, "the windows that are over stay what they were");
-    // After going back, changing something and playing on, nothing of the old run is left.
+    // After rewinding, editing and playing on, nothing of the old run is left.
     lab.scrub(Time(1_000_000_000));
     lab.act_by_menu(Action::Crash(NodeId(0)));
     play_to(&mut lab, 1_510);
@@ -133,7 +133,7 @@ fn what_is_over_is_measured_once_and_another_past_anew() {
 }
 
 #[test]
-fn nothing_measured_is_a_gap_and_never_zero() {
+fn a_missing_measurement_is_a_gap_and_never_zero() {
     let mut lab = page();
     play_to(&mut lab, 300);
     for node in 0..3 {
@@ -157,14 +157,14 @@ fn nothing_measured_is_a_gap_and_never_zero() {
 }
 
 #[test]
-fn a_dot_is_read_and_names_its_operation() {
+fn a_dot_describes_its_operation() {
     let mut lab = page();
     play_to(&mut lab, 200);
     let figure = show(&mut lab, ChartKind::Latency);
     let steps = figure.steps();
     let dot = &figure.places[steps + 3];
     assert!(dot.op.is_some() && dot.y.is_some() && dot.words.contains(" ms, at "), "{dot:?}");
-    // From a dot the arrow keys go on at its window, which leads to its slowest operation.
+    // From a dot the arrow keys continue from its window, which leads to its slowest operation.
     let window = figure.step(Some(steps + 3), 0).expect("a window");
     assert!(window < steps);
     let slowest = figure.places[window].op.expect("an operation succeeded");
@@ -192,7 +192,7 @@ fn queue() -> Scenario {
 }
 
 #[test]
-fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
+fn formulas_are_shown_with_their_inputs_only_where_they_apply() {
     let mut lab = page();
     assert!(lab.load(queue()));
     play_to(&mut lab, 60_000);
@@ -205,7 +205,7 @@ fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
     let value = level(&figure).expect("it is drawn");
     assert!((value - 0.36 / 0.4).abs() < 1e-9 && text.contains("M/M/1"), "{text}");
     assert!(text.contains("60") && text.contains("10.0 ms"), "{text}");
-    // A minute of the run agrees well enough.
+    // A minute of the run matches the formula closely enough.
     let means: Vec<f64> = column(&figure, "n1 mean").into_iter().flatten().collect();
     let mean = means.iter().sum::<f64>() / means.len() as f64;
     assert!((mean / value - 1.0).abs() < 0.35, "{mean} for {value}");
@@ -223,7 +223,7 @@ fn formulas_stand_where_they_apply_with_their_inputs_and_nowhere_else() {
 }
 
 #[test]
-fn a_picture_needs_nothing_beside_itself() {
+fn a_saved_picture_is_self_contained() {
     let mut lab = page();
     lab.open_example(1);
     play_to(&mut lab, 500);
@@ -247,7 +247,7 @@ fn a_picture_needs_nothing_beside_itself() {
 }
 
 #[test]
-fn through_the_eyes_of_a_node_only_its_own_work_is_seen() {
+fn a_nodes_viewpoint_shows_only_its_own_work() {
     let mut lab = page();
     play_to(&mut lab, 300);
     lab.run_mut(Side::A).viewpoint = Some(NodeId(1));
@@ -262,7 +262,7 @@ fn through_the_eyes_of_a_node_only_its_own_work_is_seen() {
 }
 
 #[test]
-fn a_long_run_costs_its_last_window() {
+fn only_the_last_window_of_a_long_run_is_measured_again() {
     let mut lab = page();
     let mut scenario = queue();
     scenario.nodes[0].service = Span::ZERO;
@@ -281,7 +281,7 @@ fn a_long_run_costs_its_last_window() {
 }
 
 #[test]
-fn what_clients_measured_is_no_file_through_the_eyes_of_a_node() {
+fn operations_are_not_saved_from_a_nodes_viewpoint() {
     let mut lab = page();
     play_to(&mut lab, 500);
     lab.views[Side::A].charts.save_operations(&mut lab.workspace.runs[Side::A], &mut lab.workspace.out);

@@ -32,7 +32,7 @@ pub(super) fn formulas(scenario: &Scenario, chart: ChartKind, kinds: Kinds) -> V
                 load(scenario).map(|(load, from)| (load * 100.0, texts::load(units::percent(load), &from)));
             [formula(texts::LOAD, load), None]
         }
-        ChartKind::Queue => [formula(texts::EXPECTED_MEAN, line(scenario)), None],
+        ChartKind::Queue => [formula(texts::EXPECTED_MEAN, queue_length(scenario)), None],
         ChartKind::Throughput | ChartKind::Staleness | ChartKind::Visible | ChartKind::Traffic => {
             [None, None]
         }
@@ -41,7 +41,7 @@ pub(super) fn formulas(scenario: &Scenario, chart: ChartKind, kinds: Kinds) -> V
 }
 
 fn floor(scenario: &Scenario) -> Option<(f64, String)> {
-    // A client at the node itself has no distance to cover.
+    // A client at the same place as its node has no distance to cover.
     let Prediction { value, formula, .. } =
         predict(scenario, "read.p50_ms").filter(|floor| floor.value > 0.0)?;
     let (stretch, base) = (units::three_digits(scenario.network.stretch), units::span(scenario.network.base));
@@ -58,7 +58,7 @@ fn load(scenario: &Scenario) -> Option<(f64, String)> {
     Some((load, if node.workers > 1 { texts::load_shared(&from, node.workers) } else { from }))
 }
 
-/// A queue's formula with its name and its load.
+/// Describes a queueing formula, with the model's name and the load.
 fn queue(scenario: &Scenario, formula: &str) -> Option<String> {
     let node = scenario.nodes.first()?;
     let name = format!("M/{}/{}", if node.service_varies { "M" } else { "D" }, node.workers);
@@ -72,7 +72,7 @@ fn response(scenario: &Scenario) -> Option<(f64, String)> {
 }
 
 /// The mean length of the queue: by Little's law the rate times the mean wait.
-fn line(scenario: &Scenario) -> Option<(f64, String)> {
+fn queue_length(scenario: &Scenario) -> Option<(f64, String)> {
     // Where there is no formula for the response time, there is none for the queue.
     predict(scenario, "read.mean_ms")?;
     let load = load(scenario)?.0;
@@ -91,7 +91,7 @@ fn delivered(scenario: &Scenario) -> Option<(f64, String)> {
     Some((value * 100.0, texts::expected_share(&share, formula, &loss)))
 }
 
-/// Operations per second that the clients ask for, if all of them ask at fixed rates.
+/// The total request rate per second, if every client sends at a fixed rate.
 fn rates(scenario: &Scenario) -> Option<f64> {
     let rate = |client: &Client| match client.pace {
         Pace::Open { per_second } if client.operations.is_none() => Some(per_second),
@@ -103,8 +103,8 @@ fn rates(scenario: &Scenario) -> Option<f64> {
 
 fn offered(scenario: &Scenario) -> Option<(f64, String)> {
     // A query is several operations.
-    let asks = scenario.clients.iter().any(|client| client.mix.has_queries());
-    let is_steady = scenario.script.is_empty() && !asks && scenario.partitioning.is_none();
+    let has_queries = scenario.clients.iter().any(|client| client.mix.has_queries());
+    let is_steady = scenario.script.is_empty() && !has_queries && scenario.partitioning.is_none();
     let rate = rates(scenario).filter(|_| is_steady)?;
     let text = texts::offered(units::three_digits(rate));
     Some((rate, text))

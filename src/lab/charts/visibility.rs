@@ -49,11 +49,16 @@ pub fn strips(run: &Run, lit: &[OpId]) -> Chart {
         };
         let reach = vec![(0.0, y), (seen.last().map_or(0.0, |(ms, _)| *ms), y)];
         series.push(Series { end, ..Series::new("", Form::Line, ink, reach) });
-        let told = write.acknowledged.map(|at| (since(at), y));
-        series.push(Series::new(texts::ACKNOWLEDGED, Form::TICKS, "told", told.into_iter().collect()));
+        let acknowledged = write.acknowledged.map(|at| (since(at), y));
+        series.push(Series::new(
+            texts::ACKNOWLEDGED,
+            Form::TICKS,
+            "told",
+            acknowledged.into_iter().collect(),
+        ));
         let short = seen.iter().map(|(_, node)| node.strip_prefix('n').unwrap_or(node).to_owned()).collect();
-        let copies = seen.iter().map(|(ms, _)| (*ms, y)).collect();
-        series.push(Series::new(texts::REPLICAS, Form::Names(short), ink, copies));
+        let replicas = seen.iter().map(|(ms, _)| (*ms, y)).collect();
+        series.push(Series::new(texts::REPLICAS, Form::Names(short), ink, replicas));
 
         let value = value(run, write.op);
         let times = [write.acknowledged].into_iter().chain(write.visible.iter().copied());

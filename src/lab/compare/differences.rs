@@ -1,5 +1,4 @@
-//! What differs between two runs, in the words of the controls. All settings of both runs are listed, and the equal
-//! ones are left out.
+//! Lists the settings that differ between two runs, under the labels of their controls.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::Step;
@@ -60,7 +59,7 @@ fn all_settings(run: &Run) -> Vec<Setting> {
 
 pub(super) fn differences(runs: [&Run; 2]) -> Vec<Difference> {
     let [first, second] = runs.map(|run| (run.session.scenario().clone(), run.session.about().clone()));
-    let mut rows = crossed_out(&all_settings(runs[0]), &all_settings(runs[1]));
+    let mut rows = differing(&all_settings(runs[0]), &all_settings(runs[1]));
     rows.extend(scripts(&first, &second));
     let (scenario, other) = (first.0, second.0);
     let plain = |mut scenario: Scenario| {
@@ -69,7 +68,7 @@ pub(super) fn differences(runs: [&Run; 2]) -> Vec<Difference> {
         scenario.locked.clear();
         scenario
     };
-    // A difference is never hidden.
+    // Reports a difference even if no control shows it.
     if rows.is_empty() && plain(scenario) != plain(other) {
         rows.push(Difference {
             what: texts::HAS_NO_CONTROL.to_owned(),
@@ -115,9 +114,9 @@ fn places(scenario: &Scenario, all: &mut Vec<Setting>) {
     }
 }
 
-/// The settings that differ, in the order of A and then of B. What differs in the same way for several nodes or clients
-/// shares a row: `c1, c2: Sends`.
-fn crossed_out(a: &[Setting], b: &[Setting]) -> Vec<Difference> {
+/// The settings that differ, in the order of A and then of B. Nodes or clients with the same difference share a row:
+/// `c1, c2: Sends`.
+fn differing(a: &[Setting], b: &[Setting]) -> Vec<Difference> {
     let same = |one: &Setting, other: &Setting| (&one.endpoint, &one.what) == (&other.endpoint, &other.what);
     let of = |all: &[Setting], this: &Setting| {
         all.iter()
@@ -142,12 +141,12 @@ fn crossed_out(a: &[Setting], b: &[Setting]) -> Vec<Difference> {
         }
     }
     let named = |(endpoints, row): (Vec<&str>, Difference)| {
-        let whose = match endpoints.as_slice() {
+        let prefix = match endpoints.as_slice() {
             [""] => String::new(),
             [first, .., last] if endpoints.len() > 3 => format!("{first} … {last}: "),
             _ => format!("{}: ", endpoints.join(", ")),
         };
-        Difference { what: whose + &row.what, ..row }
+        Difference { what: prefix + &row.what, ..row }
     };
     rows.into_iter().map(named).collect()
 }
@@ -193,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_settings_are_crossed_out_and_equal_differences_share_a_row() {
+    fn equal_settings_are_left_out_and_equal_differences_share_a_row() {
         let all = |sends, only, value| {
             [
                 setting("", "R", "1"),
@@ -203,9 +202,9 @@ mod tests {
             ]
         };
         let (a, b) = (all("x", "only a", "1"), all("y", "only b", "2"));
-        let rows: Vec<_> = crossed_out(&a, &b).into_iter().map(|row| (row.what, row.a, row.b)).collect();
+        let rows: Vec<_> = differing(&a, &b).into_iter().map(|row| (row.what, row.a, row.b)).collect();
         let row = |what: &str, a: &str, b: &str| (what.to_owned(), a.to_owned(), b.to_owned());
         assert_eq!(rows, [row("c1, c2: Sends", "x", "y"), row("only a", "1", "–"), row("only b", "–", "2")]);
-        assert!(crossed_out(&a, &a).is_empty());
+        assert!(differing(&a, &a).is_empty());
     }
 }

@@ -1,7 +1,7 @@
 //! Compares two runs with the same seed, the same faults and the same gestures.
 //!
 //! The [`Workspace`] keeps the two runs in lockstep. This module starts a comparison, suggests what to vary (`presets`), and
-//! shows what differs (`differences`) and with which result (`table`).
+//! shows what differs (`differences`) and the results (`table`).
 
 mod differences;
 mod presets;
@@ -43,8 +43,8 @@ pub(crate) fn show_side(workspace: &mut Workspace, side: Side) {
     }
 }
 
-/// Closes a panel in the simple layout. During a comparison that leads to the comparison's panel, and closing that one
-/// ends the comparison.
+/// Closes a panel in the simple layout. During a comparison this returns to the comparison panel, and closing that panel ends
+/// the comparison.
 pub fn close_panel(workspace: &mut Workspace) {
     match workspace.page.panel {
         Panel::COMPARE => workspace.end_comparison(Side::A),

@@ -1,5 +1,5 @@
-//! What is worth comparing with this run: a parameter of its protocol at the other end of its range, and a protocol
-//! that promises more, or less. All of it is read off the protocols' own descriptions.
+//! Suggests runs to compare with this one: a protocol parameter at the other end of its range, and a protocol with a stronger
+//! or weaker guarantee. The suggestions are derived from the protocols' own descriptions.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::consistency;
@@ -23,7 +23,7 @@ pub struct Preset {
     scenario: Scenario,
 }
 
-/// On the map and among shops, runs differ by the plain words of the headline.
+/// Whether the presets are the headline's replication modes, as they are for runs with sites or shops.
 pub(super) fn uses_modes(run: &Run) -> bool {
     run.has_sites() || run.has_shops()
 }
@@ -44,13 +44,13 @@ pub(super) fn presets(run: &Run) -> Vec<Preset> {
     let values = run.session.parameters(NodeId(0));
     let nodes = run.session.group_size();
     let mut with_values: Vec<(&Parameter, u64)> = about.parameters.iter().zip(values).collect();
-    // Choices and numbers of replicas first: those are what the book is about. The others are tuning.
+    // Choices and replica counts come first, because the book is about them. The other parameters are tuning.
     with_values.put_in_order_by_key(|(parameter, _)| match parameter.range {
         Range::Choice { .. } | Range::Replicas { .. } => 0,
         Range::Count { .. } | Range::Time { .. } => 1,
     });
     let parameters = with_values.into_iter().filter_map(|(parameter, value)| {
-        let to = turned(parameter, value, nodes)?;
+        let to = opposite_value(parameter, value, nodes)?;
         let mut scenario = run.session.scenario().clone();
         scenario.protocol.set(parameter, to, nodes);
         let equals = if matches!(parameter.range, Range::Choice { .. }) { ":" } else { " =" };
@@ -63,7 +63,7 @@ pub(super) fn presets(run: &Run) -> Vec<Preset> {
     presets
 }
 
-/// A protocol with a weak promise if this one's is strong, and the other way round.
+/// A protocol with a weak guarantee if this one has a strong guarantee, and vice versa.
 fn other_protocol(run: &Run) -> Option<Preset> {
     let here = run.session.contract();
     let strong = here.consistency == Consistency::Linearizable;
@@ -95,7 +95,7 @@ pub fn apply_preset(workspace: &mut Workspace, number: usize) {
     workspace.out.announce(texts::preset_made(&text));
 }
 
-fn turned(parameter: &Parameter, value: u64, nodes: u16) -> Option<u64> {
+fn opposite_value(parameter: &Parameter, value: u64, nodes: u16) -> Option<u64> {
     let (least, most) = parameter.range.bounds(nodes);
     let to = match parameter.range {
         Range::Choice { .. } => {

@@ -1,4 +1,4 @@
-//! The comparison in words and numbers: what differs, which promises each run kept, and what each cost.
+//! The table of a comparison: the settings that differ, and the check results and metrics of both runs.
 
 use netsplit_checkers::VerdictKind::{Broken, Holds};
 
@@ -31,7 +31,7 @@ pub struct ResultComparison {
 pub struct MetricComparison {
     /// Name, unit and meaning, from a run that has it.
     pub figure: MetricRow,
-    /// Of A and B; `None` where nothing was measured.
+    /// For A and B; `None` where nothing was measured.
     pub values: [Option<f64>; 2],
     pub texts: [String; 2],
     pub difference: Option<f64>,
@@ -42,8 +42,8 @@ pub struct MetricComparison {
     pub first: bool,
 }
 
-/// What a comparison can be about, the weightiest first, each with the least difference that counts, as a share.
-const ABOUT: [(&str, f64); 7] = [
+/// The metrics that can summarize a comparison, most important first, each with the smallest relative difference that counts.
+const SUMMARY_METRICS: [(&str, f64); 7] = [
     ("thrown_away_writes", 0.1),
     ("moved.keys", 0.1),
     ("overwritten_writes", 0.1),
@@ -54,9 +54,9 @@ const ABOUT: [(&str, f64); 7] = [
 ];
 
 impl CompareTable {
-    /// The figure that the comparison is about, and its price: the weightiest one that goes the other way.
+    /// The most important metric that differs, and its trade-off: the most important one that goes the other way.
     pub fn gist(&self) -> Vec<&MetricComparison> {
-        let mut differ = ABOUT.iter().filter_map(|(name, least)| {
+        let mut differ = SUMMARY_METRICS.iter().filter_map(|(name, least)| {
             let row = self.figures.iter().find(|row| row.figure.metric.name == *name)?;
             (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
         });
@@ -100,11 +100,11 @@ fn result_rows(a: &[CheckResult], b: &[CheckResult]) -> Vec<ResultComparison> {
     a.iter().filter_map(row).collect()
 }
 
-/// At the top here, besides those that are at the top beside the stage.
-const FIRST_TOO: [&str; 5] =
+/// Metrics that are listed first in a comparison, in addition to those that are listed first for a single run.
+const ALSO_FIRST: [&str; 5] =
     ["moved.keys", "bytes_per_operation", "acknowledged_writes", "thrown_away_writes", "overwritten_writes"];
 
-/// The figures of both runs, in the order of A and then those that only B has.
+/// The metrics of both runs: those of A in their order, and then those that only B has.
 fn metric_rows(a: &[MetricRow], b: &[MetricRow]) -> Vec<MetricComparison> {
     let row = |figure: &MetricRow| {
         let name = figure.metric.name.as_str();
@@ -112,25 +112,26 @@ fn metric_rows(a: &[MetricRow], b: &[MetricRow]) -> Vec<MetricComparison> {
         let values = both.map(|figure| figure.and_then(|figure| figure.metric.value));
         let texts = both.map(|figure| figure.map_or(units::NO_SAMPLE, |figure| &figure.texts[1]).to_owned());
         let difference = values[0].zip(values[1]).map(|(a, b)| b - a);
-        let (trend, word) = judged(name, figure.metric.unit, difference, values);
+        let (trend, word) = trend_of(name, figure.metric.unit, difference, values);
         MetricComparison {
             text: difference
                 .map_or_else(|| units::NO_SAMPLE.to_owned(), |by| signed(by, figure.metric.unit, &texts)),
             difference,
             trend,
             word,
-            first: figure.first || FIRST_TOO.contains(&name),
+            first: figure.first || ALSO_FIRST.contains(&name),
             values,
             texts,
             figure: figure.clone(),
         }
     };
     let only_b = b.iter().filter(|figure| a.iter().all(|known| known.metric.name != figure.metric.name));
-    // Skips what neither run has measured.
+    // Skips metrics that neither run has measured.
     a.iter().chain(only_b).map(row).filter(|row| row.values != [None, None]).collect()
 }
 
-/// A difference with its sign. Shares differ by percentage points, since a per cent of a per cent misleads.
+/// Formats a difference with its sign. Fractions differ by percentage points, because a percentage of a percentage is
+/// misleading.
 fn signed(by: f64, unit: &str, texts: &[String; 2]) -> String {
     let sign = if by > 0.0 { "+" } else { "−" };
     if by == 0.0 {
@@ -146,7 +147,7 @@ fn signed(by: f64, unit: &str, texts: &[String; 2]) -> String {
     }
 }
 
-/// Whether more of a figure is better for the clients; `None` if that depends.
+/// Whether a higher value of a metric is better for the clients; `None` if that depends.
 fn more_is_better(name: &str) -> Option<bool> {
     let better = ["availability", "available", "nines", "throughput_per_s", "acknowledged_writes"];
     let worse = [
@@ -187,22 +188,22 @@ fn more_is_better(name: &str) -> Option<bool> {
     worse.iter().any(|prefix| name.starts_with(prefix)).then_some(false)
 }
 
-/// Smaller differences, as a share of the larger value, are not worth a word.
-const SLIGHT: f64 = 0.02;
+/// Smaller differences, relative to the larger value, count as about the same.
+const NEGLIGIBLE: f64 = 0.02;
 
-fn judged(
+fn trend_of(
     name: &str,
     unit: &str,
     difference: Option<f64>,
     values: [Option<f64>; 2],
 ) -> (Trend, &'static str) {
     let most = values.into_iter().flatten().fold(0.0, |most: f64, value| most.max(value.abs()));
-    // Of an availability, the last per mille may matter.
-    let slight = |by: f64| by.abs() <= most * SLIGHT && unit != "share";
+    // For availability, even a tenth of a percent may matter.
+    let is_negligible = |by: f64| by.abs() <= most * NEGLIGIBLE && unit != "share";
     match (difference, more_is_better(name)) {
         (None, _) => (Trend::Same, ""),
         (Some(0.0), _) => (Trend::Same, texts::SAME),
-        (Some(by), Some(_)) if slight(by) => (Trend::Same, texts::ABOUT_THE_SAME),
+        (Some(by), Some(_)) if is_negligible(by) => (Trend::Same, texts::ABOUT_THE_SAME),
         (Some(by), None) => (Trend::Same, if by > 0.0 { texts::MORE } else { texts::LESS }),
         (Some(by), Some(better)) if (by > 0.0) == better => (Trend::Better, texts::BETTER),
         _ => (Trend::Worse, texts::WORSE),
@@ -215,9 +216,9 @@ mod tests {
 
     #[test]
     fn a_difference_says_which_way_is_better() {
-        let told =
-            |name: &str, a: f64, b: f64, unit: &str| judged(name, unit, Some(b - a), [Some(a), Some(b)]).1;
-        let way = |name: &str, by: f64| told(name, 1.0, 1.0 + by, "");
+        let label =
+            |name: &str, a: f64, b: f64, unit: &str| trend_of(name, unit, Some(b - a), [Some(a), Some(b)]).1;
+        let way = |name: &str, by: f64| label(name, 1.0, 1.0 + by, "");
         assert_eq!(way("read.p50_ms", 2.0), "worse");
         assert_eq!(way("read.p50_ms", -2.0), "better");
         assert_eq!(way("availability", -0.1), "worse");
@@ -225,9 +226,9 @@ mod tests {
         assert_eq!(way("availability_by_time.mttr_ms", 1.0), "worse");
         assert_eq!(way("read.count", 3.0), "more");
         assert_eq!(way("stale_reads", 0.0), "the same");
-        assert_eq!(told("read.p50_ms", 11.4, 11.3, ""), "about the same");
-        assert_eq!(told("availability", 0.999, 0.99, "share"), "worse");
-        assert_eq!(judged("read.p50_ms", "ms", None, [Some(1.0), None]).1, "");
+        assert_eq!(label("read.p50_ms", 11.4, 11.3, ""), "about the same");
+        assert_eq!(label("availability", 0.999, 0.99, "share"), "worse");
+        assert_eq!(trend_of("read.p50_ms", "ms", None, [Some(1.0), None]).1, "");
     }
 
     #[test]

@@ -102,7 +102,7 @@ fn a_run_compared_with_itself_shows_no_difference() {
 }
 
 #[test]
-fn two_ways_to_split_the_data_are_called_by_their_names() {
+fn sides_with_different_sharding_are_titled_by_their_schemes() {
     let mut lab = page("#/lab");
     does(&mut lab, |lab| lab.enter("scheme", &Entry::Choice("ring".to_owned()), true));
     does(&mut lab, |lab| lab.start_comparison());
@@ -114,7 +114,7 @@ fn two_ways_to_split_the_data_are_called_by_their_names() {
 }
 
 #[test]
-fn a_side_is_called_by_its_protocol_and_what_differs() {
+fn a_side_is_titled_by_its_protocol_and_what_differs() {
     let mut lab = page("#/lab");
     does(&mut lab, |lab| lab.switch_protocol("quorum"));
     does(&mut lab, |lab| lab.start_comparison());
@@ -132,7 +132,7 @@ fn a_side_is_called_by_its_protocol_and_what_differs() {
 }
 
 #[test]
-fn what_differs_is_told_in_words_and_numbers() {
+fn the_table_lists_differing_settings_and_metrics() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 2_000);
@@ -148,7 +148,7 @@ fn what_differs_is_told_in_words_and_numbers() {
 }
 
 #[test]
-fn side_b_alone_is_the_same_run_as_beside_a() {
+fn run_b_is_the_same_alone_as_in_a_comparison() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 700);
@@ -173,7 +173,7 @@ fn side_b_alone_is_the_same_run_as_beside_a() {
 }
 
 #[test]
-fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
+fn a_gesture_on_either_map_is_applied_to_both_and_undone_on_both() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     let before = hashes(&mut lab);
@@ -197,7 +197,7 @@ fn a_gesture_on_either_stage_is_done_on_both_and_undone_on_both() {
     assert_eq!(hashes(&mut lab), before);
     does(&mut lab, |lab| lab.redo());
     assert_eq!(steps(&mut lab), start.map(|steps| steps + 1));
-    // And the preset, which changed only B.
+    // The next undo reverts the preset, which changed only B.
     lab.dispatch(To::A, &|lab, _| lab.workspace.undo());
     does(&mut lab, |lab| lab.undo());
     assert!(!lab.workspace.runs.can_undo());
@@ -235,7 +235,7 @@ fn enter(lab: &mut Lab, control: &str, number: f64) {
 }
 
 #[test]
-fn controls_change_the_side_that_is_chosen_and_the_seed_both() {
+fn controls_change_the_chosen_side_but_the_seed_changes_both() {
     let mut lab = comparing();
     let both = |lab: &mut Lab, control: &str| {
         Side::BOTH.map(|side| {
@@ -278,10 +278,10 @@ fn the_same_faults_are_added_to_both() {
 }
 
 #[test]
-fn what_only_one_side_can_do_is_done_there_and_said() {
+fn an_action_that_fits_one_side_is_applied_there_and_reported() {
     let mut lab = comparing();
     does(&mut lab, |lab| lab.choose_sides(Sides::B));
-    // B has one node fewer, so nobody can crash it there.
+    // B has one node fewer, so that node can't be crashed there.
     enter(&mut lab, "nodes", 2.0);
     let start = steps(&mut lab);
     does(&mut lab, |lab| lab.choose_sides(Sides::A));
@@ -322,7 +322,7 @@ fn a_comparison_is_a_link() {
     assert_eq!(opened.workspace.out.notices(), []);
     assert_eq!(table(&mut opened).differs, table(&mut lab).differs);
 
-    // The error says whose link it is, and nothing is changed.
+    // The error names the side whose link is bad, and nothing is changed.
     let mut parts: Vec<String> = hash.split('/').map(str::to_owned).collect();
     for (place, letter) in [(2, 'A'), (3, 'B')] {
         let whole = parts[place].clone();
@@ -353,7 +353,7 @@ fn a_comparison_is_a_link() {
 }
 
 #[test]
-fn either_side_can_stay() {
+fn either_side_can_be_kept() {
     for keep in Side::BOTH {
         let mut lab = comparing();
         make_b_differ(&mut lab);
@@ -367,7 +367,7 @@ fn either_side_can_stay() {
 }
 
 #[test]
-fn a_stays_when_the_comparison_ends_in_the_middle_of_something_on_b() {
+fn run_a_is_kept_when_the_comparison_ends_during_an_action_on_b() {
     let mut lab = comparing();
     make_b_differ(&mut lab);
     play(&mut lab, 300);
@@ -379,7 +379,7 @@ fn a_stays_when_the_comparison_ends_in_the_middle_of_something_on_b() {
 }
 
 #[test]
-fn whatever_is_done_both_stay_together() {
+fn both_runs_stay_in_lockstep_under_any_actions() {
     let mut state = 7u64;
     let mut draw = |of: u64| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

@@ -10,12 +10,12 @@ use netsplit_sim::protocol::Promise;
 
 use crate::units;
 
-/// What a hunt may use: name and words.
+/// The sets of faults that a search may use, each with its id and label.
 pub const MEANS: [(&str, &str); 3] =
     [("all", texts::ALL_MEANS), ("faults", texts::ONLY_FAULTS), ("contract", texts::WITHIN_CONTRACT)];
 
 pub struct FaultSearch {
-    /// The name of its verdict.
+    /// The name of the guarantee's checker.
     promise: String,
     /// One of [`MEANS`].
     means: String,
@@ -63,9 +63,9 @@ pub struct Search {
     pub(crate) link: String,
     pub quarry: Quarry,
     pub tally: Tally,
-    /// What was hunted, since the stage may show something else by now.
+    /// The title of the run that was searched, since the map may show another run by then.
     pub title: String,
-    /// In how many steps the run on the stage had broken the promise, if it had.
+    /// The number of steps in which the user had violated the guarantee, if they had.
     pub(crate) by_hand: Option<usize>,
     pub stage: Phase,
 }
@@ -88,7 +88,7 @@ impl Search {
         }
     }
 
-    /// Who needed fewer steps.
+    /// Says whether the user or the search needed fewer steps.
     pub fn score(&self) -> Option<String> {
         let (own, found) = (self.by_hand?, self.answer()?.found.as_ref().map(|found| found.steps.len()));
         Some(match found {

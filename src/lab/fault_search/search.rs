@@ -29,7 +29,7 @@ impl FaultSearch {
         self.means = means;
     }
 
-    /// The faults, repairs and commands up to now, and whether the promise is broken.
+    /// The number of faults, repairs and commands up to the playhead, and whether the guarantee is violated.
     pub fn steps_by_hand(&self, run: &mut Run) -> (usize, bool) {
         let session = &mut run.session;
         let steps = session
@@ -38,10 +38,10 @@ impl FaultSearch {
             .iter()
             .filter(|step| step.at <= session.now() && is_blow(&step.action))
             .count();
-        let is_it = |(name, verdict): &(&str, Verdict)| {
+        let is_violation = |(name, verdict): &(&str, Verdict)| {
             *name == self.promise && matches!(verdict, Verdict::Broken(_))
         };
-        (steps, session.check_results().iter().any(is_it))
+        (steps, session.check_results().iter().any(is_violation))
     }
 
     pub fn describe_attempt(&self, run: &mut Run) -> String {
@@ -76,16 +76,16 @@ impl FaultSearch {
             };
             out.push(Effect::Work(JobQueue::FaultSearch(first), task));
         }
-        let (steps, is_broken) = self.steps_by_hand(run);
+        let (steps, is_violated) = self.steps_by_hand(run);
         let (title, by_hand) =
-            (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_broken && !was_shown));
+            (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_violated && !was_shown));
         self.search =
             Some(Search { link, quarry, tally: Tally::default(), title, by_hand, stage: Phase::Searching });
         // The workers need the cores.
         workspace.clock.pause();
     }
 
-    /// While it searches, the runs so far are its answer.
+    /// Stops the search. If some runs have finished, the result is based on them.
     pub fn stop(&mut self, out: &mut Outbox) {
         match &self.search {
             Some(Search { stage: Phase::Searching, tally, .. }) if tally.counted() > 0 => {
@@ -102,7 +102,7 @@ impl FaultSearch {
         }
     }
 
-    /// The first worker stays, with its module warm.
+    /// Asks the first worker for the result, because its module is already loaded, and stops the others.
     fn request_answer(&mut self, out: &mut Outbox) {
         let Some(search) = &mut self.search else { return };
         search.stage = Phase::Answering;
@@ -147,7 +147,7 @@ impl FaultSearch {
         answer.is_some_and(|answer| answer.says == run.session.scenario().note)
     }
 
-    /// At the moment when it breaks. The browser's Back button leads to the run before.
+    /// Opens the failing run at the moment of the violation. The browser's Back button leads to the previous run.
     pub fn open_failure(&self, workspace: &mut Workspace) {
         if let Some(Route::Run(link)) = self.failure_route() {
             workspace.open_link(&link, true);

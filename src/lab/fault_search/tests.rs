@@ -1,4 +1,4 @@
-//! The game, with benches in place of the workers.
+//! The fault search, with its workers run in the test's own thread.
 
 use netsplit_experiments::work::Bench;
 use netsplit_sim::action::Action;
@@ -20,7 +20,7 @@ fn lab(example: &str) -> Lab {
     lab
 }
 
-/// The workers take turns, the last one first, for at most this many slices each.
+/// Runs the workers in turn, the last one first, for at most this many slices each.
 fn work(lab: &mut Lab, slices: usize) {
     let mut benches: [Bench; WORKERS as usize] = Default::default();
     for _ in 0..slices {
@@ -45,7 +45,7 @@ fn search(lab: &Lab) -> &Search {
 }
 
 #[test]
-fn the_reader_tries_first_and_the_hunt_shows_its_own() {
+fn the_user_tries_first_and_then_the_search_shows_its_result() {
     let mut lab = lab("postgresql");
     assert_eq!(lab.fault_search.describe_attempt(&mut lab.workspace.runs[Side::A]), texts::TRY_IT);
     let (primary, standby) = (NodeId(0), NodeId(1));
@@ -88,7 +88,7 @@ fn the_reader_tries_first_and_the_hunt_shows_its_own() {
 }
 
 #[test]
-fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
+fn without_commands_there_is_no_failover_and_nothing_is_lost() {
     let mut lab = lab("postgresql");
     lab.fault_search.choose_faults(&mut lab.workspace.out, "faults".to_owned());
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
@@ -97,7 +97,7 @@ fn without_commands_nobody_replaces_a_primary_and_nothing_is_lost() {
 }
 
 #[test]
-fn a_hunt_that_is_stopped_says_how_far_it_held() {
+fn a_stopped_search_reports_the_runs_so_far() {
     let mut lab = lab("leader-and-followers");
     lab.apply(|lab| lab.fault_search.start(&mut lab.workspace, Side::A, lab.jobs.cores()));
     work(&mut lab, 4);
@@ -107,7 +107,7 @@ fn a_hunt_that_is_stopped_says_how_far_it_held() {
 }
 
 #[test]
-fn what_is_not_promised_has_no_contract_to_break() {
+fn a_search_within_the_contract_needs_a_guaranteed_property() {
     let mut lab = lab("postgresql");
     lab.fault_search.choose_faults(&mut lab.workspace.out, "contract".to_owned());
     lab.fault_search.choose_guarantee(&mut lab.workspace.out, "linearizable".to_owned());

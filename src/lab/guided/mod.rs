@@ -12,7 +12,7 @@ use crate::charts::formula_plot::{Plot, curves};
 use crate::workspace::Workspace;
 use crate::workspace::saved_runs::SceneProgress;
 
-/// With more machines than this, the stage leaves out details.
+/// With more nodes than this, the map leaves out details.
 const CROWD: usize = 12;
 
 #[derive(Default)]
@@ -63,15 +63,15 @@ impl Guided {
         self.current(workspace).is_some_and(|(scene, _)| scene.names.nodes.len() > CROWD)
     }
 
-    /// What the beats measured so far, beside its formula, if the scene has such a chart and a point is known.
+    /// The chart of the beats' measurements and their formula. `None` if the scene has no such chart, or no point is known yet.
     pub fn plot(&self, workspace: &Workspace) -> Option<Plot> {
         let (scene, guide) = self.current(workspace)?;
-        let talk = guide.dialogue(scene);
-        // Before the bet it would give the answer away.
-        talk.is_past_bet().then_some(())?;
+        let dialogue = guide.dialogue(scene);
+        // Before the user's prediction, it would give the answer away.
+        dialogue.is_past_bet().then_some(())?;
         let number =
-            |measure: &_| guide.is_settled(scene, measure).then(|| (talk.measured)(measure)?.number())?;
-        let plot = curves(scene.curves.as_ref()?, &|sum| sum.value(&number));
+            |measure: &_| guide.is_settled(scene, measure).then(|| (dialogue.measured)(measure)?.number())?;
+        let plot = curves(scene.curves.as_ref()?, &|expression| expression.value(&number));
         (plot.taken > 0).then_some(plot)
     }
 }

@@ -21,7 +21,7 @@ use crate::workspace::Workspace;
 use crate::workspace::saved_runs::SceneProgress;
 
 pub(crate) const SCENES: &str = "lessons.txt";
-/// How often the measures are updated while a run plays, in milliseconds.
+/// How often the measurements are updated while a run plays, in milliseconds.
 const MEASURE_EVERY_MS: f64 = 120.0;
 
 impl Guided {
@@ -72,7 +72,7 @@ impl Guided {
         self.apply_viewpoint(workspace);
     }
 
-    /// Takes the fetched scenes, and opens the one that the address names. `None` if fetching failed.
+    /// Stores the fetched scenes, and opens the one that the address names. `text` is `None` if fetching failed.
     pub fn receive_scenes(&mut self, workspace: &mut Workspace, text: Option<&str>) {
         self.is_fetching = false;
         match text.map(read::unpack) {
@@ -181,10 +181,10 @@ impl Guided {
         self.shown(workspace).is_some_and(|(scene, guide)| guide.is_task(scene))
     }
 
-    /// The gesture that the beat is waiting for presses its button. Any other gesture does nothing.
+    /// Presses the beat's button if it is waiting for this gesture. Any other gesture does nothing.
     pub(crate) fn on_blocked_gesture(&self, workspace: &mut Workspace, gesture: &Action) {
         let Some((scene, guide)) = self.current(workspace) else { return };
-        if guide.pending_actions(scene).iter().any(|wanted| answers(gesture, wanted)) {
+        if guide.pending_actions(scene).iter().any(|wanted| satisfies(gesture, wanted)) {
             self.press(workspace, Press::Go);
         } else if guide.runs_until().is_none() {
             workspace.out.notify(Tone::Plain, texts::FOLLOW_THE_BUTTONS);
@@ -238,8 +238,8 @@ fn apply(workspace: &mut Workspace, scene: &Scene, update: RunUpdate) {
 }
 
 /// Whether a gesture does what the beat asks for: cutting one of several links is enough, and a move may go anywhere.
-fn answers(gesture: &Action, wanted: &Action) -> bool {
-    let parts = |a: &Endpoint, b: &Endpoint| match wanted {
+fn satisfies(gesture: &Action, wanted: &Action) -> bool {
+    let separates = |a: &Endpoint, b: &Endpoint| match wanted {
         Action::Cut(c, d) | Action::CutOneWay(c, d) => (a.min(b), a.max(b)) == (c.min(d), c.max(d)),
         Action::Isolate(endpoint) => a == endpoint || b == endpoint,
         Action::Partition(groups) => {
@@ -250,7 +250,7 @@ fn answers(gesture: &Action, wanted: &Action) -> bool {
     };
     let stops = |node: &NodeId| matches!(wanted, Action::Crash(other) | Action::CrashUnsynced(other) | Action::Wipe(other) if other == node);
     match gesture {
-        Action::Cut(a, b) | Action::CutOneWay(a, b) => parts(a, b),
+        Action::Cut(a, b) | Action::CutOneWay(a, b) => separates(a, b),
         Action::Crash(node) | Action::CrashUnsynced(node) | Action::Wipe(node) => stops(node),
         Action::Heal(..) | Action::HealAll => matches!(wanted, Action::Heal(..) | Action::HealAll),
         Action::Move(endpoint, _) => matches!(wanted, Action::Move(other, _) if other == endpoint),
@@ -268,7 +268,7 @@ mod tests {
     use crate::Preferences;
     use crate::shell::{Lab, To};
 
-    /// The most words and buttons at a time.
+    /// The maximum numbers of words and buttons on screen at once.
     const WORDS: usize = 25;
     const CONTROLS: usize = 6;
 
@@ -296,28 +296,29 @@ mod tests {
     /// The sentence, the buttons, and whether the scene is over.
     fn offered(lab: &Lab) -> (String, Vec<Press>, bool) {
         let (scene, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
-        let talk = guide.dialogue(scene);
-        let buttons = talk.buttons(Vec::new());
-        let (sentence, place) = (talk.sentence(), &scene.slug);
+        let dialogue = guide.dialogue(scene);
+        let buttons = dialogue.buttons(Vec::new());
+        let (sentence, place) = (dialogue.sentence(), &scene.slug);
         let words = sentence.split_whitespace().count();
         assert!((1..=WORDS).contains(&words), "{place}: {words} words in {sentence:?}");
         assert!(buttons.len() <= CONTROLS && !sentence.contains(['{', '}']), "{place}: {sentence:?}");
-        (sentence, buttons.iter().map(|button| button.press).collect(), talk.is_over())
+        (sentence, buttons.iter().map(|button| button.press).collect(), dialogue.is_over())
     }
 
     #[test]
-    fn every_guided_run_can_be_walked_by_its_buttons_and_keeps_its_claims() {
+    fn every_guided_scene_can_be_played_by_its_buttons_and_its_claims_hold() {
         for scene in open("").guided.scenes() {
             for choice in 0..2 {
                 let mut lab = open(&scene.slug);
                 while !offered(&lab).2 {
-                    let (sentence, ways, _) = offered(&lab);
-                    let ways: Vec<Press> = ways.into_iter().filter(|press| *press != Press::Again).collect();
-                    // Tries every setting before the scene goes on.
-                    let tries = ways.iter().filter(|press| matches!(press, Press::Try(_))).count();
-                    let press = match ways.first() {
-                        Some(Press::Answer(_)) => ways[choice % ways.len()],
-                        Some(_) if tries > 0 => ways[choice % tries],
+                    let (sentence, presses, _) = offered(&lab);
+                    let presses: Vec<Press> =
+                        presses.into_iter().filter(|press| *press != Press::Again).collect();
+                    // Tries every setting before the scene continues.
+                    let tries = presses.iter().filter(|press| matches!(press, Press::Try(_))).count();
+                    let press = match presses.first() {
+                        Some(Press::Answer(_)) => presses[choice % presses.len()],
+                        Some(_) if tries > 0 => presses[choice % tries],
                         Some(press) => *press,
                         None => panic!("{}: nothing to press at {sentence:?}", scene.slug),
                     };
@@ -325,16 +326,16 @@ mod tests {
                     watch(&mut lab);
                 }
                 let (_, guide) = lab.guided.current(&lab.workspace).expect("a scene is open");
-                let talk = guide.dialogue(scene);
+                let dialogue = guide.dialogue(scene);
                 for claim in scene.beats.iter().flat_map(|beat| &beat.claims) {
                     let mut measured = Vec::new();
                     claim.measures(&mut |measure| {
-                        measured.push((measure.to_string(), (talk.measured)(measure)));
+                        measured.push((measure.to_string(), (dialogue.measured)(measure)));
                     });
-                    assert!(talk.holds(claim), "{}: {measured:?}", scene.slug);
+                    assert!(dialogue.holds(claim), "{}: {measured:?}", scene.slug);
                 }
                 for text in &scene.why {
-                    let told = talk.render(text);
+                    let told = dialogue.render(text);
                     assert!(!told.contains(['{', '…']), "{}: {told}", scene.slug);
                 }
                 assert!(lab.guided.played().contains(&scene.slug), "{}", scene.slug);
@@ -343,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn of_the_answers_to_a_bet_the_run_makes_one_right() {
+    fn every_scene_asks_for_predictions_and_reveals_each() {
         for scene in open("").guided.scenes() {
             let bets = scene.beats.iter().filter(|beat| matches!(beat.cue, Cue::Bet(_))).count();
             let told =

@@ -17,7 +17,7 @@ pub struct History {
     opened: Option<Box<Opened>>,
     reading: String,
     problem: String,
-    /// A table whose columns somebody has to name.
+    /// A table whose columns the user has to identify.
     unclear: Option<Box<Unclear>>,
     /// The initial value of registers in the next file; empty for none.
     initial: String,
@@ -63,7 +63,7 @@ impl History {
         self.check(out, "example.jsonl".to_owned(), EXAMPLE.to_owned(), String::new());
     }
 
-    /// Whether a file is small enough. If not, the page names the command line.
+    /// Whether a file is small enough. If not, the page suggests the command line.
     pub fn accepts_file(&mut self, name: &str, bytes: f64) -> bool {
         let (size, most) = ((bytes / f64::from(1 << 20)).ceil(), FILE_BYTES >> 20);
         let is_small = bytes <= FILE_BYTES as f64;
@@ -73,7 +73,7 @@ impl History {
         is_small
     }
 
-    /// Takes in a chosen file, or why it can’t be read.
+    /// Checks a file that the user chose, or shows why it can’t be read.
     pub fn open_file(&mut self, out: &mut Outbox, name: &str, text: Result<String, String>) {
         match text {
             Ok(text) => self.check(out, name.to_owned(), text, String::new()),
@@ -81,7 +81,7 @@ impl History {
         }
     }
 
-    /// Names the column of a table that holds the value in question.
+    /// Sets the column of the table that holds the field with the index `asked`.
     pub fn choose_column(&mut self, asked: usize, column: Option<usize>) {
         let sought = self.unclear.as_mut().and_then(|unclear| unclear.sought.get_mut(asked));
         sought.into_iter().for_each(|sought| sought.place = column);
@@ -96,7 +96,7 @@ impl History {
         }
     }
 
-    /// Hands a history to the worker. `columns` says what the columns of a table are.
+    /// Sends a history to the worker. For a table, `columns` maps its columns to fields.
     pub(crate) fn check(&mut self, out: &mut Outbox, name: String, text: String, columns: String) {
         self.problem.clear();
         self.unclear = None;
@@ -106,20 +106,21 @@ impl History {
     }
 
     pub(crate) fn on_report(&mut self, out: &mut Outbox, report: Report) {
-        let said = match report {
+        let announcement = match report {
             Report::Opened(opened) => {
-                let broken = || opened.verdicts.iter().filter(|verdict| verdict.kind == VerdictKind::Broken);
+                let violated =
+                    || opened.verdicts.iter().filter(|verdict| verdict.kind == VerdictKind::Broken);
                 self.key.clear();
-                self.model = broken().next().map(|verdict| verdict.name.clone()).unwrap_or_default();
-                let broken = broken().count();
-                let said = texts::history_judged(&opened.name, &opened.operations, broken);
+                self.model = violated().next().map(|verdict| verdict.name.clone()).unwrap_or_default();
+                let violated = violated().count();
+                let announcement = texts::history_judged(&opened.name, &opened.operations, violated);
                 self.opened = Some(opened);
-                said
+                announcement
             }
             Report::Unclear(unclear) => {
-                let said = texts::which_column(&unclear.name);
+                let announcement = texts::which_column(&unclear.name);
                 self.unclear = Some(unclear);
-                said
+                announcement
             }
             Report::Failed(why) => {
                 self.problem.clone_from(&why);
@@ -128,7 +129,7 @@ impl History {
             _ => return,
         };
         self.reading.clear();
-        out.announce(said);
+        out.announce(announcement);
     }
 
     pub fn set_initial_value(&mut self, value: String) {

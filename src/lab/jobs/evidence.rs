@@ -1,4 +1,4 @@
-//! Published figures, measured again in this browser.
+//! Reproduces published measurements in this browser.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! The form for many runs, and their results: one or two knobs with several values, each with several seeds.
+//! The form and the results of a parameter sweep: one or two parameters with several values, each run with several seeds.
 
 use netsplit_experiments::knob::{self, Knob};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
@@ -13,10 +13,10 @@ use crate::page::outbox::{Outbox, Tone};
 use crate::run::Run;
 use crate::workspace::Workspace;
 
-/// The most values of the second knob, because each has a line in the chart.
+/// The maximum number of values of the second parameter, because each has a line in the chart.
 const LINES: usize = 4;
-/// Measured besides the chosen one, so that the chart can switch without new runs.
-const ALSO: [&str; 11] = [
+/// Metrics that are measured besides the chosen one, so that the chart can switch without new runs.
+const EXTRA_MEASURES: [&str; 11] = [
     "read.p50_ms",
     "read.p99_ms",
     "write.p50_ms",
@@ -32,14 +32,14 @@ const ALSO: [&str; 11] = [
 
 #[derive(Default)]
 pub struct ParameterSweep {
-    /// The scenario that the form fits.
+    /// The scenario that the form was last fitted to.
     of: Option<Scenario>,
     knobs: Vec<Knob>,
-    /// Name, title and unit of all measures.
+    /// The name, title and unit of every metric.
     measures: Vec<(String, String, &'static str)>,
     knob: String,
     values: String,
-    /// The second knob, with a line for each value; empty for none.
+    /// The second parameter, with a line for each value; empty for none.
     second: String,
     second_values: String,
     measure: String,
@@ -54,9 +54,9 @@ pub struct SweepRuns {
     pub results: Results,
     pub title: String,
     pub busy: u8,
-    /// By the page's clock.
+    /// The start time, in real milliseconds on the page's clock.
     pub began_ms: f64,
-    /// The time up to the last report.
+    /// The real time from the start to the last report.
     pub took_ms: f64,
 }
 
@@ -133,7 +133,7 @@ impl ParameterSweep {
         self.knobs.iter().find(|known| known.id == knob)
     }
 
-    /// Chooses the first knob, with suggested values.
+    /// Chooses the first parameter, with suggested values.
     pub(crate) fn choose_knob(&mut self, knob: String) {
         self.values = self.find(&knob).map(Knob::suggestion).unwrap_or_default();
         self.knob = knob;
@@ -200,7 +200,7 @@ impl ParameterSweep {
     }
 
     pub(crate) fn on_report(&mut self, report: Report, now_ms: f64, out: &mut Outbox) {
-        // The runs were stopped, and this report was on its way.
+        // Ignores a report that was in flight when the sweep was stopped.
         let Some(runs) = self.runs.as_mut().filter(|runs| runs.busy > 0) else { return };
         runs.took_ms = now_ms - runs.began_ms;
         match report {
@@ -252,7 +252,7 @@ impl ParameterSweep {
             .filter(|seconds| *seconds > 0.0 && *seconds <= 86_400.0)
             .ok_or_else(|| texts::not_seconds(&self.seconds))?;
         let has = |name: &str| name != self.measure && self.measures.iter().any(|(known, ..)| known == name);
-        let also = ALSO.into_iter().filter(|name| has(name)).map(str::to_owned);
+        let also = EXTRA_MEASURES.into_iter().filter(|name| has(name)).map(str::to_owned);
         let measures = std::iter::once(self.measure.clone()).chain(also).collect();
         Ok(Plan { axes, seeds, until_ns: (seconds * 1e9) as u64, measures })
     }

@@ -1,4 +1,4 @@
-//! The texts of sweeps and published figures.
+//! The texts of sweeps and published measurements.
 
 use netsplit_texts::texts;
 

@@ -1,4 +1,4 @@
-//! Prepares the list for a presentation.
+//! Edits the list of slides for a presentation.
 
 use super::list::{self, RUNS, Slide};
 use super::{Present, STORED, texts};
@@ -15,25 +15,25 @@ impl Present {
     }
 
     fn change_list(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Vec<Slide>)) {
-        // A list from a link becomes one's own with its first change, and what was stored follows it.
-        let mut own = if self.lent { list::read(&self.stored).0 } else { Vec::new() };
+        // The first change to a list from a link makes it the user's own, and the stored list is appended to it.
+        let mut own = if self.is_from_link { list::read(&self.stored).0 } else { Vec::new() };
         own.retain(|slide| !self.list.contains(slide));
         if own.len() + self.list.len() > RUNS {
             return out.notify(Tone::Bad, texts::list_is_full(RUNS));
         }
         change(&mut self.list);
         self.list.extend(own);
-        self.lent = false;
+        self.is_from_link = false;
         self.stored = list::write(&self.list);
         out.push(Effect::Store(STORED, self.stored.clone()));
     }
 
-    /// Puts a list that came with a link behind the stored one.
+    /// Appends a list that came from a link to the stored one.
     pub fn keep_linked_list(&mut self, out: &mut Outbox) {
-        let lent = self.list.len();
+        let linked_count = self.list.len();
         self.change_list(out, |_| {});
-        if !self.lent {
-            self.change_list(out, |list| list.rotate_left(lent));
+        if !self.is_from_link {
+            self.change_list(out, |list| list.rotate_left(linked_count));
         }
     }
 
@@ -62,7 +62,7 @@ impl Present {
         }
     }
 
-    /// Adds the run, or both runs of a comparison, as they are now; or the open guided run.
+    /// Adds the run, or both runs of a comparison, as they are now; or the open guided scene.
     pub fn add_open_run(&mut self, workspace: &mut Workspace, guided: &Guided) {
         if let Some((scene, _)) = guided.shown(workspace) {
             let address = Route::Chapter { number: 1, slug: Some(scene.slug.clone()) }.print();
@@ -72,7 +72,7 @@ impl Present {
         let address = workspace
             .own_route()
             .map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() });
-        // The question that was asked about it goes with it.
+        // The entry takes over the question that was asked about the run.
         let question = std::mem::take(&mut self.question);
         self.add_slide(
             &mut workspace.out,
@@ -109,7 +109,7 @@ impl Present {
         self.store_screen(out);
     }
 
-    /// Opens a list from a link. The stored list stays until this one is changed.
+    /// Opens a list from a link. The stored list is kept until this one is changed.
     pub(crate) fn open_list(&mut self, workspace: &mut Workspace, text: &str) {
         let (list, problems) = list::read(text);
         if let Some(first) = problems.first() {
@@ -120,7 +120,7 @@ impl Present {
             return;
         }
         workspace.out.notify(Tone::Plain, texts::list_from_link(units::count(list.len() as u64, texts::RUN)));
-        (self.list, self.lent, self.preparing) = (list, true, true);
+        (self.list, self.is_from_link, self.preparing) = (list, true, true);
         workspace.clock.playing = false;
     }
 

@@ -9,10 +9,10 @@ use crate::units::SPEEDS;
 
 pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
 
-/// More runs than a class has time for.
+/// The maximum length of a list: more runs than a class has time for.
 pub const RUNS: usize = 50;
 
-/// What the lab has open while an entry is on the wall.
+/// The route that the lab has open while a slide is presented.
 pub fn route(slide: &Slide) -> Route {
     match (slide.kind(), slide.code.split_once('!')) {
         (Kind::Scene(_), _) => Route::Lab,
@@ -23,7 +23,7 @@ pub fn route(slide: &Slide) -> Route {
     }
 }
 
-/// Where an entry can be seen by itself.
+/// The address that opens a slide outside the presentation.
 pub fn address(slide: &Slide) -> String {
     match slide.kind() {
         Kind::Scene(name) => format!("theatre.html#/scene/{name}"),
@@ -31,12 +31,12 @@ pub fn address(slide: &Slide) -> String {
     }
 }
 
-/// From its nanoseconds, if the lab has that speed.
+/// Parses a speed in nanoseconds. `None` if the lab doesn't offer that speed.
 pub fn speed(text: &str) -> Option<Span> {
     text.parse().ok().map(Span).filter(|speed| SPEEDS.contains(speed))
 }
 
-/// Reads a list. Runs that can't be opened are left out, with a sentence for each.
+/// Reads a list. Runs that can't be opened are left out, with an error message for each.
 pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
     let mut list = Vec::new();
     let mut problems = Vec::new();
@@ -75,7 +75,7 @@ pub fn read(text: &str) -> (Vec<Slide>, Vec<String>) {
     (list, problems)
 }
 
-/// An entry for a pasted link to a run, a comparison, a scene or a guided run. An empty title is replaced by the scenario's.
+/// An entry for a pasted link to a run, a comparison, a scene or a guided scene. An empty title is replaced by the scenario's.
 pub fn entry(address: &str, title: String, question: String) -> Result<Slide, String> {
     if let Some(scene) = Slide::of_scene(address, title.clone()) {
         return Ok(Slide { question, ..scene });
@@ -95,7 +95,7 @@ pub fn entry(address: &str, title: String, question: String) -> Result<Slide, St
     Ok(Slide { code: codes.join("!"), title, question, ..Slide::default() })
 }
 
-/// The text, cut to the longest title.
+/// Truncates a text to the maximum length of a title, and removes control characters.
 pub fn shortened(text: &str) -> String {
     text.chars().filter(|c| !c.is_control()).take(WORDS).collect()
 }
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_survives_its_form() {
+    fn a_list_round_trips_through_its_text_form() {
         let list = vec![
             Slide {
                 code: code(1),

@@ -1,8 +1,8 @@
 //! Presenting to a class: a prepared list, and how much of its current entry is revealed.
 //!
-//! Each run has three steps: the outcome is hidden, then the question is asked, then the run plays, from one bookmark to
-//! the next. The remote control goes through them and on to the next run, and back the same way. Scenes and guided runs
-//! have steps of their own.
+//! Each run has three steps: the outcome is hidden, then the question is asked, then the run plays, from one bookmark to the
+//! next. The remote control steps through these and on to the next run, or backwards. Scenes and guided scenes have steps of
+//! their own.
 
 mod editing;
 pub mod list;
@@ -18,8 +18,8 @@ use netsplit_sim::time::Time;
 
 /// The key of the list in the browser's storage.
 pub const STORED: &str = "netsplit.present";
-/// The key of what is on the wall, which this tab keeps for a reload: the place in the list, a space, and the list. Without a
-/// list: a dash and the beginning in nanoseconds, a space, and the question.
+/// The key under which this tab stores the current slide for a reload. The value is the index in the list, a space, and the
+/// list. Without a list it is a dash and the start time in nanoseconds, a space, and the question.
 pub const STORED_SCREEN: &str = "netsplit.wall";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -35,8 +35,8 @@ pub enum Step {
 pub struct Present {
     preparing: bool,
     list: Vec<Slide>,
-    /// Whether the list came with a link and is unchanged, so that the stored list is another one.
-    lent: bool,
+    /// Whether the list came from a link and is unchanged, so that it is separate from the stored list.
+    is_from_link: bool,
     /// The list as it is stored.
     stored: String,
     on: bool,
@@ -46,29 +46,29 @@ pub struct Present {
     question: String,
     blank: bool,
     showing: Showing,
-    /// Counts the entries that were put on the wall: a scene that begins again gets a new frame.
+    /// Counts the slides shown so far, so that a scene that restarts gets a new frame.
     shown: u32,
 }
 
-/// How far the run on the wall has got.
+/// The progress of the run that is being presented.
 #[derive(Clone, Debug, Default)]
 pub struct Showing {
     pub view: View,
-    /// The lecturer's estimate of the hands for each answer.
+    /// The lecturer's estimate of the show of hands for each answer.
     pub tally: [u8; ANSWERS],
-    /// The bookmarks after its beginning, and the one that it stands at or plays to.
+    /// The bookmarks after the run's start. `stop` is the index of the one that it is paused at or playing to.
     pub stops: Vec<Bookmark>,
     pub(crate) stop: usize,
     pub(crate) begins: Time,
-    /// As it was prepared, and whether somebody has changed it at the wall.
+    /// The scenario as it was prepared. `is_live` is set if the lecturer has changed it during the presentation.
     pub(crate) planned: Option<Scenario>,
     pub is_live: bool,
-    /// Until then a press does not end the bet: a remote that bounces would give the answer away.
+    /// Until this time a press does not end the prediction, because a remote that bounces would give the answer away.
     pub(crate) bets_until_ms: Option<f64>,
-    /// Of each run at its beginning: the last entry that every node knew to be committed, and the owner of each key.
+    /// For each run at its start: the last entry that every node knew to be committed, and the owner of each key.
     pub(crate) committed: [u64; 2],
     pub(crate) owners: [Vec<NodeId>; 2],
-    /// A scene plays in the theatre's page: the keys that were passed on to it, and whether it has told of its end.
+    /// The keys that were forwarded to the scenes page, where a scene plays. That page reports when the scene has finished.
     pub scene_keys: Vec<&'static str>,
     pub(crate) is_scene_finished: bool,
 }
@@ -99,7 +99,7 @@ impl Present {
     }
 
     pub fn is_from_link(&self) -> bool {
-        self.lent
+        self.is_from_link
     }
 
     pub fn at(&self) -> Option<usize> {
@@ -131,7 +131,7 @@ impl Present {
         self.entry().filter(|_| self.on).map(Slide::kind).unwrap_or_default()
     }
 
-    /// Whether something else stands in place of the stages.
+    /// Whether another view replaces the maps.
     pub fn has_other_view(&self) -> bool {
         self.on && self.showing.view != View::Cluster || self.kind() == Kind::Three
     }
@@ -140,22 +140,22 @@ impl Present {
         self.entry().is_some_and(Slide::has_bet)
     }
 
-    /// Whether captions, tickets or a table tell the outcome.
+    /// Whether captions, tickets or a table show the outcome.
     fn is_scripted(&self) -> bool {
         self.on && (!self.showing.stops.is_empty() || self.has_bet() || self.kind() == Kind::Three)
     }
 
-    /// Whether the question stands beside the stage.
+    /// Whether the question is shown next to the map.
     pub fn shows_question(&self) -> bool {
         self.waits() || self.is_scripted()
     }
 
-    /// Whether what the clients saw stands there.
+    /// Whether the outcome that the clients saw is shown.
     pub fn shows_outcome(&self) -> bool {
         !self.hides() && (self.showing.is_live || !self.is_scripted())
     }
 
-    /// With nothing to hide and no bet, the question stands there from the start.
+    /// With nothing to hide and no prediction, the question is shown from the start.
     pub fn first_step(&self) -> Step {
         let is_open = self.hidden() == Hidden::Nothing && !self.has_bet() && !self.question().is_empty();
         if is_open { Step::Asked } else { Step::Hidden }
@@ -173,7 +173,7 @@ impl Present {
         self.on && self.showing.bets_until_ms.is_some()
     }
 
-    /// Where the run stops by itself.
+    /// The bookmark at which the run pauses.
     pub(crate) fn stop(&self) -> Option<&Bookmark> {
         self.showing
             .stops
@@ -185,15 +185,15 @@ impl Present {
         self.at.map(|at| at + 1).filter(|next| *next < self.list.len())
     }
 
-    /// Takes in the stored list, from the last visit or from another tab.
+    /// Loads the stored list, from the last visit or from another tab.
     pub fn remember(&mut self, stored: &str) {
         stored.clone_into(&mut self.stored);
-        if self.lent {
+        if self.is_from_link {
             return;
         }
         let shown = self.entry().map(|entry| entry.code.clone());
         self.list = list::read(stored).0;
-        // The entry on the wall stays, even if its place has changed. It may be on the list twice.
+        // The current slide stays on screen even if its index has changed. It may be in the list twice.
         let is_shown = |one: &Slide| Some(&one.code) == shown.as_ref();
         if !self.entry().is_some_and(is_shown) {
             self.at = self.list.iter().position(is_shown).or(self.at);

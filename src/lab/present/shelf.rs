@@ -1,4 +1,4 @@
-//! What can be put on a list besides one's own runs: the scenes, the guided runs, and the terms of the index.
+//! The built-in content that can be added to a presentation: scenes, guided scenes and glossary terms.
 
 use netsplit_scenes::scene::Stage;
 use netsplit_scenes::scene::read;
@@ -20,15 +20,15 @@ pub enum Shelf {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Offer {
     pub shelf: Shelf,
-    /// From `#` on.
+    /// The fragment, including `#`.
     pub address: String,
     pub title: String,
-    /// Of a term: what it means.
+    /// The definition, if this is a term.
     says: String,
     see: See,
 }
 
-/// A file that did not come offers nothing.
+/// A file that failed to load contributes no offers.
 pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
     let scenes = read::unpack(scenes).unwrap_or_default().into_iter().map(|scene| {
         let (shelf, path) = match scene.stage {
@@ -49,7 +49,7 @@ pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
 }
 
 impl Offer {
-    /// A term is what it means, beside the first place where it can be seen.
+    /// A term's slide shows its definition next to the first place that demonstrates it.
     pub fn slide(&self) -> Option<Slide> {
         let (title, question) = (shortened(&self.title), shortened(&self.says));
         Some(Slide { title, question, ..Slide::of_place(&self.see)? })

@@ -1,4 +1,4 @@
-//! Views for the back row: the logs of all nodes below each other, their timers and votes, and the keys with those that have moved.
+//! Large views for a projector: the logs of all nodes, their election timers and votes, and which keys have moved.
 
 use std::f64::consts::TAU;
 
@@ -17,11 +17,11 @@ use crate::views::replicas::log::{Logs, Page, State};
 use crate::workspace::Workspace;
 use crate::workspace::runs::Runs;
 
-/// As many logs and entries as can be read from afar.
+/// As many logs and entries as can be read from the back of a room.
 const LOGS: usize = 7;
 const ENTRIES: usize = 10;
 
-/// What a node's row begins with.
+/// The heading of a node's row.
 pub struct Head {
     pub node: String,
     /// Empty without sites.
@@ -36,10 +36,11 @@ pub struct Voter {
     pub head: Head,
     pub is_down: bool,
     pub leads: bool,
-    /// What is left of its election timer, also as a share of the longest, and whether it still hears the leader.
+    /// The time left on its election timer, the same as a fraction of the longest timeout, and whether it still hears from the
+    /// leader.
     pub timer: Option<(Span, f64, bool)>,
     pub voted_for: Option<(NodeId, String)>,
-    /// The votes that have reached it, and how many win.
+    /// The votes that it has received, and the number needed to win.
     pub votes: Option<(u32, u32)>,
 }
 
@@ -56,12 +57,12 @@ pub struct Cell {
     pub is_doomed: bool,
 }
 
-/// Places are between -1 and 1.
+/// Coordinates are between -1 and 1.
 pub struct Keys {
     pub says: String,
-    /// Each key's place, its owner, and whether that is another than at the beginning.
+    /// Each key's position, its owner, and whether the owner has changed since the start.
     pub keys: Vec<(Point, NodeId, bool)>,
-    /// The places of the nodes on a ring; empty for other schemes, whose keys stand in rows.
+    /// The positions of the nodes on a ring. Empty for other schemes, whose keys are drawn in rows.
     pub points: Vec<(Point, NodeId)>,
 }
 
@@ -99,7 +100,8 @@ impl Present {
         workspace.verify_link();
     }
 
-    /// The index of the first entry that is shown, and the logs from there. It stays the same, so that entries are seen to change.
+    /// The index of the first entry that is shown, and the logs from there. The index is fixed, so that viewers can watch
+    /// entries change.
     pub fn logs(&self, runs: &Runs, side: Side) -> (usize, Vec<Log>) {
         let (run, nodes) = (&runs[side], listed(&runs[side]));
         let logs = Logs::of(run, &nodes);
@@ -128,7 +130,7 @@ impl Present {
         let in_row = |place: usize| 2.0 * place as f64 / (columns - 1) as f64 - 1.0;
         let key = |(key, owner): (usize, &NodeId)| {
             let at = match map.picture.places.get(key).filter(|_| !map.picture.points.is_empty()) {
-                // In three lanes, since hash values come in clumps.
+                // Keys are spread over three lanes, because hash values cluster.
                 Some(place) => {
                     Point::default().towards(on_ring(turn(*place)), 0.86 - 0.14 * (key % 3) as f64)
                 }

@@ -22,11 +22,11 @@ pub struct CheckResult {
     pub kind: VerdictKind,
     /// Whether it holds although acknowledged writes were overwritten, which a green light would hide.
     pub is_qualified: bool,
-    /// Whether the protocol promises it in this run.
+    /// Whether the protocol guarantees it in this run.
     pub promised: bool,
-    /// The same in words, and what ends the promise.
+    /// The same as a sentence, including the conditions of the guarantee.
     pub terms: &'static str,
-    /// How it is broken, or why it is unknown; empty if it holds.
+    /// How it is violated, or why it is unknown; empty if it holds.
     pub sentence: String,
     pub at: Option<Time>,
     pub operations: Vec<OpId>,
@@ -34,12 +34,12 @@ pub struct CheckResult {
 }
 
 impl CheckResult {
-    /// The result as the page draws it. A qualified one gets neither the sign for “holds” nor the one for “broken”.
+    /// The result as the page draws it. A qualified one gets neither the sign for “holds” nor the one for “violated”.
     pub fn sign(&self) -> VerdictKind {
         if self.is_qualified { VerdictKind::Unknown } else { self.kind }
     }
 
-    /// Its class in style sheets, and its state in words.
+    /// Its CSS class and its label.
     pub fn look(&self) -> (&'static str, &'static str) {
         if self.is_qualified {
             ("qualified", texts::BUT_OVERWRITTEN)
@@ -49,7 +49,7 @@ impl CheckResult {
     }
 }
 
-/// All verdicts. `open` is the one whose witness is shown.
+/// All check results. `open` names the check whose witness is shown.
 pub(crate) fn check_results(session: &mut Session, open: Option<&'static str>) -> Vec<CheckResult> {
     let terms = session.guarantee_status();
     let has_overwritten = !session.lost_writes().overwritten.is_empty();
@@ -77,7 +77,7 @@ pub(crate) fn check_results(session: &mut Session, open: Option<&'static str>) -
 #[derive(Clone, Debug, PartialEq)]
 pub struct MetricRow {
     pub metric: Metric,
-    /// The unit behind the label; empty if the value has it.
+    /// The unit after the label; empty if the value includes it.
     pub unit: &'static str,
     pub recent: Option<f64>,
     /// The recent value and the whole run's, as text.
@@ -86,7 +86,7 @@ pub struct MetricRow {
     pub first: bool,
 }
 
-/// The important figures, in this order. A name that ends in a dot stands for one figure of each node.
+/// The important metrics, in this order. A name that ends in a dot matches one metric for each node.
 const FIRST: [&str; 18] = [
     "read.p50_ms",
     "read.p99_ms",
@@ -117,18 +117,18 @@ fn rank(name: &str) -> Option<usize> {
     })
 }
 
-/// Joins the figures of the whole run with those since the last change.
+/// Joins the metrics of the whole run with those since the last change.
 pub fn metric_rows(whole: &[Metric], recent: &[Metric]) -> Vec<MetricRow> {
-    // Kinds of operations that nobody used would only fill the table with dashes.
+    // Kinds of operations that no client used would only fill the table with dashes.
     let rare = ["cas.", "add.", "insert.", "remove."];
-    // Old names of figures that are listed under new ones.
-    let again = ["availability_by_time.nines", "availability_by_time.downtime_per_year_s"];
+    // Aliases of metrics that are listed under other names.
+    let aliases = ["availability_by_time.nines", "availability_by_time.downtime_per_year_s"];
     let unused = |metric: &Metric| {
-        again.contains(&metric.name.as_str())
+        aliases.contains(&metric.name.as_str())
             || rare.iter().any(|kind| metric.name.starts_with(kind))
                 && metric.value.is_none_or(|value| value == 0.0)
     };
-    let mut figures: Vec<MetricRow> = whole
+    let mut rows: Vec<MetricRow> = whole
         .iter()
         .filter(|metric| !unused(metric))
         .map(|metric| {
@@ -145,12 +145,12 @@ pub fn metric_rows(whole: &[Metric], recent: &[Metric]) -> Vec<MetricRow> {
             }
         })
         .collect();
-    // The sort is stable: figures of one rank keep their order.
-    figures.put_in_order_by(|a, b| {
-        let place = |figure: &MetricRow| rank(&figure.metric.name).unwrap_or(FIRST.len());
+    // The sort is stable: metrics of equal rank keep their order.
+    rows.put_in_order_by(|a, b| {
+        let place = |row: &MetricRow| rank(&row.metric.name).unwrap_or(FIRST.len());
         place(a).cmp(&place(b))
     });
-    figures
+    rows
 }
 
 pub fn text(value: Option<f64>, unit: &str) -> String {
@@ -174,7 +174,7 @@ pub fn changed(run: &Run) -> Vec<MetricRow> {
     metric_rows(metrics.list(), &metrics.window(changed, Time(now.0.saturating_add(1))))
 }
 
-/// The check whose evidence is unfolded in the list of results.
+/// The check whose evidence is expanded in the list of results.
 #[derive(Default)]
 pub struct Checks {
     unfolded: Option<&'static str>,
@@ -190,7 +190,7 @@ impl Checks {
     }
 }
 
-/// The operations that charts highlight: the evidence of the unfolded check, the selected write, and the selected operation.
+/// The operations that charts highlight: the evidence of the expanded check, the selected write, and the selected operation.
 pub fn highlighted_operations(checks: &Checks, workspace: &mut Workspace, side: Side) -> Vec<OpId> {
     let run = &mut workspace.runs[side];
     run.session.metrics();
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_figure_without_sample_is_a_dash_and_not_a_zero() {
+    fn a_metric_without_samples_is_a_dash_and_not_a_zero() {
         let whole = [metric("write.p50_ms", "ms", Some(12.34)), metric("cas.p50_ms", "ms", None)];
         let rows = metric_rows(&whole, &[]);
         assert_eq!(rows.len(), 1, "nobody asked for a compare-and-set");
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn overwritten_writes_take_the_green_from_no_lost_writes() {
+    fn overwritten_writes_qualify_the_result_of_no_lost_writes() {
         let scenario = r#"protocol = { name = "quorum", r = 1, w = 1 }
             nodes = [{ name = "n1" }, { name = "n2", x_km = 9000 }]
             clients = [{ name = "c1" }, { name = "c2", x_km = 9000 }]"#;
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn every_checker_has_a_lamp() {
+    fn every_checker_has_a_result() {
         let mut session = Session::new(crate::examples::ALL[1].scenario()).expect("a scenario");
         let promises = session.guarantees();
         let results = check_results(&mut session, Some("converges"));

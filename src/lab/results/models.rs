@@ -1,4 +1,4 @@
-//! Which consistency models the run kept. A worker plays the same link up to the playhead and checks it.
+//! Finds out which consistency models the run satisfies. A worker replays its link up to the playhead and checks it.
 
 use netsplit_experiments::work::{Judgement, Report, Task};
 use netsplit_scenario::Session;
@@ -7,15 +7,15 @@ use netsplit_sim::time::Time;
 #[derive(Default)]
 pub struct Models {
     chosen: Option<&'static str>,
-    /// The run that was checked, by its hash and instant.
+    /// The hash and the time of the run that was checked.
     judged: Option<(u64, Time)>,
     found: Vec<Judgement>,
-    /// What is wrong with each model's small history.
+    /// The violations in each model's small example history.
     small: Vec<Judgement>,
     asked: Option<(u64, Time)>,
     /// Why it could not be checked; empty if it could.
     problem: String,
-    /// Whether the worker did not load. Then a person has to ask again.
+    /// Whether the worker failed to load, so that the user has to retry.
     waits: bool,
 }
 
@@ -48,7 +48,7 @@ impl Models {
         &self.small
     }
 
-    /// A task for the worker, if the run has changed. There is one at a time, so the answers follow as fast as the
+    /// A task for the worker, if the run has changed. Only one is pending at a time, so the results keep up as well as the
     /// worker can.
     pub(crate) fn next_task(&mut self, session: &Session) -> Option<Task> {
         let now = (session.hash(), session.now());

@@ -1,9 +1,9 @@
-//! A saved picture says what it shows, in a few lines below it.
+//! Adds a title and a caption below a saved picture.
 
 use crate::geometry::Size;
 use crate::markup::escaped;
 
-/// In pixels: a letter at most, on average, a line, and the margin.
+/// In pixels: an upper bound on the average width of a letter, the line height, and the margin.
 const LETTER: f64 = 7.6;
 const LINE: f64 = 20.0;
 const MARGIN: f64 = 12.0;

@@ -1,4 +1,4 @@
-//! The run or the guided run in the frame of another page: its snippet, and its way back to Netsplit.
+//! Embeds a run or a guided scene in another site's page: the HTML snippet, and the link back to Netsplit.
 
 use netsplit_scenes::Scene;
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;
@@ -10,7 +10,7 @@ use crate::run::Run;
 
 pub use netsplit_scenes::catalogue::embed::Host;
 
-/// What a person has chosen on the card.
+/// The embedding options that the user has chosen on the card.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Embed {
     pub host: Host,

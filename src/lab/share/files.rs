@@ -14,7 +14,7 @@ use crate::run::Run;
 use crate::units;
 use crate::workspace::links::hex;
 
-/// Saves the scenario, with a comment for people above it.
+/// Saves the scenario, with an explanatory comment at the top.
 pub fn save_scenario(run: &Run, out: &mut Outbox) {
     let session = &run.session;
     let text = texts::scenario_file(

@@ -1,4 +1,4 @@
-//! A handout: one file to print, with the task, the stage and its key, the diagram, and the link with its code.
+//! A printable handout in one file: the assignment, the map and its legend, the diagram, and the link with its QR code.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::link::percent_encoded;
@@ -23,7 +23,7 @@ const STYLE: &str = "@page{margin:12mm}body{max-width:186mm;margin:auto;font:11p
 img{display:block;margin:auto;max-width:100%;max-height:50mm}img:first-of-type{max-height:100mm}.key{columns:2;font-size:8pt}\
 footer{display:flex;gap:5mm;align-items:center;font-size:6pt;overflow-wrap:anywhere;break-inside:avoid}svg{flex:none;width:48mm}";
 
-/// The things that a handout shows besides its run.
+/// The contents of a handout besides its run.
 pub(crate) struct Handout<'a> {
     pub(crate) lines: Vec<String>,
     pub(crate) address: String,
@@ -38,7 +38,7 @@ pub(crate) fn describe_run(run: &Run, page: &Page) -> Vec<String> {
 }
 
 impl Handout<'_> {
-    /// Students get the assignment's first cluster, and not what the teacher has made of it. `like` gives the map's size.
+    /// Students get the assignment's starting cluster, without the lecturer's changes. `like` gives the map's size.
     pub(crate) fn of_assignment(self, start: &str, like: &MapState, workspace: &Workspace) -> Option<Effect> {
         let mut run = Run::of(Session::open(start).ok()?.0);
         run.session.seek(Time(1_000_000_000), u64::MAX);
@@ -56,7 +56,7 @@ impl Handout<'_> {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
         // As images, so that their style sheets stay separate.
-        let [stage, diagram] = [draw(map, &[]), diagram_svg(run, spacetime).0]
+        let [map_image, diagram] = [draw(map, &[]), diagram_svg(run, spacetime).0]
             .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
         let key: String = key.iter().map(|(mark, means)| format!("<b>{mark}:</b> {means}<br>")).collect();
         let squares = code(&address).map(|code| {
@@ -66,7 +66,7 @@ impl Handout<'_> {
             (escaped(run.title()), escaped(&address), squares.unwrap_or_default());
         let text = format!(
             "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\"><title>{title}</title><style>{STYLE}</style><h1>{title}</h1>\
-         <p>{words}</p>{stage}<p class=\"key\">{key}</p>{diagram}<footer>{squares}<a href=\"{address}\">{address}</a></footer></html>\n"
+         <p>{words}</p>{map_image}<p class=\"key\">{key}</p>{diagram}<footer>{squares}<a href=\"{address}\">{address}</a></footer></html>\n"
         );
         Effect::Save { name: format!("{}.html", file_name(run)), text }
     }

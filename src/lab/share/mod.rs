@@ -1,4 +1,4 @@
-//! The card that shares a run: its link with a QR code, and a frame for other pages.
+//! The card that shares a run: its link with a QR code, and a snippet for embedding it in other pages.
 
 pub(crate) mod captioned;
 pub mod embed;
@@ -26,18 +26,18 @@ use qr_code::Code;
 pub struct Card {
     pub address: String,
     pub said: &'static str,
-    /// What it opens, or why there is none, in one sentence.
+    /// A sentence that says what the link opens, or why there is no link.
     pub opens: String,
     pub code: Result<Code, String>,
     pub showing: bool,
-    /// The payload of the link, if it is that of one run.
+    /// The payload of the link, if it links to a single run.
     pub run: Option<String>,
     pub embed: Embed,
     pub locks: Locks,
 }
 
 impl Card {
-    /// The card for a route, if it has a link. The session is at the same instant.
+    /// The card for a route, or for the reason why there is no link. `session` must be at the same time as the route.
     pub fn new(base: &str, route: Result<Route, String>, session: &Session, locks: Locks) -> Self {
         let mut card = Self {
             address: String::new(),
@@ -78,7 +78,7 @@ impl Card {
     }
 }
 
-/// A warning, if an address leads to the computer that opens it.
+/// A warning if the address works only on this computer.
 pub fn only_here(address: &str) -> Option<&'static str> {
     let host = address.split_once("://")?.1;
     let is_own = |own: &&str| host.strip_prefix(own).is_some_and(|rest| rest.starts_with([':', '/']));

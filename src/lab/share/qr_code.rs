@@ -1,5 +1,5 @@
-//! A link as a QR code for the back row. It uses the lowest level of error correction, because few large squares can be
-//! read from farther away than many small ones, and a projected code has no scratches.
+//! A link as a QR code that can be scanned from the back of a room. It uses the lowest level of error correction, because a few
+//! large squares can be read from farther away than many small ones, and a projected code has no scratches.
 
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
 
@@ -8,10 +8,10 @@ use crate::units;
 
 /// The white margin in squares (ISO/IEC 18004 asks for four).
 const MARGIN: i32 = 4;
-/// The most bytes in a code: ISO/IEC 18004, version 40, level L.
+/// The capacity of the largest code in bytes: ISO/IEC 18004, version 40, level L.
 pub const MOST: usize = 2_953;
-/// The most squares on each side of a code that is easy to read. A 1080p camera sees a code from five times its height
-/// in about 300 pixels, and a reader needs three for each square.
+/// The maximum number of squares on each side of a code that is easy to read. A 1080p camera sees a code from five times its
+/// height in about 300 pixels, and a reader needs three for each square.
 const FAR: i32 = 97;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

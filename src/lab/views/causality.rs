@@ -1,17 +1,16 @@
-//! What could have influenced what: happened-before, after Lamport, *Time, clocks, and the ordering of events in a
-//! distributed system* (1978).
+//! The happened-before relation, after Lamport, *Time, clocks, and the ordering of events in a distributed system* (1978).
 //!
-//! An event happened before another if it came earlier on the same line, or is the sending of a message of which the
-//! other is the receipt, or if a chain of such steps leads from the one to the other. Two events of which neither happened
-//! before the other are concurrent: neither could know of the other, whatever a clock on the wall says.
+//! An event happened before another if it came earlier on the same line (a node or a client), if it sent a message that the
+//! other received, or if a chain of such steps leads from one to the other. Two events are concurrent if neither happened
+//! before the other: neither could know of the other, whatever their timestamps say.
 //!
-//! In the record, the order on a line is the order of its events, and every other step is the event's `cause`: a receipt's
-//! cause is the sending. (Most causes are on the line itself, and say nothing new.) What happens on no line, such as the loss
-//! of a message or a step of the script, is after its cause and before what it caused, and has no order of its own.
+//! The trace gives the order of the events on each line, and every other step is an event's `cause`: the cause of a receipt is
+//! the send. (Most causes are on the same line, and add nothing.) An event on no line, such as the loss of a message or a step
+//! of the script, comes after its cause and before its effects, and is otherwise unordered.
 //!
-//! The past of an event is, on each line, everything up to some event: its frontier. The future is everything from some
-//! event on. So both fit into one number for each line, found in one pass over the record, and whether an event belongs
-//! to them is one comparison. This is the vector clock (Fidge 1988; Mattern 1989) of a single event.
+//! On each line, the past of an event is everything up to some event, its frontier, and the future is everything from some
+//! event on. So each takes one number per line, found in one pass over the trace, and testing whether an event belongs to it
+//! takes one comparison. This is the vector clock (Fidge 1988; Mattern 1989) of a single event.
 
 use std::cmp::Ordering;
 
@@ -53,7 +52,7 @@ pub fn endpoint_of(kind: EventKind, history: &History) -> Option<Endpoint> {
     }
 }
 
-/// The causal past and future of one event, in a record that may still grow.
+/// The causal past and future of one event, in a trace that may still grow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Causality {
     pub anchor: EventId,
@@ -66,7 +65,7 @@ pub struct Causality {
     future: Vec<u32>,
     /// Events on no line that belong to the past or to the future, in order.
     outside: Vec<u32>,
-    /// How much of the record was taken in.
+    /// The number of trace events processed so far.
     seen: usize,
 }
 
@@ -84,7 +83,7 @@ impl Causality {
         }
     }
 
-    /// Takes in what is new in the record. `lines` has the line of each event that counts, the anchor among them.
+    /// Processes the new events of the trace. `lines` has the line of each relevant event, including the anchor.
     pub fn follow(&mut self, trace: &Trace, lines: &Tail<u16>) {
         if self.seen == 0 && self.anchor.index() < trace.len() {
             self.look_back(trace, lines);
@@ -106,8 +105,8 @@ impl Causality {
         self.seen = self.seen.max(trace.len());
     }
 
-    /// Going backwards, every event comes after everything that it caused, so it is already known whether it belongs to
-    /// the past. If it does, so does its cause, with everything before that on the cause's line.
+    /// Finds the anchor's past. Going backwards, each event is visited after all of its effects, so it is already known whether
+    /// it belongs to the past. If it does, so do its cause and everything before that on the cause's line.
     fn look_back(&mut self, trace: &Trace, lines: &Tail<u16>) {
         let anchor = self.anchor.0;
         let line = usize::from(line_of(lines, anchor));
@@ -222,12 +221,12 @@ mod tests {
     }
 
     #[test]
-    fn frontiers_say_what_the_transitive_closure_says() {
+    fn frontiers_match_the_transitive_closure() {
         for seed in 0..150 {
             let (trace, lines) = random(seed, 12 + seed as usize % 24, 2 + (seed % 4) as u16);
             let before = closure(&trace, &lines);
             for anchor in 0..trace.len() {
-                // Looked up when it was new, and followed while the record grew.
+                // Created when the anchor was the latest event, and updated as the trace grew.
                 let mut causality = Causality::new(EventId(anchor as u32), 6);
                 follow(&mut causality, &trace[..=anchor], &lines[..=anchor]);
                 follow(&mut causality, &trace, &lines);
@@ -253,8 +252,8 @@ mod tests {
                         }
                     }
                 }
-                let told = [causality.before, causality.after, causality.concurrent];
-                assert_eq!(told, counts, "seed {seed}, anchor {anchor}");
+                let reported = [causality.before, causality.after, causality.concurrent];
+                assert_eq!(reported, counts, "seed {seed}, anchor {anchor}");
                 let mut at_once = Causality::new(EventId(anchor as u32), 6);
                 follow(&mut at_once, &trace, &lines);
                 assert_eq!(at_once, causality, "following is the same as looking at once");
@@ -263,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_that_is_not_in_the_record_has_no_past() {
+    fn an_event_that_is_not_in_the_trace_has_no_past() {
         let mut causality = Causality::new(EventId::NONE, 3);
         follow(&mut causality, &[], &[]);
         assert_eq!((causality.before, causality.after, causality.concurrent), (0, 0, 0));

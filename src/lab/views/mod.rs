@@ -36,7 +36,7 @@ impl Views {
         self.spacetime.lay_out_window(run, width);
     }
 
-    /// Drops whatever lies beyond the run's playhead.
+    /// Drops anything after the run's playhead.
     pub(crate) fn update(&mut self, run: &Run) {
         let cluster = run.session.cluster();
         self.spacetime.truncate(cluster.trace());
@@ -44,7 +44,7 @@ impl Views {
         self.operations.truncate(cluster.history());
     }
 
-    /// Drops whatever refers to the run's old past.
+    /// Drops anything that refers to the run's old past.
     pub(crate) fn invalidate(&mut self) {
         self.spacetime.invalidate();
         self.operations.invalidate();

@@ -1,5 +1,4 @@
-//! The selected write: in the data it is one value among many, and on the stage every message that carries it is
-//! highlighted.
+//! The selected write. Its value is highlighted in the data, and so is every message on the map that carries it.
 
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::OpId;
@@ -28,21 +27,21 @@ pub fn highlighted(run: &Run, page: &Page) -> Vec<OpId> {
     all
 }
 
-/// Who wrote the selected value, and which writes were concurrent.
+/// Describes the selected write and the writes that were concurrent with it.
 pub fn explain(run: &Run, page: &Page) -> Vec<String> {
     let Some((op, operation)) = run.pointed_write.and_then(|op| Some((op, run.operation(op)?))) else {
         return Vec::new();
     };
-    let mut told = vec![written_by(run, operation)];
+    let mut sentences = vec![written_by(run, operation)];
     for other in siblings(run, page, op).into_iter().filter_map(|other| run.operation(other)) {
         let how = if overlap(operation, other) { texts::OVERLAPPED } else { texts::NOT_SEEN };
-        told.push(texts::concurrent_write(written_by(run, other), how));
+        sentences.push(texts::concurrent_write(written_by(run, other), how));
     }
-    told
+    sentences
 }
 
-/// The other values of the key in the node that is shown, if they are siblings, left by writes that did not know of
-/// each other. Elements of a set are not.
+/// The other values of the key in the node that is shown, if they are siblings, left by writes that did not know of each other.
+/// Elements of a set are not siblings.
 fn siblings(run: &Run, page: &Page, op: OpId) -> Vec<OpId> {
     let node = run.inspected.and_then(|node| run.frame.nodes.get(node.index()));
     let Some(node) = node.filter(|_| page.panel == Panel::NODE_STATE) else { return Vec::new() };

@@ -10,20 +10,20 @@ use crate::units;
 const LEAST_SPAN: f64 = 10_000.0;
 /// The longest window of a short run, in nanoseconds.
 const SHORT_RUN: f64 = 1_000_000_000.0;
-/// Where the playhead is while the window follows it, as a share of the width.
+/// Where the playhead is while the window follows it, as a fraction of the width.
 const AHEAD: f64 = 0.94;
-/// How far an arrow key moves the window, as a share of the width.
+/// How far an arrow key moves the window, as a fraction of the width.
 pub const NUDGE: f64 = 0.15;
 /// How much the key `+` shortens the window.
 pub const CLOSER: f64 = 0.7;
-const APART: f64 = 64.0;
+const TICK_SPACING: f64 = 64.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum WindowIntent {
     Dragged(f64),
     /// Moves later by this many widths; earlier, if negative.
     Moved(f64),
-    /// Changes the length. What is at `at`, in pixels, stays where it is; by default, the middle.
+    /// Changes the length. The time at pixel `at`, or by default in the middle, stays in place.
     Zoomed {
         factor: f64,
         at: Option<f64>,
@@ -55,7 +55,7 @@ impl Window {
         self.width = width.max(40.0);
     }
 
-    /// Takes a length that suits the run, unless one was chosen before.
+    /// Sets a length that suits the run, unless one was chosen before.
     pub fn suit(&mut self, span_ns: f64) {
         if !self.chosen {
             self.span = span_ns.max(LEAST_SPAN);
@@ -63,7 +63,7 @@ impl Window {
         }
     }
 
-    /// Moves the window for the current playhead. If the run went back, the window returns to where something is.
+    /// Moves the window for the current playhead. If the run was rewound, the window moves back to where there are events.
     pub fn place(&mut self, now: Time) {
         let now = now.0 as f64;
         self.span = self.span.clamp(LEAST_SPAN, (now * 1.2).max(SHORT_RUN));
@@ -98,10 +98,10 @@ impl Window {
             return;
         }
         let x = at.map_or(self.left + self.width / 2.0, |x| x.clamp(self.left, self.left + self.width));
-        let still = self.time(x);
+        let anchor = self.time(x);
         self.span = (self.span * factor.clamp(0.05, 20.0)).max(LEAST_SPAN);
         self.chosen = true;
-        self.from = still - (x - self.left) / self.width * self.span;
+        self.from = anchor - (x - self.left) / self.width * self.span;
     }
 
     /// Moves the window only if the instant is not well inside.
@@ -146,7 +146,7 @@ impl Window {
 
     /// Positions in pixels, and milliseconds.
     pub fn ticks(&self) -> Vec<(f64, String)> {
-        let step = nice_at_least(self.span / self.width * APART / 1e6);
+        let step = nice_at_least(self.span / self.width * TICK_SPACING / 1e6);
         let first = libm::ceil(self.from / 1e6 / step - 1e-9).max(0.0);
         let mut ticks = Vec::new();
         for number in 0..64 {
@@ -229,7 +229,7 @@ mod tests {
         let ticks = window().ticks();
         let texts: Vec<_> = ticks.iter().map(|(_, text)| text.as_str()).collect();
         assert_eq!(texts, ["920", "940", "960", "980", "1,000"]);
-        assert!(ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 >= APART));
+        assert!(ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 >= TICK_SPACING));
     }
 
     #[test]

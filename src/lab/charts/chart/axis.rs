@@ -25,7 +25,7 @@ impl Axis {
         Self { to: step * f64::from(count), ticks: (0..=count).map(tick).collect(), ..Self::default() }
     }
 
-    /// A logarithmic axis for these values. It spans at least a factor of ten, so that a calm run doesn't look wild.
+    /// A logarithmic axis for these values. It spans at least a factor of ten, so that small variations don't look large.
     pub fn log(values: impl Iterator<Item = f64>) -> Self {
         let (least, most) = values
             .filter(|value| *value > 0.0)
@@ -47,7 +47,7 @@ impl Axis {
         Self { from, to, is_log: true, ticks, ..Self::default() }
     }
 
-    /// Time of the run in milliseconds. The last tick names the unit.
+    /// A time axis in milliseconds. The last tick's label includes the unit.
     pub fn time(from: Time, to: Time) -> Self {
         let (from, to) = (from.as_ms(), to.as_ms().max(from.as_ms() + 1e-3));
         let (unit, per) = if to >= 2_000.0 { ("s", 1_000.0) } else { ("ms", 1.0) };
@@ -80,7 +80,7 @@ impl Axis {
         Self { from: ticks.len() as f64 - 0.5, to: -0.5, ticks, ..Self::default() }
     }
 
-    /// Where a value is, from 0 at the start to 1 at the end.
+    /// The position of a value, from 0 at the start of the axis to 1 at its end.
     pub fn share(&self, value: f64) -> f64 {
         let share = if self.is_log {
             libm::log(value.max(1e-9) / self.from) / libm::log(self.to / self.from)

@@ -1,12 +1,12 @@
-//! A figure in pixels, for a page of a certain width: paths and texts, drawn alike by the page and in files, and what
-//! is under a pointer.
+//! Lays out a chart in pixels for a given width, as paths and texts that both the page and saved files draw. Also finds the
+//! point under the pointer.
 
 use netsplit_sim::sorting::InOrder;
 use std::fmt::Write;
 
 use super::{Chart, Form, Place, Plot, Series};
 
-/// Wider figures have their plots side by side.
+/// Charts at least this wide show their plots side by side.
 const NARROW: f64 = 460.0;
 const LETTER: f64 = 6.0;
 /// How near a pointer has to be to a mark, in pixels.
@@ -40,21 +40,21 @@ fn longest<'a>(texts: impl Iterator<Item = &'a str>) -> f64 {
 }
 
 impl Drawing {
-    pub fn new(figure: &Chart, width: f64) -> Self {
-        let count = figure.plots.len().max(1);
+    pub fn new(chart: &Chart, width: f64) -> Self {
+        let count = chart.plots.len().max(1);
         let columns = if width < NARROW { 1 } else { count.min(3) };
         let rows = count.div_ceil(columns);
-        // Several rows are lower, so that they fit the screen together.
-        let height = if rows > 1 { figure.height * 0.7 } else { figure.height };
+        // Plots in several rows are shorter, so that they fit on the screen together.
+        let height = if rows > 1 { chart.height * 0.7 } else { chart.height };
         let cell = width / columns as f64;
-        let texts = figure.plots.iter().flat_map(|plot| &plot.up.ticks).map(|(_, text)| text.as_str());
+        let texts = chart.plots.iter().flat_map(|plot| &plot.up.ticks).map(|(_, text)| text.as_str());
         let left = (longest(texts) + 9.0).max(24.0);
-        let ends = figure.plots.iter().flat_map(|plot| &plot.series).map(|series| series.end.as_str());
+        let ends = chart.plots.iter().flat_map(|plot| &plot.series).map(|series| series.end.as_str());
         // The last tick may be at the very end.
         let last =
-            figure.plots.iter().filter_map(|plot| plot.across.ticks.last()).map(|(_, text)| text.as_str());
+            chart.plots.iter().filter_map(|plot| plot.across.ticks.last()).map(|(_, text)| text.as_str());
         let right = (longest(ends) + 12.0).max(longest(last) / 2.0 + 4.0);
-        let has = |text: fn(&Plot) -> &str| figure.plots.iter().any(|plot| !text(plot).is_empty());
+        let has = |text: fn(&Plot) -> &str| chart.plots.iter().any(|plot| !text(plot).is_empty());
         let top = if has(|plot| &plot.title) { 27.0 } else { 14.0 };
         let bottom = if has(|plot| &plot.across.title) { 33.0 } else { 20.0 };
         let area = |place: usize| {
@@ -63,10 +63,10 @@ impl Drawing {
         };
         let mut drawing = Self {
             size: (width, height * rows as f64),
-            areas: (0..figure.plots.len()).map(area).collect(),
+            areas: (0..chart.plots.len()).map(area).collect(),
             shapes: Vec::new(),
         };
-        for (plot, area) in figure.plots.iter().zip(drawing.areas.clone()) {
+        for (plot, area) in chart.plots.iter().zip(drawing.areas.clone()) {
             drawing.plot(plot, area);
         }
         drawing
@@ -125,9 +125,9 @@ impl Drawing {
             let points: Vec<_> = series.points.iter().map(|point| area.point(plot, point)).collect();
             match &series.form {
                 Form::Names(names) => self.names(series.ink, &points, names),
-                Form::Bars(wide) => {
-                    let wide = area.x(plot, plot.across.from + wide) - left - 0.6;
-                    self.path(series.class(), bars(&points, wide.max(0.4), area));
+                Form::Bars(bar_width) => {
+                    let bar_width = area.x(plot, plot.across.from + bar_width) - left - 0.6;
+                    self.path(series.class(), bars(&points, bar_width.max(0.4), area));
                 }
                 form => self.path(series.class(), path(form, &points)),
             }
@@ -149,12 +149,12 @@ impl Drawing {
             }
         }
         for (x, y, name) in boxes {
-            let wide = 5.6 * name.len() as f64 - 3.6;
+            let box_width = 5.6 * name.len() as f64 - 3.6;
             self.path(
                 format!("names {ink}"),
                 format!(
-                    "M{:.1} {:.1}h{wide:.1}a7 7 0 0 1 0 14h-{wide:.1}a7 7 0 0 1 0-14z",
-                    x - wide / 2.0,
+                    "M{:.1} {:.1}h{box_width:.1}a7 7 0 0 1 0 14h-{box_width:.1}a7 7 0 0 1 0-14z",
+                    x - box_width / 2.0,
                     y - 7.0
                 ),
             );
@@ -162,7 +162,7 @@ impl Drawing {
         }
     }
 
-    /// The names at the ends of series, moved up until none overlap.
+    /// Labels the ends of the series, moving labels up until none overlap.
     fn ends(&mut self, plot: &Plot, area: Area) {
         let end = |series: &&Series| {
             let last = series.points.iter().rev().find_map(|(_, value)| *value).unwrap_or(plot.up.from);
@@ -180,7 +180,7 @@ impl Drawing {
     }
 
     /// The place under a pointer: a mark if it is near enough, otherwise the column or row.
-    pub fn nearest(&self, figure: &Chart, x: f64, y: f64) -> Option<usize> {
+    pub fn nearest(&self, chart: &Chart, x: f64, y: f64) -> Option<usize> {
         let inside = |area: &Area| {
             x >= area.left - REACH
                 && x <= area.right + REACH
@@ -188,25 +188,25 @@ impl Drawing {
                 && y <= area.bottom + REACH
         };
         let plot = self.areas.iter().position(inside)?;
-        let (plot, area) = (&figure.plots[plot], self.areas[plot]);
-        let only_marks = figure.places.first().is_some_and(|place| place.x.is_some() && place.y.is_some());
+        let (plot, area) = (&chart.plots[plot], self.areas[plot]);
+        let only_marks = chart.places.first().is_some_and(|place| place.x.is_some() && place.y.is_some());
         let mut best: Option<(usize, f64)> = None;
-        for (index, place) in figure.places.iter().enumerate() {
+        for (index, place) in chart.places.iter().enumerate() {
             let (dx, dy) = (place.x.map(|at| area.x(plot, at) - x), place.y.map(|at| area.y(plot, at) - y));
-            let far = match (dx, dy) {
+            let distance = match (dx, dy) {
                 (Some(dx), Some(dy)) => {
-                    let far = libm::sqrt(dx * dx + dy * dy);
-                    if far > if only_marks { REACH } else { REACH / 2.0 } {
+                    let distance = libm::sqrt(dx * dx + dy * dy);
+                    if distance > if only_marks { REACH } else { REACH / 2.0 } {
                         continue;
                     }
-                    // A mark goes before its column.
-                    far - REACH
+                    // A mark takes precedence over its column.
+                    distance - REACH
                 }
                 (dx, dy) => dx.or(dy)?.abs(),
             };
-            // Of marks on top of each other, the latest wins.
-            if best.is_none_or(|(_, least)| far <= least) {
-                best = Some((index, far));
+            // If marks overlap, the latest wins.
+            if best.is_none_or(|(_, least)| distance <= least) {
+                best = Some((index, distance));
             }
         }
         best.map(|(index, _)| index)
@@ -214,9 +214,9 @@ impl Drawing {
 
     /// The outline of the cursor at a place: a ring around a mark, a line through a column with a ring at each value,
     /// or a line beside a row.
-    pub fn cursor(&self, figure: &Chart, place: &Place) -> String {
+    pub fn cursor(&self, chart: &Chart, place: &Place) -> String {
         let mut drawn = String::new();
-        for (plot, area) in figure.plots.iter().zip(&self.areas) {
+        for (plot, area) in chart.plots.iter().zip(&self.areas) {
             match (place.x, place.y) {
                 (Some(x), Some(y)) => {
                     // Marks are in the first plot.
@@ -224,11 +224,11 @@ impl Drawing {
                 }
                 (Some(x), None) => {
                     let lines = plot.series.iter().filter(|series| series.form == Form::Line);
-                    let met = lines.flat_map(|series| &series.points).filter(|(at, _)| *at == x);
-                    let met: Vec<_> = met.map(|point| area.point(plot, point)).collect();
+                    let crossings = lines.flat_map(|series| &series.points).filter(|(at, _)| *at == x);
+                    let crossings: Vec<_> = crossings.map(|point| area.point(plot, point)).collect();
                     let x = area.x(plot, x);
                     let _ = write!(drawn, "M{x:.1} {:.1}V{:.1}", area.top, area.bottom);
-                    drawn.push_str(&path(&Form::RINGS, &met));
+                    drawn.push_str(&path(&Form::RINGS, &crossings));
                 }
                 (None, y) => {
                     let y = area.y(plot, y.unwrap_or_default());
@@ -290,9 +290,9 @@ fn bars(points: &[(f64, Option<f64>)], wide: f64, area: Area) -> String {
     points.iter().filter_map(bar).collect()
 }
 
-/// Points as one outline: hundreds of them cost one element.
+/// Joins the points into one path, so that hundreds of them need only one element.
 fn path(form: &Form, points: &[(f64, Option<f64>)]) -> String {
-    let there = points.iter().filter_map(|(x, y)| Some((*x, (*y)?)));
+    let present = points.iter().filter_map(|(x, y)| Some((*x, (*y)?)));
     match form {
         Form::Line => {
             let mut path = String::new();
@@ -307,13 +307,13 @@ fn path(form: &Form, points: &[(f64, Option<f64>)]) -> String {
             path
         }
         Form::Intervals => {
-            let ends: Vec<(f64, f64)> = there.collect();
+            let ends: Vec<(f64, f64)> = present.collect();
             let interval = |pair: &[(f64, f64)]| {
                 format!("M{:.1} {:.1}h6m-3 0V{:.1}m-3 0h6", pair[0].0 - 3.0, pair[0].1, pair[1].1)
             };
             ends.chunks_exact(2).map(interval).collect()
         }
-        Form::Each(_, outline) => there.map(|(x, y)| format!("M{x:.1} {y:.1}{outline}")).collect(),
+        Form::Each(_, outline) => present.map(|(x, y)| format!("M{x:.1} {y:.1}{outline}")).collect(),
         Form::Bars(_) | Form::Names(_) => String::new(),
     }
 }
@@ -325,7 +325,7 @@ mod tests {
     use super::super::axis::Axis;
     use super::*;
 
-    fn figure(places: Vec<Place>) -> Chart {
+    fn chart(places: Vec<Place>) -> Chart {
         let line = vec![(0.0, Some(1.0)), (50.0, Some(2.0)), (60.0, None), (100.0, Some(4.0))];
         let series = vec![Series::new("p50", Form::Line, "first", line)];
         let plot =
@@ -338,8 +338,8 @@ mod tests {
     }
 
     #[test]
-    fn a_line_has_gaps_and_a_lonely_point_is_a_dot() {
-        let drawing = Drawing::new(&figure(Vec::new()), 276.0);
+    fn a_line_has_gaps_and_a_single_point_is_a_dot() {
+        let drawing = Drawing::new(&chart(Vec::new()), 276.0);
         let line = drawing.shapes.iter().find_map(|shape| match shape {
             Shape::Path(class, path, _) if class == "line first" => Some(path.as_str()),
             _ => None,
@@ -352,8 +352,8 @@ mod tests {
     }
 
     #[test]
-    fn the_mark_under_the_pointer_is_read_and_between_marks_the_column() {
-        let both = figure(vec![
+    fn the_pointer_picks_the_nearest_mark_or_else_the_column() {
+        let both = chart(vec![
             place(0, 0.0, None),
             place(1, 50.0, None),
             place(2, 100.0, None),
@@ -367,20 +367,20 @@ mod tests {
         assert_eq!(drawing.nearest(&both, x, y + 20.0), Some(1));
         assert_eq!(drawing.nearest(&both, x, area.bottom + 60.0), None);
         assert_eq!(both.steps(), 3);
-        // From a mark, the arrow keys go on at its column.
+        // From a mark, the arrow keys continue from its column.
         assert_eq!(
             (both.step(None, -1), both.step(Some(4), 1), both.step(Some(2), 1)),
             (Some(2), Some(2), Some(2))
         );
-        let marks = figure(vec![place(7, 55.0, Some(3.0)), place(9, 90.0, Some(3.0))]);
+        let marks = chart(vec![place(7, 55.0, Some(3.0)), place(9, 90.0, Some(3.0))]);
         assert_eq!(drawing.nearest(&marks, x + 30.0, y), None, "too far from either");
         assert_eq!((marks.step(None, -1), marks.step(Some(0), -1)), (Some(1), Some(0)));
-        assert_eq!(figure(Vec::new()).step(None, 1), None);
+        assert_eq!(chart(Vec::new()).step(None, 1), None);
     }
 
     #[test]
     fn names_at_the_ends_and_names_in_boxes_do_not_cover_each_other() {
-        let mut crowded = figure(Vec::new());
+        let mut crowded = chart(Vec::new());
         let axis = crowded.plots[0].up.clone();
         crowded.plots[0].series =
             [2.0, 1.0, 4.0, 2.1].map(|value| Series::level("", "name", "first", &axis, value)).to_vec();

@@ -1,4 +1,4 @@
-//! A figure as a file: its numbers as CSV (RFC 4180), and a picture that stands alone.
+//! Exports a chart: its data as CSV (RFC 4180), and its drawing as a standalone SVG.
 
 use std::fmt::Write;
 
@@ -7,7 +7,7 @@ use super::{Cell, Chart};
 use crate::charts::texts;
 use crate::markup::escaped;
 
-/// The style of the picture, from the light page.
+/// The SVG's style sheet, with the colours of the light theme.
 const STYLE: &str = "text{font:11px Georgia,serif;fill:#55524b}.h{font-size:13px;fill:#1d1c1a}.up,.axis{text-anchor:end}.across,.name{text-anchor:middle}\
 .head,.name,.end{fill:#1d1c1a}path{fill:none;stroke:currentColor;stroke-width:1.6;stroke-linejoin:round;stroke-linecap:round}.tint{stroke:none;fill:currentColor;opacity:.14}\
 .dots{stroke-width:4;opacity:.75}.dots.write,.dots.other-1{stroke-linecap:square}.marks,.names{fill:#fcfbf8}.bars{stroke:none;fill:currentColor;opacity:.7}\
@@ -19,7 +19,7 @@ const WIDTH: f64 = 640.0;
 const LETTER: f64 = 5.4;
 
 impl Chart {
-    /// The numbers. Lines end with CR LF, and what was not measured is empty, not zero.
+    /// The chart's data. Lines end with CR LF, and a missing measurement is empty, not zero.
     pub fn csv(&self) -> String {
         let title = |(title, unit): &(String, &str)| {
             if unit.is_empty() { title.clone() } else { format!("{title} ({unit})") }
@@ -42,8 +42,8 @@ impl Chart {
         }
         let (mut x, mut y) = (8.0, drawing.size.1 + 4.0);
         for (class, sample, name) in self.keys() {
-            let wide = 34.0 + LETTER * name.chars().count() as f64;
-            if x > 8.0 && x + wide > WIDTH {
+            let key_width = 34.0 + LETTER * name.chars().count() as f64;
+            if x > 8.0 && x + key_width > WIDTH {
                 (x, y) = (8.0, y + 15.0);
             }
             let _ = write!(
@@ -51,7 +51,7 @@ impl Chart {
                 "<path class=\"{class}\" transform=\"translate({x:.0} {y:.0})\" d=\"{sample}\"/>"
             );
             write_shape(&mut drawn, &Shape::Text("key".to_owned(), (x + 22.0, y + 10.0), name));
-            x += wide;
+            x += key_width;
         }
         y += 12.0;
         for line in self.notes.iter().flat_map(|note| wrapped(note)) {
@@ -119,11 +119,11 @@ fn line(fields: impl Iterator<Item = String>) -> String {
 
 fn write_shape(text: &mut String, shape: &Shape) {
     let _ = match shape {
-        Shape::Path(class, path, told) if told.is_empty() => {
+        Shape::Path(class, path, tooltip) if tooltip.is_empty() => {
             write!(text, "<path class=\"{class}\" d=\"{path}\"/>")
         }
-        Shape::Path(class, path, told) => {
-            write!(text, "<path class=\"{class}\" d=\"{path}\"><title>{}</title></path>", escaped(told))
+        Shape::Path(class, path, tooltip) => {
+            write!(text, "<path class=\"{class}\" d=\"{path}\"><title>{}</title></path>", escaped(tooltip))
         }
         Shape::Text(class, (x, y), words) => {
             write!(text, "<text class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\">{}</text>", escaped(words))

@@ -9,22 +9,22 @@ use netsplit_sim::ids::OpId;
 use crate::units;
 use axis::Axis;
 
-/// Units of things that are counted: whole numbers have no decimals.
+/// The units of counts, whose whole values are shown without decimals.
 const COUNTS: [&str; 5] = ["", "count", "bytes", "copies", "messages"];
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chart {
     pub name: String,
     pub title: String,
-    /// The rest of the heading: the unit, and what a point is.
+    /// The subtitle: the unit, and what each point represents.
     pub about: String,
     pub spoken: String,
-    /// The text while there is nothing to see.
+    /// Shown while there is no data.
     pub empty: &'static str,
     /// Side by side, if there is room.
     pub plots: Vec<Plot>,
     pub height: f64,
-    /// What can be read off it, in the order of the arrow keys: columns first, then the marks between them.
+    /// The places that the user can inspect, in arrow-key order: columns first, then the marks between them.
     pub places: Vec<Place>,
     /// Results and formulas, in sentences.
     pub notes: Vec<String>,
@@ -48,7 +48,7 @@ pub struct Series {
     pub name: String,
     pub end: String,
     pub form: Form,
-    /// Its colour, as a class of the style sheet. A colour means the same in every chart.
+    /// Its colour, as a CSS class. A colour has the same meaning in every chart.
     pub ink: &'static str,
     /// From left to right. `None` is a gap, and infinity is something that never ended: it is drawn above the axis.
     pub points: Vec<(f64, Option<f64>)>,
@@ -59,7 +59,7 @@ pub enum Form {
     Line,
     /// A mark for each value: its class and its outline.
     Each(&'static str, &'static str),
-    /// An interval for each two values.
+    /// An interval for each pair of values.
     Intervals,
     Bars(f64),
     /// A name in a box for each value. Names that would overlap share a box.
@@ -83,7 +83,7 @@ impl Form {
 pub struct Band {
     pub from: f64,
     pub to: f64,
-    /// Its colour, as a class of the style sheet.
+    /// Its colour, as a CSS class.
     pub ink: &'static str,
     pub name: &'static str,
     pub text: String,
@@ -91,14 +91,14 @@ pub struct Band {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Place {
-    /// Stays the same while the chart moves on.
+    /// Stays the same while the chart scrolls.
     pub id: u64,
     /// `None` for a row.
     pub x: Option<f64>,
     /// `None` for a column through all plots.
     pub y: Option<f64>,
     pub words: String,
-    /// The operation that Enter selects, or a press on a mark or row.
+    /// The operation that is selected by Enter, or by a click on a mark or row.
     pub op: Option<OpId>,
 }
 
@@ -157,7 +157,7 @@ impl Table {
         Self { says: says.into(), columns, rows }
     }
 
-    /// A row in words: each value behind its title, with its unit.
+    /// Describes a row: each column's title, followed by the value and its unit.
     pub fn words(&self, row: usize) -> String {
         let cells = self.columns.iter().zip(self.rows.get(row).map_or(&[][..], |row| &row.cells));
         let words = cells.filter_map(|((title, unit), cell)| {
@@ -207,8 +207,8 @@ impl Chart {
         let from = match from {
             (from, _) if from <= last => from,
             (_, mark) => {
-                let far = |place: &Place| (place.x.unwrap_or(0.0) - mark.x.unwrap_or(0.0)).abs();
-                (0..=last).min_by(|a, b| far(&self.places[*a]).total_cmp(&far(&self.places[*b])))?
+                let distance = |place: &Place| (place.x.unwrap_or(0.0) - mark.x.unwrap_or(0.0)).abs();
+                (0..=last).min_by(|a, b| distance(&self.places[*a]).total_cmp(&distance(&self.places[*b])))?
             }
         };
         Some(from.saturating_add_signed(by).min(last))

@@ -17,7 +17,7 @@ use crate::present::{STORED_SCREEN, Showing, Step};
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
-/// How long the way to the next bookmark takes to watch, whatever its virtual time.
+/// The real time in seconds that playing to the next bookmark takes, however much virtual time that is.
 const WATCH_S: f64 = 4.0;
 const BOUNCE_MS: f64 = 600.0;
 
@@ -31,7 +31,7 @@ impl Present {
     }
 
     pub fn start(&mut self, workspace: &mut Workspace) {
-        // The browser's Back button leads to the run before.
+        // The browser's Back button leads to the previous run.
         workspace.push_history_entry();
         workspace.clear_screen();
         workspace.page.mode.is_presenting = true;
@@ -108,10 +108,10 @@ impl Present {
         out.push(Effect::Store(STORED_SCREEN, stored));
     }
 
-    /// After a reload the same run is on the wall, at its beginning and with its answer hidden.
+    /// Restores the presentation after a reload: the same run, at its start and with its answer hidden.
     pub fn resume_after_reload(&mut self, workspace: &mut Workspace, guided: &mut Guided, stored: &str) {
-        let is_wall = workspace.page.route.is_lab() || workspace.page.route.is_chapter();
-        let Some((place, rest)) = stored.split_once(' ').filter(|_| is_wall) else { return };
+        let can_present = workspace.page.route.is_lab() || workspace.page.route.is_chapter();
+        let Some((place, rest)) = stored.split_once(' ').filter(|_| can_present) else { return };
         if let Some(Ok(begins)) = place.strip_prefix('-').map(str::parse) {
             workspace.skip_verification();
             workspace.seek(Side::A, Time(begins).min(workspace.runs[Side::A].session.seek_target()));
@@ -119,14 +119,14 @@ impl Present {
             self.start(workspace);
         } else if let Ok(at) = place.parse() {
             let list = list::read(rest).0;
-            self.lent = list != self.list;
+            self.is_from_link = list != self.list;
             self.list = list;
             self.start(workspace);
             self.show_entry(workspace, guided, at, Step::Hidden);
         }
     }
 
-    /// Takes back what was done at the wall, and goes to the moment that the lesson is at.
+    /// Undoes the lecturer's live changes, and seeks to the current bookmark.
     fn return_to_plan(&mut self, workspace: &mut Workspace) {
         if self.showing.stops.is_empty() {
             return;
@@ -141,7 +141,7 @@ impl Present {
         self.showing.planned.as_ref() != Some(workspace.runs[Side::A].session.scenario())
     }
 
-    /// In every frame. What somebody does to a revealed run plays on freely, since the bookmarks no longer tell of it.
+    /// Called once per frame. A revealed run that is changed live plays on freely, since its bookmarks don't apply to it.
     pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
         let now_ms = workspace.clock.clock_ms;
         if self.showing.bets_until_ms.take_if(|until| *until <= now_ms).is_some() {
@@ -170,7 +170,7 @@ impl Present {
         }
     }
 
-    /// As after a reload.
+    /// Restarts the current slide, as after a reload.
     pub fn restart_entry(&mut self, workspace: &mut Workspace, guided: &mut Guided) {
         if let Some(at) = self.at.filter(|_| self.is_scene_shown()) {
             return self.show_entry(workspace, guided, at, Step::Hidden);
@@ -180,7 +180,7 @@ impl Present {
         workspace.seek(Side::A, self.showing.begins);
     }
 
-    /// Of the bookmark that the run has reached.
+    /// The caption of the bookmark that the run has reached.
     pub fn caption(&self, workspace: &Workspace) -> Option<&str> {
         self.stop()
             .filter(|stop| stop.at <= workspace.runs[Side::A].session.seek_target())
@@ -240,7 +240,7 @@ impl Present {
             Step::Revealed if self.caption(workspace).is_some() => {
                 self.play_to_stop(workspace, self.showing.stop + 1);
             }
-            // A press on the way ends it at once.
+            // A press during playback skips to the bookmark.
             Step::Revealed => self.return_to_plan(workspace),
         }
     }
@@ -266,7 +266,7 @@ impl Present {
         self.return_to_plan(workspace);
     }
 
-    /// One more share of the hands for an answer; `None` clears them all. A scene takes it as the class's answer.
+    /// Adds to the tally for an answer; `None` clears all tallies. A scene takes it as the class's answer.
     pub fn count_hands(&mut self, workspace: &mut Workspace, guided: &mut Guided, answer: Option<usize>) {
         if self.is_scene_shown() && answer.is_some() {
             return self.click_in_scene(workspace, guided, answer);
@@ -278,7 +278,7 @@ impl Present {
         }
     }
 
-    /// Between the view of the run on the wall and its cluster, where cables can be cut.
+    /// Switches between the slide's own view and the map, where links can be cut.
     pub fn toggle_view(&mut self) {
         let own = self.entry().map(|slide| slide.view).unwrap_or_default();
         self.showing.view = if self.showing.view == own { View::Cluster } else { own };
@@ -290,7 +290,7 @@ impl Present {
     }
 }
 
-/// What the lesson heals later would undo what is tried live.
+/// Removes the script's later heals, which would undo the lecturer's live changes.
 fn cancel_repairs(workspace: &mut Workspace, side: Side) {
     let (mut scenario, now) =
         (workspace.runs[side].session.scenario().clone(), workspace.runs[side].session.seek_target());

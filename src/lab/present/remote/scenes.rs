@@ -1,4 +1,4 @@
-//! The remote control in a scene or a guided run of the list. It presses what they offer, until they are through.
+//! Drives a scene or a guided scene with the remote control, by pressing its buttons until it has finished.
 
 use netsplit_scenes::Press;
 
@@ -20,20 +20,20 @@ impl Present {
         match (self.kind(), guided.current(workspace)) {
             (Kind::Scene(_), _) => self.showing.is_scene_finished,
             (_, Some((scene, guide))) => {
-                let talk = guide.dialogue(scene);
-                talk.is_finished(&talk.buttons(Vec::new()))
+                let dialogue = guide.dialogue(scene);
+                dialogue.is_finished(&dialogue.buttons(Vec::new()))
             }
-            // If it could not be loaded, the lesson goes on without it.
+            // If it could not be loaded, the lesson continues without it.
             (_, None) => !guided.is_fetching(),
         }
     }
 
-    /// What the theatre's page tells.
-    pub fn set_scene_finished(&mut self, is_through: bool) {
-        self.showing.is_scene_finished = is_through;
+    /// Called when the scenes page reports whether its scene has finished.
+    pub fn set_scene_finished(&mut self, is_finished: bool) {
+        self.showing.is_scene_finished = is_finished;
     }
 
-    /// Goes on, or presses the button at a place.
+    /// Advances the scene, or presses the button with this index.
     pub(super) fn click_in_scene(
         &mut self,
         workspace: &mut Workspace,
@@ -46,15 +46,16 @@ impl Present {
         }
         let Some((scene, guide)) = guided.current(workspace) else { return };
         let press = {
-            let talk = guide.dialogue(scene);
-            let buttons = talk.buttons(Vec::new());
-            button.map_or(talk.next_press(&buttons), |place| buttons.get(place).map(|button| button.press))
+            let dialogue = guide.dialogue(scene);
+            let buttons = dialogue.buttons(Vec::new());
+            button
+                .map_or(dialogue.next_press(&buttons), |place| buttons.get(place).map(|button| button.press))
         };
         match press {
-            // The list leads on, and not the chapter.
+            // The list decides what comes next, not the chapter.
             Some(Press::Next) => {}
             Some(press) => _ = guided.press(workspace, press),
-            // A press on the way hurries it to its end.
+            // A press during playback fast-forwards to the end of the beat.
             None if button.is_none() => workspace.clock.choose_speed(SPEEDS.len()),
             None => {}
         }

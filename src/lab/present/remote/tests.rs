@@ -15,7 +15,7 @@ use crate::shell::tests::page;
 use crate::shell::{Lab, To};
 use crate::units::SPEEDS;
 
-/// Does something and returns what is announced.
+/// Runs an action and returns its announcements.
 fn say(lab: &mut Lab, what: impl Fn(&mut Lab)) -> Vec<Effect> {
     lab.dispatch(To::A, &|lab, _| what(lab))
 }
@@ -37,7 +37,7 @@ fn prepared() -> Lab {
     lab
 }
 
-/// The place in the list, and how much is revealed.
+/// The index in the list, and how much is revealed.
 fn seen(lab: &Lab) -> (Option<usize>, Step) {
     assert!(lab.present.on);
     (lab.present.at, lab.present.step)
@@ -67,7 +67,7 @@ fn the_remote_goes_through_every_step_and_the_same_way_back() {
 }
 
 #[test]
-fn what_another_tab_put_on_the_list_is_there_but_a_lent_list_stays() {
+fn another_tab_updates_the_list_unless_it_came_from_a_link() {
     let mut lab = prepared();
     say(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
     let list = &lab.present.list;
@@ -87,7 +87,7 @@ fn what_another_tab_put_on_the_list_is_there_but_a_lent_list_stays() {
 }
 
 #[test]
-fn a_comparison_stays_one_on_the_list_and_revealing_lets_it_run() {
+fn a_listed_comparison_stays_a_comparison_and_plays_when_revealed() {
     let mut lab = prepared();
     lab.start_comparison();
     say(&mut lab, |lab| lab.present.add_open_run(&mut lab.workspace, &lab.guided));
@@ -104,7 +104,7 @@ fn a_comparison_stays_one_on_the_list_and_revealing_lets_it_run() {
 }
 
 #[test]
-fn black_is_left_without_a_step_and_leaving_shows_the_outcome() {
+fn unblanking_takes_no_step_and_leaving_shows_the_outcome() {
     let mut lab = prepared();
     say(&mut lab, |lab| lab.apply(|lab| lab.present.start(&mut lab.workspace)));
     assert!(lab.present.hides());
@@ -150,7 +150,7 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
     );
 }
 
-/// The addresses of the ready lessons, each with all its questions but without its scenes.
+/// The addresses of the lesson plans, each with all its questions but without its scenes.
 fn lessons() -> Vec<String> {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/course");
     let html = netsplit_scenes::course::page(&folder).expect("every claim holds");
@@ -158,7 +158,7 @@ fn lessons() -> Vec<String> {
     lists.skip(1).step_by(3).map(|list| format!("#/present/{list}")).collect()
 }
 
-/// A press of the remote, and the frames until the wall stands still.
+/// Presses a key of the remote, and runs frames until playback stops.
 fn click(lab: &mut Lab, key: fn(&mut Lab)) -> (Option<usize>, Step, u64, bool) {
     say(lab, key);
     for frame in 0.. {
@@ -177,7 +177,7 @@ fn click(lab: &mut Lab, key: fn(&mut Lab)) -> (Option<usize>, Step, u64, bool) {
 }
 
 #[test]
-fn every_lesson_is_given_with_the_remote_and_back_is_really_back() {
+fn the_remote_steps_through_every_lesson_and_back_to_the_same_states() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
         let mut seen = vec![click(&mut lab, |lab| {
@@ -202,7 +202,7 @@ fn every_lesson_is_given_with_the_remote_and_back_is_really_back() {
 }
 
 #[test]
-fn a_bounce_gives_nothing_away_and_a_live_cut_is_taken_back() {
+fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
     for lesson in lessons() {
         let mut lab = page(&lesson);
         click(&mut lab, |lab| lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided)));
@@ -231,16 +231,16 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_taken_back() {
 }
 
 #[test]
-fn a_lesson_goes_behind_ones_own_list() {
+fn a_lesson_is_appended_to_the_users_list() {
     let mut lab = prepared();
     lab.apply(|lab| lab.open_address(&lessons()[0], None));
-    let lent = lab.present.list.clone();
+    let is_from_link = lab.present.list.clone();
     let mut edited = prepared();
     edited.apply(|edited| edited.open_address(&lessons()[0], None));
     edited.present.remove(&mut edited.workspace.out, 2);
     assert_eq!(list::read(&edited.present.stored).0[2].title, "First");
     lab.present.keep_linked_list(&mut lab.workspace.out);
-    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &lent[..]));
+    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &is_from_link[..]));
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
     assert_eq!(seen(&lab), (Some(0), Step::Revealed));
 }
 
-/// The guided runs as the page fetches them, and all that can be put on a list.
+/// The guided scenes as the page fetches them, and everything that can be put on a list.
 fn shelves() -> (String, Vec<Offer>) {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
     let scenes =
@@ -274,7 +274,7 @@ fn shelves() -> (String, Vec<Offer>) {
 }
 
 #[test]
-fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
+fn the_remote_steps_through_scenes_and_terms_to_the_next_entry() {
     let (scenes, offers) = shelves();
     assert!(offers.iter().all(|offer| offer.slide().is_some()));
     let mut lab = page("");
@@ -322,7 +322,7 @@ fn the_remote_leads_through_scenes_guided_runs_and_terms_to_the_next_entry() {
 }
 
 #[test]
-fn a_node_stands_for_election_when_the_wall_said_that_its_timer_runs_out() {
+fn a_node_starts_an_election_when_its_displayed_timer_expires() {
     let mut lab = page(lessons().iter().find(|lesson| lesson.contains("~votes~")).expect("a lesson has one"));
     lab.apply(|lab| lab.present.start(&mut lab.workspace));
     let at = lab.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
@@ -339,7 +339,7 @@ fn a_node_stands_for_election_when_the_wall_said_that_its_timer_runs_out() {
 }
 
 #[test]
-fn a_question_that_was_typed_on_the_wall_goes_into_the_list_with_its_run() {
+fn a_question_typed_while_presenting_is_listed_with_its_run() {
     let mut lab = Lab::new("", "#/lab", &crate::Preferences::default());
     lab.apply(|lab| lab.present.start(&mut lab.workspace));
     lab.present.set_question(&mut lab.workspace.out, None, "Who can write?");

@@ -1,7 +1,8 @@
 //! The three meters: latency, consistency and availability.
 //!
 //! [`timeline`] chooses the windows and makes the flags, [`numbers`] turns readings into the large numbers, and [`strips`]
-//! draws each client's requests over time. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command line uses too.
+//! draws each client's requests over time. All measuring is done by [`netsplit_scenario::metrics::meters`], which the command
+//! line uses too.
 
 pub mod numbers;
 pub(crate) mod picture;
@@ -95,7 +96,7 @@ impl RunMeters {
 }
 
 impl Meters {
-    /// Call it when a side has a different run.
+    /// Call it when a side's run is replaced.
     pub(crate) fn reset(&mut self, side: Side) {
         self.runs[side] = RunMeters::default();
         if side == Side::A {
@@ -200,9 +201,9 @@ fn source(run: &mut Run, side: Side, axis: Window, windows: &Windows) -> Source 
     let lead = Span(axis.to.since(axis.from).0 / 2);
     let from = Time(axis.from.0.saturating_sub(lead.0)).min(windows.trailing.from);
     let requests = run.session.requests(Window { from, to: run.session.now() });
-    let fates = run.session.lost_writes();
-    let lost = fates.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
-    let overwritten = fates.overwritten.iter().map(|one| Subject::OverwrittenWrite(one.op));
+    let losses = run.session.lost_writes();
+    let lost = losses.discarded.iter().map(|lost| Subject::LostWrite(lost.op));
+    let overwritten = losses.overwritten.iter().map(|one| Subject::OverwrittenWrite(one.op));
     let gone: Vec<Subject> = lost.chain(overwritten).collect();
     let counts = numbers::counts(side, &gone);
     let operations = &run.session.cluster().history().operations;

@@ -53,7 +53,7 @@ impl Number {
             Kind::Latency { of_writes } => {
                 let number = Self::latency(reading, of_writes, "", &|_| true);
                 let unserved = reading.unserved_clients(of_writes);
-                // The window may still have a mean, from before the outage.
+                // The window may still have a mean from before the outage.
                 let is_stalled = unserved > 0 && unserved == reading.active_clients(of_writes);
                 return if is_stalled {
                     Self { text: texts::STALLED.to_owned(), unit: "", tone: "failed", ..number }
@@ -123,13 +123,13 @@ pub struct Headline {
     pub other: Option<(Number, String)>,
     /// Shown in place of `other`, or above the number beside it: `no change`, `measuring…`, `B`.
     pub status: &'static str,
-    /// Whether the window still includes the time before the last change.
+    /// Whether the window still includes time from before the last change.
     pub is_measuring: bool,
     /// A warning about requests that the number leaves out, such as `1 client unserved`.
     pub warning: String,
     /// The latest request that made the number worse.
     pub why: Option<(Side, Subject)>,
-    /// The readings behind the number: this run's, and in a comparison A's before it.
+    /// The readings that the number comes from. In a comparison, A's comes first.
     pub(super) readings: Vec<Reading>,
 }
 
@@ -143,11 +143,11 @@ pub(super) fn headlines(
     let [recent, trailing] =
         [windows.recent, windows.trailing].map(|window| Reading::of(&source.requests, clients, window));
     [Kind::Latency { of_writes }, Kind::Consistency, Kind::Availability].map(|kind| {
-        let has_everyone = recent.measured_clients(of_writes) >= trailing.active_clients(of_writes).max(1);
-        let is_measuring = !(windows.is_settled || matches!(kind, Kind::Latency { .. }) && has_everyone);
+        let has_all_clients = recent.measured_clients(of_writes) >= trailing.active_clients(of_writes).max(1);
+        let is_measuring = !(windows.is_settled || matches!(kind, Kind::Latency { .. }) && has_all_clients);
         let reading = if is_measuring { &trailing } else { &recent };
         let mut number = Number::of(kind, reading);
-        // The first requests of a run are still in flight, which is no outage.
+        // The first requests of a run are still in flight, which is not an outage.
         let is_starting = is_measuring && reading.window.from.0 == 0 && number.estimate.is_none();
         if is_starting {
             (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
@@ -220,7 +220,7 @@ impl Headline {
         }
     }
 
-    /// Makes this the B of a comparison.
+    /// Makes this headline run B's, and shows run A's number next to it.
     pub(super) fn put_beside(&mut self, mut a: Self) {
         let sides = [(Side::A, &a.warning), (Side::B, &self.warning)].into_iter();
         let warnings = sides.filter(|(_, warning)| !warning.is_empty());
@@ -234,7 +234,7 @@ impl Headline {
         self.readings = a.readings;
     }
 
-    /// While a node is dragged, the latency that its new position would give.
+    /// Shows the latency that a dragged node's new position would give.
     pub(super) fn predict(&mut self, estimate_ms: f64, before: Option<&Reading>) {
         let measured = before.map_or_else(|| self.number.clone(), |before| Number::of(self.kind, before));
         let text = format!("≈{}", milliseconds(estimate_ms));

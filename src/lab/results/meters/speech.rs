@@ -3,7 +3,7 @@
 use super::numbers::{Count, Kind};
 use super::{Meter, texts};
 
-/// While the run plays, the least time between two announcements, in milliseconds.
+/// While the run plays, the minimum time between two announcements, in milliseconds.
 const EVERY_MS: f64 = 4_000.0;
 /// The smallest changes that are announced: a fraction of the latency, and a difference of two fractions.
 const LATENCY_CHANGE: f64 = 0.2;
@@ -12,7 +12,7 @@ const SHARE_CHANGE: f64 = 0.15;
 #[derive(Default)]
 pub(super) struct Speech {
     sentence: String,
-    /// Of each meter: the value and the tone that were announced.
+    /// For each meter, the value and the tone that were last announced.
     announced: [(Option<f64>, &'static str); 3],
     kinds_of_loss: usize,
     at_ms: f64,
@@ -33,7 +33,7 @@ impl Speech {
                 Kind::Latency { .. } => LATENCY_CHANGE * old.0.unwrap_or(0.0),
                 _ => SHARE_CHANGE,
             };
-            // A rare stale read takes the tone back and forth, but the first failure is news.
+            // A rare stale read flips the tone back and forth, which is not announced. The first failure is.
             let is_news =
                 new.1 != old.1 && (meter.kind != Kind::Consistency || old.0.is_none() || new.0.is_none());
             is_news || new.0.zip(old.0).is_some_and(|(new, old)| (new - old).abs() > least)

@@ -1,6 +1,6 @@
 //! The strip of each meter: the clients' requests over time, as SVG paths in a box of 100 by 100.
 //!
-//! Requests are summed up in slots that are fixed in the run's time, and a request is drawn when its outcome is known. So the
+//! Requests are aggregated in slots that are fixed in the run's time, and a request is drawn when its outcome is known. So the
 //! strip scrolls, but its past doesn't change. The exception is a lost write, which is drawn where it was acknowledged.
 
 use std::fmt::Write;
@@ -19,7 +19,7 @@ use crate::run::side::Side;
 use crate::run::time_scale::{round_trip_ms, round_up};
 use crate::units;
 
-/// Along the axis.
+/// The number of slots along the axis.
 const SLOTS: u64 = 50;
 const SLOT_WIDTH: f64 = 100.0 / SLOTS as f64;
 /// With more clients than this, there is a row for each site.
@@ -43,7 +43,7 @@ pub(super) struct Source {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Strip {
-    /// From back to front: a class, and the data of a path.
+    /// The CSS class and the data of each path, from back to front.
     pub paths: Vec<(&'static str, String)>,
     /// To the right of the strip.
     pub labels: Vec<Label>,
@@ -93,7 +93,7 @@ impl Strip {
 /// A client, the clients of a site, or all clients.
 struct Group {
     name: String,
-    /// The end of its metrics' names.
+    /// The suffix of its metrics' names.
     suffix: String,
     clients: Vec<ClientId>,
 }
@@ -118,7 +118,7 @@ fn groups(scenario: &Scenario) -> Vec<Group> {
         scenario.site_ids().zip(&scenario.sites).map(|(id, site)| named("site", &site.name, at(id))).collect()
     };
     groups.retain(|group| !group.clients.is_empty());
-    if groups.len() > MOST_ROWS { vec![everyone(texts::ALL_CLIENTS, scenario)] } else { groups }
+    if groups.len() > MOST_ROWS { vec![all_clients(texts::ALL_CLIENTS, scenario)] } else { groups }
 }
 
 fn shortened(name: &str) -> String {
@@ -129,7 +129,7 @@ fn shortened(name: &str) -> String {
     }
 }
 
-fn everyone(name: &str, scenario: &Scenario) -> Group {
+fn all_clients(name: &str, scenario: &Scenario) -> Group {
     let clients = (0..).map(ClientId).take(scenario.clients.len()).collect();
     Group { name: name.to_owned(), suffix: String::new(), clients }
 }
@@ -137,7 +137,7 @@ fn everyone(name: &str, scenario: &Scenario) -> Group {
 /// The requests of one group in one slot. Pairs hold reads, then writes.
 #[derive(Clone, Copy, Default)]
 struct Slot {
-    /// Of successful requests: the sum of their latencies, and their number.
+    /// The sum of the latencies of successful requests, and their number.
     latency: [(f64, u32); 2],
     unserved: [Option<Subject>; 2],
     /// Whether a request had taken much longer than usual, but was not yet overdue.
@@ -163,12 +163,12 @@ pub(super) struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    /// `previous`: the requests under the previous protocol.
+    /// `previous` holds the requests that were made under the previous protocol.
     pub(super) fn draw(&self, sources: &[Source], previous: &[Request], latency: &Headline) -> [Strip; 3] {
         let groups = groups(self.scenario);
         let (mut consistency, mut availability) = (Strip::default(), Strip::default());
         let (is_comparing, mut labels) = (sources.len() > 1, Vec::new());
-        let whole = [everyone("", self.scenario)];
+        let whole = [all_clients("", self.scenario)];
         let rows = if is_comparing && groups.len() > CLIENT_ROWS { &whole[..] } else { &groups };
         let block = 100.0 / sources.len() as f64;
         for (index, source) in sources.iter().enumerate() {
@@ -368,7 +368,7 @@ impl Drawing<'_> {
 
         let mut numbers = Vec::new();
         for (reading, source) in headline.readings.iter().zip(sources) {
-            let whole = [everyone(source.side.letter(), self.scenario)];
+            let whole = [all_clients(source.side.letter(), self.scenario)];
             for group in if sources.len() > 1 { &whole[..] } else { groups } {
                 let includes = |client| group.clients.contains(&client);
                 numbers.push((
@@ -405,7 +405,7 @@ impl Drawing<'_> {
         strip
     }
 
-    /// A band where no client gets through.
+    /// Draws a band wherever no client is served.
     fn outages(&self, strip: &mut Strip, is_out: &[Option<bool>]) {
         let mut start = 0;
         for run in is_out.chunk_by(|a, b| a == b) {
@@ -437,7 +437,7 @@ fn states(slots: &[Slot], kind: usize) -> Vec<Option<State>> {
     slots.iter().map(next).collect()
 }
 
-/// Moves labels apart. Of many, only the slowest and the fastest are kept.
+/// Moves labels apart. If there are many, only the slowest and the fastest are kept.
 fn spread(mut labels: Vec<Label>) -> Vec<Label> {
     labels.put_in_order_by(|a, b| a.y.total_cmp(&b.y));
     if labels.len() > CLIENT_ROWS {

@@ -18,7 +18,7 @@ use crate::run::side::Side;
 use crate::run::time_scale::{LONGEST_MS, REQUESTS_IN_VIEW, SHORTEST_MS, round_trip_ms, round_up};
 use crate::units;
 
-/// The most flags of each kind: the latest.
+/// Only this many of the latest flags of each kind are shown.
 const FLAGS: usize = 30;
 /// The width of a letter of a flag, in percent of the axis.
 const LETTER: f64 = 2.5;
@@ -119,11 +119,11 @@ pub struct Flag {
     /// In percent of the axis.
     pub x: f64,
     pub title: String,
-    /// As much of the title as there is room for.
+    /// As much of the title as fits.
     pub label: String,
-    /// Otherwise the user or the script did it.
+    /// If not, the flag marks an action of the user or the script.
     pub is_election: bool,
-    /// In which of the two rows its label is.
+    /// Whether its label is in the upper of the two rows.
     pub is_raised: bool,
 }
 
@@ -154,7 +154,7 @@ pub(super) fn election_flags(run: &Run, axis: Window, side: Option<Side>) -> Vec
         let title = if is_elected { texts::election(name) } else { texts::failover(name) };
         flag(axis, at, side.map_or_else(|| title.clone(), |side| format!("{} {title}", side.letter())), true)
     };
-    // A first primary is there from the start.
+    // The initial primary is not a takeover.
     let in_view = run.takeovers().into_iter().take_while(|(at, _)| *at >= axis.from && *at > Time::ZERO);
     in_view.take(FLAGS).map(of_takeover).collect()
 }
@@ -185,7 +185,7 @@ pub(super) fn fit_labels(flags: &mut Vec<Flag>) {
     }
 }
 
-/// In a comparison, with the letter before it.
+/// In a comparison, this includes the side's letter before the word.
 fn first_word(title: &str) -> &str {
     let end = title.char_indices().find(|(index, letter)| *index > 1 && matches!(letter, ' ' | ':'));
     &title[..end.map_or(title.len(), |(index, _)| index)]

@@ -47,7 +47,7 @@ struct Playing {
     /// Where the run was when the protocol changed.
     until: Time,
     was_playing: bool,
-    /// Any further change ends the replay.
+    /// The edit revision at the start of the replay. Any further change ends it.
     changes: u64,
     /// Set when the playhead is back at `until`.
     comparison: Option<String>,
@@ -126,7 +126,7 @@ impl Replay {
         self.current = Some(Playing { changes: workspace.runs.edit_revision(), ..replay });
     }
 
-    /// While a replay plays: its least speed in virtual nanoseconds per second, and where it ends.
+    /// While a replay plays: its minimum speed in virtual nanoseconds per second, and where it ends.
     pub(crate) fn pace(&self) -> (f64, Time) {
         let playing = self.current.as_ref().filter(|replay| replay.comparison.is_none());
         playing.map_or((0.0, Time::MAX), |replay| {
@@ -134,7 +134,7 @@ impl Replay {
         })
     }
 
-    /// `real_ms` have passed since the last call.
+    /// `real_ms` is the real time since the last call.
     pub(crate) fn tick(&mut self, workspace: &mut Workspace, real_ms: f64) {
         let Some(mut replay) = self.current.take() else { return };
         let now = workspace.runs[Side::A].session.seek_target();
@@ -180,15 +180,15 @@ fn results(run: &mut Run, from: Time) -> Results {
     let window = Window { from: Time::ZERO, to: run.session.now() };
     let requests = run.session.requests(window);
     let stale = requests.iter().filter(|read| read.versions_behind > Some(0)).count();
-    let fates = run.session.lost_writes();
-    let (lost, overwritten) = (fates.discarded.len(), fates.overwritten.len());
+    let losses = run.session.lost_writes();
+    let (lost, overwritten) = (losses.discarded.len(), losses.overwritten.len());
     let doomed = run.doomed().filter(|_| run.is_doom_certain()).map_or(0, |(_, writes)| writes.len());
     let operations = &run.session.cluster().history().operations;
     // Raft's first election has nothing to do with the faults, so it counts for neither of these.
     let unserved = operations.iter().filter(|request| is_unserved(request, window.to));
     let unserved = unserved.filter(|request| !run.is_before_first_leader(request.invoked)).count();
     let window = Window { from: from.min(Time(window.to.0 / 2)), ..window };
-    // A mean that leaves out a blocked client would flatter.
+    // A mean that leaves out a blocked client would look too good.
     let reading = Reading::of(&requests, run.names.clients.len(), window);
     let latency = reading.latency_ms(true, &|_| true).filter(|_| reading.unserved_clients(true) == 0);
     let write_latency_ms = latency.map(|latency| latency.value);
@@ -196,7 +196,7 @@ fn results(run: &mut Run, from: Time) -> Results {
     Results { counts: [lost + doomed, overwritten, stale, unserved], write_latency_ms, leader }
 }
 
-/// The most serious thing that got better, then the most serious thing that got worse, then the note or one more.
+/// Summarizes the most serious improvement, then the most serious regression, then `note` or one more change.
 fn compare(before: &Results, after: &Results, protocol: &str, note: Option<String>) -> String {
     let mut changes: Vec<(bool, String)> = Vec::new();
     for (name, (old, new)) in COUNTED.into_iter().zip(before.counts.into_iter().zip(after.counts)) {

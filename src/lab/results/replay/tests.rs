@@ -26,7 +26,7 @@ fn switch(lab: &mut Lab, protocol: &str) {
     });
 }
 
-/// Runs frames until the run stands still, and counts them.
+/// Runs frames until the run stops, and counts them.
 fn frames_to_the_end(lab: &mut Lab) -> usize {
     (0..2_000)
         .take_while(|_| {

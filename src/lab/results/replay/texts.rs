@@ -1,4 +1,4 @@
-//! The words of a replay. See [`crate::page::emphasis`] for the brackets.
+//! The texts of a replay. See [`crate::page::emphasis`] for the brackets.
 
 use netsplit_texts::texts;
 

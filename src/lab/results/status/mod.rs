@@ -35,7 +35,7 @@ pub enum Tone {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// With the marks of [`crate::page::emphasis`].
+    /// With the markup of [`crate::page::emphasis`].
     pub text: String,
     pub tone: Tone,
     /// The subject of the “Why?” button.
@@ -63,7 +63,7 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     }
     let trouble = trouble::trouble(&mut workspace.runs[side]);
     let (run, why) = (&workspace.runs[side], trouble.as_ref().and_then(|trouble| trouble.why));
-    if let Some(sale) = seat::told(run, workspace.watched()) {
+    if let Some(sale) = seat::sentence(run, workspace.watched()) {
         let is_untouched = run.session.scenario().script.is_empty() && !note(run).is_empty();
         let text = if is_untouched { note(run).to_owned() } else { sale };
         return Some(Status::new(Tone::Plain, text).about(why));

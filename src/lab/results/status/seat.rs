@@ -1,4 +1,4 @@
-//! In a run from the theatre the sentences are about the seat: who was sold it, and whose it is in the end.
+//! The status line for a ticket shop run from the scenes page: who was sold the seat, and who has it in the end.
 
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, Key};
@@ -11,7 +11,7 @@ use crate::setup::headline::listed;
 use crate::units;
 
 /// `None` if the run is about more than one seat.
-pub(super) fn told(run: &Run, key: Key) -> Option<String> {
+pub(super) fn sentence(run: &Run, key: Key) -> Option<String> {
     let operations = &run.session.cluster().history().operations;
     let own = || operations.iter().filter(|one| run.is_client_shown(one.client));
     let is_quiet = run.session.scenario().clients.iter().all(|client| client.pace == Pace::Silent);
@@ -29,9 +29,9 @@ pub(super) fn told(run: &Run, key: Key) -> Option<String> {
             all.push(if last.returned.is_none() { texts::waits(name) } else { texts::got_no_ticket(name) });
         }
     }
-    let windows = run.frame.nodes.iter().map(|shop| shop.replica.keys.iter().rfind(|held| held.key == key));
+    let stored = run.frame.nodes.iter().map(|shop| shop.replica.keys.iter().rfind(|held| held.key == key));
     let holders: Vec<Option<String>> =
-        windows.map(|held| held.map(|held| run.holder(Some(held.op)))).collect();
+        stored.map(|held| held.map(|held| run.holder(Some(held.op)))).collect();
     match &buyers[..] {
         [] if all.is_empty() => {
             return holders.iter().all(Option::is_none).then(|| texts::is_free(seat));

@@ -1,4 +1,4 @@
-//! Says what the protocol costs while nothing is broken: stale reads, or the round trip that writes wait for.
+//! Describes the protocol's cost while there are no faults: stale reads, or the round trip that writes wait for.
 
 use netsplit_sim::ids::{NodeId, OpId};
 use netsplit_sim::protocol::Needs;

@@ -19,7 +19,7 @@ use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{lab, play_on, settle};
 use crate::{Lab, examples};
 
-/// The most characters that fit in two lines of a phone, beside two buttons.
+/// The most characters that fit in two lines on a phone, beside two buttons.
 const TWO_LINES: usize = 74;
 
 pub(crate) fn said(lab: &mut Lab) -> String {
@@ -93,7 +93,7 @@ fn it_says_why_there_is_no_leader() {
 }
 
 #[test]
-fn it_gives_nothing_away_before_the_reveal_or_through_a_nodes_eyes() {
+fn it_gives_nothing_away_before_the_reveal_or_from_a_nodes_viewpoint() {
     let mut lab = failed_over();
     lab.run_mut(Side::A).viewpoint = Some(NodeId(0));
     assert_eq!(lab.status(Side::A), None);

@@ -1,5 +1,5 @@
 //! The sentences of the status line. See [`crate::page::emphasis`] for the brackets. The short form of each has to fit in two
-//! lines of a phone.
+//! lines on a phone.
 
 use netsplit_texts::texts;
 
@@ -55,7 +55,7 @@ texts! {
     PARTITIONED = "«The network is partitioned», so writes can’t reach every replica.";
     fault_without_harm(fault) = "«{fault}», but no request is failing⟦ so far⟧.";
 
-    // Nothing is broken
+    // No faults
     STALE_FROM_LAG = "«Some reads are stale»: writes ⟦are acknowledged before they ⟧reach ⟦every replica⟧⦃some replicas late⦄.";
     STALE_FROM_LOSS = "«Some reads are stale», because a newer write was lost.";
     STALE_FROM_CACHE = "«Some reads are stale», because a client’s cache serves them.";

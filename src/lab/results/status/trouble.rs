@@ -1,4 +1,4 @@
-//! Picks the most serious thing that is true of the cluster now, and finds its cause.
+//! Picks the most serious current problem of the cluster, and finds its cause.
 
 use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::StepAction;
@@ -20,7 +20,7 @@ const RECENT: Span = Span::from_s(8);
 /// The same for a request that failed.
 const JUST_NOW: Span = Span::from_s(2);
 
-/// `None` while nothing is broken and every request is served.
+/// `None` while there is no fault and every request is served.
 pub(super) fn trouble(run: &mut Run) -> Option<Status> {
     let now = run.session.now();
     let stale = latest_stale_read(run);
@@ -73,7 +73,7 @@ fn last_change(run: &Run) -> Time {
     past.next_back().map_or(Time::ZERO, |step| step.at)
 }
 
-/// The start of the time that says something about the current state.
+/// The start of the period that reflects the current state.
 fn since(run: &Run, longest: Span) -> Time {
     last_change(run).max(Time(run.session.now().0.saturating_sub(longest.0)))
 }
@@ -83,7 +83,7 @@ pub(super) fn latest_stale_read(run: &mut Run) -> Option<Subject> {
     requests.iter().rfind(|read| read.versions_behind > Some(0)).map(|read| Subject::StaleRead(read.op))
 }
 
-/// Prefers a client that gets nothing through, then a write, then the first client. That order keeps the sentence from
+/// Prefers a client that gets no request through, then a write, then the first client. That order keeps the sentence from
 /// alternating between clients.
 fn latest_unserved(run: &Run) -> Option<&Operation> {
     let (now, since, served) = (run.session.now(), since(run, JUST_NOW), served_clients(run));
@@ -91,7 +91,7 @@ fn latest_unserved(run: &Run) -> Option<&Operation> {
     let recent = requests.filter(|request| request.returned.is_none_or(|ended| ended >= since));
     let rank = |one: &&Operation| (served[one.client.index()], one.call.kind() == CallKind::Read, one.client);
     let request = recent.filter(|request| is_unserved(request, now)).min_by_key(rank)?;
-    // Waiting for the very first election isn't news.
+    // Waiting for the very first election isn't worth reporting.
     let is_start = last_change(run) == Time::ZERO && run.is_before_first_leader(request.invoked);
     (!is_start || run.leader().is_none()).then_some(request)
 }
@@ -187,7 +187,7 @@ fn two_leaders(run: &Run) -> Option<Status> {
     })
 }
 
-/// A fault is in force, but writes can commit. `None` if there is no fault.
+/// The status while a fault is active but writes can commit. `None` if there is no fault.
 fn under_fault(run: &Run, faults: &Faults<'_>, stale: Option<Subject>, has_unserved: bool) -> Option<Status> {
     let link = run.cut_links().next().and_then(|link| faults.between(link.a, link.b));
     let fault = link.or_else(|| faults.latest())?;

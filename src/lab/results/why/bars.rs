@@ -10,9 +10,9 @@ use crate::run::Run;
 use crate::run::causes::faults::Fault;
 use crate::units;
 
-/// The least width of a bar, as a multiple of the gap between two moments.
+/// The minimum width of a bar, as a multiple of the gap between two moments.
 const WIDTH: f64 = 10.0;
-/// The least distance between two labels of the time axis, as a fraction of its length.
+/// The minimum distance between two labels of the time axis, as a fraction of its length.
 const LABEL_GAP: f64 = 0.2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub enum Look {
     #[default]
     Plain,
     Fault,
-    /// No fault, only replication that takes time.
+    /// Replication lag, without any fault.
     Lag,
     Stale,
     Lost,
@@ -31,7 +31,7 @@ pub enum Look {
 pub struct Bar {
     /// A client or a node, which is the subject of `text`. Empty for a fault.
     pub who: String,
-    /// With the marks of [`crate::page::emphasis`].
+    /// With the markup of [`crate::page::emphasis`].
     pub text: String,
     pub look: Look,
     pub(crate) from: Time,
@@ -63,7 +63,7 @@ impl Bar {
     }
 }
 
-/// Sorts the bars and sets their edges. What lies after `now` isn't known yet.
+/// Sorts the bars and sets their edges. Anything after `now` isn't known yet.
 pub(super) fn arrange(bars: &mut [Bar], now: Time) {
     bars.put_in_order_by_key(|bar| (bar.from, !bar.who.is_empty()));
     let mut markers = Vec::new();

@@ -16,7 +16,7 @@ use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::{describe, units};
 
-/// The most operations of a witness that get a bar: the last ones.
+/// Only this many of a witness's last operations get a bar.
 const WITNESSED: usize = 3;
 
 #[derive(Debug, Default)]
@@ -25,7 +25,7 @@ pub struct Explanation {
     /// Numbered from 1, in the order in which they begin.
     pub bars: Vec<Bar>,
     pub says: String,
-    /// Whether these settings rule it out.
+    /// A sentence that says whether these settings rule it out.
     pub terms: String,
     /// The guarantee that would rule it out. `None` for an unserved request.
     pub(super) guarantee: Option<Promise>,
@@ -134,7 +134,7 @@ fn explain_violation(run: &mut Run, checker: &str) -> Option<Explanation> {
     Some(Explanation { title: texts::is_violated(title), bars, says, ..violation_of(run, guarantee) })
 }
 
-/// Says whether these settings make a guarantee.
+/// Says whether these settings provide a guarantee.
 fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
     let name = GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
     let terms = run.session.guarantee_status();

@@ -1,4 +1,5 @@
-//! Two logs at the entry where they diverge. They are still shown after the partition heals, so that the old entries are seen to go.
+//! Shows two logs at the entry where they diverge. They stay after the partition heals, so that the user can watch the old
+//! entries being discarded.
 
 use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
@@ -11,12 +12,12 @@ use crate::{describe, units};
 
 /// How many entries are shown, from the last one that both logs share.
 const ENTRIES: usize = 6;
-/// The most logs that are searched.
-const FEW: usize = 4;
+/// The maximum number of logs that are searched.
+const MAX_LOGS: usize = 4;
 
 pub struct LogDivergence {
     pub says: String,
-    /// The log that gives way, then the leader's, each with the name of its node.
+    /// The log that will be overwritten, then the leader's, each with the name of its node.
     pub logs: [(String, Vec<Entry>); 2],
 }
 
@@ -35,13 +36,16 @@ impl Why {
         let node = |id: NodeId| &run.frame.nodes[id.index()];
         let logs = |id: NodeId| Logs::of(run, &[node(id), node(leader)]);
         let behind = run.frame.nodes.iter().filter(|other| other.replica.term < node(leader).replica.term);
-        let parts = |other: &NodeFrame| {
+        let divergence_of = |other: &NodeFrame| {
             let logs = logs(other.id);
             Some((logs.disputed().1, other.id, logs.part()?))
         };
-        let found = behind.take(FEW).filter_map(parts).min_by_key(|(doomed, ..)| std::cmp::Reverse(*doomed));
-        let parted = found.map(|(_, id, index)| (now, id, index)).or(self.divergence[side]);
-        let (_, other, index) = parted.filter(|(seen, other, _)| *seen <= now && *other != leader)?;
+        let found = behind
+            .take(MAX_LOGS)
+            .filter_map(divergence_of)
+            .min_by_key(|(doomed, ..)| std::cmp::Reverse(*doomed));
+        let divergence = found.map(|(_, id, index)| (now, id, index)).or(self.divergence[side]);
+        let (_, other, index) = divergence.filter(|(seen, other, _)| *seen <= now && *other != leader)?;
         let (logs, from) = (logs(other), (index as usize).saturating_sub(2));
         let operations = &run.session.cluster().history().operations;
         let mut rows = [other, leader].map(|id| (run.place_name(id.into()).to_owned(), Vec::new()));
@@ -68,8 +72,8 @@ impl Why {
                 run.discard_label(),
             ),
         };
-        self.divergence[side] = parted;
-        // A snapshot may have taken their place.
+        self.divergence[side] = divergence;
+        // A snapshot may have replaced these entries.
         logs.each().all(|log| log.compacted <= from as u64).then_some(LogDivergence { says, logs: rows })
     }
 }

@@ -9,12 +9,12 @@ use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::{describe, units};
 
-/// The most reasons that are listed, the latest, and the most writes for each client and reason.
+/// The maximum number of reasons that are listed (the latest ones), and of writes for each client and reason.
 const LISTED: (usize, usize) = (12, 60);
 
-/// Writes that go for one reason.
+/// Writes that are lost for the same reason.
 struct Loss {
-    /// `None`: it is still to come.
+    /// `None` if they have not been lost yet.
     at: Option<Time>,
     why: String,
     writes: Vec<OpId>,
@@ -30,16 +30,16 @@ pub struct Lost {
 /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
 pub fn count(run: &mut Run) -> usize {
     let doomed = run.doomed().map_or(0, |(_, writes)| writes.len());
-    let fates = run.session.lost_writes();
-    Some(fates.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(fates.overwritten.len())
+    let losses = run.session.lost_writes();
+    Some(losses.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(losses.overwritten.len())
 }
 
-/// The overwritten writes, or else the lost ones.
+/// The overwritten writes if `is_overwritten` is set, otherwise the lost ones.
 pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Option<Lost> {
     let run = workspace.shows_results(side).then(|| &mut workspace.runs[side])?;
     let doomed = run.doomed().filter(|_| !is_overwritten);
-    let [thrown_away, overwritten] = run.session.loss_groups();
-    let gone = if is_overwritten { overwritten } else { thrown_away };
+    let [discarded, overwritten] = run.session.loss_groups();
+    let gone = if is_overwritten { overwritten } else { discarded };
     let mut losses: Vec<Loss> = gone
         .into_iter()
         .map(|one| Loss { at: Some(one.at), why: one.explanation, writes: one.writes })
@@ -65,10 +65,10 @@ pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Opti
 }
 
 impl Lost {
-    /// The latest first: each reason, and under it what each client lost.
+    /// Each reason, latest first, with the writes that each client lost to it.
     pub fn list(&self, run: &Run) -> Vec<(String, Vec<(String, String)>)> {
         let operations = &run.session.cluster().history().operations;
-        let told = |loss: &Loss| {
+        let describe_loss = |loss: &Loss| {
             let of_client = |(client, name): (usize, &String)| {
                 let own = loss
                     .writes
@@ -88,7 +88,7 @@ impl Lost {
                 loss.at.map_or_else(|| loss.why.clone(), |at| texts::at(units::playhead(at), &loss.why));
             (why, run.names.clients.iter().enumerate().filter_map(of_client).collect())
         };
-        let mut list: Vec<_> = self.losses.iter().rev().take(LISTED.0).map(told).collect();
+        let mut list: Vec<_> = self.losses.iter().rev().take(LISTED.0).map(describe_loss).collect();
         list.extend((self.losses.len() > LISTED.0).then(|| (texts::EARLIER_ONES.to_owned(), Vec::new())));
         list
     }

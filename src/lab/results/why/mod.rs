@@ -1,7 +1,7 @@
 //! Explains a stale read, a lost write, a failed request or a violated guarantee.
 //!
-//! This file opens and closes the panel. [`explanation`] fills it, from the causes that `faults`, `losses` and `unserved`
-//! find in the run. The status line uses the same causes.
+//! This file opens and closes the panel. [`explanation`] fills it, from the causes that it looks up in the run. The status line
+//! uses the same causes.
 
 mod badges;
 pub mod bars;

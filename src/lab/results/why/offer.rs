@@ -1,4 +1,4 @@
-//! Chooses a protocol whose contract rules out what the “Why?” panel shows.
+//! Chooses a protocol whose contract rules out the anomaly that the “Why?” panel shows.
 
 use netsplit_protocols::profile::Coordinator;
 use netsplit_scenario::Session;

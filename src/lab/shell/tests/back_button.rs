@@ -13,7 +13,7 @@ use crate::shell::To;
 use crate::shell::tests::driver::Driver;
 use crate::workspace::saved_runs::{OPEN, SceneProgress, StoredRuns};
 
-/// A browser with one tab. It remembers addresses with the numbers of their runs, and what the page stores.
+/// A browser with one tab. It remembers addresses with the ids of their runs, and what the page stores.
 struct Tab {
     lab: Lab,
     past: Vec<(String, Option<u64>)>,
@@ -28,7 +28,7 @@ impl Tab {
         tab
     }
 
-    /// Carries out effects. `here` is the address before them.
+    /// Applies effects. `here` is the address before them.
     fn take(&mut self, effects: Vec<Effect>, here: (String, Option<u64>)) {
         for effect in effects {
             match effect {
@@ -47,7 +47,7 @@ impl Tab {
         self.settle();
     }
 
-    /// Draws frames until no replay goes on.
+    /// Runs frames until the replay has finished.
     fn settle(&mut self) {
         self.lab.tick(16.0, &mut || true);
         settle(&mut self.lab);
@@ -108,7 +108,7 @@ impl Tab {
         Side::BOTH.map(|side| self.lab.run(side).session.hash())
     }
 
-    /// Presses the first button this many times, and watches each time.
+    /// Presses the first button this many times, and plays the beat each time.
     fn walk(&mut self, times: usize) {
         for _ in 0..times {
             let (scene, guide) = self.lab.guided.current(&self.lab.workspace).expect("a scene is open");
@@ -124,7 +124,7 @@ impl Tab {
         self.lab.workspace.scene.clone()
     }
 
-    /// What a person would miss.
+    /// The state that the user would notice losing.
     fn seen(&mut self) -> (u64, Time, Time, bool, bool, Vec<(String, usize)>) {
         let session = &self.lab.run(Side::A).session;
         let tree = self.lab.workspace.branches.tree();
@@ -145,7 +145,7 @@ fn build(tab: &mut Tab) {
 }
 
 #[test]
-fn the_way_back_leads_to_the_run_as_it_was() {
+fn back_restores_the_previous_run() {
     let mut tab = Tab::new();
     build(&mut tab);
     let first = tab.seen();
@@ -199,7 +199,7 @@ fn a_comparison_comes_back_with_both_runs_and_their_undo() {
 }
 
 #[test]
-fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
+fn back_restores_a_comparison_that_was_ended() {
     for keep in Side::BOTH {
         let mut tab = Tab::new();
         build(&mut tab);
@@ -225,7 +225,7 @@ fn a_comparison_that_is_ended_is_behind_the_run_that_stays() {
 }
 
 #[test]
-fn a_branch_that_is_shown_instead_of_a_comparison_leaves_it_behind() {
+fn back_restores_a_comparison_that_a_branch_replaced() {
     let mut tab = Tab::new();
     build(&mut tab);
     tab.does(|lab| lab.start_comparison());
@@ -264,7 +264,7 @@ fn a_comparison_is_there_after_a_reload_with_its_undo() {
     tab.does(|lab| lab.undo());
     assert_eq!(tab.scripts(), [2, 2]);
     assert!(!tab.lab.workspace.runs.can_undo(), "what A was before is no part of the comparison");
-    // What only the address knows is one more thing to undo.
+    // A change that only the address holds becomes one more undo step.
     tab.does(|lab| _ = lab.act(Action::Crash(NodeId(2))));
     tab.reload();
     assert_eq!(tab.scripts(), [3, 3]);
@@ -276,7 +276,7 @@ const FIRST: &str = "#/chapter/1/light-floor";
 const SECOND: &str = "#/chapter/1/busy-and-slow";
 
 #[test]
-fn each_guided_run_is_as_it_was_left() {
+fn each_guided_scene_resumes_where_it_was_left() {
     let mut tab = Tab::new();
     tab.follow(FIRST);
     let untouched = tab.visit();
@@ -300,12 +300,12 @@ fn each_guided_run_is_as_it_was_left() {
 }
 
 #[test]
-fn the_lab_has_its_own_run_again_after_a_look_at_the_chapter() {
+fn the_lab_restores_its_own_run_after_a_guided_scene() {
     let mut tab = Tab::new();
     build(&mut tab);
     let own = tab.seen();
     tab.follow(FIRST);
-    // The runs in between take no place among the saved ones.
+    // The runs in between don't use up slots among the saved ones.
     tab.walk(4);
     let guided = (tab.visit(), tab.seen());
     tab.follow("#/lab");
@@ -318,7 +318,7 @@ fn the_lab_has_its_own_run_again_after_a_look_at_the_chapter() {
     tab.reload();
     tab.follow("#/lab");
     assert_eq!(tab.seen(), own, "after a reload");
-    // In the lab the guided run goes on, and Back leads to the scene.
+    // In the lab the guided scene continues, and Back leads to the scene.
     tab.back();
     tab.does(|lab| lab.apply(|lab| open_in_lab(&mut lab.workspace)));
     assert!(tab.lab.workspace.page.route.is_lab() && tab.seen().0 == guided.1.0);
@@ -353,7 +353,7 @@ fn a_lab_without_a_run_of_its_own_has_the_guided_one() {
 }
 
 #[test]
-fn a_page_that_is_loaded_anew_has_its_runs_again() {
+fn a_reload_restores_the_runs() {
     let mut tab = Tab::new();
     build(&mut tab);
     let first = tab.seen();
@@ -376,7 +376,7 @@ fn a_page_that_is_loaded_anew_has_its_runs_again() {
 }
 
 #[test]
-fn whatever_is_newer_counts_the_address_or_what_was_stored() {
+fn the_newer_of_the_address_and_the_stored_run_wins() {
     let mut tab = Tab::new();
     tab.play(200);
     let old = tab.address();
@@ -390,7 +390,7 @@ fn whatever_is_newer_counts_the_address_or_what_was_stored() {
     assert_eq!(script(&tab.lab).len(), 2, "what is stored had not followed yet");
     tab.does(|lab| lab.undo());
     assert_eq!(tab.seen().0, crashed.0);
-    // If storage is forbidden or holds something else, the address has to do.
+    // If storage is forbidden or holds something else, the address has to be enough.
     for runs in ["", "run", "run 1 0 0 nonsense\n"] {
         tab.runs = runs.to_owned();
         tab.reload();

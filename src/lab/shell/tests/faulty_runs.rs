@@ -1,4 +1,4 @@
-//! What pictures and tables say about faulty runs, checked against what happens later.
+//! Checks the predictions in pictures and tables of faulty runs against what happens later.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use crate::run::side::Side;
 use crate::views::replicas::log::{Logs, State};
 
 /// When everything is repaired.
-pub(crate) const MENDED: Time = Time(6_000_000_000);
+pub(crate) const HEALED: Time = Time(6_000_000_000);
 
 /// An example with these random faults, played for some seconds.
 pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
@@ -28,7 +28,7 @@ pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
         faults: faults.iter().map(rate).collect(),
         lasting: Span::from_ms(700),
         from: Time(500_000_000),
-        until: MENDED,
+        until: HEALED,
     };
     let mut scenario = crate::examples::ALL[example].scenario();
     scenario.seed = seed;
@@ -39,7 +39,7 @@ pub(crate) fn faulty(example: usize, seed: u64, faults: &[Fault]) -> Lab {
 }
 
 #[test]
-fn values_that_nodes_hold_together_differ_in_colour() {
+fn values_that_are_held_at_the_same_time_differ_in_colour() {
     let (mut several, mut far) = (0, 0);
     for (example, seed) in (0..6).flat_map(|example| (0..8).map(move |seed| (example, seed))) {
         let mut lab = faulty(example, seed, &[Fault::Cut, Fault::Crash, Fault::Pause]);
@@ -87,10 +87,10 @@ fn leads(lab: &Lab) -> Option<(u64, NodeId)> {
 }
 
 #[test]
-fn entries_that_are_said_to_be_thrown_away_are_and_no_others() {
+fn exactly_the_entries_marked_as_doomed_are_discarded() {
     let (mut gone, mut stayed) = (0, 0);
     for seed in 0..60 {
-        // Half of the time there is an election, otherwise a person decides.
+        // Half of the time there is an election, otherwise failover is manual.
         let by_hand = seed % 2 == 0;
         let mut lab = faulty(if by_hand { 1 } else { 4 }, seed, if by_hand { &[] } else { &[Fault::Cut] });
         if by_hand {
@@ -100,13 +100,13 @@ fn entries_that_are_said_to_be_thrown_away_are_and_no_others() {
             let steps = [(2_500 + 50 * seed, cut(2)), (2_500 + 50 * seed, cut(3)), (5_600, force)];
             let steps = steps.into_iter().map(|(ms, action)| Step { at: Time(ms * 1_000_000), action });
             scenario.script =
-                steps.chain([Step { at: MENDED, action: StepAction::Do(Action::HealAll) }]).collect();
+                steps.chain([Step { at: HEALED, action: StepAction::Do(Action::HealAll) }]).collect();
             scenario.script.sort_by_key(|step| step.at);
             *lab.run_mut(Side::A) = Run::new(scenario).expect("it is valid");
         }
-        play_to(&mut lab, Time(MENDED.0 - 1));
+        play_to(&mut lab, Time(HEALED.0 - 1));
         let (before, led) = (logs(&lab), leads(&lab));
-        play_to(&mut lab, Time(MENDED.0 + 300_000_000));
+        play_to(&mut lab, Time(HEALED.0 + 300_000_000));
         // A new leader may bring another log.
         if leads(&lab) != led || before.iter().any(|(_, _, state)| *state == State::Conflicts) {
             continue;

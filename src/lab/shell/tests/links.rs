@@ -1,4 +1,4 @@
-//! How long links are. `--nocapture` prints the figures of `docs/develop/links.md`.
+//! The length of links. `--nocapture` prints the numbers of `docs/develop/links.md`.
 
 use netsplit_scenario::link;
 use netsplit_scenario::model::cities::CITIES;
@@ -18,15 +18,15 @@ use crate::setup::{self, topology};
 use crate::shell::tests::driver::Driver;
 use crate::{Lab, examples};
 
-/// A lecturer whose choices are left to chance.
+/// A lecturer who makes random choices.
 struct Lecturer {
     lab: Lab,
     luck: u64,
 }
 
 impl Lecturer {
-    /// Writes the lab's sentence, moves a machine to another city, turns three settings and makes six gestures. Every
-    /// third one names the run.
+    /// Sets the lab's headline, moves a node to another city, changes three settings and makes six gestures. Every third
+    /// lecturer names the run.
     fn builds(number: u64) -> Lab {
         let mut lecturer = Self { lab: page("#/lab"), luck: number };
         lecturer.lab.apply(|lab| setup::examples::welcome(&mut lab.workspace, ""));
@@ -64,7 +64,7 @@ impl Lecturer {
         NodeId(self.picks(self.lab.run(Side::A).names.nodes.len()) as u16)
     }
 
-    /// A hand stops at any nanosecond.
+    /// The user may pause at any nanosecond.
     fn waits(&mut self) {
         settle(&mut self.lab);
         let until = Time(self.lab.run(Side::A).session.now().0 + self.picks(100_000_000) as u64);
@@ -78,7 +78,7 @@ impl Lecturer {
             Field::Choice { of, .. } => Entry::Choice(of[self.picks(of.len())].0.clone()),
             Field::Number { least, reach, step, .. } => {
                 let notches = self.picks(((reach - least) / step) as usize + 1) as f64;
-                // As a slider writes it.
+                // Rounded as a slider rounds it.
                 Entry::Number(((least + notches * step) * 1e3).round() / 1e3)
             }
         };
@@ -104,7 +104,7 @@ impl Lecturer {
     }
 }
 
-/// The characters of their links, with the moment and the run's hash; the shortest first.
+/// The lengths of their links in characters, including the time and the run's hash, shortest first.
 fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
     let length = |lab: Lab| {
         let code = lab.run(Side::A).session.link().expect("short enough");
@@ -118,7 +118,7 @@ fn lengths(labs: impl Iterator<Item = Lab>) -> Vec<usize> {
 }
 
 #[test]
-fn links_fit_a_code_for_the_back_row() {
+fn links_fit_a_qr_code_that_scans_from_a_distance() {
     let presets = lengths((0..examples::ALL.len()).map(|number| {
         let mut lab = page("#/lab");
         lab.open_example(number);
@@ -128,7 +128,7 @@ fn links_fit_a_code_for_the_back_row() {
     }));
     let built = lengths((0..30).map(Lecturer::builds));
     println!("presets: {presets:?}\nbuilt: {built:?}");
-    // The beginnings are frozen, so a preset that is new or reworded is longer; that is no fault.
+    // The link prefixes are frozen, so a new or reworded preset has a longer link. That is not a bug.
     assert!(presets[presets.len() / 2] <= 60, "{presets:?}");
     assert!(built[15] <= 170 && built[26] <= 220, "{built:?}");
 }

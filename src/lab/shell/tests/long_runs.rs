@@ -1,4 +1,4 @@
-//! The views of a run that is too long for its record.
+//! The views of a run that is too long for its trace.
 
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;

@@ -1,4 +1,4 @@
-//! Faults, commands and operations by hand, other protocols, and the inside of nodes.
+//! Manual faults, commands and operations, switching protocols, and inspecting nodes.
 
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::{Action, Lie};
@@ -97,7 +97,7 @@ fn a_message_is_dropped_and_undo_brings_it_back() {
 }
 
 #[test]
-fn a_swipe_that_begins_on_a_message_is_a_swipe_and_the_run_goes_on() {
+fn a_swipe_that_begins_on_a_message_is_a_swipe_and_the_run_continues() {
     let (mut lab, _, at) = with_a_message();
     press(&mut lab, None, at);
     lab.move_pointer(Point::new(at.x + 40.0, at.y));
@@ -107,7 +107,7 @@ fn a_swipe_that_begins_on_a_message_is_a_swipe_and_the_run_goes_on() {
 }
 
 #[test]
-fn a_endpoint_under_the_pointer_comes_before_a_message() {
+fn an_endpoint_under_the_pointer_takes_precedence_over_a_message() {
     let (mut lab, _, at) = with_a_message();
     press(&mut lab, Some(Target::Endpoint(n(1))), at);
     lab.release(at);
@@ -157,7 +157,7 @@ fn a_node_loses_its_disk_and_comes_back_with_nothing() {
 }
 
 #[test]
-fn a_nodes_clock_speed_and_honesty_are_set_from_its_menu() {
+fn a_nodes_clock_speed_and_byzantine_faults_are_set_from_its_menu() {
     let mut lab = lab();
     let mut set = |control: &str, value: f64| {
         let on = Target::Endpoint(n(2));
@@ -183,7 +183,7 @@ fn a_nodes_clock_speed_and_honesty_are_set_from_its_menu() {
 }
 
 #[test]
-fn a_link_gets_a_quality_of_its_own_and_gives_it_back() {
+fn a_links_quality_can_be_overridden_and_reset() {
     let mut lab = lab();
     let link = Target::Link(n(1), n(2));
     let of = |lab: &Lab| {
@@ -236,7 +236,7 @@ fn random_faults_are_steps_and_one_undo_takes_them_all_back() {
 }
 
 #[test]
-fn every_protocol_runs_under_the_same_faults_and_can_be_looked_into() {
+fn every_protocol_runs_under_the_same_faults_and_can_be_inspected() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 500);
@@ -296,7 +296,7 @@ fn the_contract_follows_the_parameters() {
 }
 
 #[test]
-fn a_client_offers_what_the_protocol_carries_out() {
+fn a_client_offers_the_calls_that_the_protocol_supports() {
     let mut lab = lab();
     for id in protocols() {
         lab.switch_protocol(id);
@@ -320,7 +320,7 @@ fn a_client_offers_what_the_protocol_carries_out() {
 }
 
 #[test]
-fn a_number_is_added_to_by_hand() {
+fn a_counter_can_be_incremented_manually() {
     let mut lab = lab();
     let adds = protocols().find(|id| {
         lab.switch_protocol(id);
@@ -339,7 +339,7 @@ fn a_number_is_added_to_by_hand() {
 }
 
 #[test]
-fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
+fn a_protocols_commands_are_in_the_menu_of_its_nodes() {
     let mut lab = lab();
     for id in protocols() {
         lab.switch_protocol(id);
@@ -365,7 +365,7 @@ fn what_a_protocol_can_be_told_is_in_the_menu_of_its_nodes() {
 }
 
 #[test]
-fn what_protocols_note_is_marked_and_listed_and_going_back_takes_it_away() {
+fn protocol_notes_are_marked_and_listed_and_rewinding_removes_them() {
     let mut lab = lab();
     let noting = protocols().find(|id| {
         lab.switch_protocol(id);
@@ -388,7 +388,7 @@ fn what_protocols_note_is_marked_and_listed_and_going_back_takes_it_away() {
 }
 
 #[test]
-fn two_writes_that_knew_nothing_of_each_other_are_both_seen_and_told() {
+fn two_concurrent_writes_are_both_shown_and_explained() {
     let mut lab = lab();
     // The protocol and choice that keep siblings are found by trying, so the test depends on none.
     let Some((node, ops)) = find_siblings(&mut lab) else {

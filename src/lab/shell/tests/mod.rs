@@ -1,4 +1,4 @@
-//! The lab without a browser: gestures go in, and effects and pictures come out.
+//! Tests of the lab without a browser: gestures go in, and effects and pictures come out. This file has the shared helpers.
 
 use netsplit_checkers::VerdictKind;
 use netsplit_scenario::build::build_count;
@@ -51,7 +51,7 @@ fn c(number: u16) -> Endpoint {
     ClientId(number - 1).into()
 }
 
-/// A page that is paused, on a stage of the usual size.
+/// A paused page, with a map of the usual size.
 pub(crate) fn lab() -> Lab {
     page("#/lab")
 }
@@ -78,7 +78,7 @@ pub(crate) fn play_to(lab: &mut Lab, at: Time) {
     lab.apply(|lab| lab.workspace.refresh(Side::A));
 }
 
-/// Plays in frames for some wall-clock time, then pauses.
+/// Plays in frames for some real time, then pauses.
 fn play(lab: &mut Lab, wall_ms: u32) {
     lab.toggle_play();
     frames(lab, wall_ms);
@@ -91,7 +91,7 @@ pub(crate) fn settle(lab: &mut Lab) {
     }
 }
 
-/// Runs the page for some wall-clock time, in frames of 20 ms.
+/// Runs the page for some real time, in frames of 20 ms.
 fn frames(lab: &mut Lab, wall_ms: u32) {
     for _ in 0..wall_ms / 20 {
         lab.tick(20.0, &mut || true);
@@ -99,10 +99,10 @@ fn frames(lab: &mut Lab, wall_ms: u32) {
 }
 
 fn place(lab: &Lab, endpoint: Endpoint) -> Point {
-    let stage = lab.picture(Side::A);
+    let picture = lab.picture(Side::A);
     match (endpoint.node(), endpoint.client()) {
-        (Some(node), _) => stage.nodes[node.index()].endpoint.at,
-        (_, Some(client)) => stage.clients[client.index()].endpoint.at,
+        (Some(node), _) => picture.nodes[node.index()].endpoint.at,
+        (_, Some(client)) => picture.clients[client.index()].endpoint.at,
         _ => unreachable!("an endpoint is a node or a client"),
     }
 }
@@ -128,8 +128,8 @@ fn script(lab: &Lab) -> Vec<&StepAction> {
 }
 
 fn cut(lab: &Lab, a: Endpoint, b: Endpoint) -> Cut {
-    let stage = lab.picture(Side::A);
-    stage.links.iter().find(|link| (link.a, link.b) == (a, b)).map_or(Cut::No, |link| link.cut)
+    let picture = lab.picture(Side::A);
+    picture.links.iter().find(|link| (link.a, link.b) == (a, b)).map_or(Cut::No, |link| link.cut)
 }
 
 fn menu(lab: &Lab) -> Option<Menu> {
@@ -153,13 +153,13 @@ fn push(lab: &mut Lab, on: Target, key: MapKey) -> Vec<Effect> {
 }
 
 #[test]
-fn less_motion_means_that_nothing_plays_by_itself() {
+fn reduced_motion_disables_autoplay() {
     assert!(!lab().clock().playing);
     assert!(Lab::new(BASE, "", &Preferences::default()).clock().playing);
 }
 
 #[test]
-fn playing_turns_wall_clock_time_into_virtual_time() {
+fn playing_turns_real_time_into_virtual_time() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 1_000);
@@ -185,7 +185,7 @@ fn a_frame_after_a_hidden_tab_does_not_jump() {
 }
 
 #[test]
-fn a_drag_on_a_standing_run_is_one_move_and_one_undo() {
+fn a_drag_in_a_paused_run_is_one_move_and_one_undo() {
     let mut lab = lab();
     let before = lab.run(Side::A).place_of(n(3));
     let at = place(&lab, n(3));
@@ -206,7 +206,7 @@ fn a_drag_on_a_standing_run_is_one_move_and_one_undo() {
 }
 
 #[test]
-fn a_drag_while_playing_takes_effect_on_the_way_and_is_undone_at_once() {
+fn a_drag_while_playing_takes_effect_as_it_moves_and_is_one_undo() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 200);
@@ -242,7 +242,7 @@ fn a_click_selects_and_a_second_opens_the_menu() {
 }
 
 #[test]
-fn a_finger_that_rests_asks_for_the_menu() {
+fn a_long_press_opens_the_menu() {
     let mut lab = lab();
     let at = place(&lab, c(1));
     lab.apply(|lab| lab.press_map(Side::A, Some(Target::Endpoint(c(1))), at, true));
@@ -285,7 +285,7 @@ fn a_click_cuts_a_link_and_heals_it() {
 fn a_swipe_cuts_every_link_that_it_crosses_and_is_one_undo() {
     let mut lab = lab();
     let (n1, n2, n3) = (place(&lab, n(1)), place(&lab, n(2)), place(&lab, n(3)));
-    // Past n3: across its links to n1 and n2.
+    // Swipes past n3, across its links to n1 and n2.
     let from = n1.towards(n3, 0.6);
     let to = n2.towards(n3, 0.6);
     drag(&mut lab, None, beside(from, -40.0, 0.0), beside(to, 40.0, 0.0));
@@ -447,7 +447,7 @@ fn every_control_of_the_lab_can_be_entered_at_the_start_and_later() {
             {
                 let name = &control.name;
                 if lab.setup.control(Side::A, lab.run(Side::A), name).is_none() {
-                    continue; // Of a jitter or a pace that an earlier entry replaced.
+                    continue; // An earlier entry replaced the jitter or pace that this control belongs to.
                 }
                 lab.enter(name, &another(&control), true);
                 frames(&mut lab, 100);
@@ -499,7 +499,7 @@ fn a_slider_that_is_dragged_is_one_undo() {
 }
 
 #[test]
-fn nodes_and_clients_come_and_go_with_all_that_names_them() {
+fn removing_nodes_removes_the_steps_that_name_them() {
     let mut lab = lab();
     lab.enter("nodes", &Entry::Number(5.0), true);
     lab.enter("clients", &Entry::Number(4.0), true);
@@ -564,19 +564,19 @@ fn the_panels_follow_the_run() {
         !latency.places.is_empty()
             && !crate::charts::visibility::strips(lab.run(Side::A), &[]).places.is_empty()
     );
-    let figures = checks::changed(lab.run(Side::A));
-    let write = figures.iter().find(|figure| figure.metric.name == "write.p50_ms").expect("writes");
+    let rows = checks::changed(lab.run(Side::A));
+    let write = rows.iter().find(|row| row.metric.name == "write.p50_ms").expect("writes");
     assert!(write.metric.value.is_some_and(|ms| ms > 5.0), "{write:?}");
     lab.act_by_menu(Action::Move(n(3), Position { x_km: 4_000, y_km: 600 }));
     frames(&mut lab, 20_000);
     lab.run_mut(Side::A).session.metrics();
-    let figures = checks::changed(lab.run(Side::A));
-    let moved = figures.iter().find(|figure| figure.metric.name == "write.p50_ms").expect("writes");
+    let rows = checks::changed(lab.run(Side::A));
+    let moved = rows.iter().find(|row| row.metric.name == "write.p50_ms").expect("writes");
     assert!(moved.recent > write.recent, "{moved:?}");
 }
 
 #[test]
-fn reading_anywhere_shows_a_broken_promise_with_its_witness() {
+fn reading_anywhere_shows_a_violation_with_its_witness() {
     let mut lab = lab();
     lab.open_example(1);
     lab.choose_speed(16);
@@ -648,7 +648,7 @@ fn contrast(a: [f64; 3], b: [f64; 3]) -> f64 {
 }
 
 #[test]
-fn every_text_and_every_outline_can_be_told_from_the_paper() {
+fn every_text_and_outline_has_enough_contrast() {
     let sheet = include_str!("../../../../static/styles/lab/base.css");
     for paper in ["paper", "paper-2"] {
         let paper = colours(sheet, paper);
@@ -672,7 +672,7 @@ fn every_text_and_every_outline_can_be_told_from_the_paper() {
 }
 
 #[test]
-fn the_second_example_breaks_a_promise_soon_enough_to_be_watched() {
+fn the_second_example_violates_a_guarantee_soon_enough_to_be_watched() {
     let mut lab = lab();
     lab.open_example(1);
     lab.toggle_play();

@@ -1,4 +1,4 @@
-//! What the page says of a cut is what then happens.
+//! Checks the page's predictions about a partition against what then happens.
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
@@ -32,7 +32,7 @@ fn isolate_the_leader(lab: &mut Lab) {
     lab.act(Action::Site(site, netsplit_sim::sites::Together::CutOff));
 }
 
-/// Under every rule the leader's city is cut off, and where a person can, one makes another node the primary.
+/// In every replication mode the leader's city is cut off. Where failover is manual, another node is promoted.
 #[test]
 fn exactly_the_writes_that_will_be_lost_are_lost() {
     let mut foreseen = 0;
@@ -69,7 +69,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
             let machine = lab.run(Side::A).session.cluster();
             let is_lost = |op: &OpId| machine.losses().iter().any(|loss| loss.op == *op);
             assert!(doomed.iter().all(is_lost), "{}, seed {seed}", rule.system);
-            // What is confirmed and lost between two looks can't have been foreseen.
+            // A write that is acknowledged and lost between two checks can't have been predicted.
             for loss in machine.losses().iter().filter(|loss| !doomed.contains(&loss.op)) {
                 let told = machine.history().operations[loss.op.index()].returned.expect("acknowledged");
                 assert!(loss.certain.since(told).as_ms() < 100.0, "{}, seed {seed}", rule.system);
@@ -106,7 +106,7 @@ fn the_list_stays_after_the_repair() {
 }
 
 #[test]
-fn one_cut_cable_of_three_makes_no_sides() {
+fn one_cut_link_of_three_is_not_a_partition() {
     let mut lab = begun(2);
     lab.toggle_link(n(1), n(3));
     assert_eq!(lab.run(Side::A).sides.of_node(NodeId(2)), None);
@@ -115,7 +115,7 @@ fn one_cut_cable_of_three_makes_no_sides() {
 }
 
 #[test]
-fn the_entries_of_a_leader_that_was_cut_off_are_seen_to_go() {
+fn a_cut_off_leaders_entries_are_shown_being_discarded() {
     let mut lab = begun(2);
     isolate_the_leader(&mut lab);
     play_on(&mut lab, 3_000);
@@ -130,7 +130,7 @@ fn the_entries_of_a_leader_that_was_cut_off_are_seen_to_go() {
 }
 
 #[test]
-fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
+fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
     let mut lab = begun(0);
     let said = |lab: &mut Lab| lab.status(Side::A).expect("it is shown").text;
     lab.toggle_link(n(1), n(2));
@@ -153,7 +153,7 @@ fn the_first_buyer_loses_the_seat_unless_every_copy_must_answer() {
 }
 
 #[test]
-fn a_comparison_names_its_sides_and_begins_with_what_it_is_about() {
+fn a_comparison_names_its_sides_and_begins_with_its_main_difference() {
     let mut lab = begun(1);
     play_on(&mut lab, 3_000);
     lab.act(Action::HealAll);

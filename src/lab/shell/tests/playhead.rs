@@ -82,7 +82,7 @@ fn a_branch_keeps_its_run_its_name_and_its_undo() {
 }
 
 #[test]
-fn there_is_a_most_to_branches_and_it_is_said() {
+fn the_number_of_branches_is_limited_and_the_limit_is_reported() {
     let mut lab = lab();
     for _ in 0..crate::workspace::branches::MOST + 3 {
         lab.apply(|lab| branches::fork(&mut lab.workspace, Side::A));
@@ -92,7 +92,7 @@ fn there_is_a_most_to_branches_and_it_is_said() {
 }
 
 #[test]
-fn slowing_down_when_something_happens_goes_on_after_a_moment() {
+fn playback_slows_down_for_an_event_and_resumes_after_a_moment() {
     let mut plain = lab();
     let mut easy = lab();
     easy.workspace.clock.easing.toggle();
@@ -114,7 +114,7 @@ fn slowing_down_when_something_happens_goes_on_after_a_moment() {
 }
 
 #[test]
-fn a_closer_look_keeps_what_is_under_the_pointer() {
+fn zooming_keeps_what_is_under_the_pointer() {
     let mut lab = lab();
     let at = place(&lab, n(2));
     let other = place(&lab, n(1));
@@ -133,7 +133,7 @@ fn a_closer_look_keeps_what_is_under_the_pointer() {
 }
 
 #[test]
-fn what_is_told_is_what_was_chosen() {
+fn announcements_follow_the_chosen_verbosity() {
     let mut told = [0, 0, 0];
     for (count, level) in told.iter_mut().zip([Verbosity::Own, Verbosity::Operations, Verbosity::Everything])
     {
@@ -151,11 +151,11 @@ fn what_is_told_is_what_was_chosen() {
 }
 
 #[test]
-fn what_is_selected_is_forgotten_when_the_run_has_another_past() {
+fn the_selection_is_cleared_when_the_past_changes() {
     let mut lab = lab();
     play(&mut lab, 1_500);
     lab.run_mut(Side::A).select(Some(Selected::Event(netsplit_sim::ids::EventId(0))));
-    // Events have other numbers then.
+    // After this, events have different ids.
     lab.act_by_menu(Action::HealAll);
     lab.undo();
     assert_eq!(lab.run(Side::A).selected, None);

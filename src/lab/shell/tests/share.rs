@@ -27,7 +27,7 @@ fn locked(locks: &[Lock]) -> Lab {
 type Doing<'a> = &'a dyn Fn(&mut Lab);
 
 #[test]
-fn what_is_locked_is_refused_in_a_sentence_and_the_rest_is_not() {
+fn only_locked_actions_are_refused_with_a_reason() {
     let n1 = Endpoint::from(NodeId(0));
     let n2 = Endpoint::from(NodeId(1));
     let place = netsplit_sim::setup::Position { x_km: 7, y_km: 7 };
@@ -80,7 +80,7 @@ fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
 }
 
 #[test]
-fn a_replay_that_differs_is_accounted_for() {
+fn a_replay_that_differs_is_explained() {
     let mut lab = lab();
     lab.toggle_play();
     frames(&mut lab, 500);
@@ -105,7 +105,7 @@ fn a_replay_that_differs_is_accounted_for() {
 }
 
 #[test]
-fn an_address_on_this_computer_is_not_for_handing_out() {
+fn a_local_address_gets_a_warning() {
     let warns = |address| crate::share::only_here(address).is_some();
     assert!(
         ["http://127.0.0.1:8080/lab.html", "http://localhost/", "file:///E:/netsplit.html"]

@@ -1,4 +1,4 @@
-//! Who goes from a scene of the theatre to the lab finds the same shops, people, colours and seat there.
+//! A user who goes from the scenes page to the lab finds the same shops, people, colours and seat there.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use crate::run::side::Side;
 use crate::shell::tests::driver::Driver;
 use crate::{Lab, Preferences};
 
-/// A stage on a desk and on a phone.
+/// The size of the map on a desktop and on a phone.
 const SIZES: [Size; 2] = [Size { width: 880.0, height: 560.0 }, Size { width: 390.0, height: 359.0 }];
 
 /// Plays a scene to its end, and leaves it for the lab after every beat.
@@ -38,7 +38,7 @@ fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
 }
 
 #[test]
-fn people_from_the_theatre_find_whom_they_know() {
+fn a_scene_keeps_its_shops_and_people_in_the_lab() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
     let scenes = read::unpack(&read::pack(&folder, Stage::Theatre).expect("no mistakes"));
     let scenes = scenes.expect("what was packed").into_iter().filter(|scene| !scene.beats.is_empty());
@@ -73,7 +73,7 @@ fn people_from_the_theatre_find_whom_they_know() {
                         "{place}: {name}"
                     );
                 }
-                // A crowd stands closer, but still beside the machines.
+                // In a crowd, clients are closer together, but still clear of the nodes.
                 let apart = if stage.nodes.len() + stage.clients.len() > 12 { 40.0 } else { 60.0 };
                 for (number, person) in stage.clients.iter().enumerate() {
                     let at = person.endpoint.at;

@@ -1,4 +1,4 @@
-//! Sites on the stage: what is done to one is done to everybody there.
+//! Sites on the map: an action on a site applies to all of its nodes and clients.
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::link::{SharedRun, encode};
@@ -40,7 +40,7 @@ fn up(lab: &Lab) -> Vec<bool> {
 #[test]
 fn a_site_is_dragged_as_one() {
     let mut lab = lab();
-    // So wide that no card has to step aside.
+    // Wide enough that no site card has to move aside.
     lab.resize(Size { width: 1_400.0, height: 800.0 });
     let places = |lab: &Lab| [n(3), n(4), c(2)].map(|endpoint| place(lab, endpoint));
     let label = |lab: &Lab| lab.picture(Side::A).links[0].spoken.clone();
@@ -59,7 +59,7 @@ fn a_site_is_dragged_as_one() {
 }
 
 #[test]
-fn what_is_put_back_is_where_it_was() {
+fn a_site_that_is_put_back_keeps_its_position() {
     let mut lab = lab();
     for key in [MapKey::Enter, MapKey::Right, MapKey::Escape] {
         push(&mut lab, Target::Endpoint(n(5)), key);
@@ -102,9 +102,9 @@ fn a_site_is_lost_and_comes_back_as_one() {
     assert_eq!(menu("rejoin-site"), (vec![true; 5], 4, whole));
 }
 
-/// Also where cities are near each other.
+/// This also holds for cities that are close together.
 #[test]
-fn plates_make_room_for_each_other() {
+fn site_cards_make_room_for_each_other() {
     let near = [("paris", 2), ("london", 2), ("frankfurt", 1)];
     let nine: Vec<(&str, usize)> = CITIES.iter().step_by(8).take(9).map(|city| (city.name, 4)).collect();
     for (cities, width, height) in
@@ -137,7 +137,7 @@ fn a_link_that_is_cut_shows_on_its_cable() {
 }
 
 #[test]
-fn a_machine_moves_to_another_site_and_shares_its_fate() {
+fn a_node_moves_to_another_site_and_shares_its_fate() {
     let mut lab = lab();
     lab.toggle_link(n(1), n(3));
     let mut carry = |one, to: &dyn Fn(&Lab) -> Point| {
@@ -169,7 +169,7 @@ fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
 }
 
 #[test]
-fn a_site_that_everybody_has_left_is_gone() {
+fn an_empty_site_is_removed() {
     let mut lab = lab();
     for site in [0, 2] {
         lab.open_menu(Target::Site(SiteId(site)));
@@ -184,7 +184,7 @@ fn a_site_that_everybody_has_left_is_gone() {
 }
 
 #[test]
-fn inside_a_site_machines_are_to_scale_and_have_their_own_cables() {
+fn inside_a_site_nodes_are_to_scale_and_have_their_own_links() {
     let mut lab = lab();
     lab.apply(|lab| lab.maps[Side::A].go_inside(&mut lab.workspace, Some(SiteId(1))));
     let stage = lab.picture(Side::A);
@@ -223,7 +223,7 @@ fn names_change_nothing_else_and_bad_ones_are_refused() {
 }
 
 #[test]
-fn machines_without_sites_step_aside() {
+fn nodes_without_sites_make_room_for_each_other() {
     let mut lab = super::lab();
     lab.act(Action::Move(n(2), netsplit_sim::setup::Position { x_km: 5, y_km: 0 }));
     assert!(place(&lab, n(1)).distance(place(&lab, n(2))) > 2.0 * crate::map::picture::NODE_RADIUS);

@@ -1,4 +1,4 @@
-//! Crashes by wear, and measurements while a run goes on.
+//! Crashes from wear, and measurements during a run.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;

@@ -1,4 +1,4 @@
-//! Which event the code view shows, and why some events have no code.
+//! Chooses the event that the code view shows, and explains why some events have no code.
 
 use netsplit_scenario::session::code_trace::handler;
 use netsplit_sim::ids::EventId;
@@ -8,14 +8,14 @@ use crate::run::Run;
 use crate::run::selection::{Selected, Target};
 use crate::views::texts;
 
-const FAR: usize = 50_000;
+const SEARCH_LIMIT: usize = 50_000;
 
 /// The event whose code is shown: the selected one, or the one where the selected thing was handled, or the latest that
 /// a node handled.
 pub fn event(run: &Run) -> Option<EventId> {
     let trace = run.session.cluster().trace();
     let latest = |wanted: &dyn Fn(EventKind) -> bool| {
-        let mut events = trace.before(trace.len()).take(FAR);
+        let mut events = trace.before(trace.len()).take(SEARCH_LIMIT);
         events.find(|(_, event)| wanted(event.kind) && run.is_visible(event)).map(|(id, _)| id)
     };
     let selected = match run.selected {
@@ -30,7 +30,7 @@ pub fn event(run: &Run) -> Option<EventId> {
             let operation = run.session.cluster().history().operations.get(op.index());
             operation.map(|operation| operation.invoked_event).and_then(|invoked| {
                 let caused = |by: EventId| {
-                    let after = trace.numbered(invoked.index()).take(FAR);
+                    let after = trace.numbered(invoked.index()).take(SEARCH_LIMIT);
                     after.filter(move |(_, event)| event.cause == by)
                 };
                 let sent = caused(invoked).next()?.0;

@@ -34,8 +34,8 @@ pub fn tint(text: &str) -> Vec<Line> {
     text.lines().map(line).collect()
 }
 
-/// The kind and the length of the first piece. `quoted`: whether the text starts inside a quote, and afterwards whether
-/// the piece ends inside one.
+/// The kind and the length of the first piece. On entry, `quoted` says whether the text starts inside a quote; on return,
+/// whether the piece ends inside one.
 fn first_piece(text: &str, quoted: &mut bool) -> (Tint, usize) {
     if *quoted || text.starts_with('"') {
         let begin = usize::from(!*quoted);
@@ -46,8 +46,9 @@ fn first_piece(text: &str, quoted: &mut bool) -> (Tint, usize) {
     if text.starts_with("//") {
         return (Tint::Comment, text.len());
     }
-    match text.find(|sign: char| sign != '_' && !sign.is_alphanumeric()).unwrap_or(text.len()) {
-        // A quoted character, or the name of a lifetime.
+    match text.find(|character: char| character != '_' && !character.is_alphanumeric()).unwrap_or(text.len())
+    {
+        // A character literal or a lifetime.
         0 => match char_literal(text) {
             Some(length) => (Tint::Quoted, length),
             None => (Tint::Plain, text.chars().next().map_or(0, char::len_utf8)),
@@ -58,24 +59,24 @@ fn first_piece(text: &str, quoted: &mut bool) -> (Tint, usize) {
     }
 }
 
-/// The end of a quote, past its closing sign.
+/// The offset just past the closing quotation mark.
 fn end_of_quote(text: &str) -> Option<usize> {
     let mut escaped = false;
-    let end = text.find(|sign| {
-        let ends = sign == '"' && !escaped;
-        escaped = sign == '\\' && !escaped;
+    let end = text.find(|character| {
+        let ends = character == '"' && !escaped;
+        escaped = character == '\\' && !escaped;
         ends
     });
     end.map(|end| end + 1)
 }
 
-/// The length of the quoted character that the text starts with.
+/// The length of the character literal that the text starts with.
 fn char_literal(text: &str) -> Option<usize> {
-    let mut signs = text.strip_prefix('\'')?.char_indices();
-    if signs.next()?.1 == '\\' {
-        signs.next();
+    let mut characters = text.strip_prefix('\'')?.char_indices();
+    if characters.next()?.1 == '\\' {
+        characters.next();
     }
-    signs.next().filter(|(_, close)| *close == '\'').map(|(place, _)| place + 2)
+    characters.next().filter(|(_, close)| *close == '\'').map(|(place, _)| place + 2)
 }
 
 #[cfg(test)]

@@ -20,14 +20,14 @@ use crate::run::side::Side;
 use crate::workspace::Workspace;
 use highlight::{Line, Tint, tint};
 
-/// While the run plays, a longer record is not copied.
+/// A trace longer than this is not copied while the run plays.
 pub const LONG: usize = 150_000;
 
 /// How often the code of the latest event is looked up while the run plays, in milliseconds.
 const EVERY_MS: f64 = 400.0;
 
-/// The most events that the run plays on in search of the node's next one.
-const FAR: usize = 20_000;
+/// The maximum number of events to simulate in search of the node's next one.
+const SEARCH_LIMIT: usize = 20_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Code {
@@ -58,7 +58,7 @@ impl Code {
         self.expanded = whole;
     }
 
-    /// Looks up which code ran, if another event is shown.
+    /// Looks up which code ran, if the event to show has changed.
     pub fn follow(&mut self, workspace: &mut Workspace, side: Side) {
         let is_late = workspace.runs[side].session.cluster().trace().len() > LONG
             || workspace.clock.clock_ms < self.looked_ms + EVERY_MS;
@@ -80,7 +80,8 @@ impl Code {
         self.chosen = again.unwrap_or(0);
     }
 
-    /// Goes to another event that the same node handled. At the end of the record the run plays on until there is one.
+    /// Goes to the next or previous event that the same node handled. At the end of the trace, the run advances until there is
+    /// one.
     pub fn go_to_handled(&self, workspace: &mut Workspace, side: Side, forward: bool) {
         let Some((id, ran)) = &self.shown else { return };
         let from = ran.as_ref().map_or(*id, |ran| ran.handled).index();
@@ -97,7 +98,7 @@ impl Code {
             if forward { trace.numbered(from + 1).find(is_next) } else { trace.before(from).find(is_next) };
         let mut found = found.map(|(id, _)| id);
         let mut known = trace.len();
-        let end = if forward { known + FAR } else { 0 };
+        let end = if forward { known + SEARCH_LIMIT } else { 0 };
         while found.is_none() && known < end && workspace.runs[side].session.step() {
             let trace = workspace.runs[side].session.cluster().trace();
             found = trace.numbered(known).find(is_its).map(|(id, _)| id);
@@ -140,8 +141,8 @@ impl File {
     /// The first line of the comment above a line.
     pub fn documented(&self, from: u32) -> u32 {
         let above = self.lines.iter().take(from.saturating_sub(1) as usize).rev();
-        let remarks = above.take_while(|line| line.iter().any(|(tint, _)| *tint == Tint::Comment));
-        from - remarks.count() as u32
+        let comments = above.take_while(|line| line.iter().any(|(tint, _)| *tint == Tint::Comment));
+        from - comments.count() as u32
     }
 }
 

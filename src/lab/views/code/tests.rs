@@ -74,14 +74,14 @@ fn steps_go_to_what_the_same_node_handled() {
     let (before, _) = shown(&mut lab);
     assert!(before < now);
     assert_eq!((of(&lab, before), lab.run(Side::A).selected), (node, Some(Selected::Event(before))));
-    // The record ends at the playhead, so the run plays on to the next event.
+    // The trace ends at the playhead, so the run plays on to the next event.
     lab.apply(|lab| lab.views[Side::A].code.go_to_handled(&mut lab.workspace, Side::A, true));
     let (after, _) = shown(&mut lab);
     assert_eq!((after, of(&lab, after)), (now, node));
 }
 
 #[test]
-fn another_text_is_said_to_be_another() {
+fn a_source_file_that_differs_from_the_compiled_one_is_detected() {
     let mut lab = played(800);
     shown(&mut lab);
     let path = lab.views[Side::A].code.function().expect("a function").path;

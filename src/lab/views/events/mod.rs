@@ -1,8 +1,7 @@
-//! The events in the list: all up to the playhead, or those that match a filter. Only the events in view are put into
-//! words.
+//! The event log: all events up to the playhead, or those that match a filter. Only the events in view are formatted.
 //!
-//! A batch of events is searched at a time, within what a frame may cost. So the record may hold a million events, and
-//! the page stays smooth while it is searched.
+//! Events are searched in batches, within each frame's time budget, so the page stays smooth even if the trace holds a million
+//! events.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +20,7 @@ use crate::units;
 use crate::views::causality::endpoint_of;
 
 const BATCH: usize = 256;
-/// The most rows of the list, because browsers can't scroll a taller one. The newest stay.
+/// The maximum number of rows, because browsers can't scroll a taller list. The newest are kept.
 const ROWS: usize = 300_000;
 
 /// The kinds of events that can be hidden: the name in `data-kind`, and the text on the button.
@@ -53,7 +52,7 @@ pub fn kind(event: EventKind) -> &'static str {
     }
 }
 
-/// The endpoints that an event is about, first where it happened.
+/// The endpoints that an event involves, starting with the one where it happened.
 pub fn endpoints(event: EventKind, history: &History) -> [Option<Endpoint>; 2] {
     match event {
         EventKind::Sent { from, to, .. } => [Some(from), Some(to)],
@@ -65,12 +64,12 @@ pub fn endpoints(event: EventKind, history: &History) -> [Option<Endpoint>; 2] {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    /// Without these kinds.
+    /// The kinds of events to leave out.
     pub hidden: BTreeSet<&'static str>,
     pub endpoint: Option<Endpoint>,
-    /// Only those with this in their words.
+    /// Only events whose description contains this text.
     pub search: String,
-    /// Only those that this node notices.
+    /// Only events that this node can observe.
     pub eyes: Option<NodeId>,
 }
 
@@ -81,7 +80,7 @@ impl Filter {
             |endpoint| endpoints(event.kind, session.cluster().history()).contains(&Some(endpoint));
         !self.hidden.contains(kind(event.kind))
             && self.endpoint.is_none_or(is_there)
-            && self.eyes.is_none_or(|eyes| is_visible_to(event, eyes))
+            && self.eyes.is_none_or(|node| is_visible_to(event, node))
             && (search.is_empty() || describe_event(id, session, names).to_lowercase().contains(search))
     }
 }
@@ -92,7 +91,7 @@ pub struct EventLog {
     /// The filter that the matches belong to.
     done: Filter,
     known: usize,
-    /// How far the record was thinned when they were found.
+    /// How far the trace was thinned when the matches were found.
     whole_from: usize,
     matches: Vec<u32>,
     /// Whether the result of a search still has to be announced.
@@ -148,7 +147,7 @@ impl EventLog {
         self.matches.clear();
     }
 
-    /// Events that the record lost may come back as others.
+    /// Drops matches beyond the end of the trace, because different events may take their ids.
     pub(crate) fn truncate(&mut self, trace: &Trace) {
         if std::mem::replace(&mut self.whole_from, trace.whole_from()) != trace.whole_from() {
             self.invalidate();

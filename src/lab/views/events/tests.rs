@@ -1,4 +1,4 @@
-//! The list of events, compared with the record.
+//! The list of events, compared with the trace.
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
@@ -32,7 +32,7 @@ fn settle(lab: &mut Lab) -> usize {
 }
 
 #[test]
-fn closed_it_costs_nothing() {
+fn a_closed_list_costs_nothing() {
     let mut lab = open(50);
     lab.workspace.page.dock = None;
     lab.run_mut(Side::A).session.advance(Time(90_000_000), u64::MAX);
@@ -43,7 +43,7 @@ fn closed_it_costs_nothing() {
 }
 
 #[test]
-fn the_list_is_as_long_as_the_record() {
+fn the_list_is_as_long_as_the_trace() {
     let mut lab = open(2_000);
     let length = lab.run(Side::A).session.cluster().trace().len();
     assert!(length > 500, "{length}");
@@ -80,7 +80,7 @@ fn filters_and_search_find_what_is_there_and_nothing_else() {
 }
 
 #[test]
-fn a_search_is_done_in_slices_and_says_how_far_it_is() {
+fn a_search_runs_in_slices_and_reports_its_progress() {
     let mut lab = open(3_000);
     let length = lab.run(Side::A).session.cluster().trace().len();
     lab.views[Side::A].events.filter.search = "sent".to_owned();
@@ -93,7 +93,7 @@ fn a_search_is_done_in_slices_and_says_how_far_it_is() {
 }
 
 #[test]
-fn what_changed_while_the_list_was_closed_is_looked_through_again() {
+fn events_that_changed_while_the_list_was_closed_are_searched_again() {
     let mut lab = open(1_000);
     lab.views[Side::A].events.filter.hidden = ["sent"].into();
     settle(&mut lab);
@@ -110,7 +110,7 @@ fn what_changed_while_the_list_was_closed_is_looked_through_again() {
 }
 
 #[test]
-fn another_run_is_another_list() {
+fn a_new_run_resets_the_list() {
     let mut lab = open(1_000);
     lab.open_example(1);
     for _ in 0..2_000 {
@@ -120,7 +120,7 @@ fn another_run_is_another_list() {
 }
 
 #[test]
-fn nothing_is_listed_that_the_eyes_cannot_see() {
+fn a_nodes_viewpoint_lists_only_events_that_it_observes() {
     let mut lab = open(1_000);
     let all = lab.views[Side::A].events.matches.len();
     lab.run_mut(Side::A).viewpoint = Some(NodeId(0));

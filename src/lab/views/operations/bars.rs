@@ -1,5 +1,5 @@
-//! The timeline in pixels: a lane for each client, with overlapping operations stacked. Only what is in view is looked
-//! at, and no more is drawn than there is room for.
+//! The timeline in pixels: a lane for each client, with overlapping operations stacked. Only operations in view are visited,
+//! and only as many are drawn as fit.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
@@ -19,7 +19,7 @@ pub struct Bar {
     pub from: f64,
     pub to: f64,
     pub y: f64,
-    /// Where it may have taken effect.
+    /// The x coordinate of its linearization point.
     pub point: Option<f64>,
 }
 
@@ -32,7 +32,7 @@ pub struct Bars {
     pub axis: f64,
 }
 
-/// The operations in view. Those of broken promises and the selected one are always drawn.
+/// The operations in view. Witnesses of violated guarantees and the selected one are always drawn.
 pub fn bars(run: &Run, state: &Operations, window: &Window, selected: Option<OpId>) -> Bars {
     let mut drawn = Bars { axis: GAP / 2.0, ..Bars::default() };
     for rows in &state.lanes {
@@ -74,7 +74,7 @@ fn in_view<'a>(
     called.filter(move |operation| operation.returned.is_none_or(|at| at >= from))
 }
 
-/// Where an operation may have taken effect, if that is known and in view.
+/// The x coordinate of an operation's linearization point, if that is known and in view.
 fn point(run: &Run, points: &[(OpId, u64)], window: &Window, op: OpId) -> Option<f64> {
     let place = points.binary_search_by_key(&op, |(op, _)| *op).ok()?;
     let x = window.x(run.session.cluster().trace().get(points[place].1 as usize)?.at) + 2.0;

@@ -1,8 +1,8 @@
-//! Explains an operation: when it was called and answered, by which node, what it returned, whose write that was, and
-//! what else happened at the same time.
+//! Explains an operation: when it was called and answered, by which node, what it returned, whose write that was, and what else
+//! happened at the same time.
 //!
-//! An answer is called out of date only if that is certain: a newer write was acknowledged before the call, and was
-//! itself called after the returned write had been acknowledged.
+//! A result is called stale only if that is certain: a newer write was acknowledged before the call, and was itself called
+//! after the returned write had been acknowledged.
 
 use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{EventId, Value};
@@ -28,22 +28,22 @@ pub fn explained<'a>(run: &'a Run, operation: &Operation) -> (Vec<String>, Optio
     let source = source.and_then(|op| history.operations.get(op.index()));
     let is_certain = matches!(operation.outcome, Outcome::Read(_)) && !found.is_some_and(Value::is_forged);
     let lines = [
-        Some(course(run, operation)),
+        Some(describe_timing(run, operation)),
         result(run, operation),
         found.map(|value| origin(run, operation, value, source)),
         is_certain.then(|| newer(run, operation, source)).flatten(),
-        Some(meanwhile(run, operation)),
+        Some(describe_concurrent(run, operation)),
     ];
     (lines.into_iter().flatten().collect(), source)
 }
 
 /// When it was called and answered, and by which node.
-fn course(run: &Run, operation: &Operation) -> String {
+fn describe_timing(run: &Run, operation: &Operation) -> String {
     let called = units::playhead(operation.invoked);
     let trace = run.session.cluster().trace();
     let end = trace.get(operation.returned_event.index()).and_then(|end| trace.get(end.cause.index()));
     let Some(asked) = operation.node else {
-        let age = end.map_or(Span::ZERO, |told| operation.invoked.since(told.at));
+        let age = end.map_or(Span::ZERO, |response| operation.invoked.since(response.at));
         return texts::was_cached(&called, run.names.client(operation.client), units::span(age));
     };
     let asked = run.names.node(asked);
@@ -65,7 +65,7 @@ fn course(run: &Run, operation: &Operation) -> String {
     }
 }
 
-/// The outcome, except the one value of a read.
+/// Describes the outcome, unless it is the single value of a read.
 fn result(run: &Run, operation: &Operation) -> Option<String> {
     Some(match operation.outcome {
         Outcome::Pending | Outcome::Read(Some(_)) => return None,
@@ -83,11 +83,11 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
 
 /// The write that a returned value came from.
 fn origin(run: &Run, read: &Operation, value: Value, source: Option<&Operation>) -> String {
-    let told = describe::stored_value(run.session.cluster().history(), read.call.key(), value);
+    let value_text = describe::stored_value(run.session.cluster().history(), read.call.key(), value);
     if value.is_forged() {
         return texts::MADE_UP.to_owned();
     }
-    let Some(write) = source else { return texts::returned(&told) };
+    let Some(write) = source else { return texts::returned(&value_text) };
     let writer = run.names.client(write.client);
     let called = units::playhead(write.invoked);
     let acknowledged = match write.returned.filter(|_| write.outcome.is_success()) {
@@ -98,10 +98,10 @@ fn origin(run: &Run, read: &Operation, value: Value, source: Option<&Operation>)
         Some(at) => texts::acknowledged_after(units::playhead(at)),
         None => texts::NOT_ACKNOWLEDGED.to_owned(),
     };
-    texts::returned_write(&told, writer, &called, &acknowledged)
+    texts::returned_write(&value_text, writer, &called, &acknowledged)
 }
 
-/// A write that was certainly newer than what was returned.
+/// A write that was certainly newer than the returned value.
 fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<String> {
     if source.is_some_and(|source| source.returned.is_none()) {
         return None;
@@ -119,7 +119,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
     Some(texts::out_of_date(writer, &value, &at))
 }
 
-fn meanwhile(run: &Run, operation: &Operation) -> String {
+fn describe_concurrent(run: &Run, operation: &Operation) -> String {
     let history = run.session.cluster().history();
     let end = operation.returned.map_or(EventId::NONE, |_| operation.returned_event);
     let near = &history.operations[operation.id.index().saturating_sub(LOOK_BACK)..];

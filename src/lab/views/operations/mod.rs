@@ -1,6 +1,6 @@
-//! The timeline of the operations: a lane for each client, the broken promises, and a moment at which each operation
-//! may have taken effect. In the order of these moments a single copy would have given the same answers (Herlihy and
-//! Wing, 1990).
+//! The timeline of the operations: a lane for each client, the violated guarantees, and each operation's linearization point. A
+//! single replica that ran the operations in the order of these points would have given the same responses (Herlihy and Wing,
+//! 1990).
 
 pub mod bars;
 pub mod card;
@@ -14,24 +14,24 @@ use crate::page::outbox::Outbox;
 use crate::run::Run;
 use crate::run::selection::Selected;
 
-/// In a longer history the moments of taking effect are not looked up.
-const JUDGED: usize = 20_000;
+/// For a longer history, linearization points are not computed.
+const MAX_OPERATIONS: usize = 20_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct Operations {
     /// By client: rows of operations that don't overlap, in order of time.
     lanes: Vec<Vec<Vec<OpId>>>,
     seen: usize,
-    /// Their titles, and how they are broken.
+    /// The title and the witness of each violated guarantee.
     broken: Vec<(&'static str, Witness)>,
     linearizable: Option<bool>,
-    /// The event at which each operation may have taken effect. Empty if the history is not linearizable, or long.
+    /// The event at which each operation may have taken effect. Empty if the history is not linearizable, or too long.
     points: Vec<(OpId, u64)>,
-    /// The length of the record that they belong to.
+    /// The length of the trace when `points` was computed.
     points_of: Option<usize>,
 }
 
-/// Whether an operation has a bar of its own. The first part of a query stands for all.
+/// Whether an operation has a bar of its own. The first part of a query represents the whole query.
 fn is_bar(operation: &Operation, history: &History) -> bool {
     let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
     query.is_none_or(|query| query.first == operation.id)
@@ -54,7 +54,7 @@ impl Operations {
         *self = Self::default();
     }
 
-    /// The history has this length now. If it got shorter, it is read from its start.
+    /// Starts over if the history has become shorter.
     pub(crate) fn truncate(&mut self, history: &History) {
         if history.operations.len() < self.seen {
             self.invalidate();
@@ -88,18 +88,19 @@ impl Operations {
                 self.broken.push((netsplit_checkers::title(name).unwrap_or_default(), witness.clone()));
             }
         }
-        let machine = session.cluster();
-        let is_judged = self.linearizable == Some(true) && machine.history().operations.len() <= JUDGED;
-        let length = is_judged.then_some(machine.trace().len());
+        let cluster = session.cluster();
+        let has_points =
+            self.linearizable == Some(true) && cluster.history().operations.len() <= MAX_OPERATIONS;
+        let length = has_points.then_some(cluster.trace().len());
         if length != self.points_of {
             self.points_of = length;
-            let points = if is_judged { session.linearization_points() } else { Vec::new() };
+            let points = if has_points { session.linearization_points() } else { Vec::new() };
             self.points = points.iter().map(|point| (point.operation, point.event)).collect();
             self.points.put_in_order();
         }
     }
 
-    /// An operation goes into the first row that is free when it is called.
+    /// Puts each new operation into the first row that is free when it is called.
     fn stack(&mut self, history: &History, clients: usize) {
         self.lanes.resize(clients, Vec::new());
         for operation in history.operations[self.seen..].iter().filter(|one| is_bar(one, history)) {
@@ -122,7 +123,7 @@ impl Operations {
         self.broken.iter().any(|(_, witness)| witness.operations.contains(&op))
     }
 
-    /// The next operation in its lane or the one before; or the nearest one in the next lane below or above.
+    /// The next or previous operation in the same lane, or the nearest one in the lane below or above.
     pub(crate) fn beside(&self, from: &Operation, on: isize, down: isize, history: &History) -> Option<OpId> {
         if down != 0 {
             let lanes = (1..)

@@ -57,7 +57,7 @@ fn every_operation_is_a_bar_from_its_call_to_its_answer() {
 }
 
 #[test]
-fn a_linearizable_history_has_a_moment_on_every_answered_bar() {
+fn a_linearizable_history_has_a_point_on_every_completed_bar() {
     let lab = opened(600);
     assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
     let bars = draw(&lab).bars;
@@ -71,7 +71,7 @@ fn a_linearizable_history_has_a_moment_on_every_answered_bar() {
 }
 
 #[test]
-fn a_read_of_an_old_value_is_marked_and_explained() {
+fn a_stale_read_is_marked_and_explained() {
     let mut lab = opened(0);
     // Reads go to any replica, and writes wait for none.
     lab.open_example(1);
@@ -81,7 +81,7 @@ fn a_read_of_an_old_value_is_marked_and_explained() {
     let witness = history(&lab).iter().rfind(|op| operations.is_witness(op.id)).expect("a witness");
     let drawn = draw(&lab).bars;
     assert!(drawn.iter().any(|bar| bar.op == witness.id));
-    // A read is called out of date exactly if the history proves it, by trying every write.
+    // A read is called stale if and only if the history proves it. The test checks that by trying every write.
     let mut stale = 0;
     for read in history(&lab) {
         let Outcome::Read(value) = read.outcome else { continue };
@@ -102,7 +102,7 @@ fn a_read_of_an_old_value_is_marked_and_explained() {
 }
 
 #[test]
-fn a_fresh_read_is_not_called_out_of_date() {
+fn a_fresh_read_is_not_called_stale() {
     let lab = opened(1_500);
     assert_eq!(lab.views[Side::A].operations.linearizable, Some(true));
     let reads = || history(&lab).iter().filter(|op| matches!(op.outcome, Outcome::Read(_)));
@@ -131,7 +131,7 @@ fn keys_lead_to_the_operations_of_a_client_and_to_the_next() {
 }
 
 #[test]
-fn a_history_that_lost_its_end_is_followed() {
+fn the_timeline_follows_a_truncated_history() {
     let mut lab = opened(900);
     lab.scrub(Time(200_000_000));
     lab.act_by_menu(Action::Crash(NodeId(0)));

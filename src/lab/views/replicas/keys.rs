@@ -24,13 +24,13 @@ pub enum State {
     Missing,
     /// As new as the newest, but with other siblings or other elements of a set.
     Differs,
-    /// The node will throw it away as soon as it hears from the new leader.
+    /// The node will discard it as soon as it hears from the new leader.
     Doomed,
     NotHere,
 }
 
 impl State {
-    /// Its name, and a sign and a text if something is off.
+    /// Its name, and a symbol and a label if something is wrong.
     pub fn words(self) -> (&'static str, Option<(&'static str, &'static str)>) {
         match self {
             Self::Newest => ("newest", None),
@@ -43,7 +43,7 @@ impl State {
     }
 }
 
-/// What a node holds of a key, and how that compares.
+/// A node's values for a key, and how they compare with the other replicas.
 pub type Cell<'a> = (&'a [KeyView], State);
 
 #[derive(Clone, Debug)]
@@ -62,7 +62,7 @@ pub struct Keys<'a> {
     pub differing: usize,
 }
 
-/// The keys of these nodes that are to be shown. `logs` tells what will be thrown away.
+/// The current page of these nodes' keys. `logs` determines which values will be discarded.
 pub fn keys<'a>(nodes: &[&'a NodeFrame], logs: &Logs, data: &Replicas) -> Keys<'a> {
     let map = newest_map(nodes);
     let mut keys = Keys::default();
@@ -81,11 +81,11 @@ pub fn keys<'a>(nodes: &[&'a NodeFrame], logs: &Logs, data: &Replicas) -> Keys<'
             part.is_none_or(|part| part.has(key))
                 && owners.is_none_or(|owners| owners.contains(&nodes[place].id))
         };
-        let goes = |place: usize| {
+        let is_doomed = |place: usize| {
             let mut held = cells[place].iter();
             held.any(|view| logs.is_doomed(nodes[place].id, view.version))
         };
-        let states = states(&cells, &owns, &goes);
+        let states = states(&cells, &owns, &is_doomed);
         // A node that is down may well have old data. That doesn't count as a difference.
         let is_off =
             |(state, node): (&State, &&NodeFrame)| node.status != Status::Down && state.words().1.is_some();
@@ -119,8 +119,12 @@ fn newest_map<'a>(nodes: &[&'a NodeFrame]) -> Option<&'a ShardMap> {
     kept.or_else(|| views().max_by_key(|view| view.map.version)).map(|view| &*view.map)
 }
 
-/// `owns`: whose replicas count. `goes`: what will be thrown away.
-fn states(cells: &[&[KeyView]], owns: &dyn Fn(usize) -> bool, goes: &dyn Fn(usize) -> bool) -> Vec<State> {
+/// `owns` says whether a node's replica counts, and `is_doomed` whether its value will be discarded.
+fn states(
+    cells: &[&[KeyView]],
+    owns: &dyn Fn(usize) -> bool,
+    is_doomed: &dyn Fn(usize) -> bool,
+) -> Vec<State> {
     let places = || (0..cells.len()).filter(|place| owns(*place));
     // Almost always all replicas hold the same value.
     if let Some([first]) = places().next().map(|place| cells[place])
@@ -135,14 +139,14 @@ fn states(cells: &[&[KeyView]], owns: &dyn Fn(usize) -> bool, goes: &dyn Fn(usiz
         (cell.iter().map(|view| view.version).max(), ops)
     };
     let held: Vec<(Option<Version>, Vec<OpId>)> = cells.iter().map(held).collect();
-    let places = || places().filter(|place| !goes(*place));
+    let places = || places().filter(|place| !is_doomed(*place));
     let newest = places().map(|place| held[place].0).max().flatten();
     // Several replicas may hold the newest version and still differ in siblings or elements. The majority decides.
     let votes = |one: &usize| places().filter(|other| held[*other] == held[*one]).count();
     let most = places().filter(|place| held[*place].0 == newest).max_by_key(votes);
     let state = |place| match &held[place] {
         _ if !owns(place) => State::NotHere,
-        _ if goes(place) => State::Doomed,
+        _ if is_doomed(place) => State::Doomed,
         (None, _) if newest.is_some() => State::Missing,
         (mine, _) if *mine < newest => State::Older,
         mine if most.is_some_and(|most| held[most] != *mine) => State::Differs,
@@ -175,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn cells_are_compared_with_the_newest_copy() {
+    fn cells_are_compared_with_the_newest_replica() {
         let (new, old) = ([view(0, 5, 2)], [view(0, 3, 1)]);
         let row: [&[KeyView]; 3] = [&new, &old, &[]];
         assert_eq!(states(&row, &all, &none), [State::Newest, State::Older, State::Missing]);
@@ -183,13 +187,13 @@ mod tests {
         let owns = |place: usize| place > 0;
         assert_eq!(states(&row, &owns, &none), [State::NotHere, State::Newest, State::Missing]);
         assert_eq!(states(&[&[], &[]], &all, &none), [State::Newest, State::Newest]);
-        // What will be thrown away is never the newest, whatever its version.
-        let goes = |place: usize| place == 0;
-        assert_eq!(states(&row, &all, &goes), [State::Doomed, State::Newest, State::Missing]);
+        // A value that will be discarded is never the newest, whatever its version.
+        let is_doomed = |place: usize| place == 0;
+        assert_eq!(states(&row, &all, &is_doomed), [State::Doomed, State::Newest, State::Missing]);
     }
 
     #[test]
-    fn of_copies_as_new_as_each_other_most_decide() {
+    fn the_majority_decides_among_equally_new_replicas() {
         let (both, one) = ([view(0, 3, 1), view(0, 5, 2)], [view(0, 5, 2)]);
         assert_eq!(
             states(&[&both, &one, &both], &all, &none),

@@ -14,7 +14,7 @@ const BEFORE: usize = 3;
 pub enum State {
     /// No other log disagrees.
     Agrees,
-    /// Another log disagrees, and it is open which of them stays.
+    /// Another log disagrees, and it is undecided which entry will survive.
     Conflicts,
     /// It will be overwritten by the current leader's log.
     Doomed,
@@ -56,13 +56,15 @@ impl Logs {
 
     fn new(logs: Vec<(NodeId, LogView)>, leader: Option<NodeId>) -> Self {
         let leading = logs.iter().find(|(node, _)| Some(*node) == leader).map(|(_, log)| log);
-        let doomed = |log| leading.and_then(|leading| overruled(leading, log)).unwrap_or(u64::MAX);
+        let doomed = |log| leading.and_then(|leading| first_overwritten(leading, log)).unwrap_or(u64::MAX);
         let doomed: Vec<u64> = logs.iter().map(|(_, log)| doomed(log)).collect();
         let mut conflicts = vec![u64::MAX; logs.len()];
         for (a, (_, one)) in logs.iter().enumerate() {
             for (b, (_, other)) in logs.iter().enumerate().take(a) {
                 // Doomed entries conflict with nothing.
-                if let Some(index) = parting(one, other).filter(|index| *index < doomed[a].min(doomed[b])) {
+                if let Some(index) =
+                    first_difference(one, other).filter(|index| *index < doomed[a].min(doomed[b]))
+                {
                     conflicts[a] = conflicts[a].min(index);
                     conflicts[b] = conflicts[b].min(index);
                 }
@@ -145,7 +147,7 @@ fn at(log: &LogView, index: u64) -> Option<&EntryView> {
     log.entries.get(usize::try_from(index.checked_sub(first)?).ok()?)
 }
 
-fn parting(one: &LogView, other: &LogView) -> Option<u64> {
+fn first_difference(one: &LogView, other: &LogView) -> Option<u64> {
     let from = one.entries.first()?.index.max(other.entries.first()?.index);
     let tail = |log: &LogView| log.entries.partition_point(|entry| entry.index < from);
     let both = one.entries[tail(one)..].iter().zip(&other.entries[tail(other)..]);
@@ -153,14 +155,14 @@ fn parting(one: &LogView, other: &LogView) -> Option<u64> {
     differ.next().map(|(entry, _)| entry.index)
 }
 
-/// The first index that the leader will overwrite. Snapshots may hide part of either log; then a newer term of the
-/// leader tells, or an end beyond the leader's.
-fn overruled(leading: &LogView, log: &LogView) -> Option<u64> {
+/// The first index that the leader will overwrite. Snapshots may hide part of either log. In that case the evidence is an entry
+/// of the leader with a newer term, or a log that is longer than the leader's.
+fn first_overwritten(leading: &LogView, log: &LogView) -> Option<u64> {
     let (last, end) = (log.entries.last()?, leading.entries.last()?.index);
     let newer = |entry: &&EntryView| entry.term > last.term && entry.index <= last.index;
     let newer = leading.entries.iter().find(newer).map(|entry| entry.index);
     let beyond = (last.index > end).then_some(end + 1);
-    [parting(leading, log), newer, beyond].into_iter().flatten().min()
+    [first_difference(leading, log), newer, beyond].into_iter().flatten().min()
 }
 
 #[cfg(test)]
@@ -191,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_leader_has_not_got_is_doomed_and_without_one_nobody_can_tell() {
+    fn entries_that_the_leader_lacks_are_doomed_and_without_a_leader_they_conflict() {
         let all = [log(1, &[1, 2, 3]), log(1, &[1, 1, 1]), log(1, &[1, 2])];
         let (agrees, conflicts, doomed) = (Some(State::Agrees), Some(State::Conflicts), Some(State::Doomed));
         let led = logs(&all, Some(2));
@@ -216,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_log_is_there_and_it_opens_where_two_part() {
+    fn the_whole_log_is_listed_and_opens_where_two_logs_diverge() {
         let (long, mut other) = (log(1, &[1; 400]), log(41, &[1; 300]));
         let same = logs(&[long.clone(), other.clone()], Some(0));
         assert_eq!(same.page(None), Page { from: 400 - PAGE, listed: 400, follows: true });

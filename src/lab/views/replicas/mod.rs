@@ -9,7 +9,7 @@ pub struct Replicas {
     logs: bool,
     differing: bool,
     from: usize,
-    /// The first log entry in view; `None`: it follows the run.
+    /// The first log entry in view; `None` follows the run.
     log_from: Option<usize>,
 }
 

@@ -30,7 +30,7 @@ fn table(lab: &Lab) -> Keys<'_> {
 }
 
 #[test]
-fn the_cells_are_what_the_copies_hold() {
+fn the_cells_are_what_the_replicas_hold() {
     assert!(table(&page(1, 0)).rows.is_empty());
     let lab = page(1, 400);
     let table = table(&lab);
@@ -45,7 +45,7 @@ fn the_cells_are_what_the_copies_hold() {
 }
 
 #[test]
-fn a_copy_that_lags_is_marked_and_the_filter_finds_it() {
+fn a_replica_that_lags_is_marked_and_the_filter_finds_it() {
     let mut lab = page(1, 300);
     lab.act_by_menu(Action::Isolate(NodeId(1).into()));
     play_to(&mut lab, 900);
@@ -64,7 +64,7 @@ fn a_copy_that_lags_is_marked_and_the_filter_finds_it() {
     // A node that is down shows its disk, which doesn't count as a difference.
     lab.act_by_menu(Action::Crash(NodeId(1)));
     assert_eq!(table(&lab).differing, 0);
-    // A single node differs from nobody.
+    // A single node has nothing to differ from.
     let nodes = [&lab.run(Side::A).frame.nodes[2]];
     let alone = keys(&nodes, &Logs::default(), &lab.views[Side::A].replicas);
     assert!(alone.differing == 0 && alone.rows.iter().all(|row| row.cells.len() == 1));
@@ -86,7 +86,7 @@ fn what_changed_at_the_latest_event_is_new() {
 }
 
 #[test]
-fn where_the_data_is_split_only_owners_have_a_cell() {
+fn with_sharding_only_owners_have_a_cell() {
     let title = "Shard and replicate: A, B and C";
     let number = crate::examples::ALL.iter().position(|example| example.title == title);
     let lab = page(number.expect("there is such an example"), 800);
@@ -96,7 +96,7 @@ fn where_the_data_is_split_only_owners_have_a_cell() {
 }
 
 #[test]
-fn of_ten_thousand_keys_one_page_is_in_the_page() {
+fn ten_thousand_keys_are_shown_one_page_at_a_time() {
     let mut lab = page(1, 300);
     let pattern = lab.run(Side::A).frame.nodes[0].replica.keys[0];
     for node in &mut lab.run_mut(Side::A).frame.nodes {

@@ -1,5 +1,5 @@
-//! The trouble on each line of the space-time diagram: when a node was down or paused, and when a link of an endpoint was
-//! cut. The time bar tells when something was wrong, and these tell where.
+//! The faults on each line of the space-time diagram: when a node was down or paused, and when one of an endpoint's links was
+//! cut. The time bar shows when something was wrong, and these bands show where.
 
 use netsplit_scenario::describe::fault_spans::{self, Fault, FaultCategory};
 use netsplit_scenario::model::Scenario;
@@ -7,7 +7,7 @@ use netsplit_scenario::model::names::Names;
 use netsplit_sim::time::Time;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct EndpointTrouble {
+pub(super) struct EndpointFault {
     /// Nodes first, then clients.
     pub(super) line: usize,
     pub(super) from: Time,
@@ -16,20 +16,20 @@ pub(super) struct EndpointTrouble {
     pub(super) kind: FaultCategory,
 }
 
-pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
+pub(super) fn faults(scenario: &Scenario) -> Vec<EndpointFault> {
     let endpoints = Names::of(scenario).endpoints();
-    let mut troubles: Vec<EndpointTrouble> = Vec::new();
+    let mut faults: Vec<EndpointFault> = Vec::new();
     let mut cuts = fault_spans::Cuts::new();
     for step in &scenario.script {
         for action in scenario.expand_sites(&step.action) {
             fault_spans::update_cuts(&mut cuts, &endpoints, &action);
         }
         for (line, endpoint) in endpoints.iter().enumerate() {
-            let open = troubles.iter_mut().find(|trouble| trouble.line == line && trouble.to == Time::MAX);
+            let open = faults.iter_mut().find(|span| span.line == line && span.to == Time::MAX);
             match (open, cuts.iter().any(|(a, b)| a == endpoint || b == endpoint)) {
-                (Some(trouble), false) => trouble.to = step.at,
+                (Some(span), false) => span.to = step.at,
                 (None, true) => {
-                    troubles.push(EndpointTrouble {
+                    faults.push(EndpointFault {
                         line,
                         from: step.at,
                         to: Time::MAX,
@@ -40,15 +40,15 @@ pub(super) fn troubles(scenario: &Scenario) -> Vec<EndpointTrouble> {
             }
         }
     }
-    for fault_spans::FaultSpan { from, to, category: trouble, fault, endpoint, .. } in
+    for fault_spans::FaultSpan { from, to, category: kind, fault, endpoint, .. } in
         fault_spans::fault_spans(scenario)
     {
         let line = endpoints.iter().position(|known| Some(*known) == endpoint);
         if let (Fault::Down | Fault::Paused, Some(line)) = (fault, line) {
-            troubles.push(EndpointTrouble { line, from, to, kind: trouble });
+            faults.push(EndpointFault { line, from, to, kind });
         }
     }
-    troubles
+    faults
 }
 
 #[cfg(test)]
@@ -77,9 +77,8 @@ mod tests {
             script: steps.into_iter().map(|(at, action)| Step { at: Time(at), action }).collect(),
             ..Scenario::default()
         };
-        let found = troubles(&scenario);
-        let found: Vec<_> =
-            found.iter().map(|trouble| (trouble.line, trouble.from.0, trouble.to.0, trouble.kind)).collect();
+        let found = faults(&scenario);
+        let found: Vec<_> = found.iter().map(|span| (span.line, span.from.0, span.to.0, span.kind)).collect();
         assert_eq!(
             found,
             [

@@ -9,10 +9,10 @@ use netsplit_scenario::describe::fault_spans::FaultCategory;
 use crate::geometry::{Point, Size};
 use crate::markup::escaped;
 
-/// An index of [`COLOURS`].
+/// An index into [`COLOURS`].
 pub type Colour = usize;
 
-/// The names in the style sheet, and the colours on light paper. The kinds of messages come first.
+/// The CSS variables and their colours in the light theme. The kinds of messages come first.
 pub const COLOURS: [(&str, &str); 21] = [
     ("--kind-0", "#4a4742"),
     ("--kind-1", "#1d1c1a"),
@@ -58,16 +58,16 @@ pub trait Pen {
     fn rect(&mut self, left: f64, top: f64, width: f64, height: f64);
     fn circle(&mut self, middle: Point, radius: f64);
     /// Fills the path and draws its outline with this width, both with this opacity, and starts another.
-    fn paint(&mut self, fill: Option<Colour>, line: Option<(Colour, f64)>, strength: f64);
+    fn paint(&mut self, fill: Option<Colour>, line: Option<(Colour, f64)>, opacity: f64);
     fn dash(&mut self, on: bool);
-    /// Writes from a point on, or centred on it.
-    fn write(&mut self, text: &str, at: Point, around: bool, colour: Colour);
+    /// Writes text that starts at a point, or is centred on it.
+    fn write(&mut self, text: &str, at: Point, is_centred: bool, colour: Colour);
 }
 
 pub fn draw(picture: &Picture, pen: &mut dyn Pen) {
-    let upright = |x: f64, to: f64| [Point::new(x, 0.0), Point::new(x, to)];
+    let vertical = |x: f64, to: f64| [Point::new(x, 0.0), Point::new(x, to)];
     let below = picture.axis + 15.0;
-    picture.ticks.iter().for_each(|(x, _)| pen.line(&upright(*x, picture.axis + 3.0)));
+    picture.ticks.iter().for_each(|(x, _)| pen.line(&vertical(*x, picture.axis + 3.0)));
     pen.paint(None, Some((RULE, 1.0)), 1.0);
     pen.write("ms", Point::new(2.0, below), false, FAINT);
     // Numbers at the edges would be cut off.
@@ -86,19 +86,19 @@ pub fn draw(picture: &Picture, pen: &mut dyn Pen) {
     for band in &picture.bands {
         let looks: &[(Colour, f64)] = match band.trouble {
             FaultCategory::Cut => &[(BAD, 0.12)],
-            // The line is broken while a node is down.
+            // The line is interrupted while a node is down.
             FaultCategory::Down => &[(PAPER, 1.0), (BAD, 0.28)],
             FaultCategory::Paused | FaultCategory::Other => &[(FAINT, 0.3)],
         };
-        for (colour, strength) in looks {
+        for (colour, opacity) in looks {
             pen.rect(band.from, band.y - band.height / 2.0, band.to - band.from, band.height);
-            pen.paint(Some(*colour), None, *strength);
+            pen.paint(Some(*colour), None, *opacity);
         }
     }
     arrows(picture, pen);
     dots(picture, pen);
     if let Some(x) = picture.playhead {
-        pen.line(&upright(x, picture.axis));
+        pen.line(&vertical(x, picture.axis));
         pen.paint(None, Some((ACCENT, 1.5)), 1.0);
     }
 }
@@ -131,7 +131,7 @@ fn arrows(picture: &Picture, pen: &mut dyn Pen) {
     let has_heads = picture.arrows.len() <= HEADS;
     let kind = |arrow: &Arrow| usize::from(arrow.outline).min(KINDS - 1);
     for arrows in by_look(&picture.arrows, |arrow| arrow.role as usize * KINDS + kind(arrow)) {
-        let (colour, width, strength) = look(arrows[0].role);
+        let (colour, width, opacity) = look(arrows[0].role);
         for Arrow { from, to, tip, .. } in &arrows {
             pen.line(&[*from, *to]);
             let length = from.distance(*to);
@@ -141,14 +141,14 @@ fn arrows(picture: &Picture, pen: &mut dyn Pen) {
                 pen.line(&[left, *to, Point::new(to.x - x + y * 0.45, to.y - y - x * 0.45)]);
             }
         }
-        pen.paint(None, Some((colour.unwrap_or(kind(arrows[0])), width)), strength);
+        pen.paint(None, Some((colour.unwrap_or(kind(arrows[0])), width)), opacity);
         let mut lost = arrows.iter().filter(|arrow| arrow.tip == Tip::Lost).peekable();
         if lost.peek().is_some() {
             for Arrow { to: Point { x, y }, .. } in lost {
                 pen.line(&[Point::new(x - 3.5, y - 3.5), Point::new(x + 3.5, y + 3.5)]);
                 pen.line(&[Point::new(x + 3.5, y - 3.5), Point::new(x - 3.5, y + 3.5)]);
             }
-            pen.paint(None, Some((BAD, 2.0)), strength);
+            pen.paint(None, Some((BAD, 2.0)), opacity);
         }
     }
 }
@@ -159,7 +159,7 @@ fn dots(picture: &Picture, pen: &mut dyn Pen) {
         if has_room || role == Role::Selected { shape } else { Shape::Speck }
     };
     for dots in by_look(&picture.dots, |dot| dot.role as usize * 6 + shape(dot.role, dot.shape) as usize) {
-        let (colour, _, strength) = look(dots[0].role);
+        let (colour, _, opacity) = look(dots[0].role);
         let colour = colour.unwrap_or(INK);
         let shape = shape(dots[0].role, dots[0].shape);
         for dot in &dots {
@@ -178,16 +178,16 @@ fn dots(picture: &Picture, pen: &mut dyn Pen) {
             }
         }
         let is_ring = shape == Shape::Ring;
-        pen.paint(Some(if is_ring { PAPER } else { colour }), is_ring.then_some((colour, 1.5)), strength);
+        pen.paint(Some(if is_ring { PAPER } else { colour }), is_ring.then_some((colour, 1.5)), opacity);
     }
-    // The selected event has a ring too, because colour alone is not enough for everybody.
+    // The selected event has a ring too, because colour alone is not enough for every user.
     for dot in picture.dots.iter().filter(|dot| dot.role == Role::Selected) {
         pen.circle(dot.at, 8.0);
         pen.paint(None, Some((INK, 2.0)), 1.0);
     }
 }
 
-/// The diagram as an SVG that stands alone, on light paper.
+/// The diagram as a standalone SVG, in the light theme.
 pub fn svg(picture: &Picture, words: &str) -> String {
     let Size { width, height } = picture.size;
     format!(
@@ -200,7 +200,7 @@ pub fn svg(picture: &Picture, words: &str) -> String {
     )
 }
 
-/// What `draw` draws, as part of an SVG.
+/// Returns the output of `draw` as an SVG fragment.
 pub fn drawn(draw: impl FnOnce(&mut dyn Pen)) -> String {
     let mut file = File::default();
     draw(&mut file);
@@ -234,13 +234,13 @@ impl Pen for File {
         );
     }
 
-    fn paint(&mut self, fill: Option<Colour>, line: Option<(Colour, f64)>, strength: f64) {
+    fn paint(&mut self, fill: Option<Colour>, line: Option<(Colour, f64)>, opacity: f64) {
         let path = std::mem::take(&mut self.path);
         if path.is_empty() {
             return;
         }
         let fill = fill.map_or("none", |colour| COLOURS[colour].1);
-        let _ = write!(self.text, "<path d=\"{path}\" fill=\"{fill}\" opacity=\"{strength}\"");
+        let _ = write!(self.text, "<path d=\"{path}\" fill=\"{fill}\" opacity=\"{opacity}\"");
         if let Some((colour, width)) = line {
             let colour = COLOURS[colour].1;
             let _ = write!(self.text, " stroke=\"{colour}\" stroke-width=\"{width}\"{}", self.dashes);
@@ -252,8 +252,8 @@ impl Pen for File {
         self.dashes = if on { " stroke-dasharray=\"2 3\"" } else { "" };
     }
 
-    fn write(&mut self, text: &str, Point { x, y }: Point, around: bool, colour: Colour) {
-        let (anchor, colour) = (if around { "middle" } else { "start" }, COLOURS[colour].1);
+    fn write(&mut self, text: &str, Point { x, y }: Point, is_centred: bool, colour: Colour) {
+        let (anchor, colour) = (if is_centred { "middle" } else { "start" }, COLOURS[colour].1);
         let _ = write!(
             self.text,
             "<text x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\" fill=\"{colour}\">{}</text>",

@@ -1,12 +1,12 @@
-//! An index of the record for the space-time diagram. It grows with the record and has the events of every line, where
-//! every message was sent and ended, and which events are routine. So a picture costs only what is in view, however
-//! long the run is. It leaves out the part that is thinned.
+//! An index of the trace for the space-time diagram. It grows with the trace, and holds the events of every line, the send and
+//! end events of every message, and which events are routine. So the cost of a picture depends only on what is in view, however
+//! long the run is. The thinned part of the trace is left out.
 //!
-//! **Routine** follows from the record, not from names. A node's timer is routine if it set itself: its cause, followed
-//! back to the last timer or operation, is the same timer of the same node, and the operation that started the chain is
-//! complete. Everything that follows from it up to the next timer is its round, such as heartbeats and their answers. A
-//! round is not routine if it has an effect: a replica shows a value, the protocol notes something, or a client learns
-//! something.
+//! Which events are **routine** is derived from the trace, not from names. A node's timer is routine if it set itself: its
+//! cause, followed back to the last timer or operation, is the same timer of the same node, and the operation that started the
+//! chain is complete. Everything that it causes up to the next timer is its round, such as heartbeats and their replies. A
+//! round is not routine if it has an effect: a value becomes visible on a replica, the protocol notes something, or a client
+//! learns something.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -31,28 +31,28 @@ pub(crate) struct Index {
     /// By event: the timer event that it goes back to, or [`CALLED`] and the event of a call. For a timer event: the
     /// call that started its chain.
     origin: Tail<u32>,
-    beats: BTreeSet<u32>,
+    periodic_timers: BTreeSet<u32>,
     /// Timer events whose round had an effect, with the first event that did.
-    news: BTreeMap<u32, u32>,
+    effects: BTreeMap<u32, u32>,
     pub(super) of_line: Vec<Vec<u32>>,
-    /// By message: the event of its sending, and of its first end or [`NONE`].
+    /// By message: its send event, and its first end event or [`NONE`].
     messages: Tail<(u32, u32)>,
     /// Further ends of duplicated messages.
-    copies: BTreeSet<(u32, u32)>,
+    duplicate_ends: BTreeSet<(u32, u32)>,
     /// By block of messages: the latest end.
     reach: Vec<u32>,
     pub(super) open: BTreeSet<u32>,
-    /// The shortest length of the record since the last update.
+    /// The shortest length of the trace since the last update.
     shortest: usize,
 }
 
 impl Index {
-    /// The record has this length now. What it lost is removed at the next update.
+    /// Notes the trace's current length. Events beyond it are removed at the next update.
     pub(crate) fn truncate(&mut self, length: usize) {
         self.shortest = self.shortest.min(length);
     }
 
-    /// Takes in what is new. Returns whether something was removed.
+    /// Indexes the new events. Returns whether any were removed.
     pub(super) fn follow(&mut self, trace: &Trace, history: &History, nodes: usize, clients: usize) -> bool {
         let first = trace.whole_from();
         let is_other =
@@ -77,8 +77,8 @@ impl Index {
     fn cut(&mut self, length: u32) {
         self.lines.truncate(length as usize);
         self.origin.truncate(length as usize);
-        self.beats.retain(|timer| *timer < length);
-        self.news.retain(|timer, first| *timer < length && *first < length);
+        self.periodic_timers.retain(|timer| *timer < length);
+        self.effects.retain(|timer, first| *timer < length && *first < length);
         for events in &mut self.of_line {
             events.truncate(events.partition_point(|event| *event < length));
         }
@@ -86,7 +86,7 @@ impl Index {
         for (_, end) in self.messages.iter_mut().filter(|(_, end)| *end >= length) {
             *end = NONE;
         }
-        self.copies.retain(|(_, end)| *end < length);
+        self.duplicate_ends.retain(|(_, end)| *end < length);
         self.reach.fill(0);
         self.open.clear();
         let firsts = self
@@ -95,7 +95,7 @@ impl Index {
             .iter()
             .zip(self.messages.start() as u32..)
             .map(|((_, end), message)| (message, *end));
-        for (message, end) in firsts.chain(self.copies.iter().copied()) {
+        for (message, end) in firsts.chain(self.duplicate_ends.iter().copied()) {
             if end == NONE {
                 self.open.insert(message);
             } else {
@@ -127,7 +127,7 @@ impl Index {
             }
             _ => {}
         }
-        let comes_to_something = matches!(
+        let has_effect = matches!(
             event.kind,
             EventKind::Visible { .. }
                 | EventKind::Noted { .. }
@@ -135,8 +135,8 @@ impl Index {
                 | EventKind::Told { .. }
                 | EventKind::Retried { .. }
         );
-        if comes_to_something && origin < CALLED {
-            self.news.entry(origin).or_insert(id);
+        if has_effect && origin < CALLED {
+            self.effects.entry(origin).or_insert(id);
         }
     }
 
@@ -160,7 +160,7 @@ impl Index {
                 // The same timer of the same node again.
                 let root = self.origin.get(inherited as usize).copied().unwrap_or(NONE);
                 if !is_pending(root, id, trace, history) {
-                    self.beats.insert(id);
+                    self.periodic_timers.insert(id);
                 }
                 root
             }
@@ -173,7 +173,7 @@ impl Index {
         if *end == NONE {
             *end = id;
         } else {
-            self.copies.insert((message, id));
+            self.duplicate_ends.insert((message, id));
         }
         self.reach[message as usize / BLOCK] = id;
         self.open.remove(&message);
@@ -192,8 +192,8 @@ impl Index {
 
     pub(super) fn is_routine(&self, event: u32) -> bool {
         let of = || self.origin.get(event as usize).copied().unwrap_or(NONE);
-        let round = if self.beats.contains(&event) { event } else { of() };
-        self.beats.contains(&round) && !self.news.contains_key(&round)
+        let round = if self.periodic_timers.contains(&event) { event } else { of() };
+        self.periodic_timers.contains(&round) && !self.effects.contains_key(&round)
     }
 
     pub(super) fn sent(&self, message: MessageId) -> Option<EventId> {
@@ -202,8 +202,8 @@ impl Index {
 
     pub(super) fn ends(&self, message: MessageId) -> impl Iterator<Item = u32> {
         let first = self.messages.get(message.0 as usize).map(|(_, end)| *end).filter(|end| *end != NONE);
-        let copies = self.copies.range((message.0, 0)..=(message.0, NONE));
-        first.into_iter().chain(copies.map(|(_, end)| *end))
+        let duplicate_ends = self.duplicate_ends.range((message.0, 0)..=(message.0, NONE));
+        first.into_iter().chain(duplicate_ends.map(|(_, end)| *end))
     }
 
     pub(super) fn count(&self, events: &Range<u32>) -> usize {
@@ -211,8 +211,8 @@ impl Index {
         place(events.end) - place(events.start)
     }
 
-    /// The messages that were on their way during these events and have ended since. Only those whose number is a
-    /// multiple of `stride`.
+    /// The messages that were in flight during these events and have ended since. Only those whose number is a multiple of
+    /// `stride`.
     pub(super) fn ended(&self, events: &Range<u32>, stride: usize) -> impl Iterator<Item = u32> {
         let start = events.start;
         let last = self.messages.partition_point(|(sent, _)| *sent < events.end);
@@ -237,6 +237,6 @@ fn is_pending(root: u32, at: u32, trace: &Trace, history: &History) -> bool {
         Some(EventKind::Asked { query }) => queries.get(query.0 as usize).map(|query| query.returned_event),
         _ => None,
     };
-    // An end that is not known yet comes later.
+    // An operation without a known end is still pending.
     returned.is_none_or(|returned| returned.0 >= at)
 }

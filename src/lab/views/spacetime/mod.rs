@@ -1,13 +1,13 @@
-//! The space-time diagram (Lamport, 1978): a line for every node and client with time to the right, an arrow for every
-//! message, and a dot for every event. Selecting an event shows what could have influenced it, what may depend on it,
-//! and what is concurrent.
+//! The space-time diagram (Lamport, 1978): a line for every node and client with time to the right, an arrow for every message,
+//! and a dot for every event. Selecting an event shows what could have influenced it, what may depend on it, and what is
+//! concurrent.
 //!
-//! The picture is plain data in pixels ([`picture`]). It is drawn on a canvas in every frame, or into a file
-//! ([`drawing`]). An index of the record ([`index`]) also decides what is routine and can be hidden. The timeline of
-//! the operations shows the same window of time ([`crate::views::time_window`]).
+//! The picture is plain data in pixels ([`picture`]). It is drawn on a canvas in every frame, or into a file ([`drawing`]). An
+//! index of the trace ([`index`]) also decides what is routine and can be hidden. The timeline of the operations shows the same
+//! window of time ([`crate::views::time_window`]).
 //!
-//! The record ends at the playhead, so the future of an event is its future so far. Through the eyes of a node only its
-//! own events are shown, without arrows: a node does not know where its messages go.
+//! The trace ends at the playhead, so the future of an event is its future so far. From the viewpoint of a node, only its own
+//! events are shown, without arrows: a node does not know where its messages go.
 
 pub mod drawing;
 pub mod narration;
@@ -25,7 +25,7 @@ use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::EventId;
 use netsplit_sim::trace::Trace;
 
-use self::bands::EndpointTrouble;
+use self::bands::EndpointFault;
 use self::index::Index;
 use crate::geometry::Size;
 use crate::run::Run;
@@ -37,9 +37,9 @@ use crate::views::time_window::Window;
 pub const NAMES: f64 = 46.0;
 pub const MARGIN: f64 = 8.0;
 /// The size until the page has measured the view.
-const USUAL: Size = Size { width: 600.0, height: 190.0 };
-/// The first window is this many times as long as a message takes on the longest link.
-const SUITS: f64 = 12.0;
+const DEFAULT_SIZE: Size = Size { width: 600.0, height: 190.0 };
+/// The initial window is this many times the delay of the longest link.
+const WINDOW_IN_DELAYS: f64 = 12.0;
 
 #[derive(Clone, Debug, Default)]
 pub struct SpaceTime {
@@ -49,9 +49,9 @@ pub struct SpaceTime {
     size: Option<Size>,
     unfolded: bool,
     hidden: BTreeSet<u8>,
-    troubles: Vec<EndpointTrouble>,
-    troubles_of: Option<usize>,
-    /// The past and future of what is selected: one for an event, two for an operation that has returned.
+    faults: Vec<EndpointFault>,
+    faults_of: Option<usize>,
+    /// The past and future of the selection: one for an event, two for an operation that has returned.
     causality: Vec<Causality>,
     revealed: Option<Selected>,
 }
@@ -80,7 +80,7 @@ impl SpaceTime {
     pub(crate) fn invalidate(&mut self) {
         self.index = Index::default();
         self.causality.clear();
-        self.troubles_of = None;
+        self.faults_of = None;
     }
 
     fn follow(&mut self, run: &Run) {
@@ -91,9 +91,9 @@ impl SpaceTime {
         if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
             self.causality.clear();
         }
-        if self.troubles_of != Some(scenario.script.len()) {
-            self.troubles = bands::troubles(scenario);
-            self.troubles_of = Some(scenario.script.len());
+        if self.faults_of != Some(scenario.script.len()) {
+            self.faults = bands::faults(scenario);
+            self.faults_of = Some(scenario.script.len());
         }
         self.follow_window(session, frame, selected);
 
@@ -120,18 +120,18 @@ impl SpaceTime {
     /// Updates only the window, which the timeline of the operations shares.
     fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
         let longest = longest_delay(session, frame).0 as f64;
-        self.window.lay_out(NAMES, self.size.unwrap_or(USUAL).width - NAMES - MARGIN);
-        self.window.suit((longest * SUITS).clamp(20e6, 4e9));
+        self.window.lay_out(NAMES, self.size.unwrap_or(DEFAULT_SIZE).width - NAMES - MARGIN);
+        self.window.suit((longest * WINDOW_IN_DELAYS).clamp(20e6, 4e9));
         self.window.place(session.now());
         if self.revealed == selected {
             return;
         }
         self.revealed = selected;
-        let machine = session.cluster();
+        let cluster = session.cluster();
         let at = match selected {
-            Some(Selected::Event(event)) => machine.trace().get(event.index()).map(|event| event.at),
+            Some(Selected::Event(event)) => cluster.trace().get(event.index()).map(|event| event.at),
             Some(Selected::Operation(op)) => {
-                machine.history().operations.get(op.index()).map(|op| op.invoked)
+                cluster.history().operations.get(op.index()).map(|op| op.invoked)
             }
             _ => None,
         };

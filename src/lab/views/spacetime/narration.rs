@@ -1,4 +1,4 @@
-//! The space-time diagram in words: what is in view, what is selected, and how that relates to the rest.
+//! Describes the space-time diagram in text: the visible events, the selection, and how it relates to the other events.
 
 use netsplit_sim::ids::EventId;
 use netsplit_sim::sorting::InOrder;
@@ -11,8 +11,8 @@ use crate::run::selection::{Selected, Target};
 use crate::units::{count, grouped, playhead};
 use crate::views::texts;
 
-/// The most events that are put into words: the latest in view, or those around the selected one.
-const TOLD: usize = 24;
+/// The maximum number of events that are described: the latest in view, or those around the selected one.
+const MAX_DESCRIBED: usize = 24;
 
 pub fn whole(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     [summary(state, picture), selected(run, state), causes(run, state, picture), note(run, state, picture)]
@@ -26,10 +26,10 @@ pub fn summary(state: &SpaceTime, picture: &Picture) -> String {
     texts::drawn(state.window.words(), &lines, &events, &messages)
 }
 
-/// What is left out, or out of sight for a node; empty if nothing is.
+/// A note about anything that is left out, or hidden from a node's viewpoint. Empty if nothing is.
 pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
-    if let Some(eyes) = run.viewpoint {
-        let node = run.names.node(eyes);
+    if let Some(viewpoint) = run.viewpoint {
+        let node = run.names.node(viewpoint);
         return texts::through_the_eyes(node);
     }
     if run.session.cluster().trace().is_empty() {
@@ -42,12 +42,12 @@ pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     run.cleared(state.window.from()).unwrap_or_default()
 }
 
-/// The selected event, message or operation; empty if there is none.
+/// Describes the selected event, message or operation; empty if there is none.
 pub fn selected(run: &Run, state: &SpaceTime) -> String {
-    let machine = run.session.cluster();
-    let seen = |id: EventId| machine.trace().get(id.index()).filter(|event| run.is_visible(event));
-    let told = match run.selected {
-        Some(Selected::Event(id)) if id.index() >= machine.trace().len() => {
+    let cluster = run.session.cluster();
+    let seen = |id: EventId| cluster.trace().get(id.index()).filter(|event| run.is_visible(event));
+    let description = match run.selected {
+        Some(Selected::Event(id)) if id.index() >= cluster.trace().len() => {
             Some(texts::AFTER_THE_PLAYHEAD.to_owned())
         }
         Some(Selected::Event(id)) => seen(id).map(|_| event(run, id)),
@@ -60,24 +60,24 @@ pub fn selected(run: &Run, state: &SpaceTime) -> String {
             })
         }
         Some(Selected::Operation(op)) if run.viewpoint.is_none() => {
-            machine.history().operations.get(op.index()).map(|operation| {
-                let words = describe::outcome(operation, machine.history(), &run.names);
+            cluster.history().operations.get(op.index()).map(|operation| {
+                let words = describe::outcome(operation, cluster.history(), &run.names);
                 texts::at(playhead(operation.invoked), &words)
             })
         }
         _ => None,
     };
-    told.unwrap_or_default()
+    description.unwrap_or_default()
 }
 
 fn event(run: &Run, id: EventId) -> String {
-    let machine = run.session.cluster();
-    let at = machine.trace().get(id.index()).map(|event| playhead(event.at)).unwrap_or_default();
-    texts::at(&at, describe::event(id, machine, run.session.about(), &run.names))
+    let cluster = run.session.cluster();
+    let at = cluster.trace().get(id.index()).map(|event| playhead(event.at)).unwrap_or_default();
+    texts::at(&at, describe::event(id, cluster, run.session.about(), &run.names))
 }
 
-/// What could have influenced the selected event, what may depend on it, and what is concurrent. For an operation, what
-/// lies between its call and its answer.
+/// Describes the selected event's causal past and future, and the concurrent events. For an operation, describes the events
+/// between its call and its response.
 pub fn causes(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     match state.causality.as_slice() {
         [] => String::new(),
@@ -95,16 +95,16 @@ pub fn causes(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     }
 }
 
-/// Some events in view, in the order of the record.
+/// Some events in view, in the order of the trace.
 pub fn events(run: &Run, picture: &Picture) -> Vec<(EventId, String)> {
-    let has_room = picture.dots.len() <= 4 * TOLD;
-    let told = picture.dots.iter().filter(|dot| has_room || dot.shape != Shape::Speck);
-    let mut events: Vec<EventId> = told.map(|dot| dot.event).collect();
+    let has_room = picture.dots.len() <= 4 * MAX_DESCRIBED;
+    let described = picture.dots.iter().filter(|dot| has_room || dot.shape != Shape::Speck);
+    let mut events: Vec<EventId> = described.map(|dot| dot.event).collect();
     events.put_in_order();
     let place = match run.selected {
         Some(Selected::Event(chosen)) => events.partition_point(|event| *event < chosen),
         _ => events.len(),
     };
-    let end = (place + TOLD / 2).min(events.len());
-    events[end.saturating_sub(TOLD)..end].iter().map(|id| (*id, event(run, *id))).collect()
+    let end = (place + MAX_DESCRIBED / 2).min(events.len());
+    events[end.saturating_sub(MAX_DESCRIBED)..end].iter().map(|id| (*id, event(run, *id))).collect()
 }

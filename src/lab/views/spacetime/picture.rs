@@ -1,5 +1,5 @@
-//! The space-time diagram in pixels. Only what is in view is looked at. Where there are more marks than pixels, some
-//! are left out, and the picture tells how many.
+//! Lays out the space-time diagram in pixels. Only events in view are visited. Where there are more marks than pixels, some are
+//! left out, and the picture reports how many.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
 
 use super::index::{Index, NONE};
-use super::{SpaceTime, USUAL};
+use super::{DEFAULT_SIZE, SpaceTime};
 use crate::geometry::{Point, Size};
 use crate::run::Run;
 use crate::run::messages::outline;
@@ -21,8 +21,8 @@ use crate::views::time_window::Window;
 const AXIS: f64 = 22.0;
 const PITCH: (f64, f64) = (20.0, 44.0);
 const ARROWS: usize = 900;
-const LOOKED_AT: usize = 12_000;
-/// The most messages without an end that are considered.
+const MAX_VISITED: usize = 12_000;
+/// The maximum number of undelivered messages that are considered.
 const WAITING: usize = 5_000;
 const COMPARED: usize = 12;
 
@@ -77,7 +77,7 @@ pub enum Role {
 pub enum Tip {
     Arrived,
     Lost,
-    /// It is on its way, or waits at the receiver.
+    /// It is in flight, or queued at the receiver.
     Under,
 }
 
@@ -116,7 +116,7 @@ pub(super) fn picture(run: &Run, state: &SpaceTime) -> Picture {
     let trace = run.session.cluster().trace();
     let (index, window, now) = (&state.index, &state.window, run.session.now());
     let count = index.of_line.len();
-    let size = state.size.unwrap_or(USUAL);
+    let size = state.size.unwrap_or(DEFAULT_SIZE);
     let pitch = ((size.height - AXIS) / count.max(1) as f64).clamp(PITCH.0, PITCH.1);
     let first = trace.partition_point(|event| event.at < window.from()) as u32;
     let end = trace.partition_point(|event| event.at <= window.to()) as u32;
@@ -177,7 +177,7 @@ impl Plan<'_> {
         if self.run.viewpoint.is_some() {
             return Vec::new();
         }
-        let bands = self.state.troubles.iter().map(|trouble| Band {
+        let bands = self.state.faults.iter().map(|trouble| Band {
             from: self.window.x_inside(trouble.from),
             to: self.window.x_inside(trouble.to.min(self.now)),
             y: self.y(trouble.line),
@@ -194,9 +194,9 @@ impl Plan<'_> {
     /// The messages in view, and how many are left out. Every second, fourth or eighth is drawn, and so on, so that the
     /// same ones stay while the window moves.
     fn arrows(&self) -> (Vec<Arrow>, usize) {
-        let stride = (self.index.count(&self.events) / LOOKED_AT + 1).next_power_of_two();
+        let stride = (self.index.count(&self.events) / MAX_VISITED + 1).next_power_of_two();
         let ended = self.index.ended(&self.events, stride).map(|message| (message, None));
-        // The others reach as far as they have got.
+        // Messages in flight are drawn as far as they have travelled.
         let flights = self.run.frame.flights.iter().map(|flight| {
             let length = flight.arrives.since(flight.sent).0.max(1) as f64;
             let gone = flight.held.unwrap_or(self.now).since(flight.sent).0 as f64;
@@ -204,7 +204,7 @@ impl Plan<'_> {
         });
         let mut flying: Vec<u32> = flights.clone().map(|(message, _)| message).collect();
         flying.put_in_order();
-        // Those that have arrived wait at the receiver.
+        // Those that have arrived but have not been handled wait at the receiver.
         let waits = |message: &&u32| flying.binary_search(message).is_err();
         let waiting = self.index.open.iter().take(WAITING).filter(waits).map(|message| (*message, Some(1.0)));
 
@@ -220,8 +220,8 @@ impl Plan<'_> {
         let one_of = shown.len().div_ceil(ARROWS).max(1).next_power_of_two() * stride;
         shown.retain(|(message, _)| is_one_of(*message, one_of));
         let mut arrows = Vec::new();
-        for (message, under_way) in &shown {
-            match under_way {
+        for (message, in_flight) in &shown {
+            match in_flight {
                 Some(share) => arrows.extend(self.arrow(*message, NONE, *share)),
                 None => {
                     let ends = self.index.ends(MessageId(*message));
@@ -239,14 +239,14 @@ impl Plan<'_> {
         }
     }
 
-    /// A message up to one of its ends. Without an end, as far as it has got.
+    /// A message's arrow up to one of its ends. Without an end, it is drawn as far as the message has travelled.
     fn arrow(&self, message: u32, end: u32, share: f64) -> Option<Arrow> {
         let sent = self.index.sent(MessageId(message))?;
         let event = self.trace.get(sent.index())?;
         let EventKind::Sent { from, to, label, .. } = event.kind else { return None };
         let last = self.trace.get(end as usize);
         let is_lost = last.is_some_and(|last| matches!(last.kind, EventKind::Dropped { .. }));
-        // A lost message ends between the lines, because nobody knows where it was lost.
+        // A lost message ends between the lines, because it is not known where it was lost.
         let (share, stub) = match last {
             Some(last) if is_lost && last.at == event.at => (0.35, 10.0),
             Some(_) if is_lost => (0.75, 0.0),
@@ -282,7 +282,7 @@ impl Plan<'_> {
         }
         match (self.role(sent), end.map_or(Role::Concurrent, |end| self.role(end))) {
             (Role::Plain, _) => Role::Plain,
-            // Both ends have to belong to the past: nobody heard of a lost message.
+            // Both ends have to belong to the past: a lost message influences nothing.
             (Role::Past, Role::Past | Role::Selected) => Role::Past,
             (Role::Selected | Role::Between, Role::Between | Role::Selected) => Role::Between,
             (Role::Selected | Role::Future, _) if self.state.causality.len() == 1 => Role::Future,
@@ -333,7 +333,7 @@ impl Plan<'_> {
                     }
                 }
                 dots.extend(best);
-                // Usually a pixel has one event or two. Only if there are many, the search leaps ahead.
+                // Usually a pixel has one or two events. Exponential search is used only if there are many.
                 if length == COMPARED {
                     let mut far = length;
                     while rest.get(far).is_some_and(|event| at(event) <= until) {

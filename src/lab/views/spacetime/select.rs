@@ -13,7 +13,7 @@ use crate::views::causality::NOWHERE;
 /// How near a pointer must be to an event and to an arrow, in pixels. A finger may be twice as far away.
 const REACH: (f64, f64) = (10.0, 6.0);
 
-/// What is at a point: an event, the name of a line, or a message.
+/// The event, line name or message at a point.
 pub(crate) fn pressed(picture: &Picture, names: &Names, at: Point, by_finger: bool) -> Option<Selected> {
     let times = if by_finger { 2.0 } else { 1.0 };
     // A larger mark counts as nearer, because it covers the small ones around it.
@@ -32,8 +32,8 @@ pub(crate) fn pressed(picture: &Picture, names: &Names, at: Point, by_finger: bo
     arrow.map(|arrow| Selected::Message(arrow.message))
 }
 
-/// The event that a key leads to: an arrow key, Home or End, by its name in browsers. Only events that are drawn count.
-/// Without a selection, the last of all.
+/// The event that a key moves the selection to. `key` is the browser's name of an arrow key, Home or End. Only drawn events
+/// count. Without a selection, returns the latest.
 pub(crate) fn next(run: &Run, state: &SpaceTime, key: &str) -> Option<EventId> {
     let index = &state.index;
     let trace = run.session.cluster().trace();

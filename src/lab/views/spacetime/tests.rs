@@ -44,10 +44,10 @@ fn every_message_in_view_is_an_arrow_between_its_lines() {
 }
 
 #[test]
-fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
+fn changing_the_past_leaves_nothing_of_the_old_trace() {
     let mut lab = played(500);
     let _ = whole(&mut lab);
-    // The view does not look while the record is shorter.
+    // The view is not updated while the trace is shorter.
     lab.scrub(Time(100_000_000));
     lab.act(Action::Crash(NodeId(1)));
     play_on(&mut lab, 900);
@@ -58,7 +58,7 @@ fn going_back_and_doing_something_else_leaves_nothing_of_the_old_record() {
 }
 
 #[test]
-fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
+fn heartbeats_are_hidden_but_messages_of_operations_are_not() {
     let mut lab = played(0);
     lab.switch_protocol("raft");
     for client in 0..lab.run(Side::A).names.clients.len() as u16 {
@@ -73,7 +73,7 @@ fn heartbeats_are_folded_and_what_comes_of_operations_is_not() {
     let unfolded = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
     assert!(unfolded.arrows.len() > 10, "{}", unfolded.arrows.len());
     assert!(folded.arrows.len() * 10 < unfolded.arrows.len(), "{}", folded.arrows.len());
-    // With clients that ask, every answer stays.
+    // When clients send requests, every response stays visible.
     let mut lab = played(600);
     let _ = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
     for (id, event) in lab.run(Side::A).session.cluster().trace().kept().iter().enumerate() {
@@ -115,7 +115,7 @@ fn the_file_is_markup_that_is_well_formed() {
 }
 
 #[test]
-fn the_colours_of_the_file_are_those_of_the_page_on_light_paper() {
+fn the_colours_of_the_file_are_those_of_the_light_theme() {
     let sheet = include_str!("../../../../static/styles/lab/base.css");
     for (name, colour) in COLOURS {
         assert!(sheet.contains(&format!("{name}: var(--if-light, {colour}) ")), "{name}");
