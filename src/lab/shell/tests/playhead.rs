@@ -4,6 +4,7 @@ use netsplit_scenario::session::Stride;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_sim::time::Span;
 
 use super::*;
 use crate::page::announcer::{Announcer, Verbosity};

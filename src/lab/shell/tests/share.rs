@@ -1,13 +1,17 @@
-//! Links and locks without a browser.
+//! Sharing a run by link, and the locks that a link can carry.
 
+use netsplit_scenario::build::build_count;
 use netsplit_scenario::link;
 use netsplit_scenario::model::Lock;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::setup::Position;
 
 use super::*;
+use crate::page::outbox::Tone;
 use crate::run::selection::Target;
 use crate::shell::tests::driver::Driver;
+use crate::workspace::editing::Reach;
 
 /// The first example, opened from a link with these locks.
 fn locked(locks: &[Lock]) -> Lab {
@@ -113,4 +117,63 @@ fn a_local_address_gets_a_warning() {
             .all(warns)
     );
     assert!(!["https://localhost.example/", "https://netsplit.example/#/localhost/"].into_iter().any(warns));
+}
+
+#[test]
+fn a_link_opens_the_same_run_and_is_verified() {
+    let mut sender = lab();
+    sender.toggle_play();
+    frames(&mut sender, 2_000);
+    sender.act_by_menu(Action::Crash(NodeId(2)));
+    frames(&mut sender, 2_000);
+    let effects = sender.dispatch(To::A, &|lab, _| lab.share.open(&mut lab.workspace));
+    let address = effects
+        .iter()
+        .find_map(|effect| match effect {
+            Effect::Copy(address) => Some(address.clone()),
+            _ => None,
+        })
+        .expect("the link goes to the clipboard");
+    assert!(address.starts_with(&format!("{BASE}#/lab/3.")));
+    assert_eq!(sender.share.card().expect("and is shown").address, address);
+
+    let hash = &address[BASE.len()..];
+    let mut receiver = Lab::new(BASE, hash, &Preferences::default());
+    frames(&mut receiver, 1_000);
+    assert!(!receiver.workspace.clock.playing, "it opens at the instant, standing");
+    assert_eq!(receiver.run(Side::A).session.now(), sender.run(Side::A).session.now());
+    assert_eq!(receiver.run(Side::A).session.hash(), sender.run(Side::A).session.hash());
+    assert_eq!(receiver.workspace.out.notices(), [], "a matching hash needs no notice");
+}
+
+#[test]
+fn a_link_is_built_once_and_a_gesture_never() {
+    let mut sender = lab();
+    sender.workspace.clock.playing = true;
+    frames(&mut sender, 1_000);
+    let link = sender.run(Side::A).session.link().expect("short enough");
+    let before = build_count();
+    let mut lab = Lab::new(BASE, &format!("#/lab/{link}"), &Preferences::default());
+    assert_eq!(build_count() - before, 1);
+    lab.workspace.clock.playing = true;
+    for x_km in 0..5 {
+        let moved = Action::Move(NodeId(0).into(), Position { x_km, y_km: 0 });
+        assert!(lab.apply(|lab| lab.workspace.act_in_group(Side::A, Reach::BothRuns, moved)));
+        frames(&mut lab, 300);
+    }
+    assert_eq!(build_count() - before, 1);
+}
+
+#[test]
+fn a_bad_link_is_explained_and_the_page_stays_usable() {
+    for hash in ["#/lab/1.%%%", "#/lab/9.abc", "#/lab/1.AAAA", "#/lab/x"] {
+        let mut lab = Lab::new(BASE, hash, &Preferences::default());
+        let notice =
+            lab.workspace.out.notices().first().unwrap_or_else(|| panic!("{hash}: nothing was said")).clone();
+        assert_eq!(notice.tone, Tone::Bad);
+        frames(&mut lab, 500);
+        assert!(lab.run(Side::A).session.now() > Time::ZERO, "{hash}");
+        lab.dismiss_notice(notice.number);
+        assert!(lab.workspace.out.notices().is_empty());
+    }
 }

@@ -1,6 +1,7 @@
 //! Crashes from wear, and measurements during a run.
 
 use netsplit_sim::action::Action;
+use netsplit_sim::frame::Status;
 use netsplit_sim::ids::NodeId;
 
 use super::*;
