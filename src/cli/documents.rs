@@ -1,4 +1,4 @@
-//! Holds the documents to what they say: links lead somewhere, commands run as printed, scenarios are accepted.
+//! Holds the documents to what they say: links and paths lead somewhere, commands run as printed, scenarios are accepted.
 //!
 //! The words behind a fence say what a block is. `file=NAME` lays its text beside the commands of its page, `scenario` marks a
 //! whole scenario, `exit=N` is the exit code of its commands (otherwise 0), and `printed` marks what the command before it prints;
@@ -66,6 +66,21 @@ impl Page {
         ends.filter_map(|rest| Some(rest.split_once(')')?.0)).collect()
     }
 
+    /// The paths between backticks, without patterns such as `src/NAME/*.rs`. One that starts with a crate's folder,
+    /// such as `sim/queue.rs`, is returned with `src/` in front.
+    fn paths(&self) -> Vec<String> {
+        let code = self.prose.iter().flat_map(|line| line.split('`').skip(1).step_by(2));
+        let is_literal =
+            |word: &&str| word.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '/' | '.' | '-' | '_'));
+        let from_root = |word: &str| match word.split_once('/')?.0 {
+            "src" | "static" | "tests" | "docs" => Some(word.to_owned()),
+            folder => {
+                root().join("src").join(folder).join("Cargo.toml").exists().then(|| format!("src/{word}"))
+            }
+        };
+        code.flat_map(str::split_whitespace).filter(is_literal).filter_map(from_root).collect()
+    }
+
     /// Whether a heading has this anchor, as GitHub makes them.
     fn has(&self, anchor: &str) -> bool {
         let slug = |heading: &str| -> String {
@@ -86,7 +101,7 @@ fn pages() -> Vec<Page> {
     let docs = groups.iter().flat_map(|group| fs::read_dir(group).expect("there are documents"));
     let mut paths: Vec<PathBuf> = docs.map(|entry| entry.expect("it can be listed").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "md"));
-    paths.extend(["README.md", "CONTRIBUTING.md"].map(|name| root().join(name)));
+    paths.extend(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(|name| root().join(name)));
     paths.sort();
     paths.into_iter().map(Page::read).collect()
 }
@@ -104,6 +119,30 @@ fn links_lead_somewhere() {
         }
     }
     assert!(dead.is_empty(), "these links lead nowhere: {dead:#?}");
+}
+
+#[test]
+fn paths_exist() {
+    let mut missing = Vec::new();
+    for page in pages() {
+        // The reader creates a tutorial's files, and the set-up creates `node_modules`.
+        let is_created = |path: &str| {
+            path.contains("node_modules") || page.blocks.iter().any(|block| block.says("file") == Some(path))
+        };
+        for path in page.paths().into_iter().filter(|path| !is_created(path) && !root().join(path).exists()) {
+            missing.push(format!("{}: {path}", page.path.display()));
+        }
+    }
+    assert!(missing.is_empty(), "these paths don't exist: {missing:#?}");
+}
+
+#[test]
+fn the_readme_links_to_every_page() {
+    let readme = Page::read(root().join("README.md"));
+    let linked: Vec<PathBuf> = readme.links().iter().map(|link| root().join(link)).collect();
+    for page in pages().iter().filter(|page| page.path != readme.path) {
+        assert!(linked.contains(&page.path), "add {} to the README's table", page.path.display());
+    }
 }
 
 #[test]
