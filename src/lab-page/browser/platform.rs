@@ -92,10 +92,10 @@ pub(crate) fn preferences() -> Preferences {
         theme: stored("netsplit.theme").map_or(Theme::Auto, |name| Theme::find(&name)),
         all_tools: stored("netsplit.tools").is_some_and(|stored| stored == "all"),
         no_shortcuts: stored("netsplit.shortcuts").is_some_and(|stored| stored == "off"),
-        telling: stored("netsplit.telling").map_or_else(Verbosity::default, |name| Verbosity::find(&name)),
+        verbosity: stored("netsplit.telling").map_or_else(Verbosity::default, |name| Verbosity::find(&name)),
         reduced_motion: matches("(prefers-reduced-motion: reduce)"),
         cores: cores(),
-        left: StoredRuns {
+        stored_runs: StoredRuns {
             runs: stored(saved_runs::STORED).unwrap_or_default(),
             number: run_number(),
             unused: js_sys::Date::now() as u64,
@@ -275,7 +275,9 @@ pub(crate) fn keep_run() {
     ADDRESS.with_borrow_mut(|shown| {
         let here = hash();
         let address = match Route::parse(&here) {
-            Route::Lab | Route::Run(_) | Route::Compare(..) | Route::Task(..) => Some(shown.run.as_str()),
+            Route::Lab | Route::Run(_) | Route::Compare(..) | Route::Assignment(..) => {
+                Some(shown.run.as_str())
+            }
             Route::Chapter { .. } | Route::Present(_) => None,
             _ => return,
         };

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use netsplit_lab::charts::chart::drawing::{Drawing, Shape};
 use netsplit_lab::charts::chart::{Cell, Chart, Place};
-use netsplit_lab::charts::choice::SPREADS;
+use netsplit_lab::charts::choice::QUANTITIES;
 use web_sys::Element;
 
 use crate::browser::diagram_input::{self, watch};
@@ -238,7 +238,7 @@ pub(crate) fn choice<T: Copy + PartialEq + 'static>(
 }
 
 pub(crate) fn spread_choice(control: &'static str, chosen: &'static str, handle: &Handle) -> Html {
-    let of = SPREADS.map(|(id, words)| (id, id, words));
+    let of = QUANTITIES.map(|(id, words)| (id, id, words));
     let choose = handle.to(To::A).on(|lab, _, quantity| lab.percentiles.choose(quantity));
     choice(control, texts::WHAT_TO_SHOW, &of, chosen, choose)
 }

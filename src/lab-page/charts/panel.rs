@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::charts::choice::{ChartKind, Kinds, REACHES};
+use netsplit_lab::charts::choice::{ChartKind, Kinds, TIME_RANGES};
 
 use super::{ChartView, texts};
 use crate::charts::{choice, spread_choice};
@@ -31,7 +31,7 @@ fn Charts(HandleProps { handle }: &HandleProps) -> Html {
                     { choice("series-kinds", texts::WHICH_OPERATIONS, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
                 }
                 if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), handle) } }
-                { choice("series-reach", texts::WHICH_TIME, &REACHES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
+                { choice("series-reach", texts::WHICH_TIME, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
                 if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
             </div>
             <ChartView {figure} {select} />

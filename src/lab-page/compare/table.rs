@@ -38,7 +38,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
             <details data-control="compare-all" open={!lab.page().is_simple()}>
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
                 if is_long { { differs(&table.differs) } }
-                { check_rows(&table.verdicts) }
+                { check_rows(&table.results) }
                 { metric_rows(&table) }
                 <ChartView figure={Rc::new(latency.clone())} />
                 <label class="chart-choice">{ texts::SHOWN }{ spread_choice("compare-spread", lab.percentiles.quantity(), handle) }</label>
@@ -158,7 +158,7 @@ fn metric_rows(table: &CompareTable) -> Html {
         html! {
             <table class="compare-table">
                 { head(texts::FIGURE, &["A", "B", "B − A"]) }
-                <tbody>{ for table.figures.iter().filter(|row| row.first == first).map(row) }</tbody>
+                <tbody>{ for table.metrics.iter().filter(|row| row.first == first).map(row) }</tbody>
             </table>
         }
     };

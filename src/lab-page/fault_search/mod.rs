@@ -3,7 +3,7 @@
 pub(crate) mod texts;
 
 use netsplit_checkers::LIVE;
-use netsplit_lab::fault_search::{MEANS, Search};
+use netsplit_lab::fault_search::{FAULT_SETS, Search};
 
 use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
@@ -19,18 +19,20 @@ fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
     let is_running = fault_search.search().is_some_and(|search| search.answer().is_none());
     let guarantees =
         LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.shown_run().shows_shards());
-    let means =
-        LIVE.iter().find(|checker| checker.name == fault_search.promise()).map(|checker| checker.explanation);
+    let means = LIVE
+        .iter()
+        .find(|checker| checker.name == fault_search.guarantee())
+        .map(|checker| checker.explanation);
     html! {
         <section class="hunt" data-running={is_running.to_string()}>
             <label>{ texts::THE_PROMISE }
                 <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
-                    { options(guarantees.map(|checker| (checker.name, checker.title)), fault_search.promise()) }
+                    { options(guarantees.map(|checker| (checker.name, checker.title)), fault_search.guarantee()) }
                 </select></label>
             <p class="small">{ means }</p>
             if !lab.fault_search.shows_failure(lab.shown_run()) { <p data-control="hunt-own">{ own_try }</p> }
             <label>{ texts::THE_HUNT_MAY_USE }
-                <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(MEANS, fault_search.means()) }</select></label>
+                <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(FAULT_SETS, fault_search.means()) }</select></label>
             <p class="buttons">
                 if is_running {
                     { press("hunt-stop", texts::STOP, handle.press(|lab, _| lab.fault_search.stop(&mut lab.workspace.out))) }

@@ -31,7 +31,7 @@ pub(crate) fn ground(picture: &MapPicture) -> Html {
             if let Some((corner, width)) = picture.map {
                 <image href={file_address("static/land.svg")} x={px(corner.x)} y={px(corner.y)} width={px(width)} height={px(width)} />
             }
-            <g>{ for picture.lands.rifts.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
+            <g>{ for picture.lands.borders.iter().map(|[from, to]| line("rift", *from, *to)) }</g>
         </>
     }
 }

@@ -18,7 +18,7 @@ pub(super) fn link(mark: &LinkMark, prefix: &str) -> Html {
         mark.b.client().map(|_| "home"),
         cut.then_some("cut"),
         mark.is_cable.then_some("cable"),
-        mark.frayed.then_some("frayed"),
+        mark.is_partly_cut.then_some("frayed"),
         matches!(mark.cut, Cut::Forward | Cut::Back).then_some("half"),
         mark.limit.as_ref().map(|_| "limiting"),
         mark.lit.then_some("lit"),
@@ -58,7 +58,7 @@ pub(super) fn labels(mark: &LinkMark, handle: Option<&Handle>) -> Option<Html> {
     }
     let class = classes!(
         "link-label",
-        (mark.cut != Cut::No || mark.frayed).then_some("cut"),
+        (mark.cut != Cut::No || mark.is_partly_cut).then_some("cut"),
         mark.lit.then_some("lit")
     );
     let target = Target::Link(mark.a, mark.b);

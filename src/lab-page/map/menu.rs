@@ -104,17 +104,17 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
 
 pub(crate) fn item(lab: &Lab, item: Item, handle: &Handle) -> Html {
     let side = handle.side(lab);
-    let Item { name, text, hint, does } = item;
-    let locked = does.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
-    let press = |does: Command| handle.press(move |lab, side| lab.run_command(side, &does));
-    match does {
+    let Item { name, text, hint, command } = item;
+    let locked = command.lock().is_some_and(|lock| lab.run(side).is_locked(lock));
+    let press = |command: Command| handle.press(move |lab, side| lab.run_command(side, &command));
+    match command {
         Command::OneOf(of) if !locked => choices(
             name,
             text,
             hint,
             of.into_iter().map(|(words, action)| (words, press(Command::One(action)))),
         ),
-        does => single(name, text, if locked { REASON.to_owned() } else { hint }, locked, press(does)),
+        command => single(name, text, if locked { REASON.to_owned() } else { hint }, locked, press(command)),
     }
 }
 

@@ -5,7 +5,7 @@ use netsplit_lab::map::health::ReplicaState;
 use netsplit_lab::map::layout::cards::SIGN;
 use netsplit_lab::map::layout::detail::{Detail, Extent, text_width};
 use netsplit_lab::map::picture::{BLOCK, Housing, MapPicture, NodeMark, joined};
-use netsplit_lab::sharding::ShardCopy;
+use netsplit_lab::sharding::ShardReplica;
 
 use super::{menu_button, texts};
 use crate::browser::platform::element_id;
@@ -160,7 +160,7 @@ fn shards(mark: &NodeMark) -> Html {
     if count == 0 {
         return Html::default();
     }
-    let block = |(place, block): (usize, &ShardCopy)| {
+    let block = |(place, block): (usize, &ShardReplica)| {
         let class =
             classes!("stage-block", block.state, block.lit.then_some("lit"), block.leads.then_some("leads"));
         let area = |share: f64| {

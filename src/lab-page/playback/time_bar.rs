@@ -94,7 +94,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
             <div class="scrub">
                 <svg class="track" ref={props.moving.track.clone()} preserveAspectRatio="none" aria-hidden="true">
                     { for lab.shown_run().bands().iter().map(band) }
-                    { for lab.shown_run().noted().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
+                    { for lab.shown_run().note_markers().iter().map(|note| stroke("note", note.at, "11", Some(&note.text))) }
                     { for lab.shown_run().session.scenario().bookmarks.iter().map(|mark| stroke("bookmark", mark.at, "0", Some(&mark.caption))) }
                     { for marks.iter().map(|mark| stroke(mark_class, mark.at, "0", None)) }
                 </svg>

@@ -1,6 +1,6 @@
 //! The card of the selected shard: its keys, replicas and load, and a button for each change.
 
-use netsplit_lab::sharding::Labelled;
+use netsplit_lab::sharding::LabelledShard;
 use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::Shape;
 use netsplit_sim::action::Reshape;
@@ -13,7 +13,7 @@ use crate::widgets::tables::facts;
 
 impl ShardingView<'_> {
     /// The selected shard's card, with every action on it, for users who would rather not drag.
-    pub(super) fn card(&self, shard: &Labelled<'_>) -> Html {
+    pub(super) fn card(&self, shard: &LabelledShard<'_>) -> Html {
         let Self { handle, sharding, load, space, .. } = self;
         let (key, members, up) = (shard.first, &shard.shard.members, self.running(shard));
         let keys: Vec<Key> = sharding.map.held(shard.shard.id).collect();

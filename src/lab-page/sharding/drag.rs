@@ -2,7 +2,7 @@
 
 use gloo::utils::document;
 use netsplit_lab::geometry::Point;
-use netsplit_lab::sharding::actions::{Place, Thing};
+use netsplit_lab::sharding::actions::{DragItem, Place};
 use netsplit_lab::sharding::space::border_at;
 use netsplit_sim::action::Reshape;
 use wasm_bindgen::JsCast;
@@ -17,20 +17,20 @@ use crate::widgets::prelude::*;
 const DRAG_THRESHOLD: f64 = 6.0;
 
 /// Reads `data-drag`: `split:12`, `shard:12`, `shard:12:0` or `node:3`.
-fn thing(text: &str) -> Option<Thing> {
+fn thing(text: &str) -> Option<DragItem> {
     let mut parts = text.split(':');
     let kind = parts.next()?;
     let mut number = || parts.next()?.parse::<u16>().ok();
     let first = number()?;
     Some(match kind {
-        "split" => Thing::Split(Key(first.into())),
-        "node" => Thing::Node(NodeId(first)),
-        _ => Thing::Shard(Key(first.into()), number().map(NodeId)),
+        "split" => DragItem::Split(Key(first.into())),
+        "node" => DragItem::Node(NodeId(first)),
+        _ => DragItem::Shard(Key(first.into()), number().map(NodeId)),
     })
 }
 
 pub(super) struct Drag {
-    thing: Thing,
+    thing: DragItem,
     pointer: i32,
     began: Point,
     moves: bool,
@@ -63,7 +63,7 @@ pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, handle: &Hand
             let _ = panel.set_pointer_capture(drag.pointer);
         }
     }
-    if let Thing::Split(from) = drag.thing {
+    if let DragItem::Split(from) = drag.thing {
         hold(handle, from, at.x);
     } else {
         show(Some(at));
@@ -74,7 +74,7 @@ pub(super) fn moved(held: &mut Option<Drag>, event: &PointerEvent, handle: &Hand
 pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
     let Some(Drag { thing, moves: true, .. }) = release(held, event) else { return };
     let at = place_of(event);
-    if let Thing::Split(from) = thing {
+    if let DragItem::Split(from) = thing {
         hold(handle, from, at.x);
         return handle.act(|lab, side| lab.sharding.drop_split_point(&mut lab.workspace, side));
     }
@@ -85,7 +85,7 @@ pub(super) fn up(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle)
 }
 
 pub(super) fn cancel(held: &mut Option<Drag>, event: &PointerEvent, handle: &Handle) {
-    if let Some(Drag { thing: Thing::Split(_), .. }) = release(held, event) {
+    if let Some(Drag { thing: DragItem::Split(_), .. }) = release(held, event) {
         handle.act(|lab, side| lab.sharding.cancel_drag(side));
     }
 }

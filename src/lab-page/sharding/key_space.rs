@@ -1,6 +1,6 @@
 //! Draws the key space as a bar or a ring, with each shard coloured by its load.
 
-use netsplit_lab::sharding::Labelled;
+use netsplit_lab::sharding::LabelledShard;
 use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::{Piece, Shape, Tick, points};
 use netsplit_sim::action::Reshape;
@@ -43,7 +43,7 @@ impl ShardingView<'_> {
         }
     }
 
-    fn bar_piece(&self, piece: &Piece, shard: &Labelled<'_>) -> Html {
+    fn bar_piece(&self, piece: &Piece, shard: &LabelledShard<'_>) -> Html {
         let owners = self.names(&shard.shard.members);
         let width = (piece.to - piece.from) * NARROW - 4.0;
         let fits = |text: &str| width >= text.chars().count() as f64 * LETTER;
@@ -63,7 +63,7 @@ impl ShardingView<'_> {
         })
     }
 
-    fn split_point(&self, shard: &Labelled<'_>) -> Html {
+    fn split_point(&self, shard: &LabelledShard<'_>) -> Html {
         let Self { handle, lab, sharding, .. } = self;
         let key = shard.first;
         let held = lab.sharding.drag(lab.shown_side()).filter(|shift| shift.from == key);
@@ -104,7 +104,7 @@ impl ShardingView<'_> {
     pub(super) fn ring(&self) -> Html {
         let Self { sharding, space, .. } = self;
         let (points, keys) = (points(sharding.map), sharding.map.owners.len());
-        let shard = |shard: &Labelled<'_>| {
+        let shard = |shard: &LabelledShard<'_>| {
             let mine = || space.pieces.iter().filter(|piece| piece.shard == shard.place);
             let path: String = mine().map(arc).collect();
             // The label goes into the widest piece, if it fits.
@@ -148,7 +148,7 @@ impl ShardingView<'_> {
     }
 
     /// Wraps a shard's drawing, from the bar or the ring, in the attributes and handlers that both need.
-    fn shard(&self, shard: &Labelled<'_>, drawing: Html) -> Html {
+    fn shard(&self, shard: &LabelledShard<'_>, drawing: Html) -> Html {
         let Self { handle, sharding, load, .. } = self;
         let (key, members) = (shard.first, &shard.shard.members);
         let (owners, up) = (self.names(members), self.running(shard));

@@ -11,7 +11,7 @@ mod queries;
 pub(crate) mod texts;
 
 use netsplit_lab::sharding::space::{Shape, Space};
-use netsplit_lab::sharding::{Labelled, Load, Shards};
+use netsplit_lab::sharding::{LabelledShard, Load, Shards};
 use netsplit_sim::frame::Status;
 use netsplit_sim::sharding::ShardState;
 
@@ -86,7 +86,7 @@ impl ShardingView<'_> {
         names.join(", ")
     }
 
-    fn running(&self, shard: &Labelled<'_>) -> usize {
+    fn running(&self, shard: &LabelledShard<'_>) -> usize {
         let serves = |node: &&NodeId| {
             let copy = self.sharding.view(**node, shard.shard.id);
             self.lab.shown_run().frame.nodes[node.index()].status == Status::Up

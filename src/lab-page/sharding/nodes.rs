@@ -1,6 +1,6 @@
 //! A card for each node, in the cluster or standing by, with a block for each replica that it holds.
 
-use netsplit_lab::sharding::ShardCopy;
+use netsplit_lab::sharding::ShardReplica;
 use netsplit_lab::sharding::actions::toggle_shard_card;
 use netsplit_lab::sharding::space::Shape;
 use netsplit_lab::workspace::editing::Reach;
@@ -97,7 +97,7 @@ impl ShardingView<'_> {
     }
 
     /// A node's replica of a shard.
-    fn copy(&self, copy: &ShardCopy, node: NodeId, large: bool) -> Html {
+    fn copy(&self, copy: &ShardReplica, node: NodeId, large: bool) -> Html {
         let Self { handle, sharding, load, .. } = self;
         let (key, share, owner) = (copy.key, copy.share, self.names(&[node]));
         let class = classes!(

@@ -87,7 +87,7 @@ fn it_is_drawn_in_every_state() {
         });
         play(&mut lab, 60);
         shoot(&mut lab, id);
-        for control in settings::controls(lab.run(Side::A), Settings::Split) {
+        for control in settings::controls(lab.run(Side::A), Settings::Sharding) {
             let entry = match &control.field {
                 Field::Number { most, .. } => Entry::Number(*most),
                 Field::Choice { of, .. } => Entry::Choice(of[of.len() - 1].0.clone()),

@@ -10,7 +10,7 @@ use gloo::utils::{document, window};
 use netsplit_experiments::files;
 use netsplit_lab::share::embed::{Host, whole_page};
 use netsplit_lab::share::qr_code::Code;
-use netsplit_lab::share::{self, Card, only_here, pictures};
+use netsplit_lab::share::{self, Card, local_address_warning, pictures};
 use netsplit_lab::workspace::locks::title;
 use netsplit_lab::{Effect, Route};
 use netsplit_scenario::metrics::Series;
@@ -56,7 +56,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                         { press("copy-link", texts::COPY, copy(handle, &card.address)) }
                     </div>
                 }
-                <p class="small">{ card.opens.clone() }{ for only_here(&card.address).map(|warning| format!(" {warning}")) }</p>
+                <p class="small">{ card.opens.clone() }{ for local_address_warning(&card.address).map(|warning| format!(" {warning}")) }</p>
             </section>
             <details class="share-part" name="share">
                 <summary data-control="share-code">{ texts::QR_CODE }</summary>

@@ -79,13 +79,13 @@ impl Component for Shell {
         tools::load_if_built_in();
         let preferences = platform::preferences();
         let mut lab = Lab::new(&platform::base(), &platform::hash(), &preferences);
-        if preferences.left.number.is_none() {
+        if preferences.stored_runs.number.is_none() {
             setup::examples::welcome(&mut lab.workspace, &platform::hash());
         }
         let effects = lab.dispatch(To::A, &|lab, _| {
             lab.load_storage(platform::stored);
             if let Some(stored) =
-                platform::stored(STORED_SCREEN).filter(|_| preferences.left.number.is_some())
+                platform::stored(STORED_SCREEN).filter(|_| preferences.stored_runs.number.is_some())
             {
                 lab.present.resume_after_reload(&mut lab.workspace, &mut lab.guided, &stored);
             }

@@ -138,7 +138,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
                 { filters(lab, handle) }
                 <p class="happened-count">
                     <span data-metric="events" data-value={events.matches().len().to_string()} data-of={of.to_string()}>{ events.count(of) }</span>
-                    if *events.filter() != (Filter { eyes: events.filter().eyes, ..Filter::default() }) {
+                    if *events.filter() != (Filter { viewpoint: events.filter().viewpoint, ..Filter::default() }) {
                         { link("events-clear", texts::SHOW_ALL, handle.press(|lab, side| lab.views[side].events.clear_filter())) }
                     }
                     if viewport.top.is_some() {
@@ -160,7 +160,7 @@ fn Events(HandleProps { handle }: &HandleProps) -> Html {
                     texts::NO_EVENT_MATCHES
                 } }</p>
             } else {
-                <p class="happened-hint small">{ lab.shown_run().cleared(Time::ZERO).unwrap_or_else(|| texts::EVENTS_HINT.to_owned()) }</p>
+                <p class="happened-hint small">{ lab.shown_run().thinning_notice(Time::ZERO).unwrap_or_else(|| texts::EVENTS_HINT.to_owned()) }</p>
             }
         </div>
     }

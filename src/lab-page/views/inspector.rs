@@ -157,7 +157,7 @@ mod tests {
         let shown = inspected(&lab).expect("an operation");
         assert!(shown.facts.iter().any(|(name, _)| name == "took"), "{shown:?}");
         let answer = shown.items.iter().find(|item| item.name == "go-return").expect("it can be gone to");
-        lab.run_command(Side::A, &answer.does);
+        lab.run_command(Side::A, &answer.command);
         assert_eq!(Some(lab.run(Side::A).session.now()), returned.returned);
     }
 }

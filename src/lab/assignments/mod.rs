@@ -110,7 +110,7 @@ impl Assignments {
 
     /// The route of the assignment with a run. Without one, it is the route that students get.
     pub fn route(&self, run: Option<&str>) -> Route {
-        Route::Task(self.assignment.code(), run.map(str::to_owned))
+        Route::Assignment(self.assignment.code(), run.map(str::to_owned))
     }
 
     pub fn name_student(&mut self, name: String) {
@@ -159,7 +159,7 @@ pub(crate) fn create(run: &Run) -> Result<Route, Problem> {
     // A client that never tries another node would fail with its own node, however good the cluster is.
     scenario.clients.iter_mut().for_each(|client| client.retries = client.retries.max(1));
     let start = encode(&SharedRun { scenario, until: Time::ZERO, hash: None })?;
-    Ok(Route::Task(Assignment::new(start).code(), None))
+    Ok(Route::Assignment(Assignment::new(start).code(), None))
 }
 
 /// Closes the assignment, and keeps its run open.

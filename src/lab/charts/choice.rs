@@ -73,14 +73,14 @@ impl Kinds {
 }
 
 /// The time ranges to choose from, each with its id and title.
-pub const REACHES: [(Option<Span>, &str, &str); 4] = [
+pub const TIME_RANGES: [(Option<Span>, &str, &str); 4] = [
     (None, "run", texts::WHOLE_RUN),
     (Some(Span::from_s(10)), "10s", texts::LAST_10_S),
     (Some(Span::from_s(1)), "1s", texts::LAST_1_S),
     (Some(Span::from_ms(100)), "100ms", texts::LAST_100_MS),
 ];
 
-pub const SPREADS: [(&str, &str); 7] = [
+pub const QUANTITIES: [(&str, &str); 7] = [
     ("read", texts::OF_READS),
     ("write", texts::OF_WRITES),
     ("all", texts::OF_ALL),

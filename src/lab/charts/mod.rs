@@ -187,7 +187,7 @@ impl Charts {
 
         let nines = (chart == ChartKind::Availability).then(|| availability(run));
         let cleared = run
-            .cleared(from)
+            .thinning_notice(from)
             .filter(|_| matches!(chart, ChartKind::Queue | ChartKind::Utilisation | ChartKind::Traffic));
         let mut says = texts::each_point(units::tick(step.as_ms()));
         let counted: u64 = windows.iter().map(|(_, measured)| measured.count).sum();

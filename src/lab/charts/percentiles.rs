@@ -7,7 +7,7 @@ use netsplit_sim::time::Time;
 use super::texts;
 use crate::charts::chart::axis::Axis;
 use crate::charts::chart::{Cell, Chart, Form, Place, Plot, Row, Series, Table};
-use crate::charts::choice::{SPREADS, quantity};
+use crate::charts::choice::{QUANTITIES, quantity};
 use crate::run::Run;
 use crate::units;
 
@@ -70,7 +70,7 @@ pub fn spread(runs: &[(&str, Distribution)], id: &str) -> Chart {
     let notes: Vec<String> = runs.iter().enumerate().map(note).collect();
     let counts: Vec<String> =
         runs.iter().map(|(_, measured)| units::grouped(measured.count() as f64)).collect();
-    let title = SPREADS.iter().find(|(known, _)| *known == id).map_or("", |(_, title)| title);
+    let title = QUANTITIES.iter().find(|(known, _)| *known == id).map_or("", |(_, title)| title);
     let about = texts::samples(counts.join(texts::AND));
     let mut table = Table::new(about.clone(), &[(texts::PERCENTILE, "")], rows);
     table.columns.extend(
@@ -123,12 +123,12 @@ pub struct Percentiles {
 
 impl Default for Percentiles {
     fn default() -> Self {
-        Self { quantity: SPREADS[1].0 }
+        Self { quantity: QUANTITIES[1].0 }
     }
 }
 
 impl Percentiles {
-    /// Its name in [`SPREADS`].
+    /// Its name in [`QUANTITIES`].
     pub fn quantity(&self) -> &'static str {
         self.quantity
     }

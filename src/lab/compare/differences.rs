@@ -8,7 +8,7 @@ use netsplit_sim::protocol::About;
 
 use super::texts;
 use crate::run::Run;
-use crate::setup::controls::{self, Control, Field, Takes, list};
+use crate::setup::controls::{self, AppliesFrom, Control, Field, list};
 use crate::setup::settings::{self, Settings};
 use crate::setup::sharding;
 use crate::{describe, units};
@@ -41,12 +41,12 @@ fn all_settings(run: &Run) -> Vec<Setting> {
     };
     add("", "", settings::controls(run, Settings::Protocol));
     add("", "", sharding::scheme_control(run));
-    add("", texts::OF_SHARDING, settings::controls(run, Settings::Split));
+    add("", texts::OF_SHARDING, settings::controls(run, Settings::Sharding));
     add("", texts::OF_NETWORK, settings::controls(run, Settings::Network));
     add("", texts::OF_CLUSTER, settings::controls(run, Settings::Cluster));
     for link in &scenario.links {
         let mut quality = link.quality.over(&scenario.network);
-        let controls = list(Takes::Now, |form| controls::network(&mut quality, form));
+        let controls = list(AppliesFrom::Now, |form| controls::network(&mut quality, form));
         let [a, b] = link.between.map(|endpoint| run.names.endpoint(endpoint));
         add("", &texts::of_link(a, b), controls);
     }
@@ -96,7 +96,7 @@ fn setting(endpoint: &str, prefix: &str, control: &Control) -> Setting {
 fn places(scenario: &Scenario, all: &mut Vec<Setting>) {
     for (id, node) in (0..).map(NodeId).zip(&scenario.nodes) {
         let may_wait = controls::may_wait(scenario, id);
-        let own = list(Takes::FromStart, |form| controls::node(&mut node.clone(), may_wait, form));
+        let own = list(AppliesFrom::FromStart, |form| controls::node(&mut node.clone(), may_wait, form));
         all.extend(own.iter().map(|control| setting(&node.name, "", control)));
         let mut add = |what: &str, value| {
             all.push(Setting { endpoint: node.name.clone(), what: what.to_owned(), value });

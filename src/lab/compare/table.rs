@@ -15,8 +15,8 @@ use crate::workspace::runs::Runs;
 pub struct CompareTable {
     pub presets: Vec<Preset>,
     pub differs: Vec<Difference>,
-    pub verdicts: Vec<ResultComparison>,
-    pub figures: Vec<MetricComparison>,
+    pub results: Vec<ResultComparison>,
+    pub metrics: Vec<MetricComparison>,
     pub charts: [crate::charts::chart::Chart; 2],
 }
 
@@ -57,7 +57,7 @@ impl CompareTable {
     /// The most important metric that differs, and its trade-off: the most important one that goes the other way.
     pub fn gist(&self) -> Vec<&MetricComparison> {
         let mut differ = SUMMARY_METRICS.iter().filter_map(|(name, least)| {
-            let row = self.figures.iter().find(|row| row.figure.metric.name == *name)?;
+            let row = self.metrics.iter().find(|row| row.figure.metric.name == *name)?;
             (row.difference?.abs() > least * row.values[0]?.max(row.values[1]?)).then_some(row)
         });
         let Some(first) = differ.next() else { return Vec::new() };
@@ -80,8 +80,8 @@ pub fn table(runs: &mut Runs, quantity: &'static str) -> CompareTable {
     CompareTable {
         presets: presets(runs[0]),
         differs: differences(runs),
-        verdicts: result_rows(&a.0, &b.0),
-        figures: metric_rows(&a.1, &b.1),
+        results: result_rows(&a.0, &b.0),
+        metrics: metric_rows(&a.1, &b.1),
         charts: [latency::compared(runs), percentiles::of_runs(&[("A", runs[0]), ("B", runs[1])], quantity)],
     }
 }

@@ -91,10 +91,10 @@ fn a_run_compared_with_itself_shows_no_difference() {
     assert_eq!(titles[0].replacen('A', "B", 1), titles[1]);
     let table = table(&mut lab);
     assert_eq!(table.differs, []);
-    assert!(table.figures.len() > 10);
-    assert!(table.figures.iter().all(|row| row.difference.is_none_or(|by| by == 0.0)), "{table:?}");
-    assert!(table.figures.iter().all(|row| row.texts[0] == row.texts[1]));
-    assert!(table.verdicts.iter().all(|row| row.trend == Trend::Same));
+    assert!(table.metrics.len() > 10);
+    assert!(table.metrics.iter().all(|row| row.difference.is_none_or(|by| by == 0.0)), "{table:?}");
+    assert!(table.metrics.iter().all(|row| row.texts[0] == row.texts[1]));
+    assert!(table.results.iter().all(|row| row.trend == Trend::Same));
     let [latency, spread] = &table.charts;
     let points = |figure: &Chart, series: usize| figure.plots[0].series[series].points.clone();
     assert!(!points(latency, 0).is_empty() && points(latency, 0) == points(latency, 1));
@@ -141,7 +141,7 @@ fn the_table_lists_differing_settings_and_metrics() {
     let table = table(&mut lab);
     assert_eq!(table.differs.len(), 1, "{:?}", table.differs);
     let worse =
-        table.figures.iter().find(|row| row.figure.metric.name == "write.p50_ms").expect("there were writes");
+        table.metrics.iter().find(|row| row.figure.metric.name == "write.p50_ms").expect("there were writes");
     let by = worse.difference.expect("in both");
     assert!((by - (worse.values[1].unwrap() - worse.values[0].unwrap())).abs() < 1e-12);
     assert!(by != 0.0, "{worse:?}");

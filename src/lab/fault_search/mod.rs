@@ -11,13 +11,13 @@ use netsplit_sim::protocol::Promise;
 use crate::units;
 
 /// The sets of faults that a search may use, each with its id and label.
-pub const MEANS: [(&str, &str); 3] =
+pub const FAULT_SETS: [(&str, &str); 3] =
     [("all", texts::ALL_MEANS), ("faults", texts::ONLY_FAULTS), ("contract", texts::WITHIN_CONTRACT)];
 
 pub struct FaultSearch {
     /// The name of the guarantee's checker.
-    promise: String,
-    /// One of [`MEANS`].
+    guarantee: String,
+    /// One of [`FAULT_SETS`].
     means: String,
     problem: String,
     search: Option<Search>,
@@ -25,8 +25,8 @@ pub struct FaultSearch {
 
 impl Default for FaultSearch {
     fn default() -> Self {
-        let promise = Promise::NoLostWrites.checker().to_owned();
-        Self { promise, means: MEANS[0].0.to_owned(), problem: String::new(), search: None }
+        let guarantee = Promise::NoLostWrites.checker().to_owned();
+        Self { guarantee, means: FAULT_SETS[0].0.to_owned(), problem: String::new(), search: None }
     }
 }
 
@@ -35,8 +35,8 @@ impl FaultSearch {
         self.search.as_ref()
     }
 
-    pub fn promise(&self) -> &str {
-        &self.promise
+    pub fn guarantee(&self) -> &str {
+        &self.guarantee
     }
 
     pub fn means(&self) -> &str {
@@ -51,7 +51,7 @@ impl FaultSearch {
         let faults = Means::all()
             .filter(|means| self.means == "faults" && means.is_everyday() && *means != Means::ByHand);
         Quarry {
-            promises: vec![self.promise.clone()],
+            promises: vec![self.guarantee.clone()],
             means: faults.map(|means| means.id().to_owned()).collect(),
             within_contract: self.means == "contract",
             ..Quarry::default()
@@ -67,7 +67,7 @@ pub struct Search {
     pub title: String,
     /// The number of steps in which the user had violated the guarantee, if they had.
     pub(crate) by_hand: Option<usize>,
-    pub stage: Phase,
+    pub phase: Phase,
 }
 
 pub enum Phase {
@@ -78,7 +78,7 @@ pub enum Phase {
 
 impl Search {
     pub fn answer(&self) -> Option<&Answer> {
-        if let Phase::Done(answer) = &self.stage { Some(answer) } else { None }
+        if let Phase::Done(answer) = &self.phase { Some(answer) } else { None }
     }
 
     pub fn progress(&self) -> String {

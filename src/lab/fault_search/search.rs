@@ -19,9 +19,9 @@ use crate::units;
 use crate::workspace::Workspace;
 
 impl FaultSearch {
-    pub fn choose_guarantee(&mut self, out: &mut Outbox, promise: String) {
+    pub fn choose_guarantee(&mut self, out: &mut Outbox, guarantee: String) {
         self.cancel(out);
-        self.promise = promise;
+        self.guarantee = guarantee;
     }
 
     pub fn choose_faults(&mut self, out: &mut Outbox, means: String) {
@@ -39,7 +39,7 @@ impl FaultSearch {
             .filter(|step| step.at <= session.now() && is_blow(&step.action))
             .count();
         let is_violation = |(name, verdict): &(&str, Verdict)| {
-            *name == self.promise && matches!(verdict, Verdict::Broken(_))
+            *name == self.guarantee && matches!(verdict, Verdict::Broken(_))
         };
         (steps, session.check_results().iter().any(is_violation))
     }
@@ -80,7 +80,7 @@ impl FaultSearch {
         let (title, by_hand) =
             (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_violated && !was_shown));
         self.search =
-            Some(Search { link, quarry, tally: Tally::default(), title, by_hand, stage: Phase::Searching });
+            Some(Search { link, quarry, tally: Tally::default(), title, by_hand, phase: Phase::Searching });
         // The workers need the cores.
         workspace.clock.pause();
     }
@@ -88,7 +88,7 @@ impl FaultSearch {
     /// Stops the search. If some runs have finished, the result is based on them.
     pub fn stop(&mut self, out: &mut Outbox) {
         match &self.search {
-            Some(Search { stage: Phase::Searching, tally, .. }) if tally.counted() > 0 => {
+            Some(Search { phase: Phase::Searching, tally, .. }) if tally.counted() > 0 => {
                 self.request_answer(out);
             }
             _ => self.cancel(out),
@@ -105,7 +105,7 @@ impl FaultSearch {
     /// Asks the first worker for the result, because its module is already loaded, and stops the others.
     fn request_answer(&mut self, out: &mut Outbox) {
         let Some(search) = &mut self.search else { return };
-        search.stage = Phase::Answering;
+        search.phase = Phase::Answering;
         let task = Task::Answer {
             link: search.link.clone(),
             quarry: search.quarry.clone(),
@@ -117,7 +117,7 @@ impl FaultSearch {
 
     pub(crate) fn on_report(&mut self, out: &mut Outbox, page: &Page, report: Report) {
         let Some(search) = &mut self.search else { return };
-        match (report, &search.stage) {
+        match (report, &search.phase) {
             (Report::Hunted { run, outcome }, Phase::Searching) => {
                 search.tally.add(run, outcome);
                 if search.tally.catch().is_some() || search.tally.counted() == search.quarry.runs {
@@ -126,7 +126,7 @@ impl FaultSearch {
             }
             (Report::Answered(answer), Phase::Answering) => {
                 let says = answer.says.clone();
-                search.stage = Phase::Done(answer);
+                search.phase = Phase::Done(answer);
                 out.announce(says);
                 out.extend((page.panel == Panel::FAULT_SEARCH).then_some(Effect::Show("catch")));
             }

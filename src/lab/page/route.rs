@@ -13,7 +13,7 @@ pub enum Route {
     /// A prepared list for a class, still encoded.
     Present(String),
     /// An assignment and the student's run, both still encoded. Without a run, the assignment's own run is opened.
-    Task(String, Option<String>),
+    Assignment(String, Option<String>),
     Evidence,
     History,
     /// A guided scene of a chapter. Without a slug, the first one.
@@ -34,7 +34,7 @@ impl Route {
             (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), false),
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
             (Some("task"), Some(assignment), run) => {
-                Self::Task(assignment.to_owned(), run.map(str::to_owned))
+                Self::Assignment(assignment.to_owned(), run.map(str::to_owned))
             }
             (Some("evidence"), ..) => Self::Evidence,
             (Some("history"), ..) => Self::History,
@@ -58,8 +58,8 @@ impl Route {
             Self::Embed(code, false) => format!("#/embed/{code}"),
             Self::Embed(code, true) => format!("#/embed/clients/{code}"),
             Self::Present(codes) => format!("#/present/{codes}"),
-            Self::Task(assignment, None) => format!("#/task/{assignment}"),
-            Self::Task(assignment, Some(run)) => format!("#/task/{assignment}/{run}"),
+            Self::Assignment(assignment, None) => format!("#/task/{assignment}"),
+            Self::Assignment(assignment, Some(run)) => format!("#/task/{assignment}/{run}"),
             Self::Evidence => "#/evidence".to_owned(),
             Self::History => "#/history".to_owned(),
             Self::Chapter { number, slug: None } => format!("#/chapter/{number}"),
@@ -68,7 +68,7 @@ impl Route {
     }
 
     pub fn is_lab(&self) -> bool {
-        matches!(self, Self::Lab | Self::Run(_) | Self::Present(_) | Self::Compare(..) | Self::Task(..))
+        matches!(self, Self::Lab | Self::Run(_) | Self::Present(_) | Self::Compare(..) | Self::Assignment(..))
     }
 
     pub fn is_embed(&self) -> bool {

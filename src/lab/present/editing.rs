@@ -71,7 +71,7 @@ impl Present {
         }
         let address = workspace
             .own_route()
-            .map(|route| if let Route::Task(_, Some(run)) = route { run } else { route.print() });
+            .map(|route| if let Route::Assignment(_, Some(run)) = route { run } else { route.print() });
         // The entry takes over the question that was asked about the run.
         let question = std::mem::take(&mut self.question);
         self.add_slide(

@@ -8,7 +8,7 @@ use netsplit_sim::time::Time;
 pub struct Models {
     chosen: Option<&'static str>,
     /// The hash and the time of the run that was checked.
-    judged: Option<(u64, Time)>,
+    checked: Option<(u64, Time)>,
     found: Vec<Judgement>,
     /// The violations in each model's small example history.
     small: Vec<Judgement>,
@@ -24,8 +24,8 @@ impl Models {
         self.chosen
     }
 
-    pub fn judged(&self) -> Option<(u64, Time)> {
-        self.judged
+    pub fn checked(&self) -> Option<(u64, Time)> {
+        self.checked
     }
 
     pub fn problem(&self) -> &str {
@@ -52,7 +52,7 @@ impl Models {
     /// worker can.
     pub(crate) fn next_task(&mut self, session: &Session) -> Option<Task> {
         let now = (session.hash(), session.now());
-        if self.waits || self.asked.is_some() || self.judged == Some(now) {
+        if self.waits || self.asked.is_some() || self.checked == Some(now) {
             return None;
         }
         match session.link() {
@@ -79,14 +79,14 @@ impl Models {
     pub(crate) fn on_report(&mut self, report: Report) {
         match report {
             Report::Judged { models, small, .. } => {
-                (self.judged, self.found, self.small) = (self.asked, models, small);
+                (self.checked, self.found, self.small) = (self.asked, models, small);
                 self.problem.clear();
             }
             Report::Done => self.asked = None,
             Report::Failed(why) => {
                 if let Some(asked) = self.asked.take() {
                     // It is checked again when the run has changed.
-                    (self.judged, self.found) = (Some(asked), Vec::new());
+                    (self.checked, self.found) = (Some(asked), Vec::new());
                 }
                 self.problem = why;
             }
@@ -98,7 +98,7 @@ impl Models {
         if !self.waits {
             return;
         }
-        (self.judged, self.waits) = (None, false);
+        (self.checked, self.waits) = (None, false);
         self.problem.clear();
     }
 }

@@ -34,7 +34,7 @@ impl Run {
         if self.viewpoint.is_some() { Vec::new() } else { read(&self.session) }
     }
 
-    pub fn noted(&self) -> Vec<StepMarker> {
+    pub fn note_markers(&self) -> Vec<StepMarker> {
         let cluster = self.session.cluster();
         let latest = self.markers.latest(cluster.trace()).filter(|(_, event)| self.is_visible(event));
         let mark = |(id, event): (EventId, &Event)| StepMarker {
@@ -50,7 +50,7 @@ impl Run {
     }
 
     /// The notice for a view of messages that reaches back to `from`, if the trace is thinned there.
-    pub fn cleared(&self, from: Time) -> Option<String> {
+    pub fn thinning_notice(&self, from: Time) -> Option<String> {
         let until = self.session.thinned_until().filter(|until| from <= *until)?;
         Some(texts::messages_cleared(crate::units::playhead(until)))
     }

@@ -29,7 +29,7 @@ pub const IN_FULL: usize = 32;
 /// The radius of an unlabelled disc.
 pub const SMALL_RADIUS: f64 = 6.5;
 
-pub(crate) fn is_crowd(nodes: usize) -> bool {
+pub(crate) fn is_large_cluster(nodes: usize) -> bool {
     nodes > IN_FULL
 }
 

@@ -31,7 +31,7 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::Names;
-use crate::run::large_cluster::{IN_FULL, is_crowd};
+use crate::run::large_cluster::{IN_FULL, is_large_cluster};
 use crate::run::partition::Partition;
 use crate::run::selection::{Selected, Target};
 use crate::run::value_colours::{ValueColours, held_writes};
@@ -41,7 +41,7 @@ use previous_protocol::PreviousProtocol;
 use selection::Pointed;
 
 fn draws_all_links(scenario: &Scenario) -> bool {
-    !is_crowd(scenario.nodes.len()) && scenario.sites.is_empty()
+    !is_large_cluster(scenario.nodes.len()) && scenario.sites.is_empty()
 }
 
 pub struct Run {

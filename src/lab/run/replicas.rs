@@ -94,7 +94,7 @@ impl Run {
     }
 
     /// Whether clients send only the requests that the user or the script tells them to.
-    pub(crate) fn is_by_hand(&self) -> bool {
+    pub(crate) fn has_only_manual_requests(&self) -> bool {
         let scenario = self.session.scenario();
         scenario.clients.iter().all(|client| client.pace == Pace::Silent)
             && !scenario.script.iter().any(|step| matches!(step.action, StepAction::Do(Action::SetPace(..))))

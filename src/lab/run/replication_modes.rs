@@ -32,7 +32,7 @@ pub(crate) struct ReplicationMode {
 }
 
 /// The presets of all protocols, in the order of the menu. The first one that matches a run describes it.
-pub(crate) static RULES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
+pub(crate) static MODES: LazyLock<Vec<ReplicationMode>> = LazyLock::new(|| {
     let mut entries: Vec<&Entry> = netsplit_protocols::ALL.iter().collect();
     entries.put_in_order_by_key(|entry| entry.profile().menu_rank);
     let mut modes = Vec::new();
@@ -143,7 +143,7 @@ pub(crate) fn initial_nodes(scenario: &Scenario) -> usize {
 
 /// The modes in the menu. With a single node all modes of a protocol behave the same, so only one is offered.
 pub(crate) fn offered(scenario: &Scenario) -> Vec<&'static ReplicationMode> {
-    let mut offered: Vec<&ReplicationMode> = RULES.iter().filter(|mode| mode.is_offered(scenario)).collect();
+    let mut offered: Vec<&ReplicationMode> = MODES.iter().filter(|mode| mode.is_offered(scenario)).collect();
     if initial_nodes(scenario) == 1 {
         offered.dedup_by_key(|mode| mode.protocol);
     }
@@ -169,7 +169,7 @@ pub(crate) fn current(session: &Session) -> Option<&'static ReplicationMode> {
         let parameter = about.parameters.iter().find(|parameter| parameter.id == *id);
         parameter.map(|parameter| value(*to, parameter, nodes, replicas)) == setting(session, id)
     };
-    RULES.iter().find(|mode| mode.protocol == about.id && mode.settings.iter().all(is_set))
+    MODES.iter().find(|mode| mode.protocol == about.id && mode.settings.iter().all(is_set))
 }
 
 /// The phrase for a run's mode, and the nearest real system. If no mode matches, both are the protocol's title.
@@ -184,7 +184,7 @@ mod tests {
 
     /// R and W under the QUORUM mode. Also checks that the mode is recognised afterwards.
     fn quorums(mut scenario: Scenario) -> [u64; 2] {
-        let mode = RULES.iter().find(|mode| mode.id == "quorum").expect("it is there");
+        let mode = MODES.iter().find(|mode| mode.id == "quorum").expect("it is there");
         mode.apply(&mut scenario);
         let session = Session::new(scenario).expect("it is valid");
         assert_eq!(words(&session).0, mode.says);

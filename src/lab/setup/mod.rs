@@ -22,7 +22,7 @@ use crate::run::Run;
 use crate::run::side::{PerSide, Side};
 use crate::units;
 use crate::workspace::Workspace;
-use controls::{Control, Entry, Takes, enter};
+use controls::{AppliesFrom, Control, Entry, enter};
 use random_faults::FaultForm;
 use settings::Settings;
 
@@ -100,7 +100,7 @@ impl Setup {
 
     pub fn control(&self, side: Side, run: &Run, name: &str) -> Option<Control> {
         let client = self.clients(side, run).first().map(|client| Settings::Client(*client));
-        let all = [Settings::Protocol, Settings::Split, Settings::Network, Settings::Cluster]
+        let all = [Settings::Protocol, Settings::Sharding, Settings::Network, Settings::Cluster]
             .into_iter()
             .chain(client);
         all.flat_map(|of| settings::controls(run, of)).find(|control| control.name == name)
@@ -123,7 +123,7 @@ impl Setup {
             let committed = draft.map(|(.., committed)| committed);
             let is_due = committed.is_none_or(|at| clock.clock_ms - at >= COMMIT_EVERY_MS)
                 && clock.playing
-                && self.control(side, run, name).is_some_and(|control| control.takes == Takes::Now);
+                && self.control(side, run, name).is_some_and(|control| control.takes == AppliesFrom::Now);
             let committed = committed.filter(|_| !is_due).unwrap_or(clock.clock_ms);
             self.forms[side].draft = Some((name.to_owned(), entry.clone(), committed));
             if !is_due {

@@ -108,7 +108,7 @@ impl FaultForm {
         self.seed = (self.seed + 1).min(limits::WHOLE);
     }
 
-    pub fn comes_to(&self, now: Time) -> String {
+    pub fn fault_summary(&self, now: Time) -> String {
         if self.chosen.is_empty() {
             return texts::CHOOSE_A_FAULT.to_owned();
         }

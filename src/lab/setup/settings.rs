@@ -5,7 +5,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 
-use super::controls::{self, Control, Entry, Takes, enter, list};
+use super::controls::{self, AppliesFrom, Control, Entry, enter, list};
 use super::sharding;
 use crate::run::Run;
 use crate::run::selection::Target;
@@ -17,7 +17,7 @@ use crate::workspace::editing::Reach;
 pub enum Settings {
     Protocol,
     /// The sharding parameters, without the choice of scheme.
-    Split,
+    Sharding,
     Network,
     Cluster,
     Client(ClientId),
@@ -28,15 +28,17 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
     match of {
         Settings::Protocol => {
             let (about, mut values) = (run.session.about(), run.session.parameters(NodeId(0)));
-            list(Takes::Now, |form| controls::parameters(about, &mut values, scenario.group_size(), form))
+            list(AppliesFrom::Now, |form| {
+                controls::parameters(about, &mut values, scenario.group_size(), form)
+            })
         }
-        Settings::Split => sharding::controls(run),
-        Settings::Network => list(Takes::Now, |form| controls::network(&mut scenario.network, form)),
-        Settings::Cluster => list(Takes::FromStart, |form| controls::cluster(&mut scenario, form)),
+        Settings::Sharding => sharding::controls(run),
+        Settings::Network => list(AppliesFrom::Now, |form| controls::network(&mut scenario.network, form)),
+        Settings::Cluster => list(AppliesFrom::FromStart, |form| controls::cluster(&mut scenario, form)),
         Settings::Client(client) => {
             let (is_sharded, client) = (run.session.is_sharded(), &mut scenario.clients[client.index()]);
-            let mut all = list(Takes::Now, |form| controls::pace(&mut client.pace, form));
-            all.extend(list(Takes::FromStart, |form| {
+            let mut all = list(AppliesFrom::Now, |form| controls::pace(&mut client.pace, form));
+            all.extend(list(AppliesFrom::FromStart, |form| {
                 controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all

@@ -13,7 +13,7 @@ use crate::describe;
 use crate::page::outbox::Tone;
 use crate::run::Run;
 use crate::run::side::{PerSide, Side};
-use crate::sharding::{Labelled, Shards};
+use crate::sharding::{LabelledShard, Shards};
 use crate::workspace::Workspace;
 use crate::workspace::editing::Reach;
 use crate::workspace::locks::Lock;
@@ -24,7 +24,7 @@ const REFUSED: &str = "refused a change";
 const REST_MS: f64 = 700.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Thing {
+pub enum DragItem {
     /// The split point before this key.
     Split(Key),
     /// The shard that has this key, and the node whose replica it is.
@@ -186,28 +186,28 @@ impl Sharding {
         &mut self,
         workspace: &mut Workspace,
         side: Side,
-        thing: Thing,
+        thing: DragItem,
         place: Place,
         copies: bool,
     ) {
         match (thing, place) {
-            (Thing::Shard(key, from), Place::Node(to)) => {
+            (DragItem::Shard(key, from), Place::Node(to)) => {
                 self.assign_shard(workspace, side, key, from, to, copies || self.is_copying);
             }
             // Outside the cluster, a replica is removed.
-            (Thing::Shard(key, Some(from)), Place::Zone(false)) => {
+            (DragItem::Shard(key, Some(from)), Place::Zone(false)) => {
                 self.remove_replica(workspace, side, key, from);
             }
-            (Thing::Node(node), Place::Zone(inside)) => {
+            (DragItem::Node(node), Place::Zone(inside)) => {
                 self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
             // Dropping on a node means dropping in its zone.
-            (Thing::Node(node), Place::Node(other)) => {
+            (DragItem::Node(node), Place::Node(other)) => {
                 let inside = Shards::shown(&workspace.runs[side])
                     .is_some_and(|shards| shards.map.nodes.contains(&other));
                 self.set_membership(workspace, side, Reach::BothRuns, node, inside);
             }
-            (Thing::Shard(..), Place::Zone(_)) | (Thing::Split(_), _) => {}
+            (DragItem::Shard(..), Place::Zone(_)) | (DragItem::Split(_), _) => {}
         }
     }
 
@@ -306,7 +306,7 @@ fn layout_now(run: &Run) -> Option<Layout> {
     let mut layout = run.session.layout()?;
     layout.nodes.clone_from(&shards.map.nodes);
     if about.ordered {
-        let block = |one: &Labelled<'_>| Block { first: one.first, owners: one.shard.members.clone() };
+        let block = |one: &LabelledShard<'_>| Block { first: one.first, owners: one.shard.members.clone() };
         layout.blocks = shards.shards.iter().map(block).collect();
         layout.blocks.put_in_order_by_key(|block| block.first);
     }

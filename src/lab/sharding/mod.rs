@@ -27,11 +27,11 @@ const LOOK_BACK: usize = 20_000;
 pub struct Shards<'a> {
     frame: &'a Frame,
     pub map: &'a ShardMap,
-    pub shards: Vec<Labelled<'a>>,
+    pub shards: Vec<LabelledShard<'a>>,
     pointed: Pointed,
 }
 
-pub struct Labelled<'a> {
+pub struct LabelledShard<'a> {
     pub shard: &'a Shard,
     pub place: usize,
     pub label: String,
@@ -41,7 +41,7 @@ pub struct Labelled<'a> {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct ShardCopy {
+pub struct ShardReplica {
     pub id: ShardId,
     /// The shard's index in the map; `None` if it is the target of an unfinished move.
     pub place: Option<usize>,
@@ -72,8 +72,9 @@ impl<'a> Shards<'a> {
     pub fn of(frame: &'a Frame, pointed: Pointed) -> Option<Self> {
         let views = frame.nodes.iter().filter_map(|node| node.replica.sharding.as_ref());
         let map = &views.max_by_key(|view| (view.keeps_map, view.map.version))?.map;
-        let shard = |(place, shard)| Labelled { shard, place, label: String::new(), first: Key(0), keys: 0 };
-        let mut shards: Vec<Labelled<'a>> = map.shards.iter().enumerate().map(shard).collect();
+        let shard =
+            |(place, shard)| LabelledShard { shard, place, label: String::new(), first: Key(0), keys: 0 };
+        let mut shards: Vec<LabelledShard<'a>> = map.shards.iter().enumerate().map(shard).collect();
         for (key, owner) in map.owners.iter().enumerate().rev() {
             let shard = &mut shards[usize::from(*owner)];
             (shard.first, shard.keys) = (Key(key as u32), shard.keys + 1);
@@ -85,12 +86,12 @@ impl<'a> Shards<'a> {
         Some(Self { frame, map, shards, pointed })
     }
 
-    pub fn holder(&self, key: Key) -> Option<&Labelled<'a>> {
+    pub fn holder(&self, key: Key) -> Option<&LabelledShard<'a>> {
         self.at(usize::from(*self.map.owners.get(key.0 as usize)?))
     }
 
     /// The shard at an index of the map, if it has keys.
-    pub fn at(&self, place: usize) -> Option<&Labelled<'a>> {
+    pub fn at(&self, place: usize) -> Option<&LabelledShard<'a>> {
         self.shards.iter().find(|shard| shard.place == place)
     }
 
@@ -101,23 +102,23 @@ impl<'a> Shards<'a> {
     }
 
     /// Whether a shard, or a node that holds it, is pointed at.
-    pub fn is_lit(&self, shard: &Labelled<'_>) -> bool {
+    pub fn is_lit(&self, shard: &LabelledShard<'_>) -> bool {
         self.is_at(self.pointed.shard, shard)
             || self.pointed.node.is_some_and(|node| shard.shard.members.contains(&node))
     }
 
-    pub fn is_chosen(&self, shard: &Labelled<'_>) -> bool {
+    pub fn is_chosen(&self, shard: &LabelledShard<'_>) -> bool {
         self.is_at(self.pointed.chosen, shard)
     }
 
-    fn is_at(&self, key: Option<Key>, shard: &Labelled<'_>) -> bool {
+    fn is_at(&self, key: Option<Key>, shard: &LabelledShard<'_>) -> bool {
         let owner = key.and_then(|key| self.map.owners.get(key.0 as usize));
         owner.is_some_and(|owner| usize::from(*owner) == shard.place)
     }
 
     /// A node's replicas: of the current shards in order, then of the incoming ones. Pointing at a shard highlights all its
     /// replicas; pointing at a node, only that node's.
-    pub fn copies(&self, node: NodeId) -> Vec<ShardCopy> {
+    pub fn copies(&self, node: NodeId) -> Vec<ShardReplica> {
         let copy = |shard: &Shard, place: Option<usize>, label: &str, key, lit| {
             let view = self.view(node, shard.id);
             let (state, share) = match view.map(|view| view.state) {
@@ -131,7 +132,7 @@ impl<'a> Shards<'a> {
             };
             let leads = view.is_some_and(|view| view.leads);
             let is_here = view.is_some() || (place.is_some() && shard.members.contains(&node));
-            is_here.then(|| ShardCopy {
+            is_here.then(|| ShardReplica {
                 id: shard.id,
                 place,
                 label: label.to_owned(),

@@ -79,7 +79,7 @@ impl Card {
 }
 
 /// A warning if the address works only on this computer.
-pub fn only_here(address: &str) -> Option<&'static str> {
+pub fn local_address_warning(address: &str) -> Option<&'static str> {
     let host = address.split_once("://")?.1;
     let is_own = |own: &&str| host.strip_prefix(own).is_some_and(|rest| rest.starts_with([':', '/']));
     (address.starts_with("file:") || ["localhost", "127.0.0.1", "[::1]"].iter().any(is_own))

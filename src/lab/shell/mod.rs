@@ -74,11 +74,11 @@ pub struct Preferences {
     pub theme: Theme,
     pub no_shortcuts: bool,
     pub all_tools: bool,
-    pub telling: Verbosity,
+    pub verbosity: Verbosity,
     /// Whether the system asks for less motion. Then nothing plays by itself.
     pub reduced_motion: bool,
     pub cores: u8,
-    pub left: StoredRuns,
+    pub stored_runs: StoredRuns,
 }
 
 /// The run of a comparison that an action is for. Without a comparison it is always run A.
@@ -127,12 +127,12 @@ impl Lab {
         let route = Route::parse(hash);
         // Opening a link directly saves building the first example.
         let link = match &route {
-            Route::Run(code) | Route::Embed(code, _) if preferences.left.number.is_none() => {
+            Route::Run(code) | Route::Embed(code, _) if preferences.stored_runs.number.is_none() => {
                 Some(code.as_str())
             }
             _ => None,
         };
-        let (workspace, is_open) = Workspace::new(page, link, &preferences.left);
+        let (workspace, is_open) = Workspace::new(page, link, &preferences.stored_runs);
         let mut lab = Self {
             workspace,
             maps: PerSide(Side::BOTH.map(MapState::new)),
@@ -156,13 +156,13 @@ impl Lab {
             jobs: Jobs::new(preferences.cores),
             sweep: ParameterSweep::default(),
             evidence: Evidence::default(),
-            announcer: Announcer::new(preferences.telling),
+            announcer: Announcer::new(preferences.verbosity),
         };
         lab.invalidate(Side::A);
         if is_open {
             lab.workspace.page.route = route;
         } else {
-            lab.open_address(hash, preferences.left.number);
+            lab.open_address(hash, preferences.stored_runs.number);
         }
         lab.deliver_events();
         lab

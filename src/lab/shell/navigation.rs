@@ -16,7 +16,9 @@ impl Lab {
         let (route, workspace) = (Route::parse(hash), &mut self.workspace);
         let is_restored = run_id.is_some_and(|id| workspace.restore(id, &route));
         match &route {
-            Route::Task(code, run) => self.assignments.open(workspace, code, run.as_deref(), is_restored),
+            Route::Assignment(code, run) => {
+                self.assignments.open(workspace, code, run.as_deref(), is_restored)
+            }
             Route::Present(list) => self.present.open_list(workspace, list),
             _ => {}
         }

@@ -56,7 +56,7 @@ impl Window {
     }
 
     /// Sets a length that suits the run, unless one was chosen before.
-    pub fn suit(&mut self, span_ns: f64) {
+    pub fn set_default_span(&mut self, span_ns: f64) {
         if !self.chosen {
             self.span = span_ns.max(LEAST_SPAN);
             self.chosen = true;
@@ -175,7 +175,7 @@ mod tests {
     fn window() -> Window {
         let mut window = Window::default();
         window.lay_out(50.0, 500.0);
-        window.suit(100e6);
+        window.set_default_span(100e6);
         window.place(NOW);
         window
     }

@@ -109,7 +109,7 @@ impl Workspace {
             self.restore_b(compared);
         }
         match (route, &saved.compared) {
-            (Route::Run(code) | Route::Task(_, Some(code)), _) if saved.stored => {
+            (Route::Run(code) | Route::Assignment(_, Some(code)), _) if saved.stored => {
                 let target = self.catch_up(Side::A, code, &saved.kept);
                 self.opening = target.map(|(until, hash)| Opening { until, hash, is_back: true });
             }

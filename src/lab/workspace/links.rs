@@ -43,7 +43,7 @@ impl Workspace {
             Route::Compare(a, b) => self.open_pair([a, b], is_restored),
             // The map is hidden, or a guided scene takes it over.
             Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
-            Route::Lab | Route::Task(..) | Route::Present(_) => {}
+            Route::Lab | Route::Assignment(..) | Route::Present(_) => {}
         }
         if matches!(route, Route::Run(_) | Route::Compare(..) | Route::Present(_)) {
             self.page.mode.assignment = None;
@@ -181,7 +181,7 @@ impl Workspace {
         }
         let run = link(Side::A).map_err(|problem| problem.to_string())?;
         Ok(match self.page.assignment() {
-            Some(code) => Route::Task(code.to_owned(), Some(run)),
+            Some(code) => Route::Assignment(code.to_owned(), Some(run)),
             None => Route::Run(run),
         })
     }

@@ -5,7 +5,7 @@ use netsplit_experiments::assignment::marks::{Mark, by_way};
 use netsplit_experiments::assignment::{GOALS, Goal, Part, Terms, Trial, WORDS};
 use netsplit_lab::assignments::{self, Assignments, Marks};
 use netsplit_lab::page::job_queue::Batch;
-use netsplit_lab::share::only_here;
+use netsplit_lab::share::local_address_warning;
 use netsplit_scenario::model::limits;
 
 use super::texts;
@@ -55,7 +55,7 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
             </details>
             { guesses(lab.assignments.batch(Batch::Guesses), wanted.len(), handle) }
             { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
-            if let Some(warning) = only_here(&lab.page().base) { <p class="small">{ warning }</p> }
+            if let Some(warning) = local_address_warning(&lab.page().base) { <p class="small">{ warning }</p> }
             <h3>{ texts::MARK_THE_ANSWERS }</h3>
             <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
                 oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />

@@ -48,7 +48,7 @@ fn ModelsPanel(HandleProps { handle }: &HandleProps) -> Html {
         PLACES.iter().map(|(name, ..)| *name).find(|name| state(models, name) == Some(VerdictKind::Broken))
     };
     let chosen = models.chosen().or_else(first_violated).unwrap_or(PLACES[0].0);
-    let status = match models.judged() {
+    let status = match models.checked() {
         _ if !models.problem().is_empty() => models.problem().to_owned(),
         None => texts::JUDGING.to_owned(),
         Some((_, at)) => texts::judged_up_to(units::playhead(at)),

@@ -1,6 +1,6 @@
 //! The form that configures random faults.
 
-use netsplit_lab::setup::controls::{Takes, list};
+use netsplit_lab::setup::controls::{AppliesFrom, list};
 use netsplit_lab::workspace::locks::Lock;
 use netsplit_sim::protocol::{Fault, Survives};
 
@@ -33,12 +33,12 @@ pub(super) fn faults(lab: &Lab, handle: &Handle) -> Html {
                 <legend class="kicker">{ texts::KINDS }</legend>
                 { kinds }
             </fieldset>
-            { for list(Takes::Now, |form| plan.faults(now, form)).into_iter().map(row) }
-            <p class="small" role="status">{ plan.comes_to(now) }</p>
+            { for list(AppliesFrom::Now, |form| plan.faults(now, form)).into_iter().map(row) }
+            <p class="small" role="status">{ plan.fault_summary(now) }</p>
             <button type="button" data-control="add-faults" disabled={plan.chosen().is_empty()}
                 onclick={handle.press(|lab, _| lab.setup.add_faults(&mut lab.workspace))}>{ texts::ADD_FAULTS }</button>
             <h4 class="kicker">{ texts::OR_WEAR }</h4>
-            { for list(Takes::Now, |form| plan.wear(form)).into_iter().map(row) }
+            { for list(AppliesFrom::Now, |form| plan.wear(form)).into_iter().map(row) }
             <p class="small">{ plan.wear_summary(now) }</p>
             <button type="button" data-control="add-wear" onclick={handle.press(|lab, _| lab.setup.add_wear(&mut lab.workspace))}>{ texts::ADD_WEAR }</button>
         </details>

@@ -26,7 +26,7 @@ pub(crate) fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let at_start = lab.shown_run().session.now() == Time::ZERO;
     let row = |control: Control| row(lab, control, handle);
     let rows = |of| settings::controls(lab.shown_run(), of).into_iter().map(row).collect::<Html>();
-    let split = settings::controls(lab.shown_run(), Settings::Split);
+    let split = settings::controls(lab.shown_run(), Settings::Sharding);
     html! {
         <section class={classes!("controls", is_explained.then_some("explained"))} aria-label={texts::SET_UP}>
             if !lab.page().is_simple() { { examples(lab, handle) } }

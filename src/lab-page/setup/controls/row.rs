@@ -1,6 +1,6 @@
 //! One setting: label, field, slider, help.
 
-use netsplit_lab::setup::controls::{Control, Entry, Field, Takes};
+use netsplit_lab::setup::controls::{AppliesFrom, Control, Entry, Field};
 use web_sys::HtmlInputElement;
 
 use crate::browser::platform::{element_id, value};
@@ -35,7 +35,7 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
     };
     let own = of.is_some().then(|| name.clone());
     let data = of.is_none().then(|| name.clone());
-    let replays = says_replay && *takes == Takes::FromStart;
+    let replays = says_replay && *takes == AppliesFrom::FromStart;
     html! {
         <div key={name.clone()} class={classes!("control", matches!(field, Field::Choice { .. }).then_some("choice"))} data-setting={own}>
             <label for={id.clone()}>

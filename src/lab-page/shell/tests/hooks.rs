@@ -198,7 +198,7 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
         .into_iter()
         .find(|item| item.name == kind)
         .expect("it is offered");
-    lab.run_command(Side::A, &item.does);
+    lab.run_command(Side::A, &item.command);
     play_until(lab, kind, |lab| {
         newest(lab).is_some_and(|row| {
             Some(value(&row, "data-query")) != last.as_deref() && value(&row, "data-state") != "pending"

@@ -38,7 +38,7 @@ pub(crate) struct Health {
 impl Health {
     pub(super) fn update(&mut self, run: &mut Run, is_playing: bool) {
         let (now, events) = (run.session.now(), run.session.cluster().trace().len());
-        let may_lag = is_playing && !run.is_by_hand();
+        let may_lag = is_playing && !run.has_only_manual_requests();
         let [interval, log_interval] = [INTERVAL, LOG_INTERVAL].map(|span| run.scaled(span));
         let is_recent = |at: Time, interval| may_lag && at < now && now.since(at) < interval;
         if self.updated.is_some_and(|(at, seen)| (at, seen) == (now, events) || is_recent(at, interval)) {

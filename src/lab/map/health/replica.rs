@@ -12,7 +12,7 @@ use netsplit_sim::time::{Span, Time};
 use super::texts;
 use super::writes::{Acknowledged, Writes, bit, is_write};
 use crate::run::Run;
-use crate::run::large_cluster::{is_crowd, longest_delay};
+use crate::run::large_cluster::{is_large_cluster, longest_delay};
 use crate::run::replicas::held_version;
 
 /// Replication always takes a moment, so a replica counts as behind only after this long.
@@ -201,7 +201,7 @@ impl<'a> Lag<'a> {
     fn undelivered(&self, node: &NodeFrame, found: &mut dyn FnMut(&Acknowledged)) {
         let has_crdts = self.is_gossip && self.writes.keys.iter().any(|key| key.accumulates);
         let since = if has_crdts { Some(Time::ZERO) } else { self.cut_since };
-        let Some(since) = since.filter(|_| !is_crowd(self.run.frame.nodes.len())) else { return };
+        let Some(since) = since.filter(|_| !is_large_cluster(self.run.frame.nodes.len())) else { return };
         let is_cut_off = |from: NodeId| {
             // Gossip also travels through other nodes.
             let is_relayed =
@@ -238,7 +238,8 @@ fn before(run: &Run, longest: Span) -> Time {
     let delay = run.session.profile().propagation_delay;
     let timer = delay.and_then(|(id, times)| Some(run.parameter(NodeId(0), id)? * times));
     let usual = longest_delay(&run.session, &run.frame) * 4 + Span(timer.unwrap_or(0));
-    let patience = if run.is_by_hand() { Span::ZERO } else { run.scaled(longest).max(usual).min(longest) };
+    let patience =
+        if run.has_only_manual_requests() { Span::ZERO } else { run.scaled(longest).max(usual).min(longest) };
     Time(run.session.now().0.saturating_sub(patience.0))
 }
 

@@ -138,7 +138,7 @@ fn an_old_primary_diverges_and_its_client_loses_those_writes() {
     isolate(&mut lab, 0);
     play_on(&mut lab, 5_000);
     assert_eq!(replicas(&lab), ["diverged", "up-to-date", "up-to-date"]);
-    let (_, doomed) = lab.run(Side::A).doomed().expect("there are two primaries");
+    let (_, doomed) = lab.run(Side::A).writes_to_discard().expect("there are two primaries");
     assert_eq!(lab.map(Side::A).replica_state(NodeId(0)), ReplicaState::Diverged(doomed.len()));
     lab.act(Action::HealAll);
     play_on(&mut lab, 4_000);

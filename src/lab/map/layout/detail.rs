@@ -5,7 +5,7 @@ use netsplit_sim::ids::Endpoint;
 use crate::geometry::{Point, Rect};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
-use crate::run::large_cluster::{SMALL_RADIUS, is_crowd};
+use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
 pub use crate::run::large_cluster::Detail;
 
@@ -113,7 +113,7 @@ impl Map<'_> {
             let covered = nodes as f64 * cell.area()
                 + clients as f64 * detail.client("").area()
                 + headers as f64 * 100.0 * (SIGN + CROWN);
-            !is_crowd(nodes)
+            !is_large_cluster(nodes)
                 && covered <= fraction * state.size.width * state.size.height
                 && (sites == 0 || self.sites_fit())
         };

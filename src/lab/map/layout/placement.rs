@@ -10,7 +10,7 @@ use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::{Layout, SIGN, SiteCard, arrange_in_rows, separate};
 use crate::map::layout::detail::{CROWN, Detail, Extent, text_width};
-use crate::run::large_cluster::{is_crowd, seed};
+use crate::run::large_cluster::{is_large_cluster, seed};
 use crate::run::projection::project;
 
 /// The gap between two nodes or clients.
@@ -84,7 +84,7 @@ impl Map<'_> {
             return at;
         }
         let room = self.state.size.width.min(self.state.size.height) / 2.0 - 45.0;
-        if let Some(node) = endpoint.node().filter(|_| is_crowd(node_count)) {
+        if let Some(node) = endpoint.node().filter(|_| is_large_cluster(node_count)) {
             let place = nodes().take_while(|one| one.id != node).count();
             return seed(at, place, node_count, room - 50.0);
         }
@@ -116,7 +116,8 @@ impl Map<'_> {
         let held = self.state.moving.map(|(held, _)| held);
         let mut loose = self.run.names.endpoints();
         // The characters of a scene are placed in `shops`.
-        let is_fixed = is_crowd(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_from_scene();
+        let is_fixed =
+            is_large_cluster(self.run.frame.nodes.len()) && self.is_crowded() || self.run.is_from_scene();
         loose.retain(|one| !is_fixed && self.card_of(*one).is_none() && Some(*one) != held);
         let room = |one: &Endpoint| self.extent(*one).around(points[self.number_of(*one)]);
         let (wanted, size): (Vec<Rect>, _) = (loose.iter().map(room).collect(), self.state.size);

@@ -8,7 +8,7 @@ use super::model::{Command, Menu};
 use super::texts;
 use crate::map::Map;
 use crate::map::picture::Cut;
-use crate::setup::controls::{self, Takes, list};
+use crate::setup::controls::{self, AppliesFrom, list};
 use crate::{describe, units};
 
 /// The most links of a cable that are listed: those between two sites of 16 nodes.
@@ -47,7 +47,7 @@ impl Map<'_> {
             menu.fact(texts::DISTANCE, units::km(link.distance_km));
             menu.fact(texts::AT_LEAST, texts::one_way(units::span(link.floor)));
             menu.fact(texts::LOST, units::percent(link.quality.loss));
-            let fields = list(Takes::Now, |form| controls::network(&mut link.quality.clone(), form));
+            let fields = list(AppliesFrom::Now, |form| controls::network(&mut link.quality.clone(), form));
             let (quality, network) =
                 (menu.group("quality", texts::QUALITY, fields), self.run.scenario_now().network);
             if link.quality != network {

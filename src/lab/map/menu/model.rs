@@ -12,7 +12,7 @@ pub struct Item {
     pub name: &'static str,
     pub text: String,
     pub hint: String,
-    pub does: Command,
+    pub command: Command,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -52,9 +52,9 @@ impl Item {
         name: &'static str,
         text: impl Into<String>,
         hint: impl Into<String>,
-        does: impl Into<Command>,
+        command: impl Into<Command>,
     ) -> Self {
-        Self { name, text: text.into(), hint: hint.into(), does: does.into() }
+        Self { name, text: text.into(), hint: hint.into(), command: command.into() }
     }
 }
 
@@ -90,10 +90,10 @@ impl Menu {
         name: &'static str,
         text: impl Into<String>,
         hint: impl Into<String>,
-        does: impl Into<Command>,
+        command: impl Into<Command>,
     ) {
-        let item = Item::new(name, text, hint, does);
-        if !matches!(&item.does, Command::OneOf(none) if none.is_empty()) {
+        let item = Item::new(name, text, hint, command);
+        if !matches!(&item.command, Command::OneOf(none) if none.is_empty()) {
             self.items.push(item);
         }
     }

@@ -7,7 +7,7 @@ use netsplit_sim::ids::NodeId;
 use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::map::Map;
-use crate::setup::controls::{self, Form, Takes, list};
+use crate::setup::controls::{self, AppliesFrom, Form, list};
 use crate::{describe, units};
 
 impl Map<'_> {
@@ -71,7 +71,7 @@ impl Map<'_> {
 
     fn node_groups(&self, node: &NodeFrame, menu: &mut Menu) {
         let (id, scenario) = (node.id, self.run.session.scenario());
-        let now = |settings: &dyn Fn(&mut Form<'_>)| list(Takes::Now, settings);
+        let now = |settings: &dyn Fn(&mut Form<'_>)| list(AppliesFrom::Now, settings);
         if node.status != Status::Down {
             self.commands(id, menu.group("commands", texts::COMMANDS, Vec::new()));
         }
@@ -114,7 +114,7 @@ impl Map<'_> {
         if let Some(node) = scenario.nodes.get(id.index()) {
             let may_wait = controls::may_wait(scenario, id);
             let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
-            let hardware = menu.group("machine", texts::MACHINE, list(Takes::FromStart, own));
+            let hardware = menu.group("machine", texts::MACHINE, list(AppliesFrom::FromStart, own));
             self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());

@@ -11,7 +11,7 @@ use crate::map::layout::detail::Extent;
 use crate::run::replicas::stores_data;
 use crate::run::time_scale::milliseconds;
 use crate::run::value_colours::{Seen, last_seen};
-use crate::sharding::{ShardCopy, Shards};
+use crate::sharding::{ShardReplica, Shards};
 use crate::{describe, units};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +59,7 @@ pub struct NodeMark {
     pub badge: String,
     /// Including the message that is being served.
     pub queue: usize,
-    pub blocks: Vec<ShardCopy>,
+    pub blocks: Vec<ShardReplica>,
     pub more_blocks: usize,
     pub standing_by: bool,
     /// Whether it, or a shard that it holds, is pointed at.
@@ -93,7 +93,7 @@ pub(super) struct Marks<'a> {
 impl<'a> Marks<'a> {
     pub(super) fn new(map: Map<'a>, latencies_ms: &'a [Option<f64>]) -> Self {
         let (scenario, is_guided) = (map.run.session.scenario(), map.run.is_guided);
-        let follows_writes = map.run.is_by_hand() || is_guided && scenario.keys == 1;
+        let follows_writes = map.run.has_only_manual_requests() || is_guided && scenario.keys == 1;
         Self {
             map,
             latencies_ms,

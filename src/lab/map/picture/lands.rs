@@ -8,22 +8,22 @@ use crate::map::layout::cards::SiteCard;
 
 /// The background regions during a partition.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Lands {
+pub struct PartitionRegions {
     /// Polygons, each with the number of its side.
     pub pieces: Vec<(u8, Vec<Point>)>,
     /// The borders between different sides.
-    pub rifts: Vec<[Point; 2]>,
+    pub borders: Vec<[Point; 2]>,
 }
 
 /// Computes a region around each site card, or each node. There are none if the partition runs through a card or a large
 /// cluster.
-pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
+pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> PartitionRegions {
     let loose = map.run.frame.nodes.iter().map(|node| Endpoint::from(node.id));
     let loose = loose.filter(|node| map.card_of(*node).is_none() && !map.is_crowded());
     let mut owners: Vec<_> =
         loose.filter_map(|node| Some((map.run.side_of(node)?, map.point_of(node)))).collect();
     owners.extend(cards.iter().filter_map(|card| Some((card.side?, card.ground.centre))));
-    let mut lands = Lands::default();
+    let mut lands = PartitionRegions::default();
     if owners.iter().all(|(side, _)| *side == owners[0].0) {
         return lands;
     }
@@ -33,7 +33,7 @@ pub(super) fn lands(map: Map<'_>, cards: &[SiteCard]) -> Lands {
             let middle = from.towards(to, 0.5);
             let is_as_near = |other: Point| (other.distance(middle) - at.distance(middle)).abs() < 0.01;
             if owners.iter().any(|(other, place)| *other > side && is_as_near(*place)) {
-                lands.rifts.push([from, to]);
+                lands.borders.push([from, to]);
             }
         }
         lands.pieces.push((side, corners));

@@ -9,7 +9,7 @@ use crate::geometry::{Curve, Line, Point, Rect, place_labels};
 use crate::map::Map;
 use crate::map::layout::detail::{CROWN, Detail, text_width};
 use crate::map::round_trip::RoundTrip;
-use crate::run::large_cluster::is_crowd;
+use crate::run::large_cluster::is_large_cluster;
 use crate::run::time_scale::milliseconds as ms;
 use crate::units;
 
@@ -34,7 +34,7 @@ pub struct LinkMark {
     pub cross: Option<Point>,
     /// Whether it represents all links to a site, and whether only some of those are cut.
     pub is_cable: bool,
-    pub frayed: bool,
+    pub is_partly_cut: bool,
     pub label: Option<(Point, String)>,
     pub limit: Option<LimitMark>,
     /// Whether it belongs to the endpoint that is dragged or selected.
@@ -61,8 +61,9 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     let ends = |link: &LinkFrame| (link.a, link.b);
     let stop = map.state.link_stop.filter(|stop| shown.iter().any(|link| ends(link) == *stop));
     let stop = stop.or(shown.first().map(ends));
-    let trip =
-        (shows_limit && !is_crowd(map.run.frame.nodes.len())).then(|| map.limiting_trip(None)).flatten();
+    let trip = (shows_limit && !is_large_cluster(map.run.frame.nodes.len()))
+        .then(|| map.limiting_trip(None))
+        .flatten();
     let trip = trip.filter(|trip| trip.ms >= LOCAL_MS);
     let limit = trip.and_then(|trip| Some((place_among(map, trip, &mut shown)?, trip)));
     let mut marks: Vec<LinkMark> = shown.iter().map(|link| mark(map, link, chosen, stop)).collect();
@@ -75,7 +76,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
         let mark = &mut marks[place];
         let limit = limit_mark(map, trip, mark.curve, &taken);
         mark.spoken.push_str(texts::LIMITS_WRITES);
-        mark.label.take_if(|_| !mark.frayed && limit.area.is_some());
+        mark.label.take_if(|_| !mark.is_partly_cut && limit.area.is_some());
         taken.extend(limit.area);
         mark.limit = Some(limit);
     }
@@ -138,7 +139,7 @@ fn mark(
         cut,
         cross: None,
         is_cable,
-        frayed: cut_count > 0,
+        is_partly_cut: cut_count > 0,
         label: Some((curve.at(0.5), label)),
         limit: None,
         lit,
@@ -217,7 +218,7 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
             half_width: half_width(texts[i].as_deref().unwrap_or_default()),
             half_height: LABEL.1,
             must: marks[i].lit && is_moving && !marks[i].is_cable
-                || marks[i].frayed
+                || marks[i].is_partly_cut
                 || marks[i].is_cable && marks[i].cut != Cut::No && marks[i].cross.is_none(),
         };
         let lines: Vec<Line> = todo.iter().map(line).collect();

@@ -21,7 +21,7 @@ use endpoints::{Marks, add_copies};
 pub use crate::map::layout::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
 
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
-pub use lands::Lands;
+pub use lands::PartitionRegions;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 
 /// The most blocks below a node.
@@ -44,7 +44,7 @@ pub struct MapPicture {
     /// Its length in pixels and in words.
     pub scale: (f64, String),
     pub swipe: Option<(Point, Point)>,
-    pub lands: Lands,
+    pub lands: PartitionRegions,
     /// The name of the site that fills the map.
     pub inside: Option<String>,
     pub cards: Vec<SiteCard>,

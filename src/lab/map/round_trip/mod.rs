@@ -172,10 +172,11 @@ impl Distances<'_> {
     fn writes(&self, keys: u32) -> Vec<Vec<Write>> {
         let scenario = self.map.run.session.scenario();
         let replicas: Vec<_> = (0..keys.min(scenario.keys)).map(|key| self.replicas(Key(key))).collect();
-        let is_by_hand = self.map.run.is_by_hand();
+        let has_only_manual_requests = self.map.run.has_only_manual_requests();
         let writers = self.map.run.frame.clients.iter().zip(&scenario.clients).filter(|(_, client)| {
             let Mix { write, cas, add, insert, remove, .. } = client.mix;
-            is_by_hand || client.pace != Pace::Silent && [write, cas, add, insert, remove] != [0; 5]
+            has_only_manual_requests
+                || client.pace != Pace::Silent && [write, cas, add, insert, remove] != [0; 5]
         });
         writers
             .map(|(client, _)| replicas.iter().filter_map(|key| self.write(client, key)).collect())

@@ -234,13 +234,13 @@ fn a_bounce_gives_nothing_away_and_a_live_cut_is_undone() {
 fn a_lesson_is_appended_to_the_users_list() {
     let mut lab = prepared();
     lab.apply(|lab| lab.open_address(&lessons()[0], None));
-    let is_from_link = lab.present.list.clone();
+    let linked = lab.present.list.clone();
     let mut edited = prepared();
     edited.apply(|edited| edited.open_address(&lessons()[0], None));
     edited.present.remove(&mut edited.workspace.out, 2);
     assert_eq!(list::read(&edited.present.stored).0[2].title, "First");
     lab.present.keep_linked_list(&mut lab.workspace.out);
-    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &is_from_link[..]));
+    assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &linked[..]));
 }
 
 #[test]

@@ -182,7 +182,8 @@ fn results(run: &mut Run, from: Time) -> Results {
     let stale = requests.iter().filter(|read| read.versions_behind > Some(0)).count();
     let losses = run.session.lost_writes();
     let (lost, overwritten) = (losses.discarded.len(), losses.overwritten.len());
-    let doomed = run.doomed().filter(|_| run.is_doom_certain()).map_or(0, |(_, writes)| writes.len());
+    let doomed =
+        run.writes_to_discard().filter(|_| run.is_discard_certain()).map_or(0, |(_, writes)| writes.len());
     let operations = &run.session.cluster().history().operations;
     // Raft's first election has nothing to do with the faults, so it counts for neither of these.
     let unserved = operations.iter().filter(|request| is_unserved(request, window.to));

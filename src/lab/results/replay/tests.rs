@@ -18,7 +18,7 @@ use crate::{Effect, Lab};
 fn switch(lab: &mut Lab, protocol: &str) {
     lab.apply(|lab| {
         lab.replay_under(
-            replication_modes::RULES
+            replication_modes::MODES
                 .iter()
                 .find(|rule| rule.protocol == protocol)
                 .expect("it is on the menu"),

@@ -111,7 +111,7 @@ fn losses(run: &mut Run) -> Option<Status> {
     let lost = run.session.lost_writes().discarded.clone();
     let name = |node: NodeId| run.place_name(node.into());
     let role = run.leader_word().unwrap_or(texts::PRIMARY);
-    if let Some((leader, writes)) = run.doomed() {
+    if let Some((leader, writes)) = run.writes_to_discard() {
         let text = texts::will_be_lost(counted(writes.len()), run.will_or_may(), role, name(leader));
         return Some(Status::new(Tone::Lost, text).about(writes.last().map(|op| Subject::LostWrite(*op))));
     }

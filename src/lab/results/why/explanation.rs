@@ -99,7 +99,7 @@ fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
             texts::write_is_lost(client)
         }
         None => {
-            run.doomed().filter(|(_, writes)| writes.contains(&op))?;
+            run.writes_to_discard().filter(|(_, writes)| writes.contains(&op))?;
             bars[0].look = Look::Lost;
             texts::write_will_be_lost(client, run.will_or_may())
         }

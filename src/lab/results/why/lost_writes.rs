@@ -29,7 +29,7 @@ pub struct Lost {
 
 /// How many acknowledged writes are lost or will be. If there are none, how many were overwritten.
 pub fn count(run: &mut Run) -> usize {
-    let doomed = run.doomed().map_or(0, |(_, writes)| writes.len());
+    let doomed = run.writes_to_discard().map_or(0, |(_, writes)| writes.len());
     let losses = run.session.lost_writes();
     Some(losses.discarded.len() + doomed).filter(|lost| *lost > 0).unwrap_or(losses.overwritten.len())
 }
@@ -37,7 +37,7 @@ pub fn count(run: &mut Run) -> usize {
 /// The overwritten writes if `is_overwritten` is set, otherwise the lost ones.
 pub fn list(workspace: &mut Workspace, side: Side, is_overwritten: bool) -> Option<Lost> {
     let run = workspace.shows_results(side).then(|| &mut workspace.runs[side])?;
-    let doomed = run.doomed().filter(|_| !is_overwritten);
+    let doomed = run.writes_to_discard().filter(|_| !is_overwritten);
     let [discarded, overwritten] = run.session.loss_groups();
     let gone = if is_overwritten { overwritten } else { discarded };
     let mut losses: Vec<Loss> = gone

@@ -69,7 +69,7 @@ pub(crate) fn failed_over() -> Lab {
 pub(crate) fn all_protocols() -> Vec<Scenario> {
     let cluster = |id| templates::round_robin(id, templates::THREE_CONTINENTS, 3);
     let defaults = netsplit_protocols::ALL.iter().map(|entry| cluster((entry.about)().id));
-    defaults.chain(replication_modes::RULES.iter().map(|rule| rule.over(&cluster("single")).0)).collect()
+    defaults.chain(replication_modes::MODES.iter().map(|rule| rule.over(&cluster("single")).0)).collect()
 }
 
 pub(crate) fn all_faults() -> Vec<Action> {
@@ -198,7 +198,7 @@ fn a_title_claims_a_violation_only_if_the_checker_finds_one() {
 #[test]
 fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it() {
     let mut lab = failed_over();
-    let (_, doomed) = lab.run(Side::A).doomed().expect("London lacks writes");
+    let (_, doomed) = lab.run(Side::A).writes_to_discard().expect("London lacks writes");
     assert_eq!(
         explained(&mut lab, Subject::LostWrite(doomed[0])).title,
         "Ada’s acknowledged write will be lost"

@@ -66,7 +66,7 @@ impl Run {
 
     /// The leader of the newest term, and the acknowledged writes that it lacks though some disk still has them. Every other
     /// node will adopt the leader's log.
-    pub(crate) fn doomed(&self) -> Option<(NodeId, Vec<OpId>)> {
+    pub(crate) fn writes_to_discard(&self) -> Option<(NodeId, Vec<OpId>)> {
         let leader = self.leader().filter(|_| !self.session.is_sharded())?;
         let term = self.frame.nodes[leader.index()].replica.term.filter(|term| *term > 0)?;
         let others = self.frame.nodes.iter().filter(|node| node.id != leader);
@@ -85,17 +85,17 @@ impl Run {
     }
 
     /// With automatic failover, the old primary may win a later election, and keep its writes.
-    pub(crate) fn is_doom_certain(&self) -> bool {
+    pub(crate) fn is_discard_certain(&self) -> bool {
         let mut parameters = self.session.about().parameters.iter().zip(self.session.parameters(NodeId(0)));
         !parameters.any(|(parameter, value)| parameter.id == "failover" && value == 1)
     }
 
     pub(crate) fn will_or_may(&self) -> &'static str {
-        if self.is_doom_certain() { texts::WILL } else { texts::MAY }
+        if self.is_discard_certain() { texts::WILL } else { texts::MAY }
     }
 
     /// The label for data that the leader lacks: “will be discarded” or “may be discarded”.
     pub fn discard_label(&self) -> &'static str {
-        if self.is_doom_certain() { texts::DOOMED } else { texts::MAYBE_DOOMED }
+        if self.is_discard_certain() { texts::DOOMED } else { texts::MAYBE_DOOMED }
     }
 }

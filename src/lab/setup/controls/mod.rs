@@ -37,7 +37,7 @@ pub enum Field {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Takes {
+pub enum AppliesFrom {
     /// At the playhead, as a step of the script.
     Now,
     /// From the start: the run is replayed to the playhead.
@@ -50,7 +50,7 @@ pub struct Control {
     pub title: String,
     pub help: String,
     pub field: Field,
-    pub takes: Takes,
+    pub takes: AppliesFrom,
 }
 
 impl Control {
@@ -62,7 +62,7 @@ impl Control {
     }
 }
 
-pub fn list(takes: Takes, settings: impl FnOnce(&mut Form<'_>)) -> Vec<Control> {
+pub fn list(takes: AppliesFrom, settings: impl FnOnce(&mut Form<'_>)) -> Vec<Control> {
     let mut form = Form { entered: None, known: false, takes, controls: Vec::new() };
     settings(&mut form);
     form.controls
@@ -71,7 +71,7 @@ pub fn list(takes: Takes, settings: impl FnOnce(&mut Form<'_>)) -> Vec<Control> 
 /// Stores an entry in the named setting, clamped to its range. `false` if none of these settings has that name.
 pub fn enter(name: &str, entry: &Entry, settings: impl FnOnce(&mut Form<'_>)) -> bool {
     let entered = Some((name, entry));
-    let mut form = Form { entered, known: false, takes: Takes::Now, controls: Vec::new() };
+    let mut form = Form { entered, known: false, takes: AppliesFrom::Now, controls: Vec::new() };
     settings(&mut form);
     form.known
 }
@@ -80,7 +80,7 @@ pub struct Form<'a> {
     /// The name of the control and the entry; `None` while controls are listed.
     entered: Option<(&'a str, &'a Entry)>,
     known: bool,
-    takes: Takes,
+    takes: AppliesFrom,
     controls: Vec<Control>,
 }
 
@@ -247,7 +247,7 @@ mod tests {
             let defaults: Vec<u64> =
                 about.parameters.iter().map(|parameter| parameter.range.default_value(3)).collect();
             let mut values = defaults.clone();
-            let controls = list(Takes::Now, |form| parameters(&about, &mut values, 3, form));
+            let controls = list(AppliesFrom::Now, |form| parameters(&about, &mut values, 3, form));
             assert_eq!(controls.len(), about.parameters.len());
             for control in controls {
                 let known =
@@ -259,14 +259,14 @@ mod tests {
 
     #[test]
     fn every_network_control_changes_the_network() {
-        let jitters = list(Takes::Now, |form| network(&mut LinkQuality::default(), form));
+        let jitters = list(AppliesFrom::Now, |form| network(&mut LinkQuality::default(), form));
         let jitter = jitters.iter().find(|control| control.name == "jitter").expect("it has a control");
         let Field::Choice { of, .. } = &jitter.field else { panic!("{jitter:?}") };
         for (id, _) in of {
             let mut quality = LinkQuality::default();
             let chosen = Entry::Choice(id.clone());
             assert!(enter("jitter", &chosen, |form| network(&mut quality, form)));
-            for control in list(Takes::Now, |form| network(&mut quality, form)) {
+            for control in list(AppliesFrom::Now, |form| network(&mut quality, form)) {
                 let Field::Number { value, step, least, most, .. } = control.field else { continue };
                 assert!((least..=most).contains(&value), "{}", control.name);
                 let (mut changed, entry) = (quality, Entry::Number(value + step));
@@ -287,7 +287,7 @@ mod tests {
                 super::pace(&mut same.pace, form);
                 workload(&mut same, &["n1".to_owned()], true, form);
             };
-            for control in list(Takes::Now, &mut settings) {
+            for control in list(AppliesFrom::Now, &mut settings) {
                 assert!(enter(&control.name, &control.value(), &mut settings), "{}", control.name);
             }
             assert_eq!(same, client);

@@ -29,7 +29,7 @@ pub(super) fn current(run: &Run) -> Choice {
     let setting = |id| replication_modes::setting(session, id);
     // With a replication factor of 1, “every backup” is none. A shard that has a backup anyway doesn't wait for it.
     if setting("acks") == Some(0) && mode.id == "synchronous" {
-        mode = replication_modes::RULES.iter().find(|mode| mode.id == "asynchronous").unwrap_or(mode);
+        mode = replication_modes::MODES.iter().find(|mode| mode.id == "asynchronous").unwrap_or(mode);
     }
     match ["r", "w", "reads", "writes"].map(setting) {
         [Some(r), Some(w), Some(0), Some(0)] if mode.id == "custom-quorums" => {

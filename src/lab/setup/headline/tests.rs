@@ -186,7 +186,7 @@ fn a_backup_without_a_primary_offers_its_promotion() {
     assert_eq!(offer(&lab, 1), None);
     lab.act(Action::Site(SiteId(0), Together::CutOff));
     assert_eq!(offer(&lab, 0), None);
-    lab.run_command(Side::A, &offer(&lab, 1).expect("n2 can't reach n1").does);
+    lab.run_command(Side::A, &offer(&lab, 1).expect("n2 can't reach n1").command);
     play_on(&mut lab, 500);
     assert_eq!(lab.run(Side::A).leader(), Some(NodeId(1)));
     assert_eq!(offer(&lab, 2), None);

@@ -94,8 +94,9 @@ impl Tab {
     }
 
     fn load(&mut self, address: &str) {
-        let left = StoredRuns { runs: self.runs.clone(), number: self.number, unused: 0 };
-        self.lab = Lab::new(BASE, address, &Preferences { reduced_motion: true, left, ..Default::default() });
+        let stored_runs = StoredRuns { runs: self.runs.clone(), number: self.number, unused: 0 };
+        self.lab =
+            Lab::new(BASE, address, &Preferences { reduced_motion: true, stored_runs, ..Default::default() });
         let effects = self.lab.workspace.out.take_effects();
         self.take(effects, (address.to_owned(), self.number));
     }

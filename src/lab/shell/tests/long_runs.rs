@@ -33,7 +33,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let told = card(&lab);
 
     play_on(&mut lab, 220_000);
-    assert!(lab.run(Side::A).cleared(Time::ZERO).is_some() && !lab.run(Side::A).session.is_full());
+    assert!(lab.run(Side::A).thinning_notice(Time::ZERO).is_some() && !lab.run(Side::A).session.is_full());
     assert_eq!(card(&lab), told);
     lab.views[Side::A].spacetime.toggle_routine();
     assert!(!lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows.is_empty());
@@ -71,5 +71,5 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
         ),
         (early, arrows)
     );
-    assert_eq!(lab.run(Side::A).cleared(Time::ZERO), None);
+    assert_eq!(lab.run(Side::A).thinning_notice(Time::ZERO), None);
 }

@@ -349,7 +349,7 @@ fn a_protocols_commands_are_in_the_menu_of_its_nodes() {
         for (place, command) in commands.iter().enumerate() {
             let group = menu.groups.iter().find(|group| group.name == "commands").expect("commands");
             let item = group.items.iter().find(|item| item.name == command.id).expect(command.id);
-            let told = match &item.does {
+            let told = match &item.command {
                 Command::One(action) => action.clone(),
                 Command::OneOf(choices) => choices[0].1.clone(),
                 other => panic!("{other:?}"),
@@ -372,19 +372,19 @@ fn protocol_notes_are_marked_and_listed_and_rewinding_removes_them() {
         lab.scrub(netsplit_sim::time::Time::ZERO);
         lab.choose_speed(15);
         play(&mut lab, 1_500);
-        lab.run(Side::A).noted().iter().any(|mark| mark.at > netsplit_sim::time::Time::ZERO)
+        lab.run(Side::A).note_markers().iter().any(|mark| mark.at > netsplit_sim::time::Time::ZERO)
     });
     assert!(noting.is_some(), "some protocol notes something in a calm run");
     lab.apply(|lab| lab.inspect_node(Side::A, None));
-    let marks = lab.run(Side::A).noted();
+    let marks = lab.run(Side::A).note_markers();
     lab.scrub(netsplit_sim::time::Time::ZERO);
     frames(&mut lab, 100);
-    let after = lab.run(Side::A).noted();
+    let after = lab.run(Side::A).note_markers();
     assert!(after.iter().all(|mark| mark.at == netsplit_sim::time::Time::ZERO), "{after:?}");
     let end = lab.run(Side::A).session.horizon();
     lab.scrub(end);
     frames(&mut lab, 1_000);
-    assert_eq!(lab.run(Side::A).noted(), marks, "and going forward again shows each once");
+    assert_eq!(lab.run(Side::A).note_markers(), marks, "and going forward again shows each once");
 }
 
 #[test]

@@ -137,7 +137,7 @@ fn press_item(lab: &mut Lab, name: &str, choice: usize) -> Vec<Effect> {
     let menu = menu(lab).expect("a menu is open");
     let mut items = menu.items.iter().chain(menu.groups.iter().flat_map(|group| &group.items));
     let item = items.find(|item| item.name == name).unwrap_or_else(|| panic!("no item {name}: {menu:?}"));
-    let does = match &item.does {
+    let does = match &item.command {
         Command::OneOf(choices) => Command::One(choices[choice].1.clone()),
         does => does.clone(),
     };

@@ -36,7 +36,7 @@ fn isolate_the_leader(lab: &mut Lab) {
 #[test]
 fn exactly_the_writes_that_will_be_lost_are_lost() {
     let mut foreseen = 0;
-    for rule in replication_modes::RULES
+    for rule in replication_modes::MODES
         .iter()
         .filter(|rule| matches!(rule.protocol, "primary-backup" | "raft" | "quorum" | "gossip"))
     {
@@ -50,7 +50,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
             play_on(&mut lab, 300);
             let menu = lab.map(Side::A).menu_of(Target::Endpoint(n(2))).expect("n2 exists");
             if let Some(promote) = menu.items.iter().find(|item| item.name == "fail-over") {
-                lab.run_command(Side::A, &promote.does);
+                lab.run_command(Side::A, &promote.command);
             }
             let mut doomed: Vec<OpId> = Vec::new();
             for step in 0..60 {
@@ -58,12 +58,13 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
                     lab.act(Action::HealAll);
                 }
                 play_on(&mut lab, 100);
-                doomed.extend(lab.run(Side::A).doomed().into_iter().flat_map(|(_, writes)| writes));
+                doomed
+                    .extend(lab.run(Side::A).writes_to_discard().into_iter().flat_map(|(_, writes)| writes));
                 let says_will = lost_writes::list(&mut lab.workspace, Side::A, false)
                     .is_some_and(|lost| lost.title.contains("will be"));
-                assert!(!says_will || lab.run(Side::A).is_doom_certain());
+                assert!(!says_will || lab.run(Side::A).is_discard_certain());
             }
-            if !lab.run(Side::A).is_doom_certain() {
+            if !lab.run(Side::A).is_discard_certain() {
                 continue;
             }
             let machine = lab.run(Side::A).session.cluster();
@@ -147,7 +148,7 @@ fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
         "{}",
         said(&mut lab)
     );
-    lab.apply(|lab| lab.replay_under(&replication_modes::RULES[0]));
+    lab.apply(|lab| lab.replay_under(&replication_modes::MODES[0]));
     settle(&mut lab);
     assert!(said(&mut lab).contains("Chie got no ticket"), "{}", said(&mut lab));
 }

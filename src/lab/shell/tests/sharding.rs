@@ -14,7 +14,7 @@ use crate::page::panels::Panel;
 use crate::queries;
 use crate::run::selection::Target;
 use crate::run::side::Side;
-use crate::setup::controls::{Entry, Takes};
+use crate::setup::controls::{AppliesFrom, Entry};
 use crate::setup::settings::{self, Settings};
 use crate::sharding::Shards;
 use crate::shell::Lab;
@@ -308,9 +308,9 @@ fn any_run_can_be_split_by_every_scheme_and_put_together_again() {
         frames(&mut lab, 400);
         assert!(lab.run(Side::A).shows_shards(), "{}", about.id);
         assert_eq!(lab.run(Side::A).scheme().map(|about| about.id), Some(about.id));
-        for control in settings::controls(lab.run(Side::A), Settings::Split) {
+        for control in settings::controls(lab.run(Side::A), Settings::Sharding) {
             let entry = another(&control);
-            let live = control.takes == Takes::Now;
+            let live = control.takes == AppliesFrom::Now;
             let before = script(&lab).len();
             lab.enter(&control.name, &entry, true);
             frames(&mut lab, 200);

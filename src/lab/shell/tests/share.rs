@@ -68,7 +68,7 @@ fn a_locked_menu_says_why_and_a_locked_node_stays_in_its_place() {
     lab.open_menu(node);
     let menu = menu(&lab).expect("it is open");
     let crash = menu.items.iter().find(|item| item.name == "crash").expect("it is listed");
-    assert_eq!(crash.does.lock(), Some(Lock::Faults));
+    assert_eq!(crash.command.lock(), Some(Lock::Faults));
     lab.apply(|lab| lab.maps[Side::A].close_menu(&mut lab.workspace));
     let before = lab.run(Side::A).session.scenario().clone();
     lab.apply(|lab| {
@@ -110,7 +110,7 @@ fn a_replay_that_differs_is_explained() {
 
 #[test]
 fn a_local_address_gets_a_warning() {
-    let warns = |address| crate::share::only_here(address).is_some();
+    let warns = |address| crate::share::local_address_warning(address).is_some();
     assert!(
         ["http://127.0.0.1:8080/lab.html", "http://localhost/", "file:///E:/netsplit.html"]
             .into_iter()

@@ -128,7 +128,7 @@ fn a_link_that_is_cut_shows_on_its_cable() {
     lab.open_menu(Target::Link(n(1), n(3)));
     press_item(&mut lab, "cut-one", 3);
     let cable = &lab.picture(Side::A).links[0];
-    assert!(cable.frayed && cable.cut == Cut::No);
+    assert!(cable.is_partly_cut && cable.cut == Cut::No);
     assert_eq!(cable.label.as_ref().expect("it must be shown").1, "1 of 4 links cut");
     assert_eq!(lab.run(Side::A).cut_links().map(|link| (link.a, link.b)).collect::<Vec<_>>(), [(n(2), n(4))]);
     lab.open_menu(Target::Link(n(1), n(3)));
@@ -162,7 +162,7 @@ fn realistic_delays_are_offered_with_the_regions_and_can_be_switched_off() {
     for (name, factor) in [("realistic-cables", 1.7), ("straight-cables", 1.0)] {
         let item = lab.map(Side::A).cable_lengths();
         assert!(item.name == name && item.hint.contains("1.7 times"), "{item:?}");
-        lab.run_command(Side::A, &item.does);
+        lab.run_command(Side::A, &item.command);
         super::play_on(&mut lab, 1);
         assert!((london_to_tokyo_ms(&lab) / straight - factor).abs() < 0.01, "{name}");
     }

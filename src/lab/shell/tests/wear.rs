@@ -16,8 +16,8 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     for (control, value) in [("plan_mtbf_ms", 400.0), ("plan_mttr_ms", 100.0), ("plan_length_ms", 5_000.0)] {
         lab.enter(control, &Entry::Number(value), true);
     }
-    let comes_to = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
-    assert!(comes_to.starts_with("Each node is up 80"), "{comes_to}");
+    let fault_summary = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
+    assert!(fault_summary.starts_with("Each node is up 80"), "{fault_summary}");
     lab.apply(|lab| lab.setup.add_wear(&mut lab.workspace));
     let count = |lab: &Lab, wanted: fn(&StepAction) -> bool| {
         lab.run(Side::A).session.scenario().script.iter().filter(|step| wanted(&step.action)).count()
@@ -31,8 +31,11 @@ fn crashes_by_wear_go_into_the_script_and_out_again() {
     lab.undo();
     assert!(lab.run(Side::A).session.scenario().script.is_empty(), "one undo");
     lab.enter("plan_region_mtbf_ms", &Entry::Number(900.0), true);
-    let comes_to = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
-    assert!(comes_to.starts_with("Each node is up 72") && comes_to.contains("its region"), "{comes_to}");
+    let fault_summary = lab.setup.faults().wear_summary(lab.run(Side::A).session.now());
+    assert!(
+        fault_summary.starts_with("Each node is up 72") && fault_summary.contains("its region"),
+        "{fault_summary}"
+    );
 }
 
 #[test]
@@ -70,7 +73,7 @@ fn percentiles_and_seconds_are_those_of_the_run() {
         lab.run_mut(Side::A).session.metrics();
         crate::charts::percentiles::of_runs(&[("", lab.run(Side::A))], id)
     };
-    for (id, title) in crate::charts::choice::SPREADS {
+    for (id, title) in crate::charts::choice::QUANTITIES {
         let figure = spread(&mut lab, id);
         assert_eq!(figure.title, title);
         assert_eq!(figure.is_empty(), figure.table.rows.is_empty(), "{id}");

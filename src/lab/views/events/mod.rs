@@ -70,7 +70,7 @@ pub struct Filter {
     /// Only events whose description contains this text.
     pub search: String,
     /// Only events that this node can observe.
-    pub eyes: Option<NodeId>,
+    pub viewpoint: Option<NodeId>,
 }
 
 impl Filter {
@@ -80,7 +80,7 @@ impl Filter {
             |endpoint| endpoints(event.kind, session.cluster().history()).contains(&Some(endpoint));
         !self.hidden.contains(kind(event.kind))
             && self.endpoint.is_none_or(is_there)
-            && self.eyes.is_none_or(|node| is_visible_to(event, node))
+            && self.viewpoint.is_none_or(|node| is_visible_to(event, node))
             && (search.is_empty() || describe_event(id, session, names).to_lowercase().contains(search))
     }
 }
@@ -160,7 +160,7 @@ impl EventLog {
     /// Searches new events while there is time. Returns the result of a search once it is complete.
     pub(crate) fn follow(&mut self, run: &Run, has_time: &mut dyn FnMut() -> bool) -> Option<String> {
         let (session, names) = (&run.session, &run.names);
-        self.filter.eyes = run.viewpoint;
+        self.filter.viewpoint = run.viewpoint;
         if self.filter != self.done {
             self.done = self.filter.clone();
             self.invalidate();

@@ -121,7 +121,7 @@ impl SpaceTime {
     fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
         let longest = longest_delay(session, frame).0 as f64;
         self.window.lay_out(NAMES, self.size.unwrap_or(DEFAULT_SIZE).width - NAMES - MARGIN);
-        self.window.suit((longest * WINDOW_IN_DELAYS).clamp(20e6, 4e9));
+        self.window.set_default_span((longest * WINDOW_IN_DELAYS).clamp(20e6, 4e9));
         self.window.place(session.now());
         if self.revealed == selected {
             return;

@@ -39,7 +39,7 @@ pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
         let messages = count(picture.left_out as u64, texts::MORE_MESSAGE);
         return texts::not_drawn(&messages);
     }
-    run.cleared(state.window.from()).unwrap_or_default()
+    run.thinning_notice(state.window.from()).unwrap_or_default()
 }
 
 /// Describes the selected event, message or operation; empty if there is none.
