@@ -14,10 +14,15 @@ impl Present {
         self.preparing = !self.preparing;
     }
 
-    fn change_list(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Vec<Slide>)) {
-        // The first change to a list from a link makes it the user's own, and the stored list is appended to it.
+    /// The first change to a list from a link makes it the user's own, and these entries of the stored list are appended to it.
+    fn to_append(&self) -> Vec<Slide> {
         let mut own = if self.is_from_link { list::read(&self.stored).0 } else { Vec::new() };
         own.retain(|slide| !self.list.contains(slide));
+        own
+    }
+
+    fn change_list(&mut self, out: &mut Outbox, change: impl FnOnce(&mut Vec<Slide>)) {
+        let own = self.to_append();
         if own.len() + self.list.len() > RUNS {
             return out.notify(Tone::Bad, texts::list_is_full(RUNS));
         }
@@ -48,7 +53,7 @@ impl Present {
 
     pub fn add_slide(&mut self, out: &mut Outbox, slide: Result<Slide, String>) {
         let runs = self.list.len();
-        if runs >= RUNS {
+        if runs + self.to_append().len() >= RUNS {
             return out.notify(Tone::Bad, texts::list_is_full(RUNS));
         }
         match slide {

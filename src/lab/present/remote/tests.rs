@@ -5,6 +5,7 @@ use netsplit_scenes::scene::Stage;
 use netsplit_sim::sorting::InOrder;
 
 use super::*;
+use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::present::STORED;
 use crate::present::list::Hidden;
@@ -241,6 +242,21 @@ fn a_lesson_is_appended_to_the_users_list() {
     assert_eq!(list::read(&edited.present.stored).0[2].title, "First");
     lab.present.keep_linked_list(&mut lab.workspace.out);
     assert_eq!((lab.present.list[0].title.as_str(), &lab.present.list[2..]), ("First", &linked[..]));
+}
+
+#[test]
+fn a_linked_list_and_the_stored_one_together_never_exceed_the_limit() {
+    let mut lab = prepared();
+    let slide = lab.present.list[0].clone();
+    let linked = list::read(lessons()[0].split_once("#/present/").expect("it is a list").1).0.len();
+    while lab.present.list.len() + linked < list::RUNS {
+        lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone()));
+    }
+    let stored = lab.present.stored.clone();
+    lab.apply(|lab| lab.open_address(&lessons()[0], None));
+    lab.present.add_slide(&mut lab.workspace.out, Ok(slide));
+    assert_eq!(lab.present.stored, stored, "a reload would drop the last entry of a longer list");
+    assert_eq!(lab.workspace.out.notices().last().map(|notice| notice.tone), Some(Tone::Bad));
 }
 
 #[test]
