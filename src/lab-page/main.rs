@@ -10,7 +10,7 @@ mod charts;
 mod compare;
 pub(crate) mod fault_search;
 mod guided;
-mod history;
+mod history_check;
 mod jobs;
 mod map;
 mod playback;

@@ -4,7 +4,7 @@
 //!
 //! 1. [`shell`] has [`Lab`], which owns the features and routes between them.
 //! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`results`], [`views`], [`charts`],
-//!    [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history`] and [`jobs`].
+//!    [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history_check`] and [`jobs`].
 //!    `netsplit-lab-page` draws each one in a folder of the same name.
 //! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`].
 //!
@@ -17,7 +17,7 @@ pub mod examples;
 pub mod fault_search;
 pub mod geometry;
 pub mod guided;
-pub mod history;
+pub mod history_check;
 pub mod jobs;
 pub mod map;
 pub mod page;

@@ -18,7 +18,7 @@ use crate::views::spacetime::Diagram;
 use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::prelude::*;
 use crate::widgets::tab::view;
-use crate::{compare, guided, history, present, share};
+use crate::{compare, guided, history_check, present, share};
 
 pub(crate) static TOOLS: Tools = Tools {
     beside: BESIDE,
@@ -32,7 +32,7 @@ pub(crate) static TOOLS: Tools = Tools {
     assignment: |handle| student::card(&handle.read(), handle),
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
-    history: view::<history::HistoryView>,
+    history: view::<history_check::HistoryView>,
     help: view::<dialogs::Help>,
     why: view::<crate::results::why::WhyContent>,
     why_badges: view::<crate::results::why::WhyBadges>,

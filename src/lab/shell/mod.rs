@@ -18,7 +18,7 @@ use crate::charts::percentiles::Percentiles;
 use crate::compare::titles::Titles;
 use crate::fault_search::FaultSearch;
 use crate::guided::Guided;
-use crate::history::History;
+use crate::history_check::History;
 use crate::jobs::Jobs;
 use crate::jobs::evidence::Evidence;
 use crate::jobs::sweep::ParameterSweep;

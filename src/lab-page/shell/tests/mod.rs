@@ -24,7 +24,7 @@ use yew::prelude::*;
 
 use crate::compare::CompareBar;
 use crate::guided::Strip;
-use crate::history::HistoryView;
+use crate::history_check::HistoryView;
 use crate::jobs::evidence::EvidenceView;
 use crate::map::host::MapHost;
 use crate::map::menu::MenuView;

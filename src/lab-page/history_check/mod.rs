@@ -6,7 +6,7 @@ use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
 use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};
 use netsplit_experiments::work::Judgement;
-use netsplit_lab::history::{FILE_BYTES, History};
+use netsplit_lab::history_check::{FILE_BYTES, History};
 use netsplit_sim::sorting::InOrder;
 use web_sys::{DragEvent, File};
 

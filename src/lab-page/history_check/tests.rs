@@ -1,6 +1,6 @@
 //! Tests the page that checks histories, and the worker that parses them.
 
-use netsplit_lab::history::FILE_BYTES;
+use netsplit_lab::history_check::FILE_BYTES;
 use netsplit_lab::shell::To;
 
 use crate::shell::tests::{TestWorkers, page, picture, values};
