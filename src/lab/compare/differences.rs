@@ -96,7 +96,7 @@ fn setting(endpoint: &str, prefix: &str, control: &Control) -> Setting {
 fn places(scenario: &Scenario, all: &mut Vec<Setting>) {
     for (id, node) in (0..).map(NodeId).zip(&scenario.nodes) {
         let may_wait = controls::may_wait(scenario, id);
-        let own = list(AppliesFrom::FromStart, |form| controls::node(&mut node.clone(), may_wait, form));
+        let own = list(AppliesFrom::Start, |form| controls::node(&mut node.clone(), may_wait, form));
         all.extend(own.iter().map(|control| setting(&node.name, "", control)));
         let mut add = |what: &str, value| {
             all.push(Setting { endpoint: node.name.clone(), what: what.to_owned(), value });

@@ -34,11 +34,11 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
         }
         Settings::Sharding => sharding::controls(run),
         Settings::Network => list(AppliesFrom::Now, |form| controls::network(&mut scenario.network, form)),
-        Settings::Cluster => list(AppliesFrom::FromStart, |form| controls::cluster(&mut scenario, form)),
+        Settings::Cluster => list(AppliesFrom::Start, |form| controls::cluster(&mut scenario, form)),
         Settings::Client(client) => {
             let (is_sharded, client) = (run.session.is_sharded(), &mut scenario.clients[client.index()]);
             let mut all = list(AppliesFrom::Now, |form| controls::pace(&mut client.pace, form));
-            all.extend(list(AppliesFrom::FromStart, |form| {
+            all.extend(list(AppliesFrom::Start, |form| {
                 controls::workload(client, &run.names.nodes, is_sharded, form);
             }));
             all

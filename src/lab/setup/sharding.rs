@@ -25,7 +25,7 @@ pub fn scheme_control(run: &Run) -> Vec<Control> {
     let titles = partitioning::ALL.iter().map(|entry| (entry.about)()).map(|about| (about.id, about.title));
     let of = [(OFF, texts::NO_SHARDING)].into_iter().chain(titles);
     let mut chosen = run.scheme().map_or(OFF, |about| about.id).to_owned();
-    controls::list(AppliesFrom::FromStart, |form| {
+    controls::list(AppliesFrom::Start, |form| {
         form.setting(SCHEME, texts::SHARDING, texts::SHARDING_HELP).choice(of, &mut chosen);
     })
 }
@@ -35,7 +35,7 @@ pub(crate) fn controls(run: &Run) -> Vec<Control> {
     let nodes = run.names.nodes.len() as u16;
     let all = run.session.partitioning();
     let control = |(place, (parameter, mut value)): (usize, (Parameter, u64))| {
-        let takes = if is_structural(place, &parameter) { AppliesFrom::FromStart } else { AppliesFrom::Now };
+        let takes = if is_structural(place, &parameter) { AppliesFrom::Start } else { AppliesFrom::Now };
         controls::list(takes, |form| controls::parameter(&parameter, PREFIX, &mut value, nodes, form))
     };
     let mut controls: Vec<Control> = all.into_iter().enumerate().flat_map(control).collect();

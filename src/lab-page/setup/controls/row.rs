@@ -35,7 +35,7 @@ pub(crate) fn control_row(control: Control, of: Option<Target>, says_replay: boo
     };
     let own = of.is_some().then(|| name.clone());
     let data = of.is_none().then(|| name.clone());
-    let replays = says_replay && *takes == AppliesFrom::FromStart;
+    let replays = says_replay && *takes == AppliesFrom::Start;
     html! {
         <div key={name.clone()} class={classes!("control", matches!(field, Field::Choice { .. }).then_some("choice"))} data-setting={own}>
             <label for={id.clone()}>

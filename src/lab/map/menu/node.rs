@@ -114,7 +114,7 @@ impl Map<'_> {
         if let Some(node) = scenario.nodes.get(id.index()) {
             let may_wait = controls::may_wait(scenario, id);
             let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
-            let hardware = menu.group("machine", texts::MACHINE, list(AppliesFrom::FromStart, own));
+            let hardware = menu.group("machine", texts::MACHINE, list(AppliesFrom::Start, own));
             self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());

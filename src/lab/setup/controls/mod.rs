@@ -41,7 +41,7 @@ pub enum AppliesFrom {
     /// At the playhead, as a step of the script.
     Now,
     /// From the start: the run is replayed to the playhead.
-    FromStart,
+    Start,
 }
 
 #[derive(Clone, Debug, PartialEq)]
