@@ -29,7 +29,7 @@ pub fn controls(run: &Run, of: Settings) -> Vec<Control> {
         Settings::Protocol => {
             let (about, mut values) = (run.session.about(), run.session.parameters(NodeId(0)));
             list(AppliesFrom::Now, |form| {
-                controls::parameters(about, &mut values, scenario.group_size(), form)
+                controls::parameters(about, &mut values, scenario.group_size(), form);
             })
         }
         Settings::Sharding => sharding::controls(run),

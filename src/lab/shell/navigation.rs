@@ -17,7 +17,7 @@ impl Lab {
         let is_restored = run_id.is_some_and(|id| workspace.restore(id, &route));
         match &route {
             Route::Assignment(code, run) => {
-                self.assignments.open(workspace, code, run.as_deref(), is_restored)
+                self.assignments.open(workspace, code, run.as_deref(), is_restored);
             }
             Route::Present(list) => self.present.open_list(workspace, list),
             _ => {}
