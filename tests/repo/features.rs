@@ -70,8 +70,8 @@ fn feature_folders_import_each_other_in_one_direction_only() {
 fn a_type_has_its_methods_in_its_own_folder() {
     for (name, code) in features("lab") {
         for line in code.lines().filter(|line| line.starts_with("impl") && !line.contains(" for ")) {
-            let kind = line.trim_end_matches(" {").rsplit(' ').next().and_then(|kind| kind.split('<').next());
-            let kind = kind.expect("it names a type");
+            let mut words = line.split(' ').filter_map(|word| word.split('<').next());
+            let kind = words.rfind(|word| word.starts_with(char::is_uppercase)).expect("it names a type");
             let is_own = ["struct", "enum"].iter().any(|keyword| {
                 [' ', '<', '('].iter().any(|next| code.contains(&format!("{keyword} {kind}{next}")))
             });

@@ -7,14 +7,11 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions};
 use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::page::keystroke::Keystroke;
-use netsplit_lab::views::time_window::{CLOSER, NUDGE, WindowIntent};
+use netsplit_lab::views::time_window::WindowIntent;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
 use yew::prelude::*;
-
-use super::texts;
-use crate::widgets::icons::sign;
 
 /// A pointer that moves less than this many pixels counts as a click.
 const DRAG_THRESHOLD: f64 = 4.0;
@@ -205,37 +202,4 @@ pub(crate) fn keystroke(event: &KeyboardEvent) -> Keystroke {
     let command = event.ctrl_key() || event.meta_key();
     let alt = event.alt_key() || event.get_modifier_state("AltGraph");
     Keystroke::new(&event.key(), &event.code(), event.shift_key(), command, alt)
-}
-
-/// Both diagrams use these keys.
-pub(crate) fn window_key(sign: &str, shift: bool) -> Option<WindowIntent> {
-    let moved = |on: bool| Some(WindowIntent::Moved(if on { NUDGE } else { -NUDGE }));
-    match sign {
-        "ArrowLeft" if shift => moved(false),
-        "ArrowRight" if shift => moved(true),
-        "PageUp" => Some(WindowIntent::Moved(-0.8)),
-        "PageDown" => Some(WindowIntent::Moved(0.8)),
-        "+" | "=" => Some(WindowIntent::Zoomed { factor: CLOSER, at: None }),
-        "-" => Some(WindowIntent::Zoomed { factor: 1.0 / CLOSER, at: None }),
-        "0" => Some(WindowIntent::ShowedAll),
-        "f" => Some(WindowIntent::ToggledFollow),
-        _ => None,
-    }
-}
-
-pub(crate) fn window_buttons(follows: bool, on: &Callback<WindowIntent>) -> Html {
-    let mean = |intent: WindowIntent| on.reform(move |_: MouseEvent| intent);
-    let zoom = |name, words, shown: &str, factor| {
-        sign(shown.into(), words, name, false, mean(WindowIntent::Zoomed { factor, at: None }))
-    };
-    html! {
-        <>
-            { zoom("window-out", texts::ZOOM_OUT_WITH_KEY, "−", 1.0 / CLOSER) }
-            { zoom("window-in", texts::ZOOM_IN_WITH_KEY, "+", CLOSER) }
-            <button type="button" data-control="window-all" title={texts::SHOW_WHOLE_RUN}
-                onclick={mean(WindowIntent::ShowedAll)}>{ texts::ALL }</button>
-            <button type="button" data-control="window-follow" aria-pressed={follows.to_string()}
-                title={texts::KEEP_PLAYHEAD} onclick={mean(WindowIntent::ToggledFollow)}>{ texts::FOLLOW }</button>
-        </>
-    }
 }

@@ -2,15 +2,8 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{ZOOM_IN_WITH_KEY, ZOOM_OUT_WITH_KEY};
-
 texts! {
     STOPPED = "Netsplit has stopped";
     STOPPED_SAYS = "This is a bug in Netsplit, not something you did. Please send this message and the link below to the people who run this page. The link opens the run just before the error.";
     NO_PNG = "This browser can’t draw the picture as PNG. Save it as SVG instead.";
-
-    SHOW_WHOLE_RUN = "Show the whole run (0)";
-    ALL = "All";
-    KEEP_PLAYHEAD = "Keep the playhead in view (F)";
-    FOLLOW = "Follow";
 }

@@ -9,3 +9,4 @@ pub(crate) mod operations;
 pub(crate) mod replicas;
 pub(crate) mod spacetime;
 pub(crate) mod texts;
+mod time_window;

@@ -11,7 +11,8 @@ use netsplit_scenario::describe::fault_spans::FaultSpan;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome};
 
 use super::texts;
-use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
+use crate::browser::diagram_input::{Gesture, use_gestures};
+use crate::views::time_window::{window_buttons, window_key};
 use crate::widgets::buttons::link;
 use crate::widgets::handle::{Act, act};
 use crate::widgets::icons::closer;

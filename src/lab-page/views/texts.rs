@@ -159,6 +159,11 @@ texts! {
     BAR_MEANS = " ran for this event";
     ONLY_FUNCTION = "Only the function";
     WHOLE_FILE = "The whole file";
+
+    SHOW_WHOLE_RUN = "Show the whole run (0)";
+    ALL = "All";
+    KEEP_PLAYHEAD = "Keep the playhead in view (F)";
+    FOLLOW = "Follow";
 }
 
 pub(crate) const INSIDE_TAB: TabTexts =

@@ -24,8 +24,8 @@ use netsplit_sim::ids::{Endpoint, MessageId, NodeId, SiteId};
 use netsplit_sim::setup::Position;
 
 use crate::geometry::{Point, Size, View};
+use crate::map::layout::detail::Chosen;
 use crate::run::Run;
-use crate::run::large_cluster::Chosen;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::workspace::Workspace;

@@ -5,24 +5,10 @@ use std::f64::consts::TAU;
 
 use netsplit_scenario::Session;
 use netsplit_sim::frame::{Frame, LinkFrame};
-use netsplit_sim::ids::{ClientId, Endpoint, NodeId, SiteId};
+use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Span;
 
-use crate::geometry::{Point, Size};
-
-/// A level of detail and its inputs: the size of the map, the site that fills it, and the number of nodes.
-pub(crate) type Chosen = ((Size, Option<SiteId>, usize), Detail);
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Detail {
-    /// A disc with the state and the role in words.
-    #[default]
-    Cards,
-    /// A small disc with an icon for the state, and the name.
-    Discs,
-    /// Only the colour and the outline of the state.
-    Dots,
-}
+use crate::geometry::Point;
 
 /// The most nodes that are drawn in full, with all links between them.
 pub const IN_FULL: usize = 32;

@@ -9,8 +9,9 @@ use netsplit_sim::trace::{REQUEST, RESPONSE};
 use wasm_bindgen::JsCast;
 
 use super::texts;
-use crate::browser::diagram_input::{Gesture, use_gestures, window_buttons, window_key};
+use crate::browser::diagram_input::{Gesture, use_gestures};
 use crate::map::canvas::Painter;
+use crate::views::time_window::{window_buttons, window_key};
 use crate::widgets::buttons::link;
 use crate::widgets::dom::{set_lengths, use_drawn};
 use crate::widgets::handle::act;

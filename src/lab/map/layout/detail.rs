@@ -1,13 +1,25 @@
 //! How much of each node the map has room to show, and the space that nodes and clients take.
 
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::ids::{Endpoint, SiteId};
 
-use crate::geometry::{Point, Rect};
+use crate::geometry::{Point, Rect, Size};
 use crate::map::Map;
 use crate::map::layout::cards::SIGN;
 use crate::run::large_cluster::{SMALL_RADIUS, is_large_cluster};
 
-pub use crate::run::large_cluster::Detail;
+/// A level of detail and its inputs: the size of the map, the site that fills it, and the number of nodes.
+pub(crate) type Chosen = ((Size, Option<SiteId>, usize), Detail);
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Detail {
+    /// A disc with the state and the role in words.
+    #[default]
+    Cards,
+    /// A small disc with an icon for the state, and the name.
+    Discs,
+    /// Only the colour and the outline of the state.
+    Dots,
+}
 
 /// The radius of a node's disc on a card.
 pub const NODE_RADIUS: f64 = 25.0;
