@@ -40,7 +40,7 @@ pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
         let choose = handle.press(move |lab, _| lab.choose_sides(sides));
         toggle(format!("side-{name}"), title, chosen == sides, choose)
     };
-    let keep = |_: Side| handle.press(move |lab, side| lab.workspace.end_comparison(side));
+    let keep = |side: Side| handle.press(move |lab, _| lab.workspace.end_comparison(side));
     html! {
         <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
             if !is_simple {
