@@ -10,7 +10,7 @@ use crate::widgets::prelude::*;
 
 pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
     let Some(assignment) =
-        lab.assignment().filter(|_| !lab.present.is_on() && lab.page().panel != Panel::ASSIGNMENT)
+        lab.assignment().filter(|_| !lab.present.is_on() && !lab.page().is_open(Panel::ASSIGNMENT))
     else {
         return Html::default();
     };

@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::COPY;
 
 texts! {
@@ -40,5 +40,5 @@ texts! {
     LEAVE_THE_TASK = "Leave the task";
 }
 
-pub(crate) const TASK_TAB: TabTexts =
-    ["Task", "Set and mark the task", "Its goals, its link, and the answers of your class."];
+pub(crate) const TASK_TAB: PanelTexts =
+    ["Assignment", "Set the goals, share the link, and grade the submissions."];

@@ -8,6 +8,7 @@ use js_sys::futures::spawn_local;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
+use netsplit_lab::page::panels::PanelHeight;
 use netsplit_lab::run::selection::Target;
 use netsplit_lab::workspace::saved_runs::{self, StoredRuns};
 use netsplit_lab::{Preferences, Route, Theme, present};
@@ -90,7 +91,11 @@ pub(crate) fn store(key: &str, value: &str) {
 pub(crate) fn preferences() -> Preferences {
     Preferences {
         theme: stored("netsplit.theme").map_or(Theme::Auto, |name| Theme::find(&name)),
-        all_tools: stored("netsplit.tools").is_some_and(|stored| stored == "all"),
+        panel_height: stored(PanelHeight::STORED)
+            .and_then(|percent| percent.parse().ok())
+            .map(PanelHeight::new)
+            .unwrap_or_default(),
+        all_controls: stored("netsplit.tools").is_some_and(|stored| stored == "all"),
         no_shortcuts: stored("netsplit.shortcuts").is_some_and(|stored| stored == "off"),
         verbosity: stored("netsplit.telling").map_or_else(Verbosity::default, |name| Verbosity::find(&name)),
         reduced_motion: matches("(prefers-reduced-motion: reduce)"),

@@ -9,7 +9,7 @@ use crate::charts::{choice, spread_choice};
 use crate::widgets::buttons::press;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Charts>(Panel::CHARTS, texts::CHARTS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<Charts>(Panel::CHARTS, texts::CHARTS_TAB);
 
 #[component]
 fn Charts(HandleProps { handle }: &HandleProps) -> Html {

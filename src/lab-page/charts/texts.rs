@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::WHAT_TO_SHOW;
 
 texts! {
@@ -23,4 +23,4 @@ texts! {
     SAVE_OPERATIONS = "Save all operations as CSV";
 }
 
-pub(crate) const CHARTS_TAB: TabTexts = ["Charts", "Charts", "Everything that was measured, over time."];
+pub(crate) const CHARTS_TAB: PanelTexts = ["Charts", "Every metric over time."];

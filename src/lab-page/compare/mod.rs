@@ -11,21 +11,10 @@ use crate::widgets::prelude::*;
 
 pub(crate) use table::{ComparePanel, gist};
 
-pub(crate) const PANEL: Tab = Tab {
+pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.is_comparing(),
-    ..Tab::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB)
+    ..PanelView::new::<ComparePanel>(Panel::COMPARE, texts::COMPARE_TAB)
 };
-
-pub(crate) fn compare_button(handle: &Handle) -> Html {
-    let is_on = handle.read().is_comparing();
-    let press = handle.to(To::A).press(move |lab, _| {
-        if is_on { lab.workspace.end_comparison(Side::A) } else { compare::start(&mut lab.workspace) }
-    });
-    html! {
-        <button type="button" class="compare-begin" data-control="compare" onclick={press} aria-pressed={is_on.to_string()}
-            title={if is_on { texts::BACK_TO_ONE_RUN } else { texts::ADD_A_RUN }}>{ texts::COMPARE }</button>
-    }
-}
 
 #[component]
 pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
@@ -34,8 +23,7 @@ pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
         return html! {};
     }
     let handle = handle.to(To::A);
-    let (chosen, same, is_simple) =
-        (lab.workspace.runs.chosen(), compare::is_same_run(&lab.workspace.runs), lab.page().is_simple());
+    let (chosen, same) = (lab.workspace.runs.chosen(), compare::is_same_run(&lab.workspace.runs));
     let side = |(sides, name, title): (Sides, &str, &'static str)| {
         let choose = handle.press(move |lab, _| lab.choose_sides(sides));
         toggle(format!("side-{name}"), title, chosen == sides, choose)
@@ -43,14 +31,11 @@ pub(crate) fn CompareBar(HandleProps { handle }: &HandleProps) -> Html {
     let keep = |side: Side| handle.press(move |lab, _| lab.workspace.end_comparison(side));
     html! {
         <section class="compare-bar" aria-label={texts::COMPARISON} data-same={same.to_string()}>
-            if !is_simple {
-                <div class="compare-sides" role="group" aria-label={texts::CONTROLS_CHANGE}>
-                    <span aria-hidden="true">{ texts::CONTROLS_CHANGE }</span>
-                    { for Sides::ALL.into_iter().map(side) }
-                </div>
-            }
-            <p>{ texts::HAPPENS_ON_BOTH }
-                if !is_simple { { texts::panels_show(lab.shown_side().letter()) } }
+            <div class="compare-sides" role="group" aria-label={texts::CONTROLS_CHANGE}>
+                <span aria-hidden="true">{ texts::CONTROLS_CHANGE }</span>
+                { for Sides::ALL.into_iter().map(side) }
+            </div>
+            <p>{ texts::HAPPENS_ON_BOTH }{ texts::panels_show(lab.shown_side().letter()) }
                 if same { <b>{ texts::SAME_SO_FAR }</b> }
             </p>
             <div class="compare-keep" role="group" aria-label={texts::END_COMPARISON}>

@@ -29,13 +29,15 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
         .find(|(sides, ..)| *sides == lab.workspace.runs.chosen())
         .map_or("", |(.., words)| words);
     html! {
-        <div class="compare-panel">
-            <p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>
-            { gist(&table, &titles) }
-            if lab.page().is_simple() { { crate::setup::revision::offer(lab, handle) } }
-            { offered(&table.presets, table.differs.is_empty(), changes, handle) }
-            if !is_long { { differs(&table.differs) } }
-            <details data-control="compare-all" open={!lab.page().is_simple()}>
+        <div class="compare-panel columns">
+            if !table.gist().is_empty() {
+                <div><p class="small">{ texts::OVER_THE_WHOLE_RUN }</p>{ gist(&table, &titles) }</div>
+            }
+            <div class="compare-changes">
+                { offered(&table.presets, table.differs.is_empty(), changes, handle) }
+                if !is_long { { differs(&table.differs) } }
+            </div>
+            <details data-control="compare-all">
                 <summary>{ texts::PROMISES_AND_FIGURES }</summary>
                 if is_long { { differs(&table.differs) } }
                 { check_rows(&table.results) }

@@ -2,8 +2,8 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
-pub(crate) use crate::widgets::texts::{COMPARE, FIGURE, FIGURES, PROMISE};
+use crate::widgets::panel::PanelTexts;
+pub(crate) use crate::widgets::texts::{FIGURE, FIGURES, PROMISE};
 
 texts! {
     OVER_THE_WHOLE_RUN = "Over the whole run:";
@@ -22,8 +22,6 @@ texts! {
     WHOLE_RUN_HINT = "“Better” means better for the clients, over the whole run. One run proves little: try another seed.";
     ALL_FIGURES = "All figures";
 
-    BACK_TO_ONE_RUN = "Back to one run: A stays";
-    ADD_A_RUN = "Add a second run with the same seed and the same faults";
     COMPARISON = "Comparison";
     CONTROLS_CHANGE = "Controls change";
     HAPPENS_ON_BOTH = "What you do on one stage happens on both.";
@@ -34,5 +32,5 @@ texts! {
     KEEP_B = "Keep only B";
 }
 
-pub(crate) const COMPARE_TAB: TabTexts =
-    ["Compare", "Two runs compared", "Two set-ups side by side, under the same faults."];
+pub(crate) const COMPARE_TAB: PanelTexts =
+    ["Compare", "Two runs with different settings, under the same faults."];

@@ -9,7 +9,7 @@ use crate::widgets::buttons::{link, press};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
-pub(crate) const PANEL: Tab = Tab::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
 
 #[component]
 fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {

@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{RUNS_DONE, STOP};
 
 texts! {
@@ -13,5 +13,5 @@ texts! {
     COPY_ITS_LINK = "Copy its link";
 }
 
-pub(crate) const HUNT_TAB: TabTexts =
-    ["Break", "Break it", "How few faults does it take to break a promise? Try it, or let the lab find out."];
+pub(crate) const HUNT_TAB: PanelTexts =
+    ["Find a failure", "Search for the smallest fault that violates a guarantee."];

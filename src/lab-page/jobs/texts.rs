@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{FIGURE, HOW_DO_WE_KNOW, RUNS_DONE, STOP};
 
 texts! {
@@ -52,5 +52,5 @@ texts! {
     BROKEN = "Broken";
 }
 
-pub(crate) const RUNS_TAB: TabTexts =
-    ["Runs", "Many runs", "The same run again and again, with one setting varied."];
+pub(crate) const RUNS_TAB: PanelTexts =
+    ["Parameter sweep", "Repeat the run while one setting varies, and plot a metric."];

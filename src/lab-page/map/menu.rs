@@ -91,7 +91,7 @@ fn menu(lab: &Lab, side: Side, card: &NodeRef, handle: &Handle) -> Option<((Targ
             }
             { for menu.groups.into_iter().map(|one| group(lab, one, target, handle)) }
             { facts(menu.facts) }
-            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || lab.page().is_simple() && lab.run(side).is_from_scene()) {
+            if let (Target::Endpoint(endpoint), false) = (target, lab.run(side).is_locked(Lock::Move) || lab.run(side).has_sites() || !lab.page().shows_all_controls() && lab.run(side).is_from_scene()) {
                 <div class="place">
                     { coordinate(lab, endpoint, false, handle) }
                     { coordinate(lab, endpoint, true, handle) }

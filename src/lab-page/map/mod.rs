@@ -46,8 +46,9 @@ pub(crate) struct MapProps {
 #[component]
 pub(crate) fn MapView(props: &MapProps) -> Html {
     let (size, handle) = (props.picture.size, &props.handle);
-    // The simple layout zooms only by pinch or wheel. The button that resets the zoom appears when it is needed.
-    let (is_simple, fitted) = handle.look(|lab, side| (lab.page().is_simple(), lab.maps[side].is_fitted()));
+    // At first the map zooms only by pinch, wheel or key. The button that resets the zoom appears when it is needed.
+    let (has_buttons, fitted) =
+        handle.look(|lab, side| (lab.page().shows_all_controls(), lab.maps[side].is_fitted()));
     let view_box = format!("0 0 {:.0} {:.0}", size.width, size.height);
     let fit = handle.press(|lab, side| lab.maps[side].fit(&lab.workspace));
     let middle = Point::new(size.width / 2.0, size.height / 2.0);
@@ -57,7 +58,6 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
     html! {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
-            if !is_simple { <WatchedKey handle={handle.clone()} /> }
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
                 aria-label={texts::STAGE}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
@@ -75,13 +75,13 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
                     <p class="way-out">{ press("to-the-map", texts::TO_THE_MAP, handle.press(|lab, side| lab.maps[side].go_inside(&mut lab.workspace, None))) }{ texts::inside(site) }</p>
                 }
                 if !props.picture.leaderless.is_empty() { <p class="leaderless">{ props.picture.leaderless.clone() }</p> }
-                if !is_simple {
+                if has_buttons {
                 <button type="button" class="quiet closer" data-control="closer" title={texts::ZOOM_IN_WITH_KEY}
                     aria-label={texts::ZOOM_IN} onclick={closer}>{ icon(Icon::CLOSER) }</button>
                 <button type="button" class="quiet further" data-control="further" title={texts::ZOOM_OUT_WITH_KEY}
                     aria-label={texts::ZOOM_OUT} onclick={further}>{ icon(Icon::FURTHER) }</button>
                 }
-                if !is_simple || !fitted {
+                if has_buttons || !fitted {
                 <button type="button" class="quiet fit" data-control="fit" title={texts::SHOW_EVERYTHING}
                     aria-label={texts::SHOW_EVERYTHING} onclick={fit}>{ icon(Icon::FIT) }</button>
                 }
@@ -169,7 +169,7 @@ fn scale(picture: &MapPicture) -> Html {
 
 /// Chooses the key that a client's menu reads and writes.
 #[component]
-fn WatchedKey(HandleProps { handle }: &HandleProps) -> Html {
+pub(crate) fn WatchedKey(HandleProps { handle }: &HandleProps) -> Html {
     let (keys, watched) =
         handle.look(|lab, side| (lab.run(side).session.scenario().keys, lab.workspace.watched().0));
     // Both maps of a comparison use the same key.

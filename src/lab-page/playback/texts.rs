@@ -2,10 +2,15 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::SHOW;
 
 texts! {
+    FORK_WITH_KEY = "Fork: keep this run and try something else (F)";
+    BOOKMARK_WITH_KEY = "Bookmark this moment (B)";
+    ALL_CONTROLS = "All controls";
+    ALL_CONTROLS_HINT = "Show or hide the controls for speed, single steps, bookmarks and zoom";
+
     TIME = "Time";
     TIME_OF_THE_RUN = "Time of the run, in milliseconds";
     BACK_TO_THE_START = "Back to the start";
@@ -40,5 +45,5 @@ texts! {
     DELETE_BRANCH = "Delete this branch";
 }
 
-pub(crate) const STORY_TAB: TabTexts =
-    ["Story", "Moments and branches", "Bookmark a moment, or keep this run and try another way."];
+pub(crate) const STORY_TAB: PanelTexts =
+    ["Bookmarks", "Bookmark a moment, or fork the run to try something else."];

@@ -1,6 +1,6 @@
 //! The time bar: play, step, speed, scrub, undo.
 
-use netsplit_lab::playback;
+use netsplit_lab::playback::{self, bookmarks, branches};
 use netsplit_lab::units::{self, SPEEDS};
 use netsplit_lab::workspace::locks::{Lock, REASON};
 use netsplit_scenario::describe::fault_spans::FaultSpan;
@@ -86,9 +86,9 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
     let marks = lab.shown_run().marks();
     let mark_class = if marks.len() > MANY_MARKS { "mark faint" } else { "mark" };
     let words = units::speed(SPEEDS[speed]);
-    // The simple layout has only the play button and the slider.
-    let few = lab.page().is_simple() && !lab.page().steps
-        || lab.present.is_on() && !lab.present.showing().stops.is_empty();
+    let has_tools = lab.page().has_tools();
+    let few =
+        !lab.page().shows_all_controls() || lab.present.is_on() && !lab.present.showing().stops.is_empty();
     html! {
         <section class={if few { "timebar few" } else { "timebar" }} aria-label={texts::TIME}>
             <div class="scrub">
@@ -130,11 +130,20 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                         title={texts::SLOW_DOWN} aria-label={texts::SLOW_DOWN}
                         onclick={handle.press(|lab, _| lab.workspace.clock.easing.toggle())}>{ icon(Icon::EASE) }</button>
                 }
+                if !few && has_tools {
+                    { button(Icon::FORK, texts::FORK_WITH_KEY, "fork", false, handle.to(To::Each).press(|lab, side| branches::fork(&mut lab.workspace, side))) }
+                    { button(Icon::FLAG, texts::BOOKMARK_WITH_KEY, "bookmark", false, handle.press(|lab, _| bookmarks::begin(&mut lab.workspace))) }
+                }
                 if !few || lab.workspace.runs.can_undo() || lab.workspace.runs.can_redo() {
                     <div class="history">
                         { button(Icon::UNDO, texts::UNDO, "undo", !lab.workspace.runs.can_undo(), handle.press(|lab, _| lab.workspace.undo())) }
                         { button(Icon::REDO, texts::REDO, "redo", !lab.workspace.runs.can_redo(), handle.press(|lab, _| lab.workspace.redo())) }
                     </div>
+                }
+                if has_tools {
+                    <button type="button" class="quiet" data-control="tools" aria-expanded={(!few).to_string()}
+                        title={texts::ALL_CONTROLS_HINT} aria-label={texts::ALL_CONTROLS}
+                        onclick={handle.press(|lab, _| lab.workspace.page.toggle_all_controls(&mut lab.workspace.out))}>{ icon(Icon::EXPAND) }</button>
                 }
             </div>
         </section>

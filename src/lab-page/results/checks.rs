@@ -13,6 +13,13 @@ use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::terms::word;
 
+pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::CLIENTS_TAB);
+
+#[component]
+fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
+    html! { <CheckList handle={handle.clone()} /> }
+}
+
 /// Always shown, because users first want to know whether data was lost.
 const FIRST_CHECK: &str = "no-lost-writes";
 
@@ -42,7 +49,7 @@ pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Ht
             }) }</ul>
             if *brief {
                 <p class="small">{ texts::others_hold(others) }
-                    <button type="button" class="text" onclick={handle.press(|lab, _| lab.workspace.page.panel = Panel::RESULTS)}>{ texts::SEE_ALL }</button></p>
+                    <button type="button" class="text" onclick={handle.press(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS))}>{ texts::SEE_ALL }</button></p>
             }
         </>
     }

@@ -2,8 +2,8 @@
 
 pub(crate) mod checks;
 pub(crate) mod meters;
+pub(crate) mod metrics;
 pub(crate) mod models;
-pub(crate) mod panel;
 pub(crate) mod status;
 pub(crate) mod texts;
 pub(crate) mod why;

@@ -2,8 +2,8 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
-pub(crate) use crate::widgets::texts::{FIGURE, FIGURES, TRY_AGAIN};
+use crate::widgets::panel::PanelTexts;
+pub(crate) use crate::widgets::texts::{FIGURE, TRY_AGAIN};
 
 texts! {
     VERDICTS = "Verdicts";
@@ -12,7 +12,6 @@ texts! {
     GO_TO_THAT_MOMENT = "go to that moment";
     LOOK_IT_UP = "Look it up";
 
-    MORE_CHARTS = "More charts";
     SINCE_LAST_CHANGE = "since the last change";
     WHOLE_RUN = "whole run";
     FIGURES_SAY = "A dash means that nothing was measured. Press a name to see what it means.";
@@ -57,11 +56,10 @@ texts! {
     BREAKING_HISTORY = "A history that breaks it";
 }
 
-pub(crate) const CLIENTS_TAB: TabTexts = [
-    "Clients",
-    "What the clients saw",
-    "How long each answer took and whether it was right, with all the numbers.",
-];
+pub(crate) const CLIENTS_TAB: PanelTexts =
+    ["Results", "The guarantees, checked against what the clients saw."];
 
-pub(crate) const MODELS_TAB: TabTexts =
-    ["Models", "Consistency models", "The models that held in this run, from the strongest to the weakest."];
+pub(crate) const MODELS_TAB: PanelTexts =
+    ["Consistency models", "The models that this run satisfies, strongest first."];
+
+pub(crate) const METRICS_TAB: PanelTexts = ["Metrics", "Latency, staleness and availability in numbers."];

@@ -26,12 +26,14 @@ pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
             if choosing {
                 <p class="small">{ texts::SAME_CLUSTER }</p>
                 <ul id="protocols">{ for lab.shown_run().protocols().map(|entry| card(entry, lab, handle)) }</ul>
-            } else {
-                <p class="summary">{ chosen.summary }</p>
-                <p class="small paper">{ texts::BASED_ON }{ chosen.paper }</p>
             }
         </div>
     }
+}
+
+pub(crate) fn description(lab: &Lab) -> Html {
+    let about = lab.shown_run().session.about();
+    html! { <><p class="summary">{ about.summary }</p><p class="small"><i>{ texts::BASED_ON }{ about.paper }</i></p></> }
 }
 
 /// The chosen protocol has its settings, the others their defaults.

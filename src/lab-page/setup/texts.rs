@@ -2,20 +2,20 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{KINDS, PROMISE, SET_UP};
+use crate::widgets::panel::PanelTexts;
+pub(crate) use crate::widgets::texts::{KINDS, PROMISE};
 
 texts! {
     NOT_SPLIT = "Every node holds all the data. If you split it, each shard has its own replicas.";
-    SPLIT_SETTINGS = "Replicas, moves, routing";
     CHANGES_AT_START = "The run is at its start: what you change becomes part of the scenario.";
     CHANGES_NOW = "Changes take effect now. Those marked ↺ replay the run from its start.";
     HIDE_EXPLANATIONS = "Hide explanations";
     EXPLAIN_SETTINGS = "Explain the settings";
+    SHARDING = "Sharding";
     NETWORK = "Network";
     least_delay(time) = "A message takes at least {time} to travel 1,000 km.";
     CLIENTS = "Clients";
     CLUSTER = "Cluster";
-    TRY = "Ready runs";
     FOR = "For";
     ALL_CLIENTS = "all clients";
     refused(kinds) = "Refused: {kinds}";
@@ -67,3 +67,6 @@ texts! {
     OLD_REVISION = "This run predates some bug fixes in the simulator, and replays exactly as it did then.";
     RERUN_WITH_FIXES = "Rerun with the fixes";
 }
+
+pub(crate) const SETTINGS_TAB: PanelTexts =
+    ["Settings", "The protocol, the network, the workload and random faults."];

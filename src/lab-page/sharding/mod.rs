@@ -19,9 +19,9 @@ use self::drag::Drag;
 use crate::results::checks::CheckList;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab {
+pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.shown_run().shows_shards(),
-    ..Tab::new::<ShardingPanel>(Panel::SHARDING, texts::SPLIT_TAB)
+    ..PanelView::new::<ShardingPanel>(Panel::SHARDING, texts::SPLIT_TAB)
 };
 
 struct ShardingView<'a> {

@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, and_more, place_of};
 
 texts! {
@@ -79,5 +79,5 @@ texts! {
     NO_QUERIES = "No queries yet.";
 }
 
-pub(crate) const SPLIT_TAB: TabTexts =
-    ["Data", "How the data is split", "Which node has which shard. Drag a shard to move it."];
+pub(crate) const SPLIT_TAB: PanelTexts =
+    ["Shards", "The nodes that store each shard. Drag a shard to move it."];

@@ -9,11 +9,11 @@ use netsplit_lab::workspace::saved_runs;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
+use super::tabs::{self, Tab};
 use crate::browser::diagram_input::keystroke;
 use crate::browser::pinch::ZOOM;
 use crate::browser::{platform, touch};
 use crate::widgets::handle::Request;
-use crate::widgets::lazy;
 use crate::widgets::prelude::*;
 
 /// How often runs are stored, if they have changed. Encoding a run as a link takes a few milliseconds.
@@ -84,8 +84,8 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         "b" => request(|lab, _| bookmarks::begin(&mut lab.workspace)),
         "n" => request(|lab, _| bookmarks::jump(&mut lab.workspace, true)),
         "p" => request(|lab, _| bookmarks::jump(&mut lab.workspace, false)),
-        "i" => request(|lab, _| lab.workspace.page.panel = Panel::NODE_STATE),
-        "c" => request(|lab, _| lab.workspace.page.panel = Panel::RESULTS),
+        "i" => request(|lab, _| lab.workspace.page.panel = Some(Panel::NODE_STATE)),
+        "c" => request(|lab, _| lab.workspace.page.panel = Some(Panel::RESULTS)),
         "s" => request(|lab, _| lab.share.open(&mut lab.workspace)),
         "+" | "=" => request(|lab, side| lab.maps[side].zoom_centre(ZOOM)),
         "-" => request(|lab, side| lab.maps[side].zoom_centre(1.0 / ZOOM)),
@@ -97,7 +97,7 @@ pub(crate) fn key(lab: &Lab, event: &KeyboardEvent) -> Option<Request> {
         "?" => request(|lab, _| lab.workspace.page.help = !lab.page().help),
         "ArrowLeft" if !slides => request(move |lab, side| playback::nudge(&mut lab.workspace, side, -times)),
         "ArrowRight" if !slides => request(move |lab, side| playback::nudge(&mut lab.workspace, side, times)),
-        digit => view_of(digit).and_then(|view| request(move |lab, _| lab.workspace.page.toggle_view(view))),
+        digit => tab_of(lab, digit).and_then(|tab| request(|lab, _| lab.toggle_tab(tab.panels))),
     })
 }
 
@@ -105,10 +105,9 @@ fn request(what: impl Fn(&mut Lab, Side) + 'static) -> Option<Request> {
     Some(Request::new(To::A, what))
 }
 
-/// The view that a digit key opens, in the order of the tabs.
-fn view_of(key: &str) -> Option<Panel> {
-    let number: usize = key.parse().ok()?;
-    lazy::here()?.below.get(number.checked_sub(1)?).map(|tab| tab.panel)
+fn tab_of(lab: &Lab, digit: &str) -> Option<&'static Tab> {
+    let place = digit.parse::<usize>().ok()?.checked_sub(1)?;
+    tabs::offered(lab).nth(place).filter(|_| lab.page().has_tools())
 }
 
 fn map_key(key: &str, shift: bool) -> Option<MapKey> {

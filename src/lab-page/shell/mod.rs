@@ -7,9 +7,10 @@ pub(crate) mod events;
 pub(crate) mod frame_rate;
 pub(crate) mod texts;
 
-pub(crate) mod layout;
-pub(crate) mod overview;
+pub(crate) mod caption;
+pub(crate) mod header;
 pub(crate) mod panels;
+pub(crate) mod tabs;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod tools;
@@ -30,11 +31,14 @@ use crate::playback::time_bar::{Moving, TimeBar};
 use crate::results::meters::Meters;
 use crate::results::status::{StatusLine, WhyPanel};
 use crate::setup::headline::Headline;
+use crate::setup::revision;
 use crate::share::{self, LockedLine, embed_foot};
 use crate::shell::announcer::LiveRegion;
+use crate::shell::caption::Caption;
 use crate::shell::dialogs::Notices;
 use crate::shell::frame_rate::FrameRate;
-use crate::shell::layout::{Caption, Dock, Header, ToolPanels};
+use crate::shell::header::Header;
+use crate::shell::tabs::Tabs;
 use crate::widgets::handle::Request;
 use crate::widgets::lazy::{self, Services};
 use crate::widgets::prelude::*;
@@ -127,7 +131,8 @@ impl Component for Shell {
         let page = handle.to(To::A);
         let titles = handle.look(|lab, _| lab.side_titles());
         let lab = handle.read();
-        let is_simple = lab.page().is_simple();
+        let has_tools = lab.page().has_tools();
+        let has_panel = has_tools && tabs::open(&lab).is_some();
         let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
         let embedded = embed_foot(&lab);
         let class = classes!(
@@ -142,7 +147,9 @@ impl Component for Shell {
             lab.present.hides().then_some("hides"),
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
-            is_simple.then_some("calm")
+            has_tools.then_some("with-tools"),
+            has_panel.then_some("panel-open"),
+            (has_panel && lab.page().panel_height.is_full()).then_some("panel-full")
         );
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let notices = || html! { <Notices handle={page.clone()} /> };
@@ -157,7 +164,7 @@ impl Component for Shell {
                 // It stays in the document while another page is shown, because its elements are observed.
                 <main {class} hidden={route.is_page()}>
                     <div class="middle">
-                        if is_simple && titles.is_none() { <Headline handle={handle.clone()} /> }
+                        if has_tools && titles.is_none() { <Headline handle={handle.clone()} /> }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
                         <div class="stages">
                             { for self.maps.iter().enumerate().map(|(side, host)| {
@@ -168,22 +175,25 @@ impl Component for Shell {
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
                             <Caption handle={handle.clone()} />
-                            // At the bottom of the map, where it covers nothing.
-                            if !route.is_page() { { notices() } }
+                            if !route.is_page() && !has_tools { { notices() } }
                         </div>
                         <WhyPanel handle={page.clone()} />
                         <LockedLine handle={page.clone()} />
-                        if !route.is_chapter() && !is_simple { { time_bar() } }
+                        if !route.is_chapter() && !has_tools { { time_bar() } }
                         <p class="on-paper">{ texts::OPEN_THIS_RUN }<a ref={self.address.clone()}></a></p>
-                        if let Some(foot) = embedded { { foot } } else if !route.is_chapter() { <Dock handle={handle.clone()} /> }
+                        { for embedded }
                     </div>
-                    <div class="results" hidden={!is_simple && !lab.shows_meters()}>
-                        if is_simple { { time_bar() } }
+                    <div class="results" hidden={!has_tools && !lab.shows_meters()}>
+                        if has_tools { { time_bar() } }
+                        if has_tools { { revision::offer(&lab, &page) } }
+                        if has_tools && lab.assignment().is_some() { { lazy::show(|tools| tools.assignment, handle) } }
                         if lab.shows_meters() { <Meters handle={page.clone()} /> }
+                        // Here they don't move the map when they come and go.
+                        if has_tools { { notices() } }
                     </div>
                     if route.is_chapter() { { lazy::show(|tools| tools.strip, &page) } }
-                    if !route.is_embed() && !route.is_chapter() { <ToolPanels handle={handle.clone()} /> }
-                    if route.is_lab() && !is_simple { { lazy::show(|tools| tools.controls, handle) } }
+                    if has_tools { <Tabs handle={handle.clone()} /> }
+                    if lab.present.is_on() && !route.is_chapter() { { lazy::show(|tools| tools.side_column, handle) } }
                 </main>
                 // Always exactly one child: with an extra one, Yew would rebuild the map without its listeners.
                 if let Some(tools) = lazy::here() { { (tools.help)(&page) } }

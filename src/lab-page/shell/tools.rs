@@ -11,24 +11,20 @@ use crate::browser::platform;
 use crate::jobs::evidence;
 use crate::jobs::workers::Workers;
 use crate::present::views;
-use crate::setup::controls;
-use crate::shell::dialogs;
-use crate::shell::panels::{BELOW, BESIDE};
+use crate::shell::{dialogs, panels};
 use crate::views::spacetime::Diagram;
 use crate::widgets::lazy::{self, Services, State, Tools};
+use crate::widgets::panel::view;
 use crate::widgets::prelude::*;
-use crate::widgets::tab::view;
 use crate::{compare, guided, history_check, present, share};
 
 pub(crate) static TOOLS: Tools = Tools {
-    beside: BESIDE,
-    below: BELOW,
-    controls: view::<controls::SettingsPanel>,
+    panel: view::<panels::OpenPanel>,
+    side_column: view::<panels::SideColumn>,
     compare_bar: view::<compare::CompareBar>,
     share: view::<share::ShareCard>,
     present: view::<present::PresentView>,
     presentation: view::<views::PresentationView>,
-    question: |handle| views::question_card(&handle.read(), handle),
     assignment: |handle| student::card(&handle.read(), handle),
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,

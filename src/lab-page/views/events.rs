@@ -14,7 +14,7 @@ use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
-pub(crate) const PANEL: Tab = Tab::new::<Events>(Panel::EVENTS, texts::EVENTS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<Events>(Panel::EVENTS, texts::EVENTS_TAB);
 
 /// The row height in pixels, until a row has been measured.
 const ROW: f64 = 26.0;
@@ -224,7 +224,7 @@ mod tests {
         let mut lab = fresh();
         lab.choose_speed(12);
         play(&mut lab, 40);
-        lab.workspace.page.show_view(Some(Panel::EVENTS), &mut lab.workspace.out);
+        lab.workspace.page.open_panel(Panel::EVENTS, &mut lab.workspace.out);
         lab.tick(1.0, &mut || true);
         lab
     }

@@ -15,7 +15,7 @@ use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 use crate::widgets::select::all_or_one;
 
-pub(crate) const PANEL: Tab = Tab::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
 
 const MOST: usize = 12;
 /// The maximum number of log entries shown here. The replicas view shows them all.
@@ -85,7 +85,7 @@ fn replica(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
             <dl class="fields">
                 { for fields.chain(clock).map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }
             </dl>
-            if lab.page().is_docked(Panel::REPLICAS) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
+            if lab.page().is_open(Panel::REPLICAS) { <p class="small">{ texts::DATA_IS_BELOW }</p> } else {
                 { keys(lab, node, handle) }
                 { for inspection.log.iter().map(|view| log(lab, view, handle)) }
             }

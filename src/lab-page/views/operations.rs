@@ -19,7 +19,7 @@ use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
 
-pub(crate) const PANEL: Tab = Tab::new::<Operations>(Panel::OPERATIONS, texts::OPERATIONS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<Operations>(Panel::OPERATIONS, texts::OPERATIONS_TAB);
 
 const AXIS: f64 = 22.0;
 /// In pixels: one letter in a bar, and the space beside the text.

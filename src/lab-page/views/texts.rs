@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-use crate::widgets::tab::TabTexts;
+use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, KINDS, PAGES, SHOW, WHAT_TO_SHOW, and_more};
 
 texts! {
@@ -166,29 +166,21 @@ texts! {
     FOLLOW = "Follow";
 }
 
-pub(crate) const INSIDE_TAB: TabTexts =
-    ["Inside", "What is inside", "What a node holds and believes, and the messages on their way."];
+pub(crate) const INSIDE_TAB: PanelTexts = ["Nodes", "Each node’s state, and the messages in flight."];
 
-pub(crate) const SPACE_TIME_TAB: TabTexts = [
-    "Space-time",
-    "Messages over time",
-    "Each node is a line, each message an arrow: what could have caused what.",
-];
+pub(crate) const SPACE_TIME_TAB: PanelTexts =
+    ["Messages", "Each node is a line and each message is an arrow."];
 
-pub(crate) const OPERATIONS_TAB: TabTexts =
-    ["Operations", "Requests over time", "What each client asked, how long it took, and what it was told."];
+pub(crate) const OPERATIONS_TAB: PanelTexts =
+    ["Operations", "Each client’s requests, from start to response."];
 
-pub(crate) const EVENTS_TAB: TabTexts =
-    ["Events", "Everything that happened", "One line for each event. Search them, or go to one."];
+pub(crate) const EVENTS_TAB: PanelTexts = ["Events", "Every event of the run. Click one to go to it."];
 
-pub(crate) const DATA_TAB: TabTexts =
-    ["Data", "All replicas side by side", "What each node holds, and where they differ."];
+pub(crate) const DATA_TAB: PanelTexts = ["Replicas", "The data on each replica, and where they differ."];
 
-pub(crate) const CODE_TAB: TabTexts =
-    ["Code", "The code that ran", "The lines of the protocol that handled the last event."];
+pub(crate) const CODE_TAB: PanelTexts = ["Code", "The lines of the protocol that handled an event."];
 
-pub(crate) const WORDS_TAB: TabTexts =
-    ["Words", "What the words mean", "Versions, terms, quorums and the rest, in a sentence each."];
+pub(crate) const WORDS_TAB: PanelTexts = ["Terms", "Short definitions of the terms in these panels."];
 
 /// The glossary terms of every run, with their definitions. A protocol's profile adds its own. Terms in brackets link to the
 /// full glossary.

@@ -24,6 +24,7 @@ impl Icon {
     pub(crate) const PRESENT: Self = Self("M3 4h18M5 4v11h14V4M12 15v5M8 21l4-4 4 4");
     pub(crate) const THEME: Self = Self("M12 3a9 9 0 1 0 0 18zM12 3a9 9 0 0 1 0 18");
     pub(crate) const FIT: Self = Self("M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5");
+    pub(crate) const EXPAND: Self = Self("M6 9l6 6 6-6");
     pub(crate) const START: Self = Self("M19 5v14l-7-7zM12 5v14l-7-7zM4 5v14");
     pub(crate) const CLOSE: Self = Self("M6 6l12 12M18 6 6 18");
     pub(crate) const CROWN: Self = Self("M3 18V7l5 5 4-8 4 8 5-5v11z");

@@ -7,18 +7,17 @@ use netsplit_lab::page::keystroke::Keystroke;
 
 use super::texts;
 use crate::widgets::handle::Act;
+use crate::widgets::panel::View;
 use crate::widgets::prelude::*;
-use crate::widgets::tab::View;
 
 pub(crate) struct Tools {
-    pub(crate) beside: &'static [Tab],
-    pub(crate) below: &'static [Tab],
-    pub(crate) controls: View,
+    pub(crate) panel: View,
+    /// The column beside the map in a presentation.
+    pub(crate) side_column: View,
     pub(crate) compare_bar: View,
     pub(crate) share: View,
     pub(crate) present: View,
     pub(crate) presentation: View,
-    pub(crate) question: View,
     pub(crate) assignment: View,
     pub(crate) strip: View,
     pub(crate) evidence: View,

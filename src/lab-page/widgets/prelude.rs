@@ -9,4 +9,4 @@ pub(crate) use netsplit_sim::time::Time;
 pub(crate) use yew::prelude::*;
 
 pub(crate) use crate::widgets::handle::{Handle, HandleProps};
-pub(crate) use crate::widgets::tab::Tab;
+pub(crate) use crate::widgets::panel::PanelView;

@@ -6,7 +6,6 @@ texts! {
     PAGES = "Pages";
     HOW_DO_WE_KNOW = "How do we know?";
     PRESENT = "Present";
-    SET_UP = "Set-up";
     THIS_RUN = "This run";
     CLOSE = "Close";
     TRY_AGAIN = "Try again";

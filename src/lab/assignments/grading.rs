@@ -104,7 +104,7 @@ impl Assignments {
         for why in ungraded {
             self.ungraded.extend((!self.ungraded.contains(&why)).then_some(why));
         }
-        workspace.page.panel = Panel::ASSIGNMENT;
+        workspace.page.panel = Some(Panel::ASSIGNMENT);
         self.grade_answers(&mut workspace.out);
     }
 

@@ -14,7 +14,6 @@ use netsplit_sim::time::Time;
 use crate::page::Page;
 use crate::page::job_queue::Batch;
 use crate::page::outbox::{Outbox, Tone};
-use crate::page::panels::Panel;
 use crate::page::route::Route;
 use crate::present::list::{self, Slide};
 use crate::run::Run;
@@ -165,6 +164,6 @@ pub(crate) fn create(run: &Run) -> Result<Route, Problem> {
 /// Closes the assignment, and keeps its run open.
 pub fn leave(workspace: &mut Workspace) {
     workspace.page.mode.assignment = None;
-    workspace.page.panel = Panel::OVERVIEW;
+    workspace.page.panel = None;
     workspace.push_history_entry();
 }

@@ -11,7 +11,6 @@ mod tests;
 pub(crate) mod texts;
 pub(crate) mod titles;
 
-use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
@@ -40,18 +39,5 @@ pub(crate) fn show_side(workspace: &mut Workspace, side: Side) {
     if workspace.runs.shown_side() != side {
         workspace.runs.choose(if side == Side::A { Sides::A } else { Sides::B });
         workspace.out.announce(texts::now_shows(side.letter()));
-    }
-}
-
-/// Closes a panel in the simple layout. During a comparison this returns to the comparison panel, and closing that panel ends
-/// the comparison.
-pub fn close_panel(workspace: &mut Workspace) {
-    match workspace.page.panel {
-        Panel::COMPARE => workspace.end_comparison(Side::A),
-        _ if workspace.runs.is_comparing() => workspace.page.open_panel(Panel::COMPARE, &mut workspace.out),
-        _ => workspace.page.panel = Panel::OVERVIEW,
-    }
-    if !workspace.runs.is_comparing() {
-        workspace.out.push(Effect::Show("stage"));
     }
 }

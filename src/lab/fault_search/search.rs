@@ -128,7 +128,7 @@ impl FaultSearch {
                 let says = answer.says.clone();
                 search.phase = Phase::Done(answer);
                 out.announce(says);
-                out.extend((page.panel == Panel::FAULT_SEARCH).then_some(Effect::Show("catch")));
+                out.extend((page.is_open(Panel::FAULT_SEARCH)).then_some(Effect::Show("catch")));
             }
             (Report::Failed(why), _) => {
                 self.cancel(out);

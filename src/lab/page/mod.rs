@@ -15,7 +15,7 @@ use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
 use effect::{Effect, Theme};
 use outbox::Outbox;
-use panels::Panel;
+use panels::{Panel, PanelHeight};
 use route::Route;
 
 pub struct Page {
@@ -27,14 +27,11 @@ pub struct Page {
     pub(crate) reduced_motion: bool,
     /// Whether the help dialog is open.
     pub help: bool,
-    /// Whether the user chose the layout with all tools.
-    pub tools: bool,
+    /// Whether the user has asked for the controls that the first screen leaves out, such as single steps and zoom buttons.
+    pub all_controls: bool,
     /// The open tool panel.
-    pub panel: Panel,
-    /// The open view below the map.
-    pub dock: Option<Panel>,
-    /// Whether the simple layout shows the buttons for single steps.
-    pub steps: bool,
+    pub panel: Option<Panel>,
+    pub panel_height: PanelHeight,
     pub(crate) mode: Mode,
 }
 
@@ -51,9 +48,13 @@ pub(crate) struct Mode {
 }
 
 impl Page {
-    /// Whether only the map and the meters are shown. Everything else appears on request.
-    pub fn is_simple(&self) -> bool {
-        self.route.is_lab() && !self.tools && !self.mode.is_presenting
+    /// Whether this is the lab with its tabs, and not a presentation, an embed or a guided scene.
+    pub fn has_tools(&self) -> bool {
+        self.route.is_lab() && !self.mode.is_presenting
+    }
+
+    pub fn shows_all_controls(&self) -> bool {
+        self.all_controls || !self.has_tools()
     }
 
     /// The code of the open assignment. Assignments are shown only in the lab.
@@ -71,10 +72,9 @@ impl Page {
         format!("{}{}", self.base, route.print())
     }
 
-    pub fn toggle_tools(&mut self, out: &mut Outbox) {
-        self.tools = !self.tools;
-        self.panel = Panel::OVERVIEW;
-        out.push(Effect::Store("netsplit.tools", if self.tools { "all" } else { "few" }.to_owned()));
+    pub fn toggle_all_controls(&mut self, out: &mut Outbox) {
+        self.all_controls = !self.all_controls;
+        out.push(Effect::Store("netsplit.tools", if self.all_controls { "all" } else { "few" }.to_owned()));
     }
 
     pub fn toggle_shortcuts(&mut self, out: &mut Outbox) {
@@ -88,25 +88,23 @@ impl Page {
         out.push(Effect::Store("netsplit.theme", theme.name().to_owned()));
     }
 
-    /// Opens a panel and scrolls to it.
+    pub fn is_open(&self, panel: Panel) -> bool {
+        self.panel == Some(panel)
+    }
+
+    /// Opens a panel and scrolls to it, because it may be off screen on a phone.
     pub fn open_panel(&mut self, panel: Panel, out: &mut Outbox) {
-        self.panel = panel;
-        out.push(Effect::Show("inside"));
+        self.panel = Some(panel);
+        out.push(Effect::Show("panel"));
     }
 
-    pub fn is_docked(&self, view: Panel) -> bool {
-        self.dock == Some(view)
+    pub fn close_panel(&mut self, out: &mut Outbox) {
+        self.panel = None;
+        out.push(Effect::Show("stage"));
     }
 
-    /// Opens a view or closes it, and scrolls to the result, which may be off screen on a phone.
-    pub fn show_view(&mut self, view: Option<Panel>, out: &mut Outbox) {
-        self.dock = view;
-        if self.is_simple() {
-            out.push(Effect::Show(if view.is_some() { "dock" } else { "stage" }));
-        }
-    }
-
-    pub fn toggle_view(&mut self, view: Panel) {
-        self.dock = if self.is_docked(view) { None } else { Some(view) };
+    pub fn resize_panel(&mut self, height: PanelHeight, out: &mut Outbox) {
+        self.panel_height = height;
+        height.store(out);
     }
 }

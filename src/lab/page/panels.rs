@@ -1,28 +1,107 @@
-//! The panels beside the map and the views below it. The page has a component for each. This crate knows only their names, so a
-//! new one needs no change here.
+//! The tool panels under the map: their names, and their height. The page has a component for each. This crate knows only their
+//! names, so a new one needs no change here.
 
+use super::effect::Effect;
+use super::outbox::Outbox;
+
+/// The name is also the value of `data-view`, so it never changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Panel(pub &'static str);
 
 impl Panel {
-    pub const OVERVIEW: Self = Self("overview");
-    pub const SETUP: Self = Self("setup");
-    pub const RESULTS: Self = Self("clients");
     pub const NODE_STATE: Self = Self("inside");
+    pub const REPLICAS: Self = Self("data");
     pub const SHARDING: Self = Self("split");
-    /// The consistency models that the run satisfies.
-    pub const MODELS: Self = Self("models");
-    pub const SWEEP: Self = Self("runs");
-    pub const FAULT_SEARCH: Self = Self("hunt");
-    pub const ASSIGNMENT: Self = Self("task");
-    pub const COMPARE: Self = Self("compare");
-
+    pub const TERMS: Self = Self("words");
     pub const SPACE_TIME: Self = Self("spacetime");
     pub const OPERATIONS: Self = Self("operations");
     pub const EVENTS: Self = Self("events");
-    pub const REPLICAS: Self = Self("data");
     /// The code that handled the selected event.
     pub const CODE: Self = Self("code");
-    pub const CHARTS: Self = Self("charts");
     pub const BOOKMARKS: Self = Self("story");
+    pub const RESULTS: Self = Self("clients");
+    /// The consistency models that the run satisfies.
+    pub const MODELS: Self = Self("models");
+    pub const METRICS: Self = Self("metrics");
+    pub const CHARTS: Self = Self("charts");
+    pub const FAULT_SEARCH: Self = Self("hunt");
+    pub const SWEEP: Self = Self("runs");
+    pub const COMPARE: Self = Self("compare");
+    pub const SETUP: Self = Self("setup");
+    pub const ASSIGNMENT: Self = Self("task");
+}
+
+/// The height of the open panel, as a percentage of the window's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PanelHeight(u8);
+
+impl Default for PanelHeight {
+    fn default() -> Self {
+        Self(42)
+    }
+}
+
+impl PanelHeight {
+    pub const STORED: &str = "netsplit.panel-height";
+    pub const LOWEST: u8 = 20;
+    /// A taller panel would leave the map too little room to be read, so it replaces the map.
+    const TALLEST_WITH_MAP: u8 = 58;
+    const STEP: i16 = 4;
+    const FULL: Self = Self(100);
+
+    pub fn new(percent: f64) -> Self {
+        let percent = (percent as u8).max(Self::LOWEST);
+        if percent > Self::TALLEST_WITH_MAP { Self::FULL } else { Self(percent) }
+    }
+
+    pub fn percent(self) -> u8 {
+        self.0
+    }
+
+    pub fn is_full(self) -> bool {
+        self == Self::FULL
+    }
+
+    /// One step taller or lower, for the arrow keys.
+    #[must_use]
+    pub fn step(self, is_taller: bool) -> Self {
+        if self.is_full() && !is_taller {
+            return Self(Self::TALLEST_WITH_MAP);
+        }
+        Self::new((i16::from(self.0) + if is_taller { Self::STEP } else { -Self::STEP }).into())
+    }
+
+    #[must_use]
+    pub fn toggled(self) -> Self {
+        if self.is_full() { Self::default() } else { Self::FULL }
+    }
+
+    /// The full height isn't stored, so that the next visit shows the map.
+    pub(super) fn store(self, out: &mut Outbox) {
+        if !self.is_full() {
+            out.push(Effect::Store(Self::STORED, self.0.to_string()));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_height_is_usable_or_full() {
+        for percent in [f64::NAN, -5.0, 0.0, 19.9] {
+            assert_eq!(PanelHeight::new(percent).percent(), PanelHeight::LOWEST);
+        }
+        assert_eq!(PanelHeight::new(50.4).percent(), 50);
+        assert!(PanelHeight::new(59.0).is_full() && PanelHeight::new(1e9).is_full());
+    }
+
+    #[test]
+    fn the_arrow_keys_reach_both_ends_and_come_back() {
+        let repeat = |from: PanelHeight, is_taller| (0..20).fold(from, |height, _| height.step(is_taller));
+        let tallest = repeat(PanelHeight::default(), true);
+        assert!(tallest.is_full() && !tallest.step(false).is_full());
+        assert_eq!(repeat(tallest, false).percent(), PanelHeight::LOWEST);
+    }
 }

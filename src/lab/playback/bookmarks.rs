@@ -11,7 +11,7 @@ use crate::workspace::locks::Lock;
 
 pub fn begin(workspace: &mut Workspace) {
     workspace.clock.playing = false;
-    workspace.page.dock = Some(Panel::BOOKMARKS);
+    workspace.page.panel = Some(Panel::BOOKMARKS);
     workspace.out.push(Effect::Show("bookmark-caption"));
 }
 

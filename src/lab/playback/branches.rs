@@ -22,8 +22,8 @@ pub fn fork(workspace: &mut Workspace, side: Side) {
         workspace.invalidate(side);
         workspace.out.notify(Tone::Good, texts::forked(number));
         // The list of branches shows that both are kept.
-        if workspace.page.is_simple() {
-            workspace.page.show_view(Some(Panel::BOOKMARKS), &mut workspace.out);
+        if workspace.page.has_tools() {
+            workspace.page.open_panel(Panel::BOOKMARKS, &mut workspace.out);
         }
     } else {
         workspace.out.notify(Tone::Plain, texts::too_many_branches(MOST));

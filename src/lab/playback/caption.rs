@@ -17,10 +17,9 @@ const WORDS_UP_TO_MS: u64 = 50;
 /// `pointed` is the message under the pointer, or the one whose menu is open.
 pub fn is_shown(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> bool {
     let run = &workspace.runs[side];
-    let asks = workspace.page.steps || workspace.page.dock.is_some() || pointed.is_some();
-    let has_news = workspace.clock.rebuilding || run.bookmark_here().is_some();
+    let has_news = workspace.clock.rebuilding || run.bookmark_here().is_some() || pointed.is_some();
     !workspace.page.mode.is_presenting
-        && (!workspace.page.is_simple() || !workspace.clock.playing && (asks || has_news))
+        && (workspace.page.shows_all_controls() || !workspace.clock.playing && has_news)
 }
 
 pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) -> String {

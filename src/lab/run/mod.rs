@@ -54,8 +54,6 @@ pub struct Run {
     pub markers: Markers,
     /// The node that has each key, if the cluster is sharded.
     pub(crate) owners: Option<Owners>,
-    /// Whether the cluster was sharded at the last update.
-    pub(crate) was_sharded: bool,
     /// The length of the meters' time axis. `None` if clients send only scripted requests.
     pub(crate) axis_span: Option<Span>,
     pub(crate) previous_protocol: Option<PreviousProtocol>,
@@ -86,7 +84,6 @@ impl Run {
             sides: Partition::default(),
             markers: Markers::default(),
             owners: None,
-            was_sharded: false,
             previous_protocol: None,
             selected: None,
             inspected: None,

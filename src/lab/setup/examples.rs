@@ -16,7 +16,7 @@ pub fn open(workspace: &mut Workspace, number: usize) {
         if workspace.page.route.is_lab() {
             workspace.push_address();
         }
-        if workspace.page.is_simple() {
+        if workspace.page.has_tools() {
             workspace.out.push(Effect::Show("stage"));
         }
         workspace.out.announce(texts::opened(example.title));
@@ -27,7 +27,7 @@ pub fn open(workspace: &mut Workspace, number: usize) {
 pub fn welcome(workspace: &mut Workspace, hash: &str) {
     let welcome =
         examples::place_of(if hash == "#/shops" { examples::BEGINNINGS[0] } else { examples::WELCOME });
-    if workspace.page.is_simple()
+    if workspace.page.has_tools()
         && workspace.example == Some(0)
         && workspace.runs[Side::A].is_at_start()
         && workspace.page.route == Route::Lab

@@ -68,11 +68,11 @@ pub(super) fn set_parameter(
     let known = enter(name, entry, |form| controls::parameters(&about, &mut new, nodes, form));
     match (0..new.len()).find(|place| new[*place] != old[*place]) {
         None => {}
-        // The simple layout compares whole runs, whose metrics would hardly show a change from now on.
+        // A comparison is about whole runs, whose metrics would hardly show a change from now on.
         Some(place)
             if of.is_none()
                 && (workspace.runs[side].is_at_start()
-                    || workspace.page.is_simple() && workspace.runs.is_comparing()) =>
+                    || workspace.page.has_tools() && workspace.runs.is_comparing()) =>
         {
             let mut scenario = workspace.runs[side].session.scenario().clone();
             scenario.protocol.set(&about.parameters[place], new[place], nodes);

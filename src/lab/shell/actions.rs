@@ -48,6 +48,20 @@ impl Lab {
         }
     }
 
+    /// Opens the first of a tab's panels, or closes the tab if it is open. The tab for comparisons starts one.
+    pub fn toggle_tab(&mut self, panels: &[Panel]) {
+        let workspace = &mut self.workspace;
+        // “Why?” hides the open panel, and the playhead stays at the moment that it explained.
+        let was_hidden = self.why.dismiss().is_some();
+        match (workspace.page.panel.filter(|open| panels.contains(open)), panels.first()) {
+            (Some(open), _) if was_hidden => workspace.page.open_panel(open, &mut workspace.out),
+            (Some(_), _) => workspace.page.panel = None,
+            (None, Some(&Panel::COMPARE)) if !workspace.runs.is_comparing() => compare::start(workspace),
+            (None, Some(first)) => workspace.page.open_panel(*first, &mut workspace.out),
+            (None, None) => {}
+        }
+    }
+
     /// Shows a node, or the whole cluster, in the node state panel.
     pub fn inspect_node(&mut self, side: Side, node: Option<NodeId>) {
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
@@ -55,7 +69,7 @@ impl Lab {
             compare::show_side(workspace, side);
         }
         map.dismiss_menu(&mut workspace.clock);
-        if workspace.page.panel != Panel::NODE_STATE {
+        if !workspace.page.is_open(Panel::NODE_STATE) {
             workspace.page.open_panel(Panel::NODE_STATE, &mut workspace.out);
         }
         workspace.runs[side].inspected = node;

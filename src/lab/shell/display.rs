@@ -1,5 +1,6 @@
 //! Shortcuts for reading the lab, and the content that is put together from more than one feature.
 
+use netsplit_checkers::Verdict;
 use netsplit_experiments::assignment::Assignment;
 
 use super::Lab;
@@ -77,6 +78,12 @@ impl Lab {
     pub fn shows_meters(&self) -> bool {
         let is_other_view = self.present.has_other_view() && !self.present.shows_outcome();
         self.workspace.shows_results(self.shown_side()) && !self.page().route.is_page() && !is_other_view
+    }
+
+    /// The number of guarantees that the run has violated so far.
+    pub fn violated_guarantees(&mut self, side: Side) -> usize {
+        let results = self.workspace.runs[side].session.check_results();
+        results.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_))).count()
     }
 
     pub fn meters_view(&mut self) -> MetersView {

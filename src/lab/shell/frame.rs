@@ -67,12 +67,12 @@ impl Lab {
     fn tick_panels(&mut self, has_time: &mut dyn FnMut() -> bool) {
         let Workspace { runs, clock, page, out, .. } = &mut self.workspace;
         let side = runs.shown_side();
-        if page.panel == Panel::MODELS && !page.route.is_page() && !clock.rebuilding {
+        if page.is_open(Panel::MODELS) && !page.route.is_page() && !clock.rebuilding {
             out.extend(
                 self.models.next_task(&runs[side].session).map(|task| Effect::Work(JobQueue::Models, task)),
             );
         }
-        if page.is_docked(Panel::EVENTS) {
+        if page.is_open(Panel::EVENTS) {
             out.extend(self.views[side].events.follow(&runs[side], has_time).map(Effect::Announce));
         }
     }
@@ -83,7 +83,7 @@ impl Lab {
         let side = runs.shown_side();
         clock.playing
             || clock.rebuilding
-            || page.is_docked(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
+            || page.is_open(Panel::EVENTS) && self.views[side].events.is_behind(&runs[side])
     }
 
     /// Whether the user is in the middle of a gesture.

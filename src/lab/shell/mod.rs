@@ -25,7 +25,7 @@ use crate::jobs::sweep::ParameterSweep;
 use crate::map::MapState;
 use crate::page::announcer::{Announcer, Verbosity};
 use crate::page::effect::{Effect, Theme};
-use crate::page::panels::Panel;
+use crate::page::panels::PanelHeight;
 use crate::page::route::Route;
 use crate::page::{Mode, Page};
 use crate::present::Present;
@@ -73,7 +73,8 @@ pub struct Lab {
 pub struct Preferences {
     pub theme: Theme,
     pub no_shortcuts: bool,
-    pub all_tools: bool,
+    pub all_controls: bool,
+    pub panel_height: PanelHeight,
     pub verbosity: Verbosity,
     /// Whether the system asks for less motion. Then nothing plays by itself.
     pub reduced_motion: bool,
@@ -118,10 +119,9 @@ impl Lab {
             shortcuts: !preferences.no_shortcuts,
             reduced_motion: preferences.reduced_motion,
             help: false,
-            tools: preferences.all_tools,
-            panel: Panel::OVERVIEW,
-            dock: None,
-            steps: false,
+            all_controls: preferences.all_controls,
+            panel: None,
+            panel_height: preferences.panel_height,
             mode: Mode::default(),
         };
         let route = Route::parse(hash);

@@ -44,7 +44,7 @@ pub fn explain(run: &Run, page: &Page) -> Vec<String> {
 /// Elements of a set are not siblings.
 fn siblings(run: &Run, page: &Page, op: OpId) -> Vec<OpId> {
     let node = run.inspected.and_then(|node| run.frame.nodes.get(node.index()));
-    let Some(node) = node.filter(|_| page.panel == Panel::NODE_STATE) else { return Vec::new() };
+    let Some(node) = node.filter(|_| page.is_open(Panel::NODE_STATE)) else { return Vec::new() };
     let keys = &node.replica.keys;
     let Some(mine) = keys.iter().find(|held| held.op == op) else { return Vec::new() };
     let is_write = |op: OpId| {

@@ -18,11 +18,10 @@ const SHORTEST: Span = Span(1_000);
 
 impl Workspace {
     /// Opens a second run beside run A, at the same instant.
-    pub(crate) fn compare_with(&mut self, mut b: Run) {
-        b.was_sharded = self.runs[Side::A].was_sharded;
+    pub(crate) fn compare_with(&mut self, b: Run) {
         self.runs.start_comparison(b);
         self.events.push(Event::ComparisonStarted);
-        self.page.panel = Panel::COMPARE;
+        self.page.panel = Some(Panel::COMPARE);
         self.synchronize(Side::A);
     }
 
@@ -45,9 +44,7 @@ impl Workspace {
     pub(super) fn drop_comparison(&mut self, keep: Side) {
         self.runs.end_comparison(keep);
         self.clock.paused_by = self.clock.paused_by.filter(|side| *side == keep).map(|_| Side::A);
-        if self.page.panel == Panel::COMPARE {
-            self.page.panel = Panel::OVERVIEW;
-        }
+        self.page.panel.take_if(|panel| *panel == Panel::COMPARE);
     }
 
     /// Plays the open runs towards an instant.

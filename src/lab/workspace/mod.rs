@@ -24,7 +24,6 @@ use netsplit_sim::time::Time;
 use crate::examples;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
-use crate::page::panels::Panel;
 use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
@@ -165,14 +164,6 @@ impl Workspace {
         self.runs[side].update(self.watched);
         self.clock.rebuilding &= self.runs.is_replaying();
         self.events.push(Event::Updated(side));
-        let is_sharded = self.runs[side].shows_shards();
-        if is_sharded != std::mem::replace(&mut self.runs[side].was_sharded, is_sharded) {
-            if is_sharded && !self.page.is_simple() {
-                self.page.panel = Panel::SHARDING;
-            } else if self.page.panel == Panel::SHARDING {
-                self.page.panel = Panel::OVERVIEW;
-            }
-        }
     }
 
     /// Call it after the session's past has changed. The following frames replay the run to the playhead.
@@ -213,9 +204,8 @@ impl Workspace {
         Run::new(scenario).map_err(|problems| self.out.report(&problems)).ok()
     }
 
-    fn install(&mut self, mut run: Run, branches: Branches) {
+    fn install(&mut self, run: Run, branches: Branches) {
         self.drop_comparison(Side::A);
-        run.was_sharded = self.runs[Side::A].was_sharded;
         self.watched = run.first_key();
         self.runs[Side::A] = run;
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);

@@ -1,7 +1,7 @@
 // How long a frame of the lab takes, in a real browser. NETSPLIT_BASELINE names the folder of another build to compare with.
 
 import { closePage, dist, launch } from '../support/harness.mjs';
-import { control, goTo, openLab, play } from '../support/lab.mjs';
+import { goTo, openLab, openTool, play } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
 const ROUNDS = 3;
@@ -71,7 +71,7 @@ async function measure(browser, url, { scenario, view = '', newcomer = false }) 
   await page.waitForSelector('[data-replaying="false"]');
   // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
   if (!scenario.includes('raft')) await goTo(page, 0);
-  if (view) await control(page, `dock-${view}`).click();
+  if (view) await openTool(page, view);
   await play(page, true);
   await page.waitForTimeout(3000);
   const inFlight = await page.locator('[data-in-flight]').first().getAttribute('data-in-flight');
@@ -82,7 +82,7 @@ async function measure(browser, url, { scenario, view = '', newcomer = false }) 
 
 const RUNS = [
   { name: '9 nodes, the first screen', scenario: crowded(240), newcomer: true },
-  { name: '9 nodes, all tools', scenario: crowded(240) },
+  { name: '9 nodes, guarantees', scenario: crowded(240), view: 'clients' },
   { name: '9 busier nodes, the space-time diagram', scenario: crowded(620), view: 'spacetime' },
   { name: '32 nodes at 9 sites, the first screen', scenario: worldwide(3), newcomer: true },
 ];

@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { clickMessage, control, menuOf, netsplit, openLab, play, playUntil, run } from '../support/lab.mjs';
+import { accessibilityProblems, assertClean, closePage, useSite } from '../support/harness.mjs';
+import {
+  clickMessage, control, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
+} from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -29,14 +31,8 @@ function cluster({ protocol, parameters = '', nodes = 3, clients = 2, pace = 'cl
 
 const PAIRS = cluster({ protocol: 'primary-backup' });
 
-async function openBuiltIn(options = {}) {
-  const page = await openPage(site.browser, `${site.url}#/lab`, options);
-  await waitForApp(page);
-  await page.waitForSelector('[data-run-hash]');
-  return page;
-}
-
 async function choose(page, id) {
+  await openTool(page, 'setup');
   if (!(await page.locator('[data-protocol]').count())) await control(page, 'protocol').click();
   await page.locator(`[data-protocol="${id}"]`).click();
   await page.waitForFunction(
@@ -46,7 +42,8 @@ async function choose(page, id) {
 }
 
 test('every protocol can be read and chosen in turn, and the run goes on', async () => {
-  const page = await openBuiltIn();
+  const page = await openFirstExample(site.browser, site.url);
+  await openSettings(page);
   const all = protocols();
   await control(page, 'protocol').click();
   assert.equal(await page.locator('[data-protocol]').count(), all.length);
@@ -85,6 +82,7 @@ test('another protocol keeps the faults, and one undo takes it back', async () =
 
 test('the picker works by keyboard and gives the focus back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
+  await openTool(page, 'setup');
   await control(page, 'protocol').focus();
   await page.keyboard.press('Enter');
   await page.locator('[data-protocol="quorum"]').focus();
@@ -106,7 +104,7 @@ for (const options of [{ touch: false }, { viewport: { width: 360, height: 740 }
     await control(page, 'speed').fill('10');
     const { ns } = await run(page);
     await playUntil(page, Number(ns / 1_000_000n) + 100);
-    await control(page, 'panel-inside').click();
+    await openTool(page, 'inside');
     const row = page.locator('[data-message][data-held="true"]');
     await row.first().waitFor();
     assert.equal(await row.count(), 1, 'it stands still while everything else went on');
@@ -122,7 +120,7 @@ for (const options of [{ touch: false }, { viewport: { width: 360, height: 740 }
 
 test('a duplicated message is listed twice', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
-  await control(page, 'panel-inside').click();
+  await openTool(page, 'inside');
   await page.waitForSelector('[data-message]');
   await play(page, false);
   const first = page.locator('[data-message]').first();
@@ -137,7 +135,7 @@ test('a duplicated message is listed twice', async () => {
 
 test('a message is dropped from the list by keyboard, and undo brings it back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
-  await control(page, 'panel-inside').click();
+  await openTool(page, 'inside');
   await page.waitForSelector('[data-message]');
   await play(page, false);
   const before = await run(page);
@@ -197,7 +195,7 @@ test('random faults are added and one undo takes them all back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await play(page, false);
   const before = await run(page);
-  await page.locator('.plan > summary').click();
+  await openSettings(page);
   await page.locator('[data-fault="pause"]').check();
   await control(page, 'add-faults').click();
   await page.waitForFunction(() => document.querySelectorAll('.track .band').length > 2);
@@ -217,7 +215,7 @@ test('what a protocol can be told is told from the menu', async () => {
     await menuOf(page, leader);
     await page.locator('[data-group="commands"] summary').click();
     await page.locator(`[data-group="commands"] [data-action="${commands[0].id}"]`).first().click();
-    await page.locator('.script summary').click();
+    await openSettings(page);
     const done = commands[0].done.split('{target}')[0].replace('{node}', leader);
     assert.ok((await page.locator('.script').textContent()).includes(done), done);
     assertClean(page);
@@ -246,7 +244,7 @@ test('raft loses its leader to a cut, and a new one rises', async () => {
   const [old, risen] = await cutTheLeaderOff(page);
   await play(page, false);
   assert.notEqual(old, risen);
-  await control(page, 'panel-inside').click();
+  await openTool(page, 'inside');
   await page.waitForSelector('.roles .icon');
   assert.ok(Number(await page.locator('[data-happened]').getAttribute('data-happened')) > 0, 'elections are noted');
   await control(page, 'inside-of').selectOption({ label: risen });
@@ -288,8 +286,10 @@ test('the whole page is accessible with everything unfolded, wide and narrow', a
   for (const width of [1280, 360]) {
     const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 3 }), { viewport: { width, height: 740 } });
     await playUntil(page, 1500);
+    await openSettings(page);
     await control(page, 'protocol').click();
-    await control(page, 'panel-inside').click();
+    assert.deepEqual(await accessibilityProblems(page), [], `${width}`);
+    await openTool(page, 'inside');
     await control(page, 'inside-of').selectOption('0');
     await menuOf(page, 'n1');
     await page.evaluate(() => document.querySelectorAll('details').forEach((details) => { details.open = true; }));

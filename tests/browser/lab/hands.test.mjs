@@ -4,7 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, linkOf, menuOf, openLab, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import {
+  centre, control, linkOf, menuOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
+} from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -55,9 +57,9 @@ const fields = (page) => page.locator('input[type="range"], input[type="number"]
 test('a finger that scrolls leaves every slider and the time as they were', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
   await playUntil(page, 80);
-  await page.evaluate(() => document.querySelectorAll('.controls details').forEach((one) => { one.open = true; }));
+  await openSettings(page);
   const [before, values] = [await run(page), await fields(page)];
-  const sliders = await page.locator('input[type="range"]').all();
+  const sliders = await page.locator('input[type="range"]:visible').all();
   assert.ok(sliders.length > 10);
   for (const [place, slider] of sliders.entries()) {
     await slider.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
@@ -73,6 +75,7 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
   assert.ok(await control(page, 'undo').isDisabled(), 'nothing was done');
 
   // A finger along a slider moves it, and so does a press.
+  await control(page, 'time').scrollIntoViewIfNeeded();
   const time = await control(page, 'time').boundingBox();
   const at = (share) => ({ x: time.x + time.width * share, y: time.y + time.height / 2 });
   const share = async () => Number((await run(page)).ns) / 1e6 / Number(await control(page, 'time').getAttribute('max'));
@@ -94,7 +97,7 @@ test('a finger that scrolls leaves every slider and the time as they were', asyn
 test('a finger along the shards drags a border between them, and one across scrolls', async () => {
   const split = SCENARIO.replace('keys = 2', 'keys = 100').replace('[protocol]', '[partitioning]\nscheme = "range"\n[protocol]');
   const page = await openLab(site.browser, site.url, split, PHONE);
-  await control(page, 'panel-split').click();
+  await openTool(page, 'split');
   const border = page.locator('[data-split]').first();
   await border.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
   const top = await scrolled(page);
@@ -115,8 +118,8 @@ test('a finger along the shards drags a border between them, and one across scro
 });
 
 test('the wheel over a field scrolls the page and turns no number', async () => {
-  const page = await openLab(site.browser, site.url, SCENARIO, { viewport: { width: 1000, height: 700 } });
-  await page.evaluate(() => document.querySelectorAll('.controls details').forEach((one) => { one.open = true; }));
+  const page = await openLab(site.browser, site.url, SCENARIO, { viewport: { width: 600, height: 700 } });
+  await openSettings(page);
   for (const name of ['base_ms', 'loss', 'nodes', 'seed']) {
     const field = control(page, name);
     await field.focus();
@@ -134,11 +137,11 @@ test('the wheel over a field scrolls the page and turns no number', async () => 
 test('what is being typed stays while the run plays', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, { viewport: { width: 1280, height: 800 } });
   await page.keyboard.press('f');
-  await page.keyboard.press('7');
   await menuOf(page, 'n1');
   await play(page, true);
   const fields = [[page.locator('.menu [data-place="x"]'), '-120'], [page.locator('[data-branch="1"] input'), 'another'], [control(page, 'base_ms'), '7']];
   for (const [field, text] of fields) {
+    if (text === '7') await openSettings(page);
     await field.focus();
     await page.keyboard.press('Control+a');
     await page.keyboard.type(text, { delay: 250 });
@@ -154,6 +157,8 @@ test('what is being typed stays while the run plays', async () => {
 
 test('a finger cuts links by a tap or sideways; up and down it scrolls, and changes nothing', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
+  await openSettings(page);
+  await page.evaluate(() => scrollTo(0, 0));
   const top = await scrolled(page);
   const [a, b] = [await centre(page.locator('[data-node="n1"]')), await centre(page.locator('[data-node="n2"]'))];
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
@@ -261,12 +266,12 @@ test('shortcuts are found by what a key writes or where it lies', async () => {
   }
   // With CapsLock, and in a view that has keys of its own.
   await press(page, 'I', 'KeyI');
-  await page.waitForSelector('[data-control="panel-inside"][aria-pressed="true"]');
+  await page.waitForSelector('[data-view="inside"]');
   await press(page, 'с', 'KeyC');
-  await page.waitForSelector('[data-control="panel-clients"][aria-pressed="true"]');
+  await page.waitForSelector('[data-view="clients"]');
   // Alt with a letter is the browser's.
   await press(page, 'i', 'KeyI', { alt: 1 });
-  assert.equal(await page.locator('[data-control="panel-clients"]').getAttribute('aria-pressed'), 'true');
+  assert.equal(await page.locator('[data-view]').getAttribute('data-view'), 'clients');
   assertClean(page);
   await closePage(page);
 });
@@ -276,7 +281,7 @@ const SHOWN = {
   'in the lab': (options) => openLab(site.browser, site.url, SCENARIO, options),
   'on a projector': async (options) => {
     const page = await openLab(site.browser, site.url, SCENARIO, options);
-    await control(page, 'present').click();
+    await openPresent(page);
     await control(page, 'present-run').click();
     await page.waitForSelector('.present-bar');
     return page;

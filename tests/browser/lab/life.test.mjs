@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, netsplit, openLab, play, playUntil, run, settled } from '../support/lab.mjs';
+import { control, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -81,7 +81,7 @@ test('two tabs keep one list of runs', async () => {
   const page = await openLab(site.browser, site.url, SMALL);
   const other = await openBeside(page, site.url);
   await waitForApp(other);
-  for (const tab of [page, other]) await control(tab, 'present').click();
+  for (const tab of [page, other]) await openPresent(tab);
   for (const [place, tab] of [page, other, page].entries()) {
     await control(tab, 'present-add').click();
     for (const one of [page, other]) await one.locator(`[data-entry="${place + 1}"]`).waitFor();
@@ -123,7 +123,7 @@ for (const [how, missing] of Object.entries(MISSING)) {
     };
     const page = await openLab(site.browser, site.url, SMALL, { prepare });
     await playUntil(page, 200);
-    await control(page, 'panel-models').click();
+    await openTool(page, 'models');
     await page.locator('.models[data-busy="true"]').or(control(page, 'try-again')).first().waitFor();
     if (how === 'never answered') await page.clock.fastForward(20_000);
     // Well before the page would lose its patience by itself.
@@ -145,7 +145,7 @@ test('whatever needs the worker is done when it comes at last', async () => {
     await control(page, 'try-again').waitFor();
     if (idle) await page.locator(idle).first().waitFor();
   };
-  await control(page, 'panel-runs').click();
+  await openTool(page, 'runs');
   await lose(() => control(page, 'sweep-run').click(), '.runs[data-running="false"]');
   await tryAgain(page);
   await page.waitForFunction(() => Number(document.querySelector('.runs').dataset.done) > 0);
@@ -213,8 +213,7 @@ for (const theme of ['light', 'dark']) {
 }
 
 test('what a person did is there after a reload, another example, and a look at the chapter, and can be undone', async () => {
-  const page = await openPage(site.browser, site.url);
-  await waitForApp(page);
+  const page = await openFirstExample(site.browser, site.url);
   await playUntil(page, 40);
   const cut = (pressed) => page.waitForSelector(`[data-link="n1-n2"][aria-pressed="${pressed}"]`);
   const isThere = (hash) => page.waitForFunction((hash) => document.querySelector('[data-run-hash]')?.dataset.runHash === hash, hash);
@@ -232,10 +231,12 @@ test('what a person did is there after a reload, another example, and a look at 
   await page.goBack();
   await isThere(hash);
   // The list of guided runs is another page.
+  await control(page, 'more').click();
   await page.getByRole('link', { name: 'Chapter 1' }).click();
   await page.locator('.cards .card').first().waitFor();
   await page.goBack();
   await isThere(hash);
+  await control(page, 'more').click();
   await page.getByRole('link', { name: 'Chapter 1' }).click();
   await page.locator('.card[href$="light-floor"]').click();
   await page.locator('[data-lesson]').waitFor();
@@ -259,11 +260,11 @@ test('what a person did is there after a reload, another example, and a look at 
   await isThere(hash);
 
   await page.keyboard.press('f');
-  await control(page, 'dock-story').click();
+  await openTool(page, 'story');
   await page.waitForSelector('[data-branch="1"][aria-current="true"]');
   await page.reload();
   await isThere(hash);
-  await control(page, 'dock-story').click();
+  await openTool(page, 'story');
   await page.waitForSelector('[data-branch="1"][aria-current="true"]');
   await control(page, 'branch-0').click();
   await page.waitForSelector('[data-branch="0"][aria-current="true"]');

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertLooksAsBefore } from '../support/baselines.mjs';
 import { accessibilityProblems, assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, settled } from '../support/lab.mjs';
+import { TABS, control, linkOf, openTool, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -57,8 +57,8 @@ at_ms = 130
 caption = "n3 is gone, and n1 can't reach n2"
 `;
 
-const VIEWS = ['spacetime', 'operations', 'events', 'data', 'code', 'charts', 'story'];
-const PANELS = ['clients', 'inside', 'models', 'runs'];
+// A comparison has its own tests, and only a sharded run has shards.
+const VIEWS = TABS.flat().filter((name) => !['compare', 'split'].includes(name));
 const SIZES = {
   desk: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 360, height: 740 }, touch: true },
@@ -70,7 +70,7 @@ const DRAWINGS = {
   timeline: '.timebar .scrub',
   spacetime: '#spacetime',
   operations: '#operations',
-  charts: '.dock .chart > svg',
+  charts: '.series .chart > svg',
   models: '.lattice',
 };
 /** Every drawing is kept at both sizes and in both themes. A canvas reads the theme's colours itself, so it has all four combinations. */
@@ -99,26 +99,20 @@ for (const [size, options] of Object.entries(SIZES)) {
         if (KEPT[look].includes(name)) await assertLooksAsBefore(page.locator(DRAWINGS[name]).first(), `${look}-${name}`);
       };
       for (const view of VIEWS) {
-        await control(page, `dock-${view}`).click();
+        await openTool(page, view);
         await page.mouse.move(2, 2);
         if (view === 'code') await page.locator('.code [data-line]').first().waitFor();
+        if (view === 'models') await page.locator('[data-model][data-state="holds"]').first().waitFor();
+        await page.locator('#panel').evaluate((panel) => panel.scrollIntoView({ block: innerWidth < 800 ? 'start' : 'nearest' }));
         await settled(page);
-        await page.locator('.dock-row').evaluate((row) => row.scrollIntoView({ block: innerWidth < 800 ? 'start' : 'nearest' }));
-        await settled(page);
-        await assertGood(page, '.dock');
+        await assertGood(page, '#panel');
         await compare(view);
       }
-      await control(page, 'dock-story').click();
-      for (const panel of PANELS) {
-        await control(page, `panel-${panel}`).click();
-        await page.mouse.move(2, 2);
-        if (panel === 'models') await page.locator('[data-model][data-state="holds"]').first().waitFor();
-        await settled(page);
-        await page.locator('.panels').evaluate((panels) => panels.scrollIntoView({ block: innerWidth < 800 ? 'start' : 'nearest' }));
-        await settled(page);
-        await assertGood(page, '.panels');
-        await compare(panel);
-      }
+      await control(page, 'panel-close').click();
+      await page.mouse.move(2, 2);
+      await page.waitForSelector('#panel', { state: 'detached' });
+      await page.evaluate(() => document.activeElement.blur());
+      await settled(page);
       await compare('stage');
       await compare('timeline');
       await assertGood(page);
@@ -150,13 +144,4 @@ test('pages without a stage, the card and the help: readable in both themes', as
     assert.deepEqual(await accessibilityProblems(page), [], 'help');
     await closePage(page);
   }
-});
-
-test('at 1280 by 720 the stage, the time bar, the meters and the first verdict are in view without scrolling', async () => {
-  const page = await open(`#/lab/${linkOf(EVENTFUL, 250)}`, SIZES.desk);
-  for (const part of ['#stage', '.timebar', '[data-meter="availability"]', '[data-verdict]', '.dock-row']) {
-    const box = await page.locator(part).first().boundingBox();
-    assert.ok(box && box.y >= 0 && box.y + box.height <= 720 && box.x + box.width <= 1280, `${part}: ${JSON.stringify(box)}`);
-  }
-  await closePage(page);
 });

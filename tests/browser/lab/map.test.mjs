@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, linkOf, settled } from '../support/lab.mjs';
+import { centre, drag, linkOf, openTool, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -105,9 +105,7 @@ test('on a low map, sites that are close together stay near their positions', as
   await waitForApp(page);
   await settled(page);
   await drag(page, await centre(page.locator('[data-site="Tokyo"] text').first()), { x: 250, y: 210 });
-  await control(page, 'look-closer').locator('summary').click();
-  await control(page, 'panel-setup').click();
-  await page.waitForSelector('.panels.has-tool');
+  await openTool(page, 'setup');
   await settled(page);
   const [west, east] = await Promise.all(['Ashburn', 'London'].map((name) => page.locator(`[data-site="${name}"]`).boundingBox()));
   assert.ok(west.x > 60 && east.x > 300, JSON.stringify([west, east]));

@@ -129,8 +129,7 @@ const EXPECTED = {
 for (const [protocol, expected] of Object.entries(EXPECTED)) {
   test(`${protocol}: the meters and clients show each gesture, with the command line's numbers`, async () => {
     const page = await open(`#/lab/${linkOf(threeCities(protocol), 8000)}`);
-    await control(page, 'look-closer').locator('summary').click();
-    await control(page, 'open-steps').click();
+    await control(page, 'tools').click();
     const check = async (gesture) => {
       await GESTURES[gesture](page);
       await playOn(page);

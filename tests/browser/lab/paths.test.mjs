@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, linkOf, playUntil, run, settled, verdict } from '../support/lab.mjs';
+import { TABS, centre, control, linkOf, openTool, playUntil, run, settled, verdict } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -45,12 +45,13 @@ test('a student sees a broken promise, finds its witness, and reads the code tha
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   await page.locator('[data-link="n1-n2"].cut').waitFor({ state: 'attached' });
   await playUntil(page, 900);
+  await page.keyboard.press('4');
   await page.locator('[data-verdict="linearizable"][data-state="broken"]').waitFor();
   // Who is to blame: the lamp unfolds, and its button takes the playhead there.
   await page.locator('[data-verdict="linearizable"] button').first().click();
   const words = (await verdict(page, 'linearizable')).words;
   assert.match(words, /v\d+/, words);
-  await page.keyboard.press('2');
+  await openTool(page, 'operations');
   await control(page, 'window-all').click();
   await page.locator('[data-view="operations"] [data-witness="true"]').first().waitFor({ state: 'attached' });
   // An event, its cause, and the code that handled it.
@@ -59,7 +60,7 @@ test('a student sees a broken promise, finds its witness, and reads the code tha
   await rows.first().waitFor();
   const handled = page.locator('[data-view="events"] [data-event]', { hasText: /n\d handled/ }).last();
   await handled.click();
-  await page.keyboard.press('5');
+  await openTool(page, 'code');
   await page.locator('[data-view="code"] [data-line][data-ran="true"]').first().waitFor();
   assert.match(await page.locator('[data-view="code"]').textContent(), /quorum/i);
   // And back by keyboard: what it would have been without the cut.
@@ -96,10 +97,9 @@ test('by keyboard alone: cut, play, step back, bookmark, and open every view', a
   await page.keyboard.press(',');
   await settled(page);
   assert.equal((await run(page)).hash, before.hash);
-  for (let view = 1; view <= 7; view++) {
-    await page.keyboard.press(String(view));
-    await page.locator('.dock-view').waitFor();
-    assert.ok((await page.locator('.dock-view').textContent()).trim().length > 20, `view ${view} says something`);
+  for (const [place, [name]] of TABS.entries()) {
+    await page.keyboard.press(String(place + 1));
+    assert.ok((await page.locator(`[data-view="${name}"]`).textContent()).trim().length > 20, `${name} says something`);
   }
   await page.keyboard.press('?');
   await page.locator('dialog[open]').waitFor();
@@ -127,10 +127,10 @@ test('a visitor with a phone opens a link, crashes a node by touch, and scrubs b
   await control(page, 'play').tap();
   await page.waitForFunction(() => Number(document.querySelector('[data-run-hash]').dataset.runTimeNs) > 210_000_000);
   await control(page, 'play').tap();
-  await control(page, 'dock-spacetime').tap();
-  await page.locator('.dock-view').waitFor();
-  await page.locator('.dock-view').scrollIntoViewIfNeeded();
-  const targets = await page.locator('.timebar button:visible, .dock-tabs button:visible').evaluateAll((buttons) =>
+  await control(page, 'open-spacetime').tap();
+  await page.locator('[data-view]').waitFor();
+  await page.locator('[data-view]').scrollIntoViewIfNeeded();
+  const targets = await page.locator('.timebar button:visible, .tabs button:visible').evaluateAll((buttons) =>
     buttons.map((button) => button.getBoundingClientRect()).filter((box) => box.height < 43.5 || box.width < 40).length);
   assert.equal(targets, 0, 'targets of 44 pixels for a finger');
   await control(page, 'time').evaluate((slider) => {

@@ -95,11 +95,10 @@ test('on a phone a view opens in sight, and closing it brings the stage back', a
     const { top, bottom } = document.querySelector(part)?.getBoundingClientRect() ?? {};
     return top >= -1 && bottom <= innerHeight + 1;
   }, part);
-  for (const [name, part, close] of [['open-spacetime', '.dock', 'dock-close'], ['open-clients', '.opened', 'panel-close']]) {
-    if (!(await control(page, name).isVisible())) await control(page, 'look-closer').locator('summary').tap();
+  for (const name of ['open-spacetime', 'open-clients']) {
     await control(page, name).tap();
-    await inSight(part);
-    await control(page, close).tap();
+    await inSight('.panel-head');
+    await control(page, 'panel-close').tap();
     await inSight('#stage');
   }
   await page.locator('[data-client="Ada"]').tap();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, openLab, play, playUntil, run, settled } from '../support/lab.mjs';
+import { centre, control, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -82,7 +82,7 @@ test('a fork keeps both branches, with names, and each its own undo', async () =
   await page.keyboard.press('Enter');
   await playUntil(page, 90);
   const cut = await still(page);
-  await page.keyboard.press('7');
+  await openTool(page, 'story');
   const tree = page.locator('.story-branches');
   await tree.locator('li').nth(1).waitFor();
   assert.equal(await tree.locator('li').count(), 2);
@@ -100,7 +100,7 @@ test('a fork keeps both branches, with names, and each its own undo', async () =
   await control(page, 'undo').click();
   await settled(page);
   assert.equal(await page.locator('[data-link="n1-n2"].cut').count(), 0, 'undone on its own branch');
-  assert.deepEqual(await accessibilityProblems(page, '.dock'), []);
+  assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
   assertClean(page);
   await closePage(page);
 });
@@ -151,8 +151,8 @@ test('what is selected can be inspected and changed where it stands', async () =
   await inspector.locator('[data-action="crash"]').click();
   await inspector.locator('[data-action="restart"]').waitFor();
   assert.match(await page.locator('[data-node="n2"]').getAttribute('aria-label'), /crashed/);
-  assert.deepEqual(await accessibilityProblems(page, '.panels'), []);
-  assert.deepEqual(await overlappingTexts(page, '.panels'), []);
+  assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
+  assert.deepEqual(await overlappingTexts(page, '#panel'), []);
   await control(page, 'select-nothing').click();
   await inspector.waitFor({ state: 'detached' });
   assertClean(page);

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, overlappingTexts, useSite } from '../support/harness.mjs';
-import { control, goTo, openLab } from '../support/lab.mjs';
+import { control, goTo, openLab, openTool } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -76,7 +76,7 @@ async function saved(page, name) {
 
 test('charts are read with the keyboard and a pointer, and their numbers are a table and a file', async () => {
   const page = await open('primary-backup', 1_200);
-  await control(page, 'dock-charts').click();
+  await openTool(page, 'charts');
   const svg = page.locator('.series .chart > svg');
   for (const chart of CHARTS) {
     await showChart(page, chart);
@@ -126,7 +126,7 @@ test('charts are read with the keyboard and a pointer, and their numbers are a t
 
 test('copies that differ are found side by side, and a value selects its write everywhere', async () => {
   const page = await open('raft', 1_400);
-  await control(page, 'dock-data').click();
+  await openTool(page, 'data');
   const cell = (key, node) => page.locator(`.data tr[data-key="${key}"] td[data-node="${node}"]`);
   await page.locator('.data tr[data-key]').first().waitFor();
   assert.equal(await page.locator('.data thead [data-column]').count(), 3);
@@ -159,6 +159,7 @@ test('copies that differ are found side by side, and a value selects its write e
 
 test('the panel’s charts are read and select, and the panel is no taller for it', async () => {
   const page = await open('primary-backup', 400);
+  await openTool(page, 'metrics');
   const chart = page.locator('.chart[data-chart="latency"]');
   const svg = chart.locator('> svg');
   const box = await svg.boundingBox();
@@ -173,21 +174,17 @@ test('the panel’s charts are read and select, and the panel is no taller for i
   await page.waitForFunction(() => document.querySelector('[data-chart="latency"] > svg .lit')?.getAttribute('d'));
   // With the keyboard alone, in every chart of the panel.
   for (const name of ['latency', 'time-to-visible']) {
-    const one = page.locator(`.panels [data-chart="${name}"] > svg`);
+    const one = page.locator(`#panel [data-chart="${name}"] > svg`);
     await one.focus();
     await page.keyboard.press('ArrowRight');
-    await page.waitForFunction((name) => document.querySelector(`.panels [data-chart="${name}"] > svg`).getAttribute('aria-valuetext') !== 'none chosen', name);
+    await page.waitForFunction((name) => document.querySelector(`#panel [data-chart="${name}"] > svg`).getAttribute('aria-valuetext') !== 'none chosen', name);
     assert.match(await one.getAttribute('aria-valuetext'), /\d/, name);
   }
   for (const table of ['latency-numbers', 'time-to-visible-numbers']) {
     await control(page, table).locator('summary').click();
     await control(page, table).locator('tbody tr').first().waitFor();
   }
-  assert.deepEqual(await overlappingTexts(page, '.panels'), []);
-  // All other charts are one press away, and then none is shown twice.
-  await control(page, 'more-charts').click();
-  await page.waitForSelector('.series');
-  assert.equal(await page.locator('.panels .chart').count(), 0);
+  assert.deepEqual(await overlappingTexts(page, '#panel'), []);
   assertClean(page);
   await closePage(page);
 });
@@ -195,7 +192,7 @@ test('the panel’s charts are read and select, and the panel is no taller for i
 test('nothing overlaps, and everybody can use it', async () => {
   for (const options of [{}, { viewport: { width: 360, height: 740 }, touch: true }]) {
     const page = await open('raft', 1_800, options);
-    await control(page, 'dock-charts').click();
+    await openTool(page, 'charts');
     for (const chart of CHARTS) {
       await showChart(page, chart);
       assert.deepEqual(await overlappingTexts(page, '.series'), [], chart);
@@ -206,14 +203,14 @@ test('nothing overlaps, and everybody can use it', async () => {
       await page.waitForFunction(() => document.querySelector('.series figcaption').dataset.reading);
     }
     // look.test.mjs has axe look at the views in both themes.
-    assert.deepEqual(await accessibilityProblems(page, '.dock'), []);
-    await control(page, 'dock-data').click();
+    assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
+    await openTool(page, 'data');
     for (const part of ['data-keys', 'data-logs']) {
       await control(page, part).click();
       await page.locator('.data tbody tr').first().waitFor();
       assert.deepEqual(await overlappingTexts(page, '.data'), [], part);
     }
-    assert.deepEqual(await accessibilityProblems(page, '.dock'), []);
+    assert.deepEqual(await accessibilityProblems(page, '#panel'), []);
     const sideways = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.ok(sideways <= 0, `the page scrolls sideways by ${sideways}`);
     assertClean(page);

@@ -5,16 +5,15 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, playUntil, run } from '../support/lab.mjs';
+import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
+import { control, openFirstExample, openTool, playUntil, run } from '../support/lab.mjs';
 
 const site = useSite();
 const DESK = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
 
 async function open(options = {}, ms = 900) {
-  const page = await openPage(site.browser, `${site.url}#/lab`, options);
-  await waitForApp(page);
+  const page = await openFirstExample(site.browser, site.url, options);
   await page.waitForSelector('[data-run-hash]');
   await playUntil(page, ms);
   return page;
@@ -28,7 +27,7 @@ async function counted(page) {
 
 test('the list of events is filtered, searched and walked with keys', async () => {
   const page = await open(DESK);
-  await control(page, 'dock-events').click();
+  await openTool(page, 'events');
   await page.locator('.happened-row').first().waitFor();
   const all = await counted(page);
   assert.ok(all.of > 100 && all.matches === all.of, JSON.stringify(all));
@@ -42,7 +41,7 @@ test('the list of events is filtered, searched and walked with keys', async () =
   await control(page, 'events-search').fill('asked');
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) < of, all.of);
   for (const words of await page.locator('.happened-words').allInnerTexts()) assert.match(words, /asked/i);
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   await control(page, 'events-clear').click();
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) === of, all.of);
 
@@ -72,7 +71,7 @@ test('the list of events is filtered, searched and walked with keys', async () =
 test('an event leads to the very lines that handled it', async () => {
   const page = await open(DESK);
   const hash = (await run(page)).hash;
-  await control(page, 'dock-code').click();
+  await openTool(page, 'code');
   await page.locator('.code-note[data-compiled="true"]').waitFor();
   const name = await page.locator('[data-function]').getAttribute('data-function');
   assert.match(name, /::on_\w+$/);
@@ -87,7 +86,7 @@ test('an event leads to the very lines that handled it', async () => {
   const first = lines.find(({ number }) => number === Number(path[2]));
   assert.ok(first.ran === 'true' && first.text.includes(`fn ${name.split('::')[1]}`), JSON.stringify(first));
   assert.equal((await run(page)).hash, hash, 'looking changes nothing');
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
 
   // Another function of the same step, and the rest of its file.
   const functions = page.locator('.code-functions button');
@@ -110,30 +109,30 @@ test('an event leads to the very lines that handled it', async () => {
   await page.waitForFunction((id) => Number(document.querySelector('.code').dataset.event) === id, now);
 
   // What no protocol did says so, and leads to what it came of.
-  await control(page, 'dock-events').click();
+  await openTool(page, 'events');
   await control(page, 'events-search').fill('read');
   await page.locator('.happened-row[data-kind="operation"]').last().click();
-  await control(page, 'dock-code').click();
+  await openTool(page, 'code');
   await page.locator('.code-none').waitFor();
   assert.match(await page.locator('.code-none').innerText(), /No protocol code ran/);
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
 
 test('a finger reads the events and the code on a phone, in the dark', async () => {
   const page = await open(PHONE, 500);
-  await control(page, 'dock-events').tap();
+  await openTool(page, 'events');
   await page.locator('.happened-row').first().waitFor();
   const row = page.locator('.happened-row[data-kind="handled"]', { hasText: /n\d handled/ }).last();
   await row.scrollIntoViewIfNeeded();
   assert.ok((await row.boundingBox()).height >= 43.5, 'a row is tall enough for a finger');
   await row.tap();
   await page.locator('.happened-row.selected').waitFor();
-  await assertGood(page, '.dock');
-  await control(page, 'dock-code').tap();
+  await assertGood(page, '#panel');
+  await openTool(page, 'code');
   await page.locator('.code-note[data-compiled="true"]').waitFor();
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
@@ -143,7 +142,7 @@ test('a text that is not the one that was compiled is told apart', async () => {
     ...DESK,
     prepare: (page) => page.route('**/source/**', (route) => route.fulfill({ contentType: 'text/plain', body: 'fn other() {}\n' })),
   });
-  await control(page, 'dock-code').click();
+  await openTool(page, 'code');
   await page.locator('.code-note[data-compiled="false"]').waitFor();
   assert.match(await page.locator('.code-note').innerText(), /differs/);
   assertClean(page);

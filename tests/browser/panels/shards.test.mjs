@@ -5,9 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import {
-  centre, control, drag, menuOf, netsplit, play, playUntil, run, settled, touchDrag,
-} from '../support/lab.mjs';
+import { centre, control, drag, menuOf, netsplit, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -16,12 +14,13 @@ const BLOCKS = 'Shard and replicate: A, B and C';
 const RANGE = 'Range or hash';
 
 /** A screen that shows the stage and the whole panel, so that a drag needs no scrolling on the way. */
-const TALL = { viewport: { width: 1280, height: 1500 } };
+const TALL = { viewport: { width: 1280, height: 2000 } };
 const PHONE = { viewport: { width: 360, height: 740 }, touch: true };
 
 /** Chooses one of the lab's examples. */
 async function choose(page, example) {
   await control(page, 'example').selectOption({ label: example });
+  await openTool(page, 'split');
   await page.waitForFunction(
     (example) => document.querySelector('select#example').selectedOptions[0]?.textContent === example
       && document.querySelector('[data-map-version]'),
@@ -282,7 +281,7 @@ test('a run with a join and queries travels in its link: the same hash in a fres
     String(here.ns),
   );
   await settled(there);
-  if (!(await there.locator('[data-map-version]').count())) await control(there, 'panel-split').click();
+  await openTool(there, 'split');
   assert.deepEqual({ ...(await run(there)), ...(await split(there)) }, here);
   const native = JSON.parse(netsplit('run', link, '--json'));
   assert.equal(native.hash, here.hash);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
-import { control, drag, openLab, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { control, drag, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -58,7 +58,7 @@ const told = async (page, name) => Number(await page.locator('#spacetime').getAt
 async function open(view, options, ms = 10_000) {
   const page = await openLab(site.browser, site.url, CLUSTER, options);
   await playUntil(page, ms);
-  await control(page, `dock-${view}`).click();
+  await openTool(page, view);
   await page.locator(view === 'spacetime' ? '#spacetime canvas' : '#operations svg').waitFor();
   return page;
 }
@@ -152,12 +152,12 @@ test('an operation explains itself, and what is selected is one thing in both vi
   await card.waitFor();
   assert.match(await card.textContent(), /out of date|broken/);
   assert.equal(await page.locator('.op-one.selected').count(), 1);
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   await page.locator('#operations').focus();
   const op = await card.getAttribute('data-op');
   await page.keyboard.press('ArrowLeft');
   await changes(page, '.op-card', 'data-op', op);
-  await control(page, 'dock-spacetime').click();
+  await openTool(page, 'spacetime');
   await page.locator('.st-selected').waitFor();
   assert.match(await page.locator('.st-words').textContent(), /followed from its call and led to its answer/);
   assertClean(page);
@@ -168,25 +168,25 @@ test('on a phone in the dark, by finger', async () => {
   const page = await open('spacetime', DARK_PHONE);
   const ground = page.locator('#spacetime');
   await ground.scrollIntoViewIfNeeded();
-  await page.evaluate(() => document.querySelector('.dock').scrollIntoView());
+  await page.evaluate(() => document.querySelector('#panel').scrollIntoView());
   const box = await ground.boundingBox();
   await touchDrag(page, { x: box.x + 120, y: box.y + 30 }, { x: box.x + 260, y: box.y + 34 });
   await changes(page, '#spacetime', 'data-follows', 'true');
   // No taps: soon after a drag the browser may take one for the second of a double tap.
   await control(page, 'window-follow').click();
   await changes(page, '#spacetime', 'data-follows', 'false');
-  await assertGood(page, '.dock');
-  await control(page, 'dock-operations').click();
+  await assertGood(page, '#panel');
+  await openTool(page, 'operations');
   await page.locator('.op-one').last().click({ force: true });
   await page.locator('.op-card').waitFor();
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   assertClean(page);
   await closePage(page);
 });
 
 test('the diagram is painted while the run plays, and its axis and words are there for everybody', async () => {
   const page = await open('spacetime', { ...DESK, colorScheme: 'dark' }, 200);
-  await assertGood(page, '.dock');
+  await assertGood(page, '#panel');
   assert.ok((await page.locator('.spacetime ol li').count()) > 5, 'some events in words');
   await play(page, true);
   const frames = await page.evaluate(() => new Promise((done) => {

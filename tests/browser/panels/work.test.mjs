@@ -10,7 +10,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, linkOf, netsplit, openLab, playUntil, run } from '../support/lab.mjs';
+import { control, linkOf, netsplit, openLab, openTool, playUntil, run } from '../support/lab.mjs';
 
 const site = useSite();
 const histories = fileURLToPath(new URL('../../histories/', import.meta.url));
@@ -77,7 +77,7 @@ async function linkOfPage(page) {
 test('the run is judged by every model, as the command line judges it', async () => {
   const page = await openLab(site.browser, site.url, STALE, TALL);
   await playUntil(page, 900);
-  await control(page, 'panel-models').click();
+  await openTool(page, 'models');
   await page.locator('.models[data-busy="false"] [data-model="linearizable"]:not([data-state="new"])').waitFor();
   const states = Object.fromEntries(await page.locator('[data-model]').evaluateAll(
     (all) => all.map(({ dataset }) => [dataset.model, dataset.state]),
@@ -103,7 +103,7 @@ test('the run is judged by every model, as the command line judges it', async ()
     assert.ok((await card.locator('.tiny .op').count()) >= 2, model);
     assert.match(await card.locator('.small').last().innerText(), /\w+ .*\w+/, `${model} says how it is broken`);
   }
-  await assertGoodAtAnyWidth(page, '.panels');
+  await assertGoodAtAnyWidth(page, '#panel');
   // The witness leads back to its moment, and the run there is judged anew.
   await page.locator('[data-model="linearizable"]').click();
   await control(page, 'models-go').click();
@@ -114,7 +114,7 @@ test('the run is judged by every model, as the command line judges it', async ()
 
 test('many runs are drawn as they end, and are the ones of the command line', async () => {
   const page = await openLab(site.browser, site.url, STALE, TALL);
-  await control(page, 'panel-runs').click();
+  await openTool(page, 'runs');
   await control(page, 'sweep-knob').selectOption('acks');
   const fill = async (name, text) => {
     await control(page, name).fill(text);
@@ -144,7 +144,7 @@ test('many runs are drawn as they end, and are the ones of the command line', as
     assert.ok(Math.abs(point[2] - measures['write.p50_ms'].mean) < 1e-9, JSON.stringify({ knobs, point, measures }));
   }
   assert.ok(points.every(([,,, half]) => half !== undefined), 'every mean has its interval');
-  await assertGoodAtAnyWidth(page, '.panels');
+  await assertGoodAtAnyWidth(page, '#panel');
   // Another figure of the same runs needs no new ones.
   await control(page, 'sweep-measure').selectOption('messages_per_operation');
   assert.equal(await rows.count(), 4);
@@ -256,7 +256,7 @@ test('the run is written for other tools as the command line writes it', async (
 
 test('workers hunt down the run that the command line finds, and it opens at its moment', async () => {
   const page = await openLab(site.browser, site.url, STALE, TALL);
-  await control(page, 'panel-hunt').click();
+  await openTool(page, 'hunt');
   await control(page, 'hunt-run').click();
   await page.waitForSelector('[data-hunted="broken"]');
   const { sentence, found } = JSON.parse(tolerant('hunt', linkOf(STALE, 0), '--break', 'no-lost-writes', '--json'));

@@ -64,7 +64,7 @@ test('the lab works before its tools have come, says when they fail, and fetches
 });
 
 test('addresses that need the tools get them without a press', async () => {
-  for (const [hash, shown] of [['#/chapter/1/leader', '[data-lesson="leader"]'], ['#/history', 'main.page'], ['#/lab', '[data-control="panel-hunt"]']]) {
+  for (const [hash, shown] of [['#/chapter/1/leader', '[data-lesson="leader"]'], ['#/history', 'main.page']]) {
     const page = await openPage(browser, `${server.url}lab.html${hash}`);
     await page.waitForSelector(shown);
     assertClean(page);

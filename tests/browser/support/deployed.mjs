@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-import { control, playUntil } from './lab.mjs';
+import { control, openTool, playUntil } from './lab.mjs';
 
 export const deployed = fileURLToPath(new URL('../../../dist/', import.meta.url));
 /** What `make build` packs. A test that changes a copy of it gets a second build without compiling. */
@@ -40,9 +40,9 @@ export async function useEverything(page) {
   await page.waitForSelector(DOORS.lab.ready);
   await page.goto(page.url().replace(/#.*/, ''));
   await playUntil(page, 900);
-  await control(page, 'dock-events').click();
+  await openTool(page, 'events');
   await page.locator('.happened-row[data-kind="handled"]', { hasText: /n\d handled/ }).last().click();
-  await control(page, 'dock-code').click();
+  await openTool(page, 'code');
   await page.waitForSelector('.code-note[data-compiled="true"]');
   await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())));
   await goTo('#/history');

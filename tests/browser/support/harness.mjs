@@ -68,8 +68,8 @@ const idle = {};
 
 /**
  * Opens `url` in a page without any storage; close it with `closePage`.
- * `prepare(page)` runs before the page is loaded: routes, init scripts. The lab shows all its tools, unless `newcomer` asks for
- * what a first visitor meets.
+ * `prepare(page)` runs before the page is loaded: routes, init scripts. The lab shows all its playback controls, unless
+ * `newcomer` asks for what a first visitor meets.
  */
 export async function openPage(browser, url, options = {}) {
   const { viewport = { width: 1280, height: 800 }, colorScheme = 'light', reducedMotion = 'reduce' } = options;
@@ -84,7 +84,7 @@ export async function openPage(browser, url, options = {}) {
   return page;
 }
 
-function showAllTools() {
+function showAllControls() {
   try {
     localStorage['netsplit.tools'] ??= 'all';
   } catch {
@@ -97,7 +97,7 @@ async function newPage(browser, options, newcomer) {
   const context = await browser.newContext({ ...options, permissions: ['clipboard-read', 'clipboard-write'] });
   const page = await context.newPage();
   page.setDefaultTimeout(30_000);
-  if (!newcomer) await page.addInitScript(showAllTools);
+  if (!newcomer) await page.addInitScript(showAllControls);
   const seen = {};
   records.set(page, seen);
   page.on('console', (message) => {

@@ -40,8 +40,46 @@ export async function run(page) {
   };
 }
 
+/** The panels of each tab, by their names in `data-view`. A tab is named after its first panel. */
+export const TABS = [
+  ['inside', 'data', 'split', 'words'], ['spacetime', 'operations'], ['events', 'code', 'story'],
+  ['clients', 'models', 'metrics', 'charts'], ['hunt'], ['runs'], ['compare'], ['setup'],
+];
+
+/** Opens a panel by its tab, unless it is open. */
+export async function openTool(page, name) {
+  const tab = control(page, `open-${TABS.find((panels) => panels.includes(name))[0]}`);
+  await settled(page);
+  if ((await tab.getAttribute('aria-expanded')) === 'false') await tab.click();
+  await tab.and(page.locator('[aria-expanded="true"]')).waitFor();
+  if ((await page.locator('[data-view]').getAttribute('data-view')) !== name) await control(page, `panel-${name}`).click();
+  await page.waitForSelector(`[data-view="${name}"]`);
+  await settled(page);
+}
+
+/** Opens the settings with every group unfolded. */
+export async function openSettings(page) {
+  await openTool(page, 'setup');
+  await page.locator('[data-view="setup"] details.group').evaluateAll((groups) => groups.forEach((group) => { group.open = true; }));
+}
+
+/** Opens the list of runs to present. */
+export async function openPresent(page) {
+  for (const name of ['more', 'present']) await control(page, name).click();
+}
+
+/** Opens the lab on its first example, at its start: three nodes without sites. */
+export async function openFirstExample(browser, url, options = {}) {
+  const page = await openPage(browser, `${url}#/lab`, options);
+  await control(page, 'example').selectOption('0');
+  await page.waitForSelector('[data-site]', { state: 'detached' });
+  await settled(page);
+  return page;
+}
+
 /** A metric's raw value; NaN where nothing was measured. */
 export async function metric(page, name, window = 'run') {
+  await openTool(page, 'metrics');
   const cell = page.locator(`[data-metric="${name}"][data-window="${window}"]`).first();
   const value = await cell.getAttribute('data-value');
   return value === null || value === '' ? Number.NaN : Number(value);
@@ -49,6 +87,7 @@ export async function metric(page, name, window = 'run') {
 
 /** A verdict's state and the words beside it. */
 export async function verdict(page, name) {
+  await openTool(page, 'clients');
   const lamp = page.locator(`[data-verdict="${name}"]`).first();
   return { state: await lamp.getAttribute('data-state'), words: (await lamp.textContent()).trim() };
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, problems, useSite, waitForApp } from '../support/harness.mjs';
-import { centre, control, drag, menuOf, playUntil, run, settled } from '../support/lab.mjs';
+import { centre, control, drag, menuOf, openPresent, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 
 const site = useSite();
@@ -102,6 +102,7 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   assert.equal(png.subarray(1, 4).toString(), 'PNG');
   assert.ok(png.length > 5_000, `${png.length} bytes`);
   await control(page, 'share-close').click();
+  await openTool(page, 'metrics');
   const chart = (await saved(page, 'latency-svg')).bytes.toString();
   assert.ok(chart.includes('<style>') && !chart.includes('var('), 'it has its own colours');
   assert.match((await saved(page, 'latency-csv')).bytes.toString(), /^op/);
@@ -173,6 +174,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   await settled(student);
   assert.equal((await run(student)).hash, hash, 'locks change nothing about the run');
   assert.ok((await student.locator('[data-locked]').textContent()).includes('time travel'));
+  await openSettings(student);
   for (const name of ['time', 'start', 'acks', 'add-faults']) {
     assert.ok(await control(student, name).isDisabled(), name);
   }
@@ -224,7 +226,7 @@ test('a run plays in the frame of another page, whatever its size, without stora
   });
   for (const frame of host.frames().slice(1)) {
     await frame.waitForSelector('[data-run-hash]');
-    assert.ok(await frame.locator('header.top, .panels, .controls, .dock').count() === 0, 'no chrome');
+    assert.ok(await frame.locator('header.top, .toolbox').count() === 0, 'no chrome');
     assert.equal(await frame.locator('[data-control="open-whole"]').getAttribute('href'), `${site.url}${frame.url().includes('?small') ? '?small' : ''}#/${address}`);
     await frame.locator('[data-control="play"]').click();
     const at = BigInt(await frame.locator('#stage').getAttribute('data-run-time-ns'));
@@ -252,7 +254,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   const second = await linkOf(page);
   const { hash } = await run(page);
   await control(page, 'example').selectOption('0');
-  await control(page, 'present').click();
+  await openPresent(page);
   await page.waitForSelector('.present-panel');
   await control(page, 'present-add').click();
   await control(page, 'present-paste').fill(`${site.url}#/${second}`);
@@ -266,7 +268,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   // The list is there again after a reload, and as a link.
   await page.reload();
   await waitForApp(page);
-  await control(page, 'present').click();
+  await openPresent(page);
   assert.equal(await page.locator('[data-entry="1"] [data-control="entry-question"]').inputValue(), 'What will happen to the writes?');
   const list = await control(page, 'present-link').getAttribute('href');
   const guest = await open(list.replace(/^.*#\//, ''), PHONE);
@@ -292,6 +294,8 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await page.waitForFunction(() => BigInt(document.querySelector('#stage').dataset.runTimeNs) > 20_000_000n);
   await page.keyboard.press(' ');
   await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-meter]');
+  await page.keyboard.press('c');
   await page.waitForSelector('[data-verdict]');
   assert.equal(await step(), '1 of 2 revealed');
   const size = await page.evaluate(() => Number.parseFloat(getComputedStyle(document.body).fontSize));
@@ -319,15 +323,15 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   assert.equal(await step(), '1 of 2 revealed');
   await page.keyboard.press('Escape');
   await bar.waitFor({ state: 'detached' });
-  assert.ok(await page.locator('.controls').isVisible(), 'back in the lab');
+  assert.ok(await page.locator('.tabs').isVisible(), 'back in the lab');
   assertClean(page);
   await closePage(page);
 
   const dark = await open('lab', { colorScheme: 'dark', viewport: { width: 1024, height: 640 } });
-  await control(dark, 'present').click();
+  await openPresent(dark);
   await control(dark, 'present-run').click();
   await dark.keyboard.press('PageDown');
-  await dark.waitForSelector('[data-verdict]');
+  await dark.waitForSelector('[data-meter]');
   await assertGood(dark);
   assertClean(dark);
   await closePage(dark);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
-import { control, settled } from '../support/lab.mjs';
+import { control, openPresent, settled } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -85,7 +85,7 @@ test('ring against modulo: the keys that moved are drawn and counted', async () 
 
 test('the clicker leads through a scene and a guided run to a term, also after a reload', async () => {
   const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
-  await control(page, 'present').click();
+  await openPresent(page);
   for (const address of ['#/scene/news', '#/chapter/1/the-card', '#/term/raft']) {
     await control(page, 'present-offers').selectOption(address);
     await control(page, 'present-offer-add').click();
@@ -113,7 +113,7 @@ test('the clicker leads through a scene and a guided run to a term, also after a
 
 test('the smallest drawings of the theatre have large letters on the wall, and a bouncing clicker skips no bet', async () => {
   const page = await openPage(site.browser, site.url, { viewport: { width: 1920, height: 1080 } });
-  await control(page, 'present').click();
+  await openPresent(page);
   const scenes = ['news', 'doors', 'patience'];
   for (const scene of scenes) {
     await control(page, 'present-offers').selectOption(`#/scene/${scene}`);

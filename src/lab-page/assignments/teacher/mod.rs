@@ -16,9 +16,9 @@ use crate::widgets::files::{file, read};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
-pub(crate) const PANEL: Tab = Tab {
+pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.assignment().is_some(),
-    ..Tab::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::TASK_TAB)
+    ..PanelView::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::TASK_TAB)
 };
 
 #[component]

@@ -12,7 +12,7 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::head;
 
-pub(crate) const PANEL: Tab = Tab::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
 
 #[component]
 fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {

@@ -24,7 +24,7 @@ fn asked(effects: &[Effect]) -> Vec<(JobQueue, Task)> {
 fn a_task_whose_worker_failed_waits_until_the_user_retries() {
     let mut lab = fresh();
     lab.toggle_play();
-    lab.workspace.page.panel = Panel::MODELS;
+    lab.workspace.page.panel = Some(Panel::MODELS);
     let first = asked(&lab.tick(10.0, &mut || true));
     let [(JobQueue::Models, judge)] = first.as_slice() else { panic!("{first:?}") };
     let lost = lab.dispatch(To::A, &|lab, _| lab.on_worker_lost(JobQueue::Models, vec![judge.clone()]));

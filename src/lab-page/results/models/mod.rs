@@ -16,7 +16,7 @@ use crate::widgets::shapes::px;
 use crate::widgets::terms::word;
 use crate::widgets::timeline::{Scale, Timeline};
 
-pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);
 
 const BOX: (f64, f64) = (62.0, 36.0);
 

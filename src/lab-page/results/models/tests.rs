@@ -20,7 +20,7 @@ fn the_run_is_checked_only_while_the_panel_is_open() {
     lab.open_example(1);
     frames(&mut lab, &mut workers, 1);
     assert!(workers.tasks.is_empty(), "nobody looks");
-    lab.workspace.page.panel = Panel::MODELS;
+    lab.workspace.page.panel = Some(Panel::MODELS);
     let (mut lab, html) = picture(lab, "models");
     let new = values(&html, "data-state").into_iter().filter(|state| *state == "new").count();
     assert_eq!(new, MODELS.len(), "nothing is claimed before it was judged, and every model has a place");
@@ -50,7 +50,7 @@ fn the_run_is_checked_only_while_the_panel_is_open() {
 #[test]
 fn every_model_shows_a_history_that_violates_it() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
-    lab.workspace.page.panel = Panel::MODELS;
+    lab.workspace.page.panel = Some(Panel::MODELS);
     frames(&mut lab, &mut workers, 1);
     workers.all(&mut lab);
     for model in MODELS {

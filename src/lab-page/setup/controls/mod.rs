@@ -1,4 +1,4 @@
-//! The lab's left column: all of the run's settings, and its scripted changes. Nothing here is specific to a protocol.
+//! The Settings panel: all of the run's settings, and its scripted changes. Nothing here is specific to a protocol.
 
 mod faults;
 mod row;
@@ -10,15 +10,17 @@ use netsplit_lab::setup::sharding::scheme_control;
 use netsplit_lab::workspace::locks::{Lock, REASON};
 
 use super::texts;
-use crate::setup::protocol::{contract, gallery};
+use crate::setup::protocol::{contract, description, gallery};
 use crate::widgets::buttons::moment;
 use crate::widgets::prelude::*;
 use crate::widgets::select::all_or_one;
 
 pub(crate) use row::control_row;
 
+pub(crate) const PANEL: PanelView = PanelView::new::<SettingsPanel>(Panel::SETUP, texts::SETTINGS_TAB);
+
 #[component]
-pub(crate) fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
+fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let explained = use_state(|| false);
     let (is_explained, explain) = (*explained, explained.setter());
     let results = handle.look(|lab, side| lab.checks.results(&mut lab.workspace.runs[side]));
@@ -26,62 +28,59 @@ pub(crate) fn SettingsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let at_start = lab.shown_run().session.now() == Time::ZERO;
     let row = |control: Control| row(lab, control, handle);
     let rows = |of| settings::controls(lab.shown_run(), of).into_iter().map(row).collect::<Html>();
-    let split = settings::controls(lab.shown_run(), Settings::Sharding);
+    let locked = |lock| lab.shown_run().is_locked(lock);
     html! {
-        <section class={classes!("controls", is_explained.then_some("explained"))} aria-label={texts::SET_UP}>
-            if !lab.page().is_simple() { { examples(lab, handle) } }
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
-            { why(lab, Lock::Protocol) }
-            <section class="group splitting">
-                { for scheme_control(lab.shown_run()).into_iter().map(row) }
-                <p class="small">
-                    if let Some(scheme) = lab.shown_run().scheme() {
-                        { scheme.summary }
-                        if !scheme.paper.is_empty() { <>{ " " }<i>{ scheme.paper }</i></> }
-                    } else {
-                        { texts::NOT_SPLIT }
-                    }
-                </p>
-                if !split.is_empty() {
-                    <details>
-                        <summary>{ texts::SPLIT_SETTINGS }</summary>
-                        { for split.into_iter().map(row) }
-                    </details>
-                }
-            </section>
-            <section class="group">
+        <div class={classes!("controls", "columns", is_explained.then_some("explained"))}>
+            <fieldset class="lockable" disabled={locked(Lock::Protocol)}>
+                { why(lab, Lock::Protocol) }
                 { gallery(lab, handle) }
                 <div class="parameters">{ rows(Settings::Protocol) }</div>
+                { description(lab) }
                 { contract(lab, &results) }
-            </section>
             </fieldset>
-            <div class="explain">
-                <p>{ if at_start { texts::CHANGES_AT_START } else { texts::CHANGES_NOW } }</p>
-                <button type="button" class="text" aria-pressed={is_explained.to_string()}
-                    onclick={move |_| explain.set(!is_explained)}>{ if is_explained { texts::HIDE_EXPLANATIONS } else { texts::EXPLAIN_SETTINGS } }</button>
-            </div>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
-            <details class="group" open=true>
-                <summary>{ texts::NETWORK }</summary>
-                { rows(Settings::Network) }
-                <p class="small">{ texts::least_delay(units::span(lab.shown_run().scenario_now().network.floor(1_000.0))) }</p>
-            </details>
-            </fieldset>
-            <details class="group">
-                <summary>{ texts::CLIENTS }</summary>
-                { client_picker(lab, handle) }
-                { why(lab, Lock::Workload) }
-                <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Workload)}>{ workload(lab, handle) }</fieldset>
-            </details>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Faults)}>{ faults::faults(lab, handle) }</fieldset>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Protocol)}>
+            <div>
+                <fieldset class="lockable" disabled={locked(Lock::Protocol)}>
+                    <details class="group">
+                        <summary>{ texts::NETWORK }</summary>
+                        { rows(Settings::Network) }
+                        <p class="small">{ texts::least_delay(units::span(lab.shown_run().scenario_now().network.floor(1_000.0))) }</p>
+                    </details>
+                </fieldset>
                 <details class="group">
-                    <summary>{ texts::CLUSTER }</summary>
-                    { rows(Settings::Cluster) }
+                    <summary>{ texts::CLIENTS }</summary>
+                    { client_picker(lab, handle) }
+                    { why(lab, Lock::Workload) }
+                    <fieldset class="lockable" disabled={locked(Lock::Workload)}>{ workload(lab, handle) }</fieldset>
                 </details>
-            </fieldset>
-            <fieldset class="lockable" disabled={lab.shown_run().is_locked(Lock::Time)}>{ script(lab, handle) }</fieldset>
-        </section>
+                <fieldset class="lockable" disabled={locked(Lock::Faults)}>{ faults::faults(lab, handle) }</fieldset>
+                <fieldset class="lockable" disabled={locked(Lock::Protocol)}>
+                    <details class="group">
+                        <summary>{ texts::CLUSTER }</summary>
+                        { rows(Settings::Cluster) }
+                    </details>
+                    <details class="group splitting">
+                        <summary>{ texts::SHARDING }</summary>
+                        { for scheme_control(lab.shown_run()).into_iter().map(row) }
+                        <p class="small">
+                            if let Some(scheme) = lab.shown_run().scheme() {
+                                { scheme.summary }
+                                if !scheme.paper.is_empty() { <>{ " " }<i>{ scheme.paper }</i></> }
+                            } else {
+                                { texts::NOT_SPLIT }
+                            }
+                        </p>
+                        { rows(Settings::Sharding) }
+                    </details>
+                </fieldset>
+                <fieldset class="lockable" disabled={locked(Lock::Time)}>{ script(lab, handle) }</fieldset>
+                <div class="explain">
+                    <p>{ if at_start { texts::CHANGES_AT_START } else { texts::CHANGES_NOW } }</p>
+                    <button type="button" class="text" aria-pressed={is_explained.to_string()}
+                        onclick={move |_| explain.set(!is_explained)}>{ if is_explained { texts::HIDE_EXPLANATIONS } else { texts::EXPLAIN_SETTINGS } }</button>
+                </div>
+                <p class="summary" data-note="">{ headline::note(lab.shown_run()) }</p>
+            </div>
+        </div>
     }
 }
 
@@ -98,17 +97,6 @@ fn row(lab: &Lab, mut control: Control, handle: &Handle) -> Html {
 fn why(lab: &Lab, lock: Lock) -> Html {
     let words = html! { <p class="small locked-why">{ REASON }{ "." }</p> };
     if lab.shown_run().is_locked(lock) { words } else { Html::default() }
-}
-
-fn examples(lab: &Lab, handle: &Handle) -> Html {
-    html! {
-        <div class="try">
-            <label class="kicker" for="example">{ texts::TRY }</label>
-            { crate::widgets::select::example_menu(lab, handle) }
-            <p class="note">{ headline::note(lab.shown_run()) }</p>
-            { crate::setup::revision::offer(lab, handle) }
-        </div>
-    }
 }
 
 fn client_picker(lab: &Lab, handle: &Handle) -> Html {

@@ -138,14 +138,15 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     // The workload continues on the keys that have moved.
     lab.choose_speed(15);
     play(&mut lab, 200);
-    lab.workspace.page.panel = Panel::RESULTS;
+    lab.workspace.page.panel = Some(Panel::RESULTS);
     let clients = html(&mut lab, Panel::RESULTS.0);
     for promise in ["no-lost-writes", "linearizable"] {
         let check = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
         assert_eq!(value(check, "data-state"), "holds", "{promise}");
+    let metrics = html(&mut lab, Panel::METRICS.0);
     }
     for name in ["availability", "availability.c1", "availability.c2"] {
-        let served = number(&clients, &format!(r#"data-metric="{name}""#), "data-value");
+        let served = number(&metrics, &format!(r#"data-metric="{name}""#), "data-value");
         assert!(served > 0.98, "{name}: clients went on being served: {served}");
     }
 }
@@ -299,7 +300,7 @@ fn without_epochs_a_partition_makes_two_primaries_and_the_page_names_the_violati
     play_until(&mut lab, "two nodes lead", |lab| leaders(lab) == 2);
     play(&mut lab, 50);
     assert_eq!(leaders(&mut lab), 2, "both go on");
-    lab.workspace.page.panel = Panel::RESULTS;
+    lab.workspace.page.panel = Some(Panel::RESULTS);
     let clients = html(&mut lab, Panel::RESULTS.0);
     assert_eq!(value(tags(&clients, r#"data-verdict="linearizable""#)[0], "data-state"), "broken");
 }

@@ -30,11 +30,12 @@ use crate::map::host::MapHost;
 use crate::map::menu::MenuView;
 use crate::playback::time_bar::TimeBar;
 use crate::present::PresentView;
-use crate::setup::controls::SettingsPanel;
 use crate::share::{LockedLine, ShareCard};
+use crate::shell::caption::Caption;
 use crate::shell::dialogs::{Help, Notices};
-use crate::shell::layout::{Caption, Dock, Header, ToolPanels};
-use crate::shell::panels::{BELOW, BESIDE, find};
+use crate::shell::header::Header;
+use crate::shell::panels::{PANELS, SideColumn};
+use crate::shell::tabs::{TABS, Tabs};
 use crate::shell::tests::driver::Driver;
 use crate::widgets::handle::Handle;
 
@@ -43,7 +44,8 @@ pub(crate) fn fresh() -> Lab {
 }
 
 pub(crate) fn page(hash: &str) -> Lab {
-    let preferences = Preferences { reduced_motion: true, all_tools: true, cores: 3, ..Default::default() };
+    let preferences =
+        Preferences { reduced_motion: true, all_controls: true, cores: 3, ..Default::default() };
     let mut lab = Lab::new("https://netsplit.example/", hash, &preferences);
     lab.resize(Size { width: 608.0, height: 540.0 });
     lab
@@ -128,12 +130,11 @@ type Draw = fn(&Handle) -> Html;
 /// The parts of the page other than panels.
 const PARTS: &[(&str, Draw)] = &[
     ("top", |handle| html! { <Header handle={handle.to(To::A)} /> }),
-    ("dock", |handle| html! { <Dock handle={handle.clone()} /> }),
-    ("beside", |handle| html! { <ToolPanels handle={handle.clone()} /> }),
+    ("tabs", |handle| html! { <Tabs handle={handle.clone()} /> }),
+    ("beside", |handle| html! { <SideColumn handle={handle.clone()} /> }),
     ("caption", |handle| html! { <Caption handle={handle.clone()} /> }),
     ("status", |handle| html! { <crate::results::status::StatusLine handle={handle.to(To::A)} /> }),
     ("why", |handle| html! { <crate::results::status::WhyPanel handle={handle.to(To::A)} /> }),
-    ("controls", |handle| html! { <SettingsPanel handle={handle.clone()} /> }),
     (
         "bar",
         |handle| html! { <TimeBar handle={handle.clone()} moving={crate::playback::time_bar::Moving::default()} /> },
@@ -161,7 +162,7 @@ fn Picture(props: &PictureProps) -> Html {
     let handle = &props.handle;
 
     let part = PARTS.iter().find(|(name, _)| *name == props.of).map(|(_, view)| *view);
-    let tab = BESIDE.iter().chain(BELOW).find(|tab| tab.panel.0 == props.of).map(|tab| tab.view);
+    let tab = PANELS.iter().find(|tab| tab.panel.0 == props.of).map(|tab| tab.view);
     part.or(tab).map_or_else(Html::default, |view| view(handle))
 }
 
@@ -184,12 +185,10 @@ pub(crate) fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
     html.split(&begin).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
-fn open(lab: &mut Lab, panel: Panel) {
-    if find(BESIDE, panel).is_some() {
-        lab.workspace.page.panel = panel;
-    } else {
-        lab.workspace.page.show_view(Some(panel), &mut lab.workspace.out);
-    }
+#[test]
+fn every_panel_is_in_exactly_one_tab() {
+    let in_tabs: Vec<Panel> = TABS.iter().flat_map(|tab| tab.panels).copied().collect();
+    assert_eq!(in_tabs, PANELS.iter().map(|view| view.panel).collect::<Vec<_>>());
 }
 
 fn runs() -> Vec<(String, Lab)> {
@@ -252,11 +251,11 @@ pub(crate) fn keep(of: &str, run: &str, html: &str) {
 #[test]
 fn every_panel_draws_every_run() {
     for (name, mut lab) in runs() {
-        for tab in BESIDE.iter().chain(BELOW) {
+        for tab in PANELS {
             if !(tab.is_there)(&lab) {
                 continue;
             }
-            open(&mut lab, tab.panel);
+            lab.workspace.page.panel = Some(tab.panel);
             let mut workers = TestWorkers::default();
             workers.take(lab.tick(20.0, &mut || true));
             workers.all(&mut lab);
@@ -265,7 +264,7 @@ fn every_panel_draws_every_run() {
             assert!(!html.is_empty(), "{name}: {} shows nothing", tab.title);
             keep(tab.panel.0, &name, &html);
         }
-        for part in ["dock", "controls", "bar", "compare-bar", "stage"] {
+        for part in ["tabs", "bar", "compare-bar", "stage"] {
             let html;
             (lab, html) = picture(lab, part);
             keep(part, &name, &html);
@@ -306,8 +305,8 @@ fn a_crowd_is_drawn_without_words() {
     let html;
     (lab, html) = picture(lab, "stage");
     assert_eq!(count(&html, "data-link="), 255);
-    for tab in BESIDE.iter().chain(BELOW).filter(|tab| (tab.is_there)(&lab)).collect::<Vec<_>>() {
-        open(&mut lab, tab.panel);
+    for tab in PANELS.iter().filter(|tab| (tab.is_there)(&lab)).collect::<Vec<_>>() {
+        lab.workspace.page.panel = Some(tab.panel);
         let mut workers = TestWorkers::default();
         workers.take(lab.tick(20.0, &mut || true));
         workers.all(&mut lab);
@@ -420,8 +419,8 @@ fn every_control_menu_and_selected_thing_is_drawn() {
     use netsplit_sim::ids::EventId;
     for (name, mut lab) in settings() {
         let html;
-        (lab, html) = picture(lab, "controls");
-        keep("controls", &name, &html);
+        (lab, html) = picture(lab, "setup");
+        keep("setup", &name, &html);
         lab.act_by_menu(Action::Slow(NodeId(0), 4));
         lab.act_by_menu(Action::SetClock(NodeId(0), 12_345_678, -40));
         lab.act_by_menu(Action::Lie(NodeId(0), Some(Lie::TwoFaced)));
@@ -447,7 +446,7 @@ fn every_control_menu_and_selected_thing_is_drawn() {
             let locked = lab.run(Side::A).is_locked(Lock::Faults);
             assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
             assert!(!locked || !html.contains("data-place"), "{html}");
-            lab.workspace.page.panel = Panel::NODE_STATE;
+            lab.workspace.page.panel = Some(Panel::NODE_STATE);
             for open in [true, false] {
                 let html;
                 (lab, html) = picture(lab, "inside");

@@ -14,7 +14,7 @@ use crate::widgets::buttons::{self, press};
 use crate::widgets::dom::use_drawn;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<Code>(Panel::CODE, texts::CODE_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<Code>(Panel::CODE, texts::CODE_TAB);
 
 enum Fetched {
     Wanted,

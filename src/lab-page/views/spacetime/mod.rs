@@ -17,7 +17,7 @@ use crate::widgets::dom::{set_lengths, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: Tab = Tab::new::<SpaceTime>(Panel::SPACE_TIME, texts::SPACE_TIME_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<SpaceTime>(Panel::SPACE_TIME, texts::SPACE_TIME_TAB);
 
 const CANVAS: &str = "spacetime-canvas";
 
@@ -170,7 +170,7 @@ impl Diagram {
     /// Paints the diagram if it is open and has changed.
     pub(crate) fn show(&mut self, handle: &Handle) {
         let mut lab = handle.write();
-        if lab.page().dock != Some(Panel::SPACE_TIME) {
+        if !lab.page().is_open(Panel::SPACE_TIME) {
             return *self = Self::default();
         }
         let canvas = document().get_element_by_id(CANVAS).and_then(|canvas| canvas.dyn_into().ok());

@@ -143,9 +143,10 @@ impl MapState {
     fn click_endpoint(&mut self, workspace: &mut Workspace, endpoint: Endpoint) {
         self.endpoint_stop = Some(endpoint);
         let (run, page) = (&mut workspace.runs[self.side], &workspace.page);
-        // With sites or shops, the first screen has nothing to show for a selection.
-        let opens = page.is_simple() && page.panel == Panel::OVERVIEW && (run.has_sites() || run.has_shops());
-        if page.panel == Panel::NODE_STATE {
+        // With sites or shops, only the node state panel has anything to show for a selection.
+        let opens =
+            page.has_tools() && !page.is_open(Panel::NODE_STATE) && (run.has_sites() || run.has_shops());
+        if page.is_open(Panel::NODE_STATE) {
             run.inspected = endpoint.node().or(run.inspected);
         }
         if opens || run.selected_endpoint() == Some(endpoint) {

@@ -19,7 +19,7 @@ impl Map<'_> {
     pub(super) fn client_menu(&self, id: ClientId) -> Option<Menu> {
         let client = self.run.frame.clients.get(id.index())?;
         let mut menu = Menu::new(texts::client(self.run.names.client(id)));
-        if self.run.has_shops() && self.workspace.page.is_simple() {
+        if self.run.has_shops() && !self.workspace.page.shows_all_controls() {
             let (key, seat) = (self.workspace.watched(), self.run.shown_key(self.workspace.watched()));
             // No shop sells a seat that it knows to be sold.
             if self.run.frame.nodes[client.home.index()].replica.keys.iter().all(|held| held.key != key) {

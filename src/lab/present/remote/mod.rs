@@ -11,7 +11,6 @@ use super::{Present, texts};
 use crate::guided::Guided;
 use crate::page::effect::Effect;
 use crate::page::outbox::Outbox;
-use crate::page::panels::Panel;
 use crate::present::list::{self, Kind, View};
 use crate::present::{STORED_SCREEN, Showing, Step};
 use crate::run::side::Side;
@@ -36,7 +35,7 @@ impl Present {
         workspace.clear_screen();
         workspace.page.mode.is_presenting = true;
         workspace.clock.playing = false;
-        workspace.page.panel = Panel::OVERVIEW;
+        workspace.page.panel = None;
         (self.preparing, self.on, self.blank) = (false, true, false);
         (self.at, self.step) = (None, Step::Hidden);
         self.begin_showing(workspace);

@@ -84,7 +84,7 @@ fn invitation(workspace: &Workspace) -> Option<Status> {
     let run = &workspace.runs[Side::A];
     let (scenario, note) = (run.session.scenario(), note(run));
     let first_step = scenario.script.first().map_or(Time::MAX, |step| step.at);
-    if first_step <= run.session.now() || !workspace.page.is_simple() || workspace.runs.is_comparing() {
+    if first_step <= run.session.now() || !workspace.page.has_tools() || workspace.runs.is_comparing() {
         return None;
     }
     if examples::origin(scenario).is_some_and(|example| example.id == examples::WELCOME) {
@@ -96,7 +96,7 @@ fn invitation(workspace: &Workspace) -> Option<Status> {
 /// A note that is too long for the status line. It has its own paragraph, where it stays while the user follows it.
 pub fn long_note(workspace: &Workspace) -> Option<&str> {
     let run = &workspace.runs[Side::A];
-    let is_shown = workspace.page.is_simple() && !workspace.runs.is_comparing() && !is_tall(run);
+    let is_shown = workspace.page.has_tools() && !workspace.runs.is_comparing() && !is_tall(run);
     Some(note(run)).filter(|note| is_shown && note.chars().count() > SHORT_NOTE)
 }
 

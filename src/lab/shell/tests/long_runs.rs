@@ -47,7 +47,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
             .iter()
             .any(|note| note.contains("cleared"))
     );
-    lab.workspace.page.show_view(Some(Panel::EVENTS), &mut lab.workspace.out);
+    lab.workspace.page.open_panel(Panel::EVENTS, &mut lab.workspace.out);
     lab.tick(20.0, &mut || true);
     assert_eq!(
         lab.views[Side::A].events.matches().len(),

@@ -10,7 +10,6 @@ use netsplit_sim::ids::{ClientId, Key, NodeId};
 
 use super::{another, c, frames, lab, n, press_item, script};
 use crate::page::outbox::Tone;
-use crate::page::panels::Panel;
 use crate::queries;
 use crate::run::selection::Target;
 use crate::run::side::Side;
@@ -55,17 +54,15 @@ const FIGURE: &str = "Shard and replicate: A, B and C";
 const RING: &str = "A fifth node joins: the ring";
 
 #[test]
-fn the_panel_shows_itself_where_the_data_is_split_and_only_there() {
+fn only_a_sharded_run_has_shards_to_show() {
     let mut lab = lab();
-    lab.workspace.page.tools = true;
-    assert!(lab.page().panel == Panel::OVERVIEW && !lab.run(Side::A).shows_shards());
+    assert!(!lab.run(Side::A).shows_shards());
     lab.open_example(
         crate::examples::ALL.iter().position(|example| example.title == FIGURE).expect("it is there"),
     );
-    assert_eq!(lab.page().panel, Panel::SHARDING);
     assert_eq!(shown(&lab), "A n1, B n2, C n1+n2");
     lab.open_example(0);
-    assert!(lab.page().panel == Panel::OVERVIEW && Shards::shown(lab.run(Side::A)).is_none());
+    assert!(Shards::shown(lab.run(Side::A)).is_none());
 }
 
 #[test]

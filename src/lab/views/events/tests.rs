@@ -15,7 +15,7 @@ use crate::{Lab, playback};
 /// The first example after some milliseconds, with the list open.
 fn open(ms: u64) -> Lab {
     let mut lab = played(ms);
-    lab.workspace.page.dock = Some(Panel::EVENTS);
+    lab.workspace.page.panel = Some(Panel::EVENTS);
     settle(&mut lab);
     lab
 }
@@ -34,7 +34,7 @@ fn settle(lab: &mut Lab) -> usize {
 #[test]
 fn a_closed_list_costs_nothing() {
     let mut lab = open(50);
-    lab.workspace.page.dock = None;
+    lab.workspace.page.panel = None;
     lab.run_mut(Side::A).session.advance(Time(90_000_000), u64::MAX);
     let known = lab.views[Side::A].events.known;
     lab.tick(1.0, &mut || true);
@@ -97,12 +97,12 @@ fn events_that_changed_while_the_list_was_closed_are_searched_again() {
     let mut lab = open(1_000);
     lab.views[Side::A].events.filter.hidden = ["sent"].into();
     settle(&mut lab);
-    lab.workspace.page.dock = None;
+    lab.workspace.page.panel = None;
     lab.apply(|lab| playback::go_to(&mut lab.workspace, Side::A, EventId(100)));
     lab.act_by_menu(Action::Crash(NodeId(1)));
     lab.run_mut(Side::A).session.advance(Time(2_000_000_000), u64::MAX);
     lab.apply(|lab| lab.workspace.refresh(Side::A));
-    lab.workspace.page.dock = Some(Panel::EVENTS);
+    lab.workspace.page.panel = Some(Panel::EVENTS);
     settle(&mut lab);
     let trace = lab.run(Side::A).session.cluster().trace().kept().iter().enumerate();
     let left = trace.filter(|(_, event)| kind(event.kind) != "sent").map(|(id, _)| id as u32);

@@ -1,4 +1,4 @@
-//! [`Tab`] describes a panel. Each panel declares one, and [`crate::shell::panels`] lists them.
+//! [`PanelView`] describes a panel. Each panel declares one, and [`crate::shell::panels`] lists them.
 
 use netsplit_lab::Lab;
 use netsplit_lab::page::panels::Panel;
@@ -6,15 +6,13 @@ use yew::{BaseComponent, Html, html};
 
 use crate::widgets::handle::{Handle, HandleProps};
 
-/// A panel's tab label, heading and description.
-pub(crate) type TabTexts = [&'static str; 3];
+/// A panel's name, and a sentence that says what it is for.
+pub(crate) type PanelTexts = [&'static str; 2];
 
-pub(crate) struct Tab {
-    /// Also its name in `data-control`.
+pub(crate) struct PanelView {
     pub(crate) panel: Panel,
     pub(crate) title: &'static str,
-    pub(crate) shows: &'static str,
-    pub(crate) says: &'static str,
+    pub(crate) purpose: &'static str,
     pub(crate) is_there: fn(&Lab) -> bool,
     pub(crate) view: View,
 }
@@ -25,12 +23,12 @@ pub(crate) fn view<C: BaseComponent<Properties = HandleProps>>(handle: &Handle) 
     html! { <C handle={handle.clone()} /> }
 }
 
-impl Tab {
+impl PanelView {
     /// A panel that is always available.
     pub(crate) const fn new<C: BaseComponent<Properties = HandleProps>>(
         panel: Panel,
-        [title, shows, says]: TabTexts,
+        [title, purpose]: PanelTexts,
     ) -> Self {
-        Self { panel, title, shows, says, is_there: |_| true, view: view::<C> }
+        Self { panel, title, purpose, is_there: |_| true, view: view::<C> }
     }
 }

@@ -1,4 +1,4 @@
-//! The panel with the checkers' results, charts and metrics.
+//! The panel with the run's metrics, and the charts of single operations.
 
 use std::rc::Rc;
 
@@ -10,19 +10,16 @@ use netsplit_scenario::metrics::Series;
 
 use super::texts;
 use crate::charts::ChartView;
-use crate::results::checks::CheckList;
-use crate::widgets::buttons::link;
 use crate::widgets::prelude::*;
 use crate::widgets::tables::head;
 
-pub(crate) const PANEL: Tab = Tab::new::<ResultsPanel>(Panel::RESULTS, texts::CLIENTS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<MetricsPanel>(Panel::METRICS, texts::METRICS_TAB);
 
 #[component]
-fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
+fn MetricsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let lit = handle.look(|lab, side| highlighted_operations(&lab.checks, &mut lab.workspace, side));
     let lab = &*handle.read();
     let figures = changed(lab.shown_run());
-    let has_charts_below = lab.page().is_docked(Panel::CHARTS);
     let select = handle.on(|lab, side, op| lab.run_mut(side).select(Some(Selected::Operation(op))));
     let save = |name: &'static str, data: Series| {
         handle.press(move |lab, side| {
@@ -30,15 +27,13 @@ fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {
         })
     };
     html! {
-        <>
-            <CheckList handle={handle.clone()} />
-            if !has_charts_below {
+        <div class="columns">
+            { self::figures(&figures) }
+            <div>
                 <ChartView figure={Rc::new(latency(lab.shown_run(), &lit))} select={select.clone()} save={save("latency", Series::Operations)} />
                 <ChartView figure={Rc::new(strips(lab.shown_run(), &lit))} {select} save={save("time-to-visible", Series::Writes)} />
-                <p>{ link("more-charts", texts::MORE_CHARTS, handle.press(|lab, _| lab.workspace.page.toggle_view(Panel::CHARTS))) }</p>
-            }
-            { self::figures(&figures) }
-        </>
+            </div>
+        </div>
     }
 }
 
@@ -50,7 +45,6 @@ fn figures(figures: &[MetricRow]) -> Html {
     };
     html! {
         <div class="figures">
-            <h3>{ texts::FIGURES }</h3>
             { table(true) }
             <p class="small">{ texts::FIGURES_SAY }</p>
             <details>
