@@ -52,7 +52,7 @@ export async function openTool(page, name) {
   await settled(page);
   if ((await tab.getAttribute('aria-expanded')) === 'false') await tab.click();
   await tab.and(page.locator('[aria-expanded="true"]')).waitFor();
-  if ((await page.locator('[data-view]').getAttribute('data-view')) !== name) await control(page, `panel-${name}`).click();
+  if ((await page.locator('#panel > [data-view]').getAttribute('data-view')) !== name) await control(page, `panel-${name}`).click();
   await page.waitForSelector(`[data-view="${name}"]`);
   await settled(page);
 }

@@ -143,8 +143,8 @@ fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
     for promise in ["no-lost-writes", "linearizable"] {
         let check = tags(&clients, &format!(r#"data-verdict="{promise}""#))[0];
         assert_eq!(value(check, "data-state"), "holds", "{promise}");
-    let metrics = html(&mut lab, Panel::METRICS.0);
     }
+    let metrics = html(&mut lab, Panel::METRICS.0);
     for name in ["availability", "availability.c1", "availability.c2"] {
         let served = number(&metrics, &format!(r#"data-metric="{name}""#), "data-value");
         assert!(served > 0.98, "{name}: clients went on being served: {served}");
