@@ -3,53 +3,59 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{FIGURE, HOW_DO_WE_KNOW, RUNS_DONE, STOP};
+pub(crate) use crate::widgets::texts::{HOW_DO_WE_KNOW, RUNS_DONE, STOP};
 
 texts! {
-    OTHER_VERSION = "this page and its worker are different versions: reload the page";
+    OTHER_VERSION = "Netsplit was updated after this page loaded. Reload the page.";
 
-    EVIDENCE_SAYS = "A simulator can be made to show anything. So here are published results, side by side with this page’s own. Press \
-        a button, and your own browser works it out.";
+    EVIDENCE_SAYS = "Can you trust this simulator? This page compares its results with published ones. The measurements \
+        run in your browser, when you start them.";
     MEASURE_ALL = "Measure everything";
     MORE_TRIALS = " More trials (takes minutes)";
     SAVE_AS_CSV = "Save as CSV";
     NOT_MEASURED = "Nothing measured yet.";
-    measured(count, agree) = "{count} figures measured in this browser; {agree} agree with the published ones.";
+    measured(count, agree) = "{count} results measured in this browser, of which {agree} agree with the published values.";
     ON_COMMAND_LINE = "On the command line: ";
-    MEASURING = "measuring …";
+    MEASURING = "measuring…";
     WAITING = "waiting";
     MEASURE = "Measure";
     MEASURE_AGAIN = "Measure again";
-    figures_of(title) = "{title}, figures";
+    results_of(title) = "{title}, results";
+    RESULT = "Result";
     MEASURED = "measured";
     PUBLISHED = "published";
     DIFFERENCE = "difference";
     DOES_AGREE = "agrees";
     DIFFERS = "differs";
-    AGREES = "Agrees";
+    AGREES = "Agreement";
 
-    from_to(least, most) = "From {least} to {most}: a list like 1, 2, 5 or a range like 1..9";
+    from_to(least, most) = "From {least} to {most}, as a list (1, 2, 5) or a range (1..9)";
     any_of(choices) = "Any of {choices}";
-    RUNS_SAY = "Repeat this run with different settings, each with several seeds.";
-    VARY = "Vary";
+    SWEEP_INTRO = "A parameter sweep repeats a run for each value of one parameter, and plots a metric. Choose a preset, or set up your own sweep.";
+    PRESETS = "Presets";
+    LEAVE_PRESET = "Back to the lab’s run";
+    METRIC = "Metric";
+    SAVE_ALL_METRICS = "Save all metrics as CSV";
+    PARAMETER = "Parameter";
     VALUES = "Values";
-    AND_VARY = "Also vary this (a line for each value)";
-    NOTHING_ELSE = "nothing else";
-    UP_TO_FOUR = "Up to four";
+    SECOND_PARAMETER = "Second parameter";
+    NONE = "none";
+    UP_TO_FOUR = "Up to four values, each drawn as a line";
     SEEDS = "Seeds";
-    SEEDS_SAY = "More seeds give narrower intervals";
+    SEEDS_HELP = "Runs per value. More seeds give narrower confidence intervals.";
     SECONDS = "Seconds per run";
-    SECONDS_SAY = "In virtual time";
+    SECONDS_HELP = "In simulated time";
     RUN = "Run";
+    RUN_SWEEP = "Run the sweep";
     runs_done(done, all) = "{done} of {all} runs";
     stopped_after(done, all) = "Stopped after {done} of {all} runs";
-    runs_took(runs, length, took, speed) = "{runs} runs of {length} s in {took} s: {speed} times real time";
-    RUN_AGAIN = ". To measure this too, run again.";
-    POINTS_AS_RUNS_END = "Points appear as runs end";
+    runs_took(runs, length, took, speed) = "{runs} runs of {length} s each took {took} s ({speed}× real time)";
+    RUN_AGAIN = ". Run the sweep again to measure this metric.";
+    POINTS_AS_RUNS_END = "Points appear as runs finish";
     open_seed(seed) = "Open seed {seed}";
-    RUNS_THAT_BROKE = "Runs that lost a write or broke a promise";
-    WITH = "With";
-    BROKEN = "Broken";
+    VIOLATIONS = "Runs that lost a write or violated a guarantee";
+    SETTINGS = "Settings";
+    VIOLATED = "Violated";
 }
 
 pub(crate) const RUNS_TAB: PanelTexts =

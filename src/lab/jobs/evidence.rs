@@ -80,7 +80,7 @@ impl Evidence {
             Report::Figures(figures) => {
                 out.announce(texts::group_measured(
                     group.title,
-                    units::count(figures.len() as u64, texts::FIGURE),
+                    units::count(figures.len() as u64, texts::RESULT),
                 ));
                 self.figures.insert(group.id, figures);
             }

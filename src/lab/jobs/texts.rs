@@ -3,14 +3,24 @@
 use netsplit_texts::texts;
 
 texts! {
-    runs_start(count) = "{count} runs start";
-    runs_are_done(count) = "{count} runs are done";
-    run_of_sweep(seed, values) = "This is the run with seed {seed}: {values}.";
-    CHOOSE_WHAT_TO_VARY = "choose what to vary";
+    runs_start(count) = "Starting {count} runs";
+    runs_are_done(count) = "{count} runs finished";
+    run_of_sweep(seed, values) = "Opened the run with seed {seed} and {values}.";
+    CHOOSE_WHAT_TO_VARY = "choose a parameter to vary";
     too_many_lines(most, knob) = "the chart has room for {most} lines, so give at most {most} values of {knob}";
-    not_a_number_of_seeds(found) = "expected a number of seeds and found “{found}”";
-    not_seconds(found) = "expected seconds, more than 0, and found “{found}”";
+    not_a_number_of_seeds(found) = "expected a whole number of seeds, but found “{found}”";
+    not_seconds(found) = "expected a duration above 0 and up to 86,400 seconds, but found “{found}”";
+
+    LATENCY_BY_W = "Write latency by W";
+    LATENCY_BY_W_NOTE = "This sweep uses leaderless quorums, on your nodes and network, without faults.";
+    STALENESS_BY_R = "Stale reads by R";
+    STALENESS_BY_R_NOTE = "This sweep uses leaderless quorums with W = 1, on your nodes and network, without faults.";
+    LATENCY_BY_ACKS = "Write latency by acks";
+    LATENCY_BY_ACKS_NOTE = "This sweep uses primary/backup replication, on your nodes and network, without faults.";
+    AVAILABILITY_BY_LOSS = "Availability by loss";
+    AVAILABILITY_BY_LOSS_NOTE = "This sweep uses your protocol, nodes and network, with message loss as the only fault.";
+    added_workload(rate) = " Each client sends {rate} requests per second, half reads and half writes.";
 
     group_measured(group, figures) = "{group}: {figures}";
-    FIGURE = "figure";
+    RESULT = "result";
 }

@@ -169,6 +169,28 @@ test('many runs are drawn as they end, and are the ones of the command line', as
   await closePage(page);
 });
 
+test('write latency by W is two clicks from the first screen, and its chart needs no scrolling', async () => {
+  const page = await openRoute('lab', { viewport: { width: 1280, height: 720 } });
+  const protocol = await page.locator('.headline').innerText();
+  await control(page, 'panel-runs').click();
+  await control(page, 'sweep-preset-w').click();
+  await page.locator('.runs[data-running="false"][data-done="30"]').waitFor();
+  assert.match(await control(page, 'sweep-note').innerText(), /uses leaderless quorums/);
+  assert.equal(await page.locator('.headline').innerText(), protocol, 'the run in the lab is unchanged');
+  const isInView = await page.locator('[data-chart="runs"] > svg').evaluate((svg) => {
+    const { left, top, bottom, width } = svg.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) => svg.contains(document.elementFromPoint(left + width / 2, y)));
+  });
+  assert.ok(isInView, 'the whole chart is in view');
+  await control(page, 'runs-numbers').locator('summary').click();
+  const rows = page.locator('[data-chart="runs"] tbody tr');
+  await rows.first().waitFor();
+  const ms = await rows.evaluateAll((all) => all.map(({ cells }) => Number(cells[1].dataset.value)));
+  assert.ok(ms.length === 3 && ms[0] < ms[1] && ms[1] < ms[2], String(ms));
+  assertClean(page);
+  await closePage(page);
+});
+
 test('figures of the literature are measured here', async () => {
   const page = await openRoute('evidence', TALL);
   const groups = page.locator('.evidence-group');

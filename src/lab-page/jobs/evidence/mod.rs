@@ -1,4 +1,4 @@
-//! The “How do we know?” page, which compares published figures with measurements made in this browser.
+//! The “Validation” page, which compares published figures with measurements made in this browser.
 
 use netsplit_experiments::literature::{Figure, HEADINGS, Heading};
 use netsplit_lab::jobs::evidence::Evidence;
@@ -57,9 +57,9 @@ fn group(evidence: &Evidence, heading: Heading, handle: &Handle) -> Html {
             <p>{ heading.about }</p>
             <p class="small">{ heading.source }</p>
             if !figures.is_empty() {
-                <div class="scroll" tabindex="0" role="region" aria-label={texts::figures_of(heading.title)}>
+                <div class="scroll" tabindex="0" role="region" aria-label={texts::results_of(heading.title)}>
                 <table>
-                    <thead><tr><th scope="col">{ texts::FIGURE }</th><th scope="col">{ texts::MEASURED }</th><th scope="col">{ texts::PUBLISHED }</th>
+                    <thead><tr><th scope="col">{ texts::RESULT }</th><th scope="col">{ texts::MEASURED }</th><th scope="col">{ texts::PUBLISHED }</th>
                         <th scope="col">{ texts::DIFFERENCE }</th><th scope="col"><span class="unseen">{ texts::AGREES }</span></th></tr></thead>
                     <tbody>{ for figures.iter().map(row) }</tbody>
                 </table>

@@ -3,16 +3,20 @@
 
 use netsplit_experiments::knob::Knob;
 use netsplit_lab::charts::formula_plot::{self, Plot};
+use netsplit_lab::jobs::sweep::presets::{self, Preset};
 use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};
 
 use super::texts;
 use crate::charts::ChartView;
-use crate::widgets::buttons::{link, press};
+use crate::widgets::buttons::{link, press, toggle};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::head;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
+
+/// Low enough to fit in the panel without scrolling.
+const CHART_HEIGHT: f64 = 170.0;
 
 #[component]
 fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
@@ -26,12 +30,7 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
     let submit = handle
         .on(move |lab, side, ()| {
             if !running {
-                lab.sweep.start(
-                    &lab.workspace.runs[side],
-                    lab.jobs.cores(),
-                    lab.workspace.clock.clock_ms,
-                    &mut lab.workspace.out,
-                );
+                start(lab, side);
             }
         })
         .reform(|event: SubmitEvent| event.prevent_default());
@@ -48,32 +47,51 @@ fn SweepPanel(HandleProps { handle }: &HandleProps) -> Html {
     });
     html! {
         <section class="runs" data-running={running.to_string()} data-done={done.to_string()} data-of={of.to_string()}>
-            <p class="small">{ texts::RUNS_SAY }</p>
+            { preset_buttons(handle, form) }
             <form onsubmit={submit}>
-                { select(handle, "sweep-knob", texts::VARY, &knobs, form.knob(), None) }
+                { select(handle, "sweep-knob", texts::PARAMETER, &knobs, form.knob(), None) }
                 { text(handle, "sweep-values", texts::VALUES, form.values(), &help) }
-                { select(handle, "sweep-second", texts::AND_VARY, &knobs, form.second(), Some(texts::NOTHING_ELSE)) }
-                if !form.second().is_empty() {
-                    { text(handle, "sweep-second-values", texts::VALUES, form.second_values(), texts::UP_TO_FOUR) }
-                }
-                { select(handle, "sweep-measure", texts::MEASURE, &measures, form.measure(), None) }
-                <div class="pair">
-                    { text(handle, "sweep-seeds", texts::SEEDS, form.seeds(), texts::SEEDS_SAY) }
-                    { text(handle, "sweep-seconds", texts::SECONDS, form.seconds(), texts::SECONDS_SAY) }
-                </div>
+                { select(handle, "sweep-measure", texts::METRIC, &measures, form.measure(), None) }
                 <p class="buttons">
                     if running {
                         { press("sweep-stop", texts::STOP, handle.press(|lab, _| lab.sweep.stop(&mut lab.workspace.out))) }
                     } else {
-                        <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN }</button>
+                        <button type="submit" class="primary" data-control="sweep-run">{ texts::RUN_SWEEP }</button>
                     }
-                    if done > 0 && !running { { link("sweep-csv", texts::SAVE_AS_CSV, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
+                    if form.preset().is_some() { { link("sweep-own", texts::LEAVE_PRESET, handle.press(|lab, _| lab.sweep.leave_preset())) } }
                 </p>
+                { select(handle, "sweep-second", texts::SECOND_PARAMETER, &knobs, form.second(), Some(texts::NONE)) }
+                if !form.second().is_empty() {
+                    { text(handle, "sweep-second-values", texts::VALUES, form.second_values(), texts::UP_TO_FOUR) }
+                }
+                { text(handle, "sweep-seeds", texts::SEEDS, form.seeds(), texts::SEEDS_HELP) }
+                { text(handle, "sweep-seconds", texts::SECONDS, form.seconds(), texts::SECONDS_HELP) }
             </form>
-            if !form.problem().is_empty() { <p class="problem" role="alert">{ form.problem().to_owned() }</p> }
-            if let Some(runs) = form.runs() { { self::runs(handle, form, runs) } }
+            <div class="sweep-results">
+                if !form.problem().is_empty() { <p class="problem" role="alert">{ form.problem().to_owned() }</p> }
+                if let Some(runs) = form.runs() { { self::runs(handle, form, runs) } } else { <p class="sweep-intro">{ texts::SWEEP_INTRO }</p> }
+            </div>
         </section>
     }
+}
+
+fn start(lab: &mut Lab, side: Side) {
+    let (cores, now_ms) = (lab.jobs.cores(), lab.workspace.clock.clock_ms);
+    lab.sweep.start(&lab.workspace.runs[side], cores, now_ms, &mut lab.workspace.out);
+}
+
+fn start_preset(lab: &mut Lab, side: Side, preset: &'static Preset) {
+    lab.sweep.choose_preset(&lab.workspace.runs[side], preset);
+    start(lab, side);
+}
+
+fn preset_buttons(handle: &Handle, form: &ParameterSweep) -> Html {
+    let button = |preset: &'static Preset| {
+        let is_chosen = form.preset().is_some_and(|chosen| chosen.id == preset.id);
+        let onclick = handle.press(move |lab, side| start_preset(lab, side, preset));
+        toggle(format!("sweep-preset-{}", preset.id), preset.title, is_chosen, onclick)
+    };
+    html! { <div class="sweep-presets" role="group" aria-label={texts::PRESETS}>{ for presets::ALL.iter().map(button) }</div> }
 }
 
 fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
@@ -93,9 +111,13 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
     }
     html! {
         <>
-            <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress>
-            <p class="small" data-control="sweep-status">{ status }</p>
+            if !runs.note.is_empty() { <p class="small" data-control="sweep-note">{ runs.note.clone() }</p> }
             { for plot.map(|plot| html! { <ChartView key="chart" figure={plot.named("runs", texts::POINTS_AS_RUNS_END)} /> }) }
+            <p class="sweep-progress">
+                if runs.busy > 0 { <progress max={of.to_string()} value={done.to_string()} aria-label={texts::RUNS_DONE}></progress> }
+                <span class="small" data-control="sweep-status">{ status }</span>
+                if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
+            </p>
             { violations(handle, runs) }
         </>
     }
@@ -120,8 +142,8 @@ fn violations(handle: &Handle, runs: &SweepRuns) -> Html {
     }
     html! {
         <table class="small" key="broken">
-            <caption>{ texts::RUNS_THAT_BROKE }</caption>
-            { head(texts::WITH, &[texts::BROKEN, texts::RUN]) }
+            <caption>{ texts::VIOLATIONS }</caption>
+            { head(texts::SETTINGS, &[texts::VIOLATED, texts::RUN]) }
             <tbody>{ rows }</tbody>
         </table>
     }
@@ -132,7 +154,9 @@ fn plot(form: &ParameterSweep, runs: &SweepRuns) -> Option<Plot> {
     let place = runs.sweep.plan().measures.iter().position(|name| *name == form.measure())?;
     let known = form.measures().iter().find(|(name, ..)| *name == form.measure());
     let (title, unit) = known.map_or(("", ""), |(_, title, unit)| (title, unit));
-    Some(formula_plot::of_sweep(&runs.sweep, &runs.results, place, title, unit, &runs.title))
+    let mut plot = formula_plot::of_sweep(&runs.sweep, &runs.results, place, title, unit, &runs.title);
+    plot.figure.height = CHART_HEIGHT;
+    Some(plot)
 }
 
 fn select(

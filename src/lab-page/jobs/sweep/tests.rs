@@ -12,7 +12,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
 
-use super::plot;
+use super::{plot, presets, start, start_preset};
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{TestWorkers, fresh, picture, settle};
 
@@ -38,14 +38,7 @@ fn many_runs_fill_a_chart() {
         &[("knob", "acks"), ("values", "0..2"), ("second", "base_ms"), ("second-values", "1, 20")],
     );
     fill(&mut lab, &[("seeds", "2"), ("seconds", "1")]);
-    workers.take(lab.dispatch(To::Shown, &|lab, side| {
-        lab.sweep.start(
-            &lab.workspace.runs[side],
-            lab.jobs.cores(),
-            lab.workspace.clock.clock_ms,
-            &mut lab.workspace.out,
-        );
-    }));
+    workers.take(lab.dispatch(To::Shown, &start));
     assert_eq!(workers.tasks.len(), 3, "one for each core");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"true\" data-done=\"0\" data-of=\"12\""));
@@ -77,7 +70,23 @@ fn many_runs_fill_a_chart() {
     assert_eq!(of(&lab).map(|plot| plot.taken), Some(6));
     fill(&mut lab, &[("measure", "read.max_ms")]);
     let html = picture(lab, "runs").1;
-    assert!(!html.contains("data-chart") && html.contains("run again"));
+    assert!(!html.contains("data-chart") && html.contains("Run the sweep again"));
+}
+
+#[test]
+fn a_preset_draws_its_chart_and_names_its_protocol() {
+    let mut workers = TestWorkers::default();
+    let (mut lab, html) = picture(fresh(), "runs");
+    assert!(
+        html.contains("Write latency by W") && !html.contains("sweep-note") && lab.sweep.find("w").is_none()
+    );
+    workers.take(lab.dispatch(To::Shown, &|lab, side| start_preset(lab, side, &presets::ALL[0])));
+    workers.all(&mut lab);
+    let (lab, html) = picture(lab, "runs");
+    assert!(html.contains("data-control=\"sweep-preset-w\" aria-pressed=\"true\""), "{html}");
+    assert!(html.contains("uses leaderless quorums") && html.contains("data-chart=\"runs\""));
+    let drawn = plot(&lab.sweep, lab.sweep.runs().expect("it ran")).expect("there is a chart");
+    assert_eq!((drawn.taken, drawn.of), (3, 3));
 }
 
 #[test]
@@ -91,33 +100,19 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
         ("0", "base_ms", "1, 2, 3, 4, 5", "at most 4 values"),
     ] {
         fill(&mut lab, &[("values", values), ("second", second), ("second-values", second_values)]);
-        workers.take(lab.dispatch(To::Shown, &|lab, side| {
-            lab.sweep.start(
-                &lab.workspace.runs[side],
-                lab.jobs.cores(),
-                lab.workspace.clock.clock_ms,
-                &mut lab.workspace.out,
-            );
-        }));
+        workers.take(lab.dispatch(To::Shown, &start));
         let html;
         (lab, html) = picture(lab, "runs");
         assert!(html.contains("role=\"alert\"") && html.contains(complaint), "{}", lab.sweep.problem());
         assert!(workers.tasks.is_empty() && html.contains("data-running=\"false\""));
     }
     fill(&mut lab, &[("second", ""), ("values", "0, 1"), ("seeds", "50")]);
-    workers.take(lab.dispatch(To::Shown, &|lab, side| {
-        lab.sweep.start(
-            &lab.workspace.runs[side],
-            lab.jobs.cores(),
-            lab.workspace.clock.clock_ms,
-            &mut lab.workspace.out,
-        );
-    }));
+    workers.take(lab.dispatch(To::Shown, &start));
     while done(&lab) == 0 {
         workers.slice(&mut lab);
     }
     workers.take(lab.dispatch(To::Shown, &|lab, _| lab.sweep.stop(&mut lab.workspace.out)));
-    assert!(!workers.slice(&mut lab), "nobody works on");
+    assert!(!workers.slice(&mut lab), "no worker continues");
     let (mut lab, html) = picture(lab, "runs");
     assert!(html.contains("data-running=\"false\"") && html.contains("Stopped after"));
     // Results that come too late don't count.
@@ -138,14 +133,7 @@ fn a_run_with_a_violation_opens_in_the_lab() {
         assert!(lab.apply(|lab| lab.workspace.act(Side::A, action)));
     }
     fill(&mut lab, &[("knob", "acks"), ("values", "0, 2"), ("seeds", "2"), ("seconds", "2")]);
-    workers.take(lab.dispatch(To::Shown, &|lab, side| {
-        lab.sweep.start(
-            &lab.workspace.runs[side],
-            lab.jobs.cores(),
-            lab.workspace.clock.clock_ms,
-            &mut lab.workspace.out,
-        );
-    }));
+    workers.take(lab.dispatch(To::Shown, &start));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "runs");
     assert_eq!(

@@ -1,11 +1,16 @@
 //! The form and the results of a parameter sweep: one or two parameters with several values, each run with several seeds.
 
+pub mod presets;
+#[cfg(test)]
+mod tests;
+
 use netsplit_experiments::knob::{self, Knob};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
 use netsplit_experiments::work::{Report, Task};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
+use self::presets::{Prepared, Preset};
 use super::texts;
 use crate::page::effect::Effect;
 use crate::page::job_queue::{JobQueue, WORKERS};
@@ -15,6 +20,8 @@ use crate::workspace::Workspace;
 
 /// The maximum number of values of the second parameter, because each has a line in the chart.
 const LINES: usize = 4;
+/// The seeds and the seconds per run of a preset: enough for narrow intervals, and few enough to finish in a moment.
+const PRESET_SIZE: [&str; 2] = ["10", "5"];
 /// Metrics that are measured besides the chosen one, so that the chart can switch without new runs.
 const EXTRA_MEASURES: [&str; 11] = [
     "read.p50_ms",
@@ -34,6 +41,8 @@ const EXTRA_MEASURES: [&str; 11] = [
 pub struct ParameterSweep {
     /// The scenario that the form was last fitted to.
     of: Option<Scenario>,
+    /// While a preset is chosen, the form sweeps its scenario instead of the lab's.
+    preset: Option<Prepared>,
     knobs: Vec<Knob>,
     /// The name, title and unit of every metric.
     measures: Vec<(String, String, &'static str)>,
@@ -53,6 +62,8 @@ pub struct SweepRuns {
     pub sweep: Sweep,
     pub results: Results,
     pub title: String,
+    /// How the swept scenario differs from the lab's run. Empty if it doesn't.
+    pub note: String,
     pub busy: u8,
     /// The start time, in real milliseconds on the page's clock.
     pub began_ms: f64,
@@ -63,6 +74,10 @@ pub struct SweepRuns {
 impl ParameterSweep {
     pub fn runs(&self) -> Option<&SweepRuns> {
         self.runs.as_ref()
+    }
+
+    pub fn preset(&self) -> Option<&'static Preset> {
+        self.preset.as_ref().map(|prepared| prepared.preset)
     }
 
     pub fn knobs(&self) -> &[Knob] {
@@ -111,13 +126,40 @@ impl ParameterSweep {
             return;
         }
         let is_first = self.of.replace(session.scenario().clone()).is_none();
-        self.knobs = knob::knobs(session.scenario());
-        self.measures = sweep::measures(session.scenario(), Time::ZERO);
         if is_first {
             let seconds = (session.horizon().as_ms() / 1_000.0).clamp(2.0, 20.0);
             self.seconds = libm::ceil(seconds).to_string();
             (self.seeds, self.measure) = ("10".to_owned(), "write.p50_ms".to_owned());
         }
+        self.leave_preset();
+    }
+
+    /// Returns the form to the lab's own run.
+    pub fn leave_preset(&mut self) {
+        self.preset = None;
+        self.list_choices();
+    }
+
+    /// Fills in the form from a preset. [`Self::start`] then runs it.
+    pub fn choose_preset(&mut self, run: &Run, preset: &'static Preset) {
+        self.fit(&run.session);
+        let prepared = preset.prepare(run);
+        (self.knob, self.values) = (preset.knob.to_owned(), prepared.values.clone());
+        self.measure = preset.measure.to_owned();
+        [self.seeds, self.seconds] = PRESET_SIZE.map(str::to_owned);
+        self.second.clear();
+        self.preset = Some(prepared);
+        self.list_choices();
+    }
+
+    fn scenario(&self) -> Option<&Scenario> {
+        self.preset.as_ref().map(|prepared| &prepared.scenario).or(self.of.as_ref())
+    }
+
+    /// Lists the scenario's parameters and metrics, and replaces any chosen ones that it doesn't have.
+    fn list_choices(&mut self) {
+        let Some(scenario) = self.scenario() else { return };
+        (self.knobs, self.measures) = (knob::knobs(scenario), sweep::measures(scenario, Time::ZERO));
         if self.find(&self.knob).is_none() {
             self.choose_knob(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
         }
@@ -161,9 +203,12 @@ impl ParameterSweep {
     pub fn start(&mut self, run: &Run, cores: u8, now_ms: f64, out: &mut Outbox) {
         self.stop(out);
         self.fit(&run.session);
-        let session = &run.session;
-        let link = session.link().map_err(|problem| problem.to_string());
-        let sweep = self.plan().and_then(|plan| Sweep::new(session.scenario().clone(), plan));
+        let scenario = self.scenario().unwrap_or(run.session.scenario()).clone();
+        let link = Session::new(scenario.clone())
+            .map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())
+            .and_then(|session| session.link().map_err(|problem| problem.to_string()));
+        let title = scenario.title.clone();
+        let sweep = self.plan().and_then(|plan| Sweep::new(scenario, plan));
         let (link, sweep) = match link.and_then(|link| Ok((link, sweep?))) {
             Ok(both) => both,
             Err(problem) => {
@@ -172,7 +217,7 @@ impl ParameterSweep {
                 return;
             }
         };
-        let title = session.scenario().title.clone();
+        let note = self.preset.as_ref().map(|prepared| prepared.note.clone()).unwrap_or_default();
         let busy = cores.min(WORKERS).min(u8::try_from(sweep.jobs()).unwrap_or(u8::MAX)).max(1);
         for first in 0..busy {
             let (link, plan) = (link.clone(), sweep.plan().clone());
@@ -182,7 +227,7 @@ impl ParameterSweep {
         out.announce(texts::runs_start(sweep.jobs()));
         self.problem.clear();
         let results = Results::new(&sweep);
-        self.runs = Some(SweepRuns { sweep, results, title, busy, began_ms: now_ms, took_ms: 0.0 });
+        self.runs = Some(SweepRuns { sweep, results, title, note, busy, began_ms: now_ms, took_ms: 0.0 });
     }
 
     pub fn stop(&mut self, out: &mut Outbox) {
