@@ -11,6 +11,9 @@ use std::{env, fs};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+#[path = "examples/checksum.rs"]
+mod checksum;
+
 const LIST: &str = "../../static/examples.toml";
 const RUNS: &str = "../../static/runs";
 
@@ -42,6 +45,13 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
     let speed = field("ms_per_second").and_then(DeValue::as_integer);
     let speed = speed.and_then(|speed| u64::from_str_radix(speed.as_str(), speed.radix()).ok());
     let speed = speed.filter(|speed| *speed > 0).ok_or("ms_per_second: expected a whole number above 0")?;
+    let former = field("former_texts").map_or(Some(Vec::new()), |texts| {
+        texts.as_array()?.iter().map(|text| text.get_ref().as_str().map(checksum::checksum)).collect()
+    });
+    let former = former.ok_or("former_texts: expected a list of strings")?;
+    let former: Vec<String> =
+        former.iter().map(|sum| format!("0x{:04x}_{:04x}", sum >> 16, sum & 0xffff)).collect();
+    let former = former.join(", ");
     let path = match &files_named(Path::new(RUNS), &format!("{id}.toml"))[..] {
         [path] => path.clone(),
         paths => return Err(format!("run: expected one file {id}.toml in {RUNS}, found {}", paths.len())),
@@ -58,7 +68,7 @@ fn example(entry: &DeValue<'_>) -> Result<String, String> {
     for (name, value) in &run {
         writeln!(packed, "{} = {}", name.get_ref(), inline(value.get_ref())).expect("a string can grow");
     }
-    Ok(format!("Example::new({id:?}, {title:?}, {note:?}, {speed}, {packed:?}),\n"))
+    Ok(format!("Example::new({id:?}, {title:?}, {note:?}, &[{former}], {speed}, {packed:?}),\n"))
 }
 
 fn read(path: &Path) -> Result<String, String> {

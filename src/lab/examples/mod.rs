@@ -6,6 +6,9 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::format::tree::{Tree, field};
 use netsplit_scenario::format::{plain, read};
 
+use self::checksum::checksum;
+
+mod checksum;
 #[cfg(test)]
 mod tests;
 
@@ -25,6 +28,8 @@ pub struct Example {
     pub id: &'static str,
     pub title: &'static str,
     note: &'static str,
+    /// The checksums of the titles and notes that it used to have, which older links still contain.
+    former_texts: &'static [u32],
     /// The initial playback speed, in milliseconds of the run per second.
     pub ms_per_second: u64,
     /// The scenario without its title and note, as the section `[run]` in the [`plain`] format.
@@ -38,14 +43,20 @@ impl Example {
         id: &'static str,
         title: &'static str,
         note: &'static str,
+        former_texts: &'static [u32],
         ms_per_second: u64,
         packed: &'static str,
     ) -> Self {
-        Self { id, title, note, ms_per_second, packed, scenario: OnceLock::new() }
+        Self { id, title, note, former_texts, ms_per_second, packed, scenario: OnceLock::new() }
     }
 
     pub fn scenario(&self) -> Scenario {
         self.unpacked().clone()
+    }
+
+    /// Whether this is the example's title, now or in an older link.
+    pub(crate) fn has_title(&self, title: &str) -> bool {
+        title == self.title || self.former_texts.contains(&checksum(title))
     }
 
     fn unpacked(&self) -> &Scenario {
@@ -82,5 +93,6 @@ pub fn place_of(id: &str) -> usize {
 /// Links, files and saved runs don't store an example's id, so the note is the only trace of it. Callers compare
 /// [`Example::id`].
 pub fn origin(scenario: &Scenario) -> Option<&'static Example> {
-    ALL.iter().find(|example| example.note == scenario.note)
+    let sum = checksum(&scenario.note);
+    ALL.iter().find(|example| example.note == scenario.note || example.former_texts.contains(&sum))
 }

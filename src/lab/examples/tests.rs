@@ -40,6 +40,21 @@ fn every_example_equals_its_file_and_has_a_note_of_its_own() {
 }
 
 #[test]
+fn a_link_with_a_former_note_opens_as_its_example() {
+    let example = &ALL[place_of("first-one-fails")];
+    let note = "n1 says “done” before the others have a write. In a moment its lines will fail.".to_owned();
+    let old = Scenario { note, ..example.scenario() };
+    assert_eq!(origin(&old).map(|found| found.id), Some(example.id));
+    assert!(example.has_title("PostgreSQL, and the first one fails") && !example.has_title("My own"));
+    let speed = |scenario| {
+        let mut lab = Lab::new("", "#/lab", &Preferences::default());
+        assert!(lab.load(scenario));
+        lab.workspace.clock.speed
+    };
+    assert_eq!(speed(old), speed(example.scenario()));
+}
+
+#[test]
 fn the_ids_in_the_code_exist() {
     for id in BEGINNINGS.into_iter().chain([WELCOME]) {
         assert_eq!(ALL[place_of(id)].id, id);

@@ -31,7 +31,7 @@ pub(crate) fn choose_mode(workspace: &mut Workspace, side: Side, mode: &Replicat
     // An example's description doesn't fit another mode. A description that the user wrote is kept.
     if let Some(example) = examples::origin(&scenario) {
         scenario.note.clear();
-        if scenario.title == example.title {
+        if example.has_title(&scenario.title) {
             scenario.title.clear();
         }
     }
