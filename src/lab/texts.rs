@@ -5,7 +5,7 @@ use netsplit_texts::texts;
 texts! {
     STEP = "step";
     and_more(count) = " and {count} more";
-    link_unreadable(problem) = "This link can’t be opened: {problem}. You still see the run that was here before.";
+    link_unreadable(problem) = "This link can’t be opened: {problem}. The previous run is still open.";
     step_at(step, time) = "{step} at {time}";
     SEED = "Seed";
     operation(client, call) = "{client}: {call}";

@@ -131,14 +131,14 @@
     } catch (error) {
       console.error(error);
       if (!runsPrograms()) {
-        explain('This browser is too old for Netsplit, or has WebAssembly switched off. Safari 16, Chrome 99, Firefox 102 and all newer ones can run it.');
+        explain('This browser is too old for Netsplit, or has WebAssembly turned off. Netsplit needs at least Safari 16, Chrome 99 or Firefox 102.');
         return;
       }
       const again = document.createElement('button');
       again.type = 'button';
       again.textContent = 'Reload the page';
       again.addEventListener('click', () => location.reload());
-      explain('Netsplit could not start: its WebAssembly program did not load, or stopped at once. Check the connection and try again. ').append(again);
+      explain('Netsplit could not start: its WebAssembly module did not load, or crashed immediately. Check your connection and try again. ').append(again);
     }
   }
 

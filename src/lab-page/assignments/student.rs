@@ -17,12 +17,12 @@ pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
     let handle = &handle.to(To::A);
     let free: Vec<&str> = assignment.terms.free.iter().map(|part| part.words()).collect();
     html! {
-        <section class="task" aria-label={texts::YOUR_TASK}>
+        <section class="task" aria-label={texts::ASSIGNMENT}>
             <p>{ assignment.terms.words.clone() }</p>
             { goals(lab) }
-            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::FOR_THE_LECTURER, handle.press(|lab, _| lab.edit_assignment())) }</p>
+            <p class="small">{ texts::you_may_change(free.join(", ")) }{ link("task-edit", texts::EDIT_OR_GRADE, handle.press(|lab, _| lab.edit_assignment())) }</p>
             <details data-control="hand-in">
-                <summary>{ texts::HAND_IN }</summary>
+                <summary>{ texts::SUBMIT }</summary>
                 { words_field(handle, ("student", texts::NAME_OR_NUMBER.to_owned(), lab.assignments.student()), |lab, _, name| lab.assignments.name_student(name)) }
                 if let Some(token) = lab.assignments.own_token() { { to_copy("token", texts::YOUR_TOKEN, token, handle) } }
             </details>

@@ -198,9 +198,9 @@ fn Numbers(ChartProps { figure, select, .. }: &ChartProps) -> Html {
     };
     html! {
         <details class="chart-numbers" data-control={format!("{}-numbers", figure.name)} {ontoggle}>
-            <summary>{ texts::NUMBERS }</summary>
+            <summary>{ texts::DATA_TABLE }</summary>
             if *open {
-                <div tabindex="0" role="region" aria-label={texts::in_numbers(&figure.title)}>
+                <div tabindex="0" role="region" aria-label={texts::data_table_of(&figure.title)}>
                     if !table.says.is_empty() { <p class="small">{ table.says.clone() }</p> }
                     <table>
                         <thead><tr>{ for table.columns.iter().map(|(title, unit)| html! {

@@ -28,10 +28,10 @@ fn Charts(HandleProps { handle }: &HandleProps) -> Html {
             <div class="series-controls">
                 { choice("series-chart", texts::CHART, &all, chart, handle.on(|lab, side, chart| lab.views[side].charts.choose_chart(chart))) }
                 if chart.takes_kinds() {
-                    { choice("series-kinds", texts::WHICH_OPERATIONS, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
+                    { choice("series-kinds", texts::OPERATION_TYPE, &Kinds::ALL, kinds, handle.on(|lab, side, kinds| lab.views[side].charts.choose_kinds(kinds))) }
                 }
                 if chart == ChartKind::Distribution { { spread_choice("series-spread", lab.percentiles.quantity(), handle) } }
-                { choice("series-reach", texts::WHICH_TIME, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
+                { choice("series-reach", texts::TIME_RANGE, &TIME_RANGES, charts.reach(), handle.on(|lab, side, reach| lab.views[side].charts.choose_reach(reach))) }
                 if chart == ChartKind::Latency { { press("series-operations", texts::SAVE_OPERATIONS, handle.press(|lab, side| lab.views[side].charts.save_operations(&mut lab.workspace.runs[side], &mut lab.workspace.out))) } }
             </div>
             <ChartView {figure} {select} />

@@ -6,20 +6,20 @@ use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::WHAT_TO_SHOW;
 
 texts! {
-    NONE_CHOSEN = "none chosen";
+    NONE_CHOSEN = "nothing selected";
     NOTHING_MEASURED = "Nothing measured yet.";
-    save_svg(chart) = "Save the chart of {chart} as SVG";
+    save_svg(chart) = "Save the {chart} chart as SVG";
     SVG = "SVG";
-    save_csv(chart) = "Save the numbers of {chart} as CSV";
+    save_csv(chart) = "Save the {chart} data as CSV";
     CSV = "CSV";
-    CHART_KEYS = "Arrow keys read it.";
-    CHART_KEYS_SELECT = "Arrow keys move along it, Enter selects.";
-    NUMBERS = "Numbers";
-    in_numbers(title) = "{title}, in numbers";
+    CHART_KEYS = "Use the arrow keys to read its values.";
+    CHART_KEYS_SELECT = "Use the arrow keys to read its values, and Enter to select an operation.";
+    DATA_TABLE = "Data table";
+    data_table_of(title) = "{title}, data table";
 
     CHART = "Chart";
-    WHICH_OPERATIONS = "Which operations";
-    WHICH_TIME = "Which time";
+    OPERATION_TYPE = "Operation type";
+    TIME_RANGE = "Time range";
     SAVE_OPERATIONS = "Save all operations as CSV";
 }
 

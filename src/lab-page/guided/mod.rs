@@ -17,7 +17,7 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
     let Some((scene, guide)) = lab.guided.current(&lab.workspace) else {
         return html! {
-            <section class="strip" aria-label={texts::GUIDED_RUN}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
+            <section class="strip" aria-label={texts::SCENE}><div class="talk"><p class="say">{ texts::LOADING }</p></div></section>
         };
     };
     let dialogue = guide.dialogue(scene);
@@ -33,14 +33,14 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
                 if dialogue.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
                 <p class="say">{ rich_text(&dialogue, dialogue.text()) }</p>
                 if let Some(answer) = dialogue.answer().filter(|_| !dialogue.is_bet_revealed()) {
-                    <p class="bet">{ texts::YOUR_BET }<b>{ answer.say.clone() }</b></p>
+                    <p class="bet">{ texts::YOUR_PREDICTION }<b>{ answer.say.clone() }</b></p>
                 }
                 <p class="row">
                     { for dialogue.buttons(Vec::new()).into_iter().map(|one| button(one, handle)) }
                     if dialogue.is_over() {
                         <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
-                        <button type="button" data-control="open-in-lab" onclick={handle.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::PLAY_WITH_THIS }</button>
-                        <a class="button primary" href="theatre.html#/chapter/1">{ texts::WHAT_NEXT }</a>
+                        <button type="button" data-control="open-in-lab" onclick={handle.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::OPEN_IN_LAB }</button>
+                        <a class="button primary" href="theatre.html#/chapter/1">{ texts::MORE_SCENES }</a>
                     }
                 </p>
             </div>

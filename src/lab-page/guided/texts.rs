@@ -5,11 +5,11 @@ use netsplit_texts::texts;
 pub(crate) use crate::widgets::texts::{CLOSE, LOADING};
 
 texts! {
-    GUIDED_RUN = "Guided run";
+    SCENE = "Scene";
     POINTS_AS_YOU_GO = "Points appear as you go";
-    YOUR_BET = "Your bet: ";
+    YOUR_PREDICTION = "Your prediction: ";
     WHY = "Why?";
-    PLAY_WITH_THIS = "Play with this";
-    WHAT_NEXT = "What next?";
+    OPEN_IN_LAB = "Open in the lab";
+    MORE_SCENES = "More scenes";
     READ_MORE = "Read more: ";
 }

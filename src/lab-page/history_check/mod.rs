@@ -16,6 +16,7 @@ use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::shapes::px;
+use crate::widgets::terms::linked;
 use crate::widgets::timeline::{Scale, Timeline};
 
 const SHOWN: usize = 120;
@@ -47,8 +48,8 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
             ondragover={dragged(true)} ondragleave={dragged(false)}>
-            <h2>{ texts::JUDGE_A_HISTORY }</h2>
-            <p>{ texts::HISTORY_IS }</p>
+            <h2>{ texts::CHECK_A_HISTORY }</h2>
+            <p>{ linked(texts::HISTORY_IS) }</p>
             <p class="buttons">
                 { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
                 <span>{ texts::OR_DROP_ONE }</span>
@@ -61,7 +62,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
             <p class="small">{ texts::STAYS_HERE }</p>
             <p class="small"><label>{ texts::INITIAL_VALUE }<input type="text" size="8" placeholder={texts::NONE} data-control="history-initial" oninput={begins} /></label></p>
             if !history.problem().is_empty() { <p class="problem" role="alert">{ history.problem().to_owned() }</p> }
-            if !history.reading().is_empty() { <p role="status">{ texts::judging(history.reading()) }</p> }
+            if !history.reading().is_empty() { <p role="status">{ texts::checking(history.reading()) }</p> }
             if let Some(unclear) = history.unclear() { { columns(unclear, handle) } }
             if let Some(opened) = history.opened() { { report(opened, history, handle) } }
         </main>
@@ -93,7 +94,7 @@ fn columns(unclear: &Unclear, handle: &Handle) -> Html {
         <section data-control="history-columns">
             <h3>{ texts::which_columns(&unclear.name) }</h3>
             { for unclear.sought.iter().enumerate().map(field) }
-            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::JUDGE_IT }</button></p>
+            <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::CHECK }</button></p>
         </section>
     }
 }
@@ -111,7 +112,7 @@ fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
             <h3 data-control="history-name">{ opened.name.clone() }</h3>
             <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
             { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
-            { results(texts::NOT_KEPT, opened, history, handle, VerdictKind::Broken) }
+            { results(texts::VIOLATED, opened, history, handle, VerdictKind::Broken) }
             { results(texts::UNDECIDED, opened, history, handle, VerdictKind::Unknown) }
             <div class="timeline-head">
                 <h3>{ texts::OPERATIONS }</h3>
@@ -123,7 +124,7 @@ fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
             </div>
             <p class="small">{ if opened.untimed { texts::UNTIMED_BARS } else { texts::BARS } }</p>
             { operations_of(opened, history) }
-            { results(texts::KEPT, opened, history, handle, VerdictKind::Holds) }
+            { results(texts::SATISFIED, opened, history, handle, VerdictKind::Holds) }
         </>
     }
 }

@@ -10,7 +10,7 @@ fn a_history_is_read_checked_and_drawn() {
     let (mut lab, mut workers) = (page("#/history"), TestWorkers::default());
     workers.take(lab.dispatch(To::A, &|lab, _| lab.history.show_example(&mut lab.workspace.out)));
     let (mut lab, html) = picture(lab, "history");
-    assert!(html.contains("Reading and checking example.jsonl"));
+    assert!(html.contains("Checking example.jsonl"));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
     let verdicts: Vec<_> =
@@ -41,7 +41,7 @@ fn a_history_is_read_checked_and_drawn() {
     workers.all(&mut lab);
     let html = picture(lab, "history").1;
     assert!(html.contains("wrong.txt: line 1: expected a history"));
-    assert!(html.contains("example.jsonl") && !html.contains("Reading and checking"));
+    assert!(html.contains("example.jsonl") && !html.contains("Checking"));
 }
 
 #[test]
@@ -53,9 +53,7 @@ fn a_table_with_unknown_columns_asks_which_is_which() {
     }));
     workers.all(&mut lab);
     let (mut lab, html) = picture(lab, "history");
-    assert!(
-        html.contains("What does each column of shop.csv hold?") && !html.contains("Reading and checking")
-    );
+    assert!(html.contains("What does each column of shop.csv contain?") && !html.contains("Checking"));
     let chosen = |html: &str, name: &str| {
         let field = html.split_once(&format!("data-control=\"column-{name}\"")).expect("it is asked for").1;
         let field = field.split_once("</select>").expect("a list").0;
@@ -110,7 +108,7 @@ fn an_exercise_without_times_is_checked_by_the_models_that_need_none() {
         assert!(
             verdicts.contains(&("linearizable", "unknown")) && verdicts.contains(&("sequential", "holds"))
         );
-        assert!(html.contains("Can’t be decided") && !html.contains("Not kept"), "{html}");
+        assert!(html.contains("Undecided") && !html.contains("Violated"), "{html}");
         assert!(html.contains("has no times") && !html.contains("class=\"point\""), "{html}");
     }
 }

@@ -59,7 +59,7 @@ pub(crate) fn MapView(props: &MapProps) -> Html {
         <section class="stage-frame" aria-label={if props.title.is_empty() { AttrValue::from(texts::THE_CLUSTER) } else { props.title.clone() }}>
             if !props.title.is_empty() { <h2 class="stage-title">{ props.title.clone() }</h2> }
             <div class="stage" id={format!("{prefix}stage")} ref={props.ground.clone()} role="group" tabindex="-1"
-                aria-label={texts::STAGE}>
+                aria-label={texts::MAP_HELP}>
                 <svg class="layer ground" viewBox={view_box.clone()} aria-hidden="true">{ ground(&props.picture) }</svg>
                 <svg class="layer links" viewBox={view_box.clone()} role="group" aria-label={texts::LINKS}>
                     { lower_layer(&props.picture, prefix) }

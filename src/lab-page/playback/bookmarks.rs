@@ -44,8 +44,8 @@ fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {
                     <form class="story-new" onsubmit={keep}>
                         <label for="bookmark-caption">{ texts::at_moment(units::playhead(now)) }</label>
                         <input id="bookmark-caption" ref={field} type="text" maxlength="280" data-control="caption"
-                            placeholder={texts::WHAT_TO_SEE} autocomplete="off" />
-                        <button type="submit" data-control="keep-bookmark">{ texts::KEEP }</button>
+                            placeholder={texts::CAPTION} autocomplete="off" />
+                        <button type="submit" data-control="keep-bookmark">{ texts::ADD_BOOKMARK }</button>
                     </form>
                 }
                 if bookmarks.is_empty() {
@@ -106,7 +106,7 @@ fn branch(lab: &Lab, branch: &Branch, depth: usize, handle: &Handle) -> Html {
         <li key={number} class={classes!("story-branch", format!("depth-{}", depth.min(5)), here.then_some("here"))}
             aria-current={here.then_some("true")} data-branch={number.to_string()}>
             <button type="button" data-control={format!("branch-{number}")} disabled={here}
-                onclick={handle.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::ON_STAGE } else { texts::SHOW } }</button>
+                onclick={handle.press(move |lab, _| branches::switch(&mut lab.workspace, number))}>{ if here { texts::CURRENT } else { texts::SHOW } }</button>
             { typed(html! {
                 <input type="text" maxlength="40" aria-label={texts::BRANCH_NAME} value={branch.name.clone()}
                     onchange={handle.enter(move |lab, _, name| branches::rename(&mut lab.workspace, number, &name))} />

@@ -12,35 +12,35 @@ texts! {
     ALL_CONTROLS_HINT = "Show or hide the controls for speed, single steps, bookmarks and zoom";
 
     TIME = "Time";
-    TIME_OF_THE_RUN = "Time of the run, in milliseconds";
-    BACK_TO_THE_START = "Back to the start";
-    STEP_BACK = "One step back (,)";
+    TIME_OF_THE_RUN = "Simulated time, in milliseconds";
+    BACK_TO_THE_START = "Rewind to the start";
+    STEP_BACK = "Step back (,)";
     PAUSE = "Pause";
     PLAY = "Play";
     PAUSE_WITH_KEY = "Pause (Space)";
     PLAY_WITH_KEY = "Play (Space)";
-    STEP_ON = "One step forward (.)";
-    STEP_SIZE = "Size of a step";
-    SPEED = "Speed: virtual time per second";
+    STEP_FORWARD = "Step forward (.)";
+    STEP_SIZE = "Step size";
+    SPEED = "Playback speed, in simulated time per second";
     SLOW_DOWN = "Slow down when something happens";
     UNDO = "Undo (Ctrl Z)";
     REDO = "Redo (Ctrl Y)";
 
     BOOKMARKS = "Bookmarks";
-    BOOKMARKS_SAY = "Moments that you gave a caption. The link to this run includes them.";
+    BOOKMARKS_SAY = "A bookmark adds a caption to a moment of the run. Links to the run include its bookmarks.";
     at_moment(time) = "At {time}: ";
-    WHAT_TO_SEE = "What is there to see?";
-    KEEP = "Keep";
+    CAPTION = "Caption";
+    ADD_BOOKMARK = "Add bookmark";
     NONE_YET = "None yet.";
     PREVIOUS_BOOKMARK = "Previous (P)";
     NEXT_BOOKMARK = "Next (N)";
     BRANCHES = "Branches";
-    NO_BRANCHES = "None yet. Fork (F) keeps this run and lets you try something different from this point.";
-    BRANCHES_SAY = "Each has its own undo.";
+    NO_BRANCHES = "None yet. Fork the run (F) to try something different from this point without losing the original.";
+    BRANCHES_SAY = "Each branch has its own undo history.";
     caption_at(time) = "Caption at {time}";
     REMOVE_BOOKMARK = "Remove this bookmark";
     forked_at(time, changes) = "forked at {time}, {changes}";
-    ON_STAGE = "On stage";
+    CURRENT = "Current";
     BRANCH_NAME = "Branch name";
     DELETE_BRANCH = "Delete this branch";
 }

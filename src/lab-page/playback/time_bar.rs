@@ -113,7 +113,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     { icon(if playing { Icon::PAUSE } else { Icon::PLAY }) }
                 </button>
                 if !few {
-                    { button(Icon::STEP, texts::STEP_ON, "step", false, handle.press(|lab, _| playback::step(&mut lab.workspace))) }
+                    { button(Icon::STEP, texts::STEP_FORWARD, "step", false, handle.press(|lab, _| playback::step(&mut lab.workspace))) }
                     <select class="stride" data-control="stride" aria-label={texts::STEP_SIZE} onchange={chose_stride}>
                         { options(Stride::ALL.map(|one| (stride_name(one), stride_name(one))), stride_name(stride)) }
                     </select>

@@ -80,10 +80,10 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
         _ if present.showing().is_live => texts::BACK_TO_THE_LESSON,
         _ if is_last => texts::THE_END,
         _ if lab.present.is_decided(&lab.workspace, &lab.guided) => texts::NEXT_RUN,
-        _ if is_scene => texts::PLAY_ON,
+        _ if is_scene => texts::CONTINUE,
         Step::Hidden if !question.is_empty() => texts::ASK,
         _ if present.hides() => texts::REVEAL,
-        _ => texts::PLAY_ON,
+        _ => texts::CONTINUE,
     };
     let view = present.entry().map(|slide| slide.view).filter(|view| *view != View::Cluster);
     let other = view.map(|view| if view == present.showing().view { View::Cluster } else { view });
@@ -108,7 +108,7 @@ fn bar(lab: &Lab, handle: &Handle) -> Html {
             // A caption takes the question's place above the answers.
             if (is_scene || present.has_bet() && lab.present.caption(&lab.workspace).is_some()) && !question.is_empty() { <p class="present-says">{ question }</p> }
             if present.is_blank() {
-                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::WALL_IS_BLACK} onclick={handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
+                <button type="button" class="present-black" data-control="present-unblank" aria-label={texts::UNBLANK} onclick={handle.press(|lab, _| lab.present.toggle_black(&mut lab.workspace))}></button>
             }
         </section>
     }
@@ -138,9 +138,9 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                 { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }
                 <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided))}>{ texts::PRESENT_LIST }</button>
             </p>
-            <p class="exports"><a href="course.html" data-control="course">{ texts::READY_LESSONS }</a>
-                <a href="offline.html">{ texts::WITHOUT_A_NETWORK }</a>
-                { press("set-task", texts::SET_A_TASK, handle.press(|lab, _| lab.edit_assignment())) }
+            <p class="exports"><a href="course.html" data-control="course">{ texts::LESSON_PLANS }</a>
+                <a href="offline.html">{ texts::USE_OFFLINE }</a>
+                { press("set-task", texts::CREATE_ASSIGNMENT, handle.press(|lab, _| lab.edit_assignment())) }
                 if lab.present.is_from_link() { { press("present-keep", texts::ADD_TO_MY_LIST, handle.press(|lab, _| lab.present.keep_linked_list(&mut lab.workspace.out))) } }</p>
             <h3>{ texts::THE_LIST }</h3>
             if list.is_empty() { <p class="small">{ texts::LIST_EMPTY }</p> }
@@ -211,7 +211,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
             <summary>{ texts::ANSWERS_AND_VIEW }</summary>
             { for entry.answers.iter().enumerate().map(answer) }
             if entry.kind() == Kind::Runs {
-                { choice("entry-view", texts::ON_THE_WALL, views, |slide, name| slide.view = View::find(name).unwrap_or_default()) }
+                { choice("entry-view", texts::PROJECTOR_VIEW, views, |slide, name| slide.view = View::find(name).unwrap_or_default()) }
                 { choice("entry-hidden", texts::HIDDEN_AT_FIRST, hidden, |slide, name| slide.hidden = Hidden::find(name).unwrap_or_default()) }
                 { choice("entry-speed", texts::ITS_SPEED, speeds, |slide, speed| slide.speed = list::speed(speed)) }
                 <p class="small">{ texts::STOPS_AT_BOOKMARKS }</p>

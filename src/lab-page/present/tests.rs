@@ -32,7 +32,7 @@ fn the_panel_and_the_presentation_are_drawn_at_every_step() {
     draw(&mut lab, "present", "list", "Question 2");
     lab.apply(|lab| lab.present.start_list(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "hidden", "1 of 2");
-    draw(&mut lab, "hidden", "hidden", "What the clients saw is hidden.");
+    draw(&mut lab, "hidden", "hidden", "The results are hidden.");
     lab.apply(|lab| lab.present.advance(&mut lab.workspace, &mut lab.guided));
     draw(&mut lab, "present", "asked", "Reveal");
     draw(&mut lab, "hidden", "asked", "What will happen?");

@@ -10,31 +10,31 @@ texts! {
     NEXT_RUN = "Next";
     THE_END = "The end";
     PRESENTATION = "Presentation";
-    QUESTION = "A question for the class";
+    QUESTION = "Question for the class";
     BACK = "Back";
-    BLACK = "Black";
+    BLACK = "Blank screen";
     FULL_SCREEN = "Full screen";
     STOP_PRESENTING = "Stop presenting";
-    WALL_IS_BLACK = "The screen is black: bring it back";
-    PRESENT_SAYS = "You ask, the class bets, and the run shows the answer. Page Down goes forward, Page Up goes back, B turns the \
-        screen black, Escape stops.";
+    UNBLANK = "The screen is blank. Show the presentation again";
+    PRESENT_SAYS = "You ask a question, the class predicts, and the run shows the answer. Page Down continues, Page Up \
+        goes back, B blanks the screen, and Escape exits.";
     ADD_TO_MY_LIST = "Add these to my list";
-    WITHOUT_A_NETWORK = "Use it without a network";
-    PLAY_ON = "Go on";
+    USE_OFFLINE = "Use Netsplit offline";
+    CONTINUE = "Continue";
     BACK_TO_THE_LESSON = "Back to the lesson";
-    READY_LESSONS = "Ready lessons, week by week";
+    LESSON_PLANS = "Lesson plans";
     ANSWERS_AND_VIEW = "Answers, view and speed";
     answer_number(number) = "Answer {number}";
-    IS_RIGHT = "Right";
-    ON_THE_WALL = "What the wall shows";
+    IS_RIGHT = "Correct";
+    PROJECTOR_VIEW = "Projector view";
     HIDDEN_AT_FIRST = "Hidden until the reveal";
     ITS_SPEED = "Speed";
-    FITTING_SPEED = "To fit the run";
-    STOPS_AT_BOOKMARKS = "The run begins where it stood when you added it, and stops at each later bookmark.";
+    FITTING_SPEED = "Automatic";
+    STOPS_AT_BOOKMARKS = "The run starts at the moment when you added it, and pauses at each later bookmark.";
     PRESENT_RUN = "Present this run";
     PRESENT_LIST = "Present the list (F5)";
-    THE_LIST = "The list";
-    LIST_EMPTY = "Still empty.";
+    THE_LIST = "Your list";
+    LIST_EMPTY = "The list is empty.";
     LIST_SAYS = "The list is saved only in this browser. To use it elsewhere, copy it as a link.";
     COPY_LIST = "Copy the list as a link";
     LIST_LINK = "Link to the list";
@@ -45,26 +45,27 @@ texts! {
     open_run(place) = "Open entry {place}";
     OPEN = "Open";
     remove_run(place) = "Remove entry {place}";
-    SET_A_TASK = "Set a task";
+    CREATE_ASSIGNMENT = "Create an assignment";
 
-    OUTCOME_HIDDEN = "What the clients saw is hidden.";
-    GET_A_TICKET = "In a moment you’ll place a bet. Get a ticket on your phone, or just hold up your fingers.";
-    HOLD_IT_UP = "Hold up your ticket, or your fingers.";
-    HOW_TO_READ_VOTES = "A pale timer waits for the leader. When a dark one runs out, its node asks for votes.";
+    OUTCOME_HIDDEN = "The results are hidden.";
+    GET_A_TICKET = "You’ll be asked for a prediction. Scan the code to vote with your phone, or use your fingers.";
+    HOLD_IT_UP = "Hold up your phone, or your fingers.";
+    HOW_TO_READ_VOTES = "A pale timer belongs to a node that still hears from the leader. When a dark timer expires, its \
+        node starts an election.";
     HAS_NO_ELECTIONS = "This run has no votes to show.";
     time_left(ms) = "{ms} ms";
     LOG_INDEX = "log index";
-    how_to_read_logs(term) = "Each box is an entry, with its {term}. Filled: the node knows that it is committed.";
+    how_to_read_logs(term) = "Each box is a log entry, with its {term}. A filled box is an entry that the node knows is committed.";
     HAS_NO_LOGS = "This run has no logs to show.";
     HAS_NO_SHARDS = "This run isn’t sharded, so no keys move.";
 
-    FROM_THE_SHELVES = "A scene, a guided run or a term";
+    FROM_THE_SHELVES = "Choose a scene or a glossary term";
     ADD_THIS_RUN = "Add this run";
     LINK_TO_A_RUN = "Or paste a link";
     ADD = "Add";
 
-    A_MACHINE = "machine";
-    WRITES_GO_ON = "if lost: writes go on";
+    A_MACHINE = "node";
+    WRITES_GO_ON = "if lost: writes continue";
     WRITES_STOP = "if lost: writes stop";
     median_write(client) = "{client}’s median write";
 }
@@ -73,6 +74,6 @@ pub(crate) const VIEW_NAMES: [&str; 4] = ["Cluster", "Logs", "Keys", "Timers and
 
 pub(crate) const HIDDEN: [&str; 3] = ["The outcome", "The whole run", "Nothing"];
 
-pub(crate) const SHELVES: [&str; 3] = ["Scenes", "Guided runs", "Terms"];
+pub(crate) const SHELVES: [&str; 3] = ["Scenes", "Scenes in the lab", "Glossary terms"];
 
 pub(crate) const ELECTION_COLUMNS: [&str; 3] = ["election timer", "voted for", "votes to win"];

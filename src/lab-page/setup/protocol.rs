@@ -7,7 +7,7 @@ use netsplit_sim::protocol::{Consistency, Contract, Needs, Survives, Tolerance};
 
 use super::texts;
 use crate::widgets::prelude::*;
-use crate::widgets::terms::word;
+use crate::widgets::terms::{linked, word};
 
 pub(crate) fn gallery(lab: &Lab, handle: &Handle) -> Html {
     let (chosen, choosing) = (lab.shown_run().session.about(), lab.setup.lists_protocols());
@@ -65,15 +65,15 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
         (lab.shown_run().session.contract(), lab.shown_run().session.scenario().group_size());
     html! {
         <section class="contract" aria-label={texts::CONTRACT}>
-            <h3>{ texts::WHAT_IT_PROMISES }</h3>
+            <h3>{ texts::GUARANTEES }</h3>
             <dl>
-                <div><dt>{ texts::CONSISTENCY }</dt><dd data-contract="consistency"><b>{ consistency(&contract) }</b>{ ". " }{ meaning(contract.consistency) }</dd></div>
+                <div><dt>{ texts::CONSISTENCY }</dt><dd data-contract="consistency"><b>{ consistency(&contract) }</b>{ ". " }{ linked(meaning(contract.consistency)) }</dd></div>
                 <div><dt>{ texts::DURABILITY }</dt><dd data-contract="durability">{ contract.durability() }</dd></div>
-                <div><dt>{ texts::A_READ_NEEDS }</dt><dd data-contract="reads">{ needs(contract.reads, nodes) }</dd></div>
-                <div><dt>{ texts::A_WRITE_NEEDS }</dt><dd data-contract="writes">{ needs(contract.writes, nodes) }</dd></div>
+                <div><dt>{ texts::NODES_PER_READ }</dt><dd data-contract="reads">{ needs(contract.reads, nodes) }</dd></div>
+                <div><dt>{ texts::NODES_PER_WRITE }</dt><dd data-contract="writes">{ needs(contract.writes, nodes) }</dd></div>
             </dl>
             <table class="promises">
-                <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::MADE }</th>
+                <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::GUARANTEED }</th>
                     <th scope="col">{ texts::SO_FAR }</th></tr></thead>
                 <tbody>{ for results.iter().map(guarantee_row) }</tbody>
             </table>
@@ -94,7 +94,7 @@ fn guarantee_row(check: &CheckResult) -> Html {
         <tr class={classes!(check.kind.name(), check.promised.then_some("made"))} data-promise={check.name} title={check.explanation}>
             <th scope="row">{ word(check.name, check.title) }</th>
             <td>{ if check.promised { texts::YES } else { texts::NO } }</td>
-            <td class="so-far">{ check.kind.name() }</td>
+            <td class="so-far">{ check.look().1 }</td>
         </tr>
     }
 }

@@ -6,9 +6,9 @@ use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{KINDS, PROMISE};
 
 texts! {
-    NOT_SPLIT = "Every node holds all the data. If you split it, each shard has its own replicas.";
-    CHANGES_AT_START = "The run is at its start: what you change becomes part of the scenario.";
-    CHANGES_NOW = "Changes take effect now. Those marked ↺ replay the run from its start.";
+    NOT_SPLIT = "Every node stores all the data. With sharding, each shard has its own replicas.";
+    CHANGES_AT_START = "The run hasn’t started, so changes apply from the beginning.";
+    CHANGES_NOW = "Changes take effect now. Settings with ↺ replay the run from the start.";
     HIDE_EXPLANATIONS = "Hide explanations";
     EXPLAIN_SETTINGS = "Explain the settings";
     SHARDING = "Sharding";
@@ -16,41 +16,41 @@ texts! {
     least_delay(time) = "A message takes at least {time} to travel 1,000 km.";
     CLIENTS = "Clients";
     CLUSTER = "Cluster";
-    FOR = "For";
+    FOR = "Apply to";
     ALL_CLIENTS = "all clients";
-    refused(kinds) = "Refused: {kinds}";
-    refuses(protocol) = "{protocol} refuses these with its present settings.";
-    still_asked(kinds) = " The clients still ask for {kinds}.";
+    refused(kinds) = "Unsupported operations: {kinds}";
+    refuses(protocol) = "{protocol} rejects these operations with its current settings.";
+    still_asked(kinds) = " The clients still send {kinds}.";
     changes_made(count) = "Changes ({count})";
 
-    REPLAYS = "Replays the run from its start";
+    REPLAYS = "Changing this replays the run from the start";
     slider(title) = "{title}, slider";
 
-    NOT_SURVIVED = " · may break promises";
+    NOT_SURVIVED = " · may violate guarantees";
     RANDOM_FAULTS = "Random faults";
     ADD_FAULTS = "Add these faults";
-    OR_WEAR = "Or let every node wear out";
+    OR_WEAR = "Random crashes and repairs";
     ADD_WEAR = "Add crashes and repairs";
 
     PROTOCOL = "Protocol";
-    KEEP_PROTOCOL = "Keep this one";
-    CHOOSE_PROTOCOL = "Choose another";
-    SAME_CLUSTER = "Cluster, clients, faults and seed stay as they are.";
+    KEEP_PROTOCOL = "Cancel";
+    CHOOSE_PROTOCOL = "Change protocol";
+    SAME_CLUSTER = "The nodes, clients, faults and seed stay the same.";
     BASED_ON = "Based on ";
     CONTRACT = "Contract";
-    WHAT_IT_PROMISES = "What it promises";
+    GUARANTEES = "Guarantees";
     CONSISTENCY = "Consistency";
     DURABILITY = "Durability";
-    A_READ_NEEDS = "A read needs";
-    A_WRITE_NEEDS = "A write needs";
-    MADE = "Made";
-    SO_FAR = "So far";
+    NODES_PER_READ = "Nodes needed to read";
+    NODES_PER_WRITE = "Nodes needed to write";
+    GUARANTEED = "Guaranteed";
+    SO_FAR = "This run";
     FAULT = "Fault";
     STAYS_CORRECT = "Stays correct";
-    KEEPS_SERVING = "Keeps serving";
+    KEEPS_SERVING = "Stays available";
     YES = "yes";
     NO = "no";
-    survived(correct, all, serving) = "Stays correct in {correct} of {all} faults, keeps serving in {serving}";
+    survived(correct, all, serving) = "Stays correct under {correct} of {all} kinds of fault, and available under {serving}";
     UP_TO_ONE_NODE = "up to 1 node";
     up_to_nodes(count) = "up to {count} nodes";
     ANY_ONE_NODE = "any one node";
@@ -58,11 +58,11 @@ texts! {
     any_nodes(some, all) = "any {some} of {all} nodes";
     PRIMARY_ALONE = "only the primary";
     primary_and(others) = "the primary and {others} more";
-    LINEARIZABLE = "Each operation takes effect at one instant, as if there were a single copy of the data.";
-    SEQUENTIAL = "All clients see the operations in the same order, but possibly with a delay.";
-    CAUSAL = "Nobody sees an effect before its cause.";
-    EVENTUAL = "Once writes stop and messages get through, all replicas agree.";
-    NO_CONSISTENCY = "Replicas may differ for ever.";
+    LINEARIZABLE = "Each operation [takes effect at one instant](linearizability) between its request and its response, as if there were only one replica.";
+    SEQUENTIAL = "All clients see the operations in [one order](sequential-consistency) that respects each client’s own order, but reads may be stale.";
+    CAUSAL = "No client sees [an effect before its cause](causal-consistency).";
+    EVENTUAL = "Once writes stop and messages get through, all replicas [converge](eventual-consistency).";
+    NO_CONSISTENCY = "Replicas may disagree forever.";
 
     OLD_REVISION = "This run predates some bug fixes in the simulator, and replays exactly as it did then.";
     RERUN_WITH_FIXES = "Rerun with the fixes";

@@ -38,7 +38,7 @@ impl ShardingView<'_> {
                 <h3>{ texts::STANDING_BY_HEADING }</h3>
                 <div class="zone" data-inside="false" data-drop="outside">
                     { zone(false) }
-                    if lab.shown_run().frame.nodes.iter().all(is_inside) { <p class="nothing">{ texts::NOBODY_STANDS_BY }</p> }
+                    if lab.shown_run().frame.nodes.iter().all(is_inside) { <p class="nothing">{ texts::NO_STANDBY_NODES }</p> }
                 </div>
             </>
         }

@@ -25,9 +25,9 @@ fn open(title: &str) -> Lab {
 }
 
 const FIGURE: &str = "Shard and replicate: A, B and C";
-const RING: &str = "A fifth node joins: the ring";
+const RING: &str = "A fifth node joins: hash ring";
 const MODULO: &str = "A fifth node joins: modulo";
-const RANGES: &str = "Range or hash";
+const RANGES: &str = "Range or hash sharding";
 
 #[test]
 fn it_is_drawn_in_every_state() {

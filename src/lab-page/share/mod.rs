@@ -95,8 +95,8 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                 <summary data-control="share-pictures">{ texts::PICTURES }</summary>
                 <p class="small">{ texts::PICTURES_SAY }</p>
                 <p class="exports">
-                    { press("save-stage-svg", texts::STAGE_SVG, save_map("svg")) }
-                    { press("save-stage-png", texts::STAGE_PNG, save_map("png")) }
+                    { press("save-stage-svg", texts::MAP_SVG, save_map("svg")) }
+                    { press("save-stage-png", texts::MAP_PNG, save_map("png")) }
                     { press("save-spacetime-svg", texts::SPACE_TIME_SVG, diagram("svg")) }
                     { press("save-spacetime-png", texts::SPACE_TIME_PNG, diagram("png")) }
                 </p>
@@ -175,7 +175,7 @@ fn saves(handle: &Handle) -> Html {
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
                 { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
-                { press("save-figures", texts::FIGURES_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
+                { press("save-figures", texts::METRICS_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">

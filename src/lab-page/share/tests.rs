@@ -97,12 +97,12 @@ fn a_file_opens_whole_or_not_at_all() {
     };
     let before = lab.run(Side::A).session.scenario().clone();
     let said = read(&mut lab, "[protocol]\nname = \"paxos\"\nw = = 1\n");
-    assert!(said.starts_with("a.toml can’t be opened; nothing was changed. line 3: "), "{said}");
+    assert!(said.starts_with("a.toml can’t be opened, so nothing was changed. line 3: "), "{said}");
     let said = read(&mut lab, &" ".repeat(limits::TEXT_BYTES + 1));
     assert!(said.contains("at most 1048576 bytes"), "{said}");
     assert_eq!(*lab.run(Side::A).session.scenario(), before);
     let said = read(&mut lab, "[protocol]\nname = 'single' # by hand\n[[nodes]]\nname = \"only\"\n");
-    assert_eq!(said, "a.toml is open, at its start.");
+    assert_eq!(said, "Opened a.toml at the start of its run.");
     assert_eq!(lab.run(Side::A).session.scenario().nodes[0].name, "only");
     let effects = lab.dispatch(To::A, &|lab, side| {
         netsplit_lab::share::files::save_scenario(&lab.workspace.runs[side], &mut lab.workspace.out);

@@ -97,7 +97,7 @@ pub(crate) fn availability(run: &Run) -> String {
     let [time, nines, lost, operations] =
         ["availability_by_time", "nines", "downtime_per_year_s", "availability"]
             .map(|name| metrics.value(name));
-    let (Some(time), Some(lost)) = (time, lost) else { return texts::NO_ANSWERS_YET.to_owned() };
+    let (Some(time), Some(lost)) = (time, lost) else { return texts::NO_RESPONSES_YET.to_owned() };
     let Some(nines) = nines else {
         return texts::NO_DOWNTIME.to_owned();
     };

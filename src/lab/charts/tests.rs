@@ -273,7 +273,7 @@ fn only_the_last_window_of_a_long_run_is_measured_again() {
     let figure = show(&mut lab, ChartKind::Latency);
     let dots = figure.places.len() - figure.steps();
     assert!(dots <= 26 * figure.table.rows.len(), "{dots} dots");
-    assert!(figure.about.contains("have a dot"), "{}", figure.about);
+    assert!(figure.about.contains("drawn as dots"), "{}", figure.about);
     let measured = lab.views[Side::A].charts.windows.measured;
     play_to(&mut lab, 20_100);
     show(&mut lab, ChartKind::Latency);

@@ -8,9 +8,9 @@ texts! {
     THROUGHPUT = "Throughput";
     AVAILABILITY = "Availability";
     STALENESS = "Staleness of reads";
-    VISIBLE = "Time to visible";
-    QUEUES = "Queue of each node";
-    UTILISATION = "Utilisation of each node";
+    VISIBLE = "Time until visible";
+    QUEUES = "Queue length per node";
+    UTILISATION = "Utilisation per node";
     TRAFFIC = "Messages and bytes";
     ALL = "all";
     READS = "reads";
@@ -22,19 +22,19 @@ texts! {
     OF_READS = "Reads";
     OF_WRITES = "Writes";
     OF_ALL = "All operations";
-    OF_REPLICAS = "Time until each replica shows a write";
-    OF_REPLICAS_AFTER_ACK = "Writes, from the acknowledgement until each replica shows them";
-    OF_ALL_REPLICAS = "How long writes take to show on all replicas";
+    OF_REPLICAS = "Time until a write is visible on each replica";
+    OF_REPLICAS_AFTER_ACK = "Time from acknowledgement until visible on each replica";
+    OF_ALL_REPLICAS = "Time until a write is visible on all replicas";
     OF_STALE_VALUES = "Age of stale values";
 
-    each_point(ms) = "Each point covers {ms} ms. Where there is a gap, nothing was measured.";
-    some_dots(all, dots) = " {dots} of {all} operations have a dot.";
+    each_point(ms) = "Each point covers {ms} ms. A gap means that nothing was measured.";
+    some_dots(all, dots) = " {dots} of {all} operations are drawn as dots.";
     FROM = "from";
     TO = "to";
     MEANWHILE = "meanwhile";
     spoken(title, about) = "{title}. {about}";
     NEEDS_WORK = "There is no data for this period. Give the nodes a service time.";
-    NOTHING_MEASURED = "There is no data for this period. Play on, or show more of the run.";
+    NOTHING_MEASURED = "There is no data for this period. Play the run, or choose a longer time range.";
     LATENCY_MS = "Latency, ms";
     OPERATIONS = "operations";
     SUCCEEDED = "succeeded";
@@ -50,20 +50,20 @@ texts! {
     VERSIONS_BEHIND = "Versions behind";
     AGE_MS = "Age of stale values, ms";
     NOT_VISIBLE_YET = "not visible yet";
-    VISIBLE_MS = "Time until a replica shows a write, ms";
-    WAITING = "Messages waiting at each node";
-    BUSY = "Time that each node is busy, %";
+    VISIBLE_MS = "Time until a write is visible on a replica, ms";
+    WAITING = "Messages queued at each node";
+    BUSY = "Utilisation of each node, %";
     SENT = "sent";
-    SENT_BY_ALL = "What nodes and clients sent";
+    SENT_BY_ALL = "Traffic from all nodes and clients";
     MESSAGES_PER_S = "Messages per second";
     KB_PER_S = "kB per second";
     MESSAGES = "messages";
 
-    FLOOR = "lower limit";
+    FLOOR = "lower bound";
     MEASURED = "measured";
     FORMULA = "formula";
     formula(kind, formula) = "{kind}: {formula}";
-    MEAN_OF_SEEDS = "mean of all seeds, with its 95 % confidence interval";
+    MEAN_OF_SEEDS = "mean of all seeds, with 95% confidence interval";
     of_scenario(title) = " Scenario: {title}.";
     measured(unit) = "measured, {unit}";
     LINE = "line";
@@ -76,18 +76,18 @@ texts! {
     EXPECTED = "expected";
     LOAD = "load";
     load(load, from) = "Load, {load}: {from}.";
-    floor(ms, formula, stretch, base) = "Lower limit, {ms}: {formula}. That is the shortest path from a client to its node, at 200 km \
-        per ms. The distance is multiplied by {stretch}, and {base} is added each way.";
+    floor(ms, formula, stretch, base) = "Lower bound, {ms}: {formula}. That is the shortest path from a client to its node, at 200 km per ms. The \
+        distance is multiplied by {stretch}, and {base} is added each way.";
     load_from(rate, work) = "{rate} operations per second × {work} of work each";
     load_shared(load, workers) = "{load}, shared by {workers} workers";
     queue(formula, name, load, from) = "{formula} ({name}); load {load} from {from}.";
     expected_mean(ms, queue) = "Expected mean, {ms}: {queue}";
-    LINE_RANDOM_WORK = "load² / (1 − load)";
-    LINE_SEVERAL_WORKERS = "C × load / (1 − load), where C is Erlang’s chance that all workers are busy";
-    LINE_EQUAL_WORK = "load² / (2 (1 − load))";
-    expected_line(count, queue) = "Expected mean queue, {count}: {queue}";
-    expected_share(share, formula, loss) = "Expected share of operations: {share} (from {formula}, with {loss} of messages lost).";
-    offered(rate) = "Offered load, {rate} per s: the rates of all clients together.";
+    QUEUE_RANDOM_SERVICE = "load² / (1 − load)";
+    QUEUE_SEVERAL_WORKERS = "C × load / (1 − load), where C is the probability that all workers are busy (Erlang C)";
+    QUEUE_CONSTANT_SERVICE = "load² / (2 (1 − load))";
+    expected_queue(count, queue) = "Expected mean queue length, {count}: {queue}";
+    expected_success(share, formula, loss) = "Expected success rate: {share} (from {formula}, with {loss} of messages lost).";
+    offered(rate) = "Offered load, {rate} per s: the sum of all clients’ request rates.";
 
     READ = "read";
     WRITE = "write";
@@ -97,9 +97,9 @@ texts! {
     ended(client, kind, took, stale, ended) = "{client}: {kind} {took}{stale}, at {ended}";
     AND_STALE = ", stale";
     and_others(one, two) = "{one}, {two}…";
-    LIGHT = "light, there and back";
+    LIGHT = "round trip of light";
     stale(took) = "{took}, stale";
-    latest_operations(count) = "The latest {count} operations, the newest first.";
+    latest_operations(count) = "The latest {count} operations, newest first.";
     WHAT = "what";
     CLIENT = "client";
     ENDED = "ended";
@@ -117,10 +117,10 @@ texts! {
     ACKNOWLEDGED = "acknowledged";
     REPLICAS = "replica n1, n2 …";
     written(key, value) = "{key} = {value}";
-    LATEST_WRITES = "How long the latest writes took to be acknowledged, and to show on each replica.";
-    VISIBLE_ABOUT = "ms from a write’s call until each replica shows it";
+    LATEST_WRITES = "How long the latest writes took to be acknowledged, and to become visible on each replica.";
+    VISIBLE_ABOUT = "ms from the start of a write until it is visible on each replica";
     VISIBLE_SPOKEN = "When each write became visible on each replica. The newest write comes first.";
-    NO_WRITE_YET = "No writes have shown up on any replica yet.";
+    NO_WRITE_YET = "No write is visible on any replica yet.";
 
     PERCENTILE = "percentile";
 
@@ -129,11 +129,11 @@ texts! {
     AND = " and ";
     AT_MOST = "at most";
     spoken_percentiles(title, values) = "{title}, percentiles in milliseconds: {values}";
-    NO_ANSWERS_YET = "No answers yet.";
+    NO_RESPONSES_YET = "No responses yet.";
     NO_DOWNTIME = "Clients were served the whole time. This run is too short to say how many nines that is.";
     and_operations(share) = " {share} of their operations succeeded.";
     served(share, nines, lost, operations) = "Clients were served {share} of the time: {nines:.1} nines, or {lost} of \
         downtime a year.{operations}";
 
-    CHANGED = "something was changed";
+    CHANGED = "settings change or fault";
 }

@@ -78,17 +78,19 @@ fn queue_length(scenario: &Scenario) -> Option<(f64, String)> {
     let load = load(scenario)?.0;
     let node = scenario.nodes.first()?;
     let (value, formula) = match (node.service_varies, node.workers) {
-        (true, 1) => (load * load / (1.0 - load), texts::LINE_RANDOM_WORK),
-        (true, workers) => (chance_to_wait(workers, load) * load / (1.0 - load), texts::LINE_SEVERAL_WORKERS),
-        (false, _) => (load * load / (2.0 * (1.0 - load)), texts::LINE_EQUAL_WORK),
+        (true, 1) => (load * load / (1.0 - load), texts::QUEUE_RANDOM_SERVICE),
+        (true, workers) => {
+            (chance_to_wait(workers, load) * load / (1.0 - load), texts::QUEUE_SEVERAL_WORKERS)
+        }
+        (false, _) => (load * load / (2.0 * (1.0 - load)), texts::QUEUE_CONSTANT_SERVICE),
     };
-    Some((value, texts::expected_line(units::three_digits(value), queue(scenario, formula)?)))
+    Some((value, texts::expected_queue(units::three_digits(value), queue(scenario, formula)?)))
 }
 
 fn delivered(scenario: &Scenario) -> Option<(f64, String)> {
     let Prediction { value, formula, .. } = predict(scenario, "availability")?;
     let (share, loss) = (units::percent(value), units::percent(scenario.network.loss));
-    Some((value * 100.0, texts::expected_share(&share, formula, &loss)))
+    Some((value * 100.0, texts::expected_success(&share, formula, &loss)))
 }
 
 /// The total request rate per second, if every client sends at a fixed rate.

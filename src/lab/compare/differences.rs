@@ -72,8 +72,8 @@ pub(super) fn differences(runs: [&Run; 2]) -> Vec<Difference> {
     if rows.is_empty() && plain(scenario) != plain(other) {
         rows.push(Difference {
             what: texts::HAS_NO_CONTROL.to_owned(),
-            a: texts::ITS_OWN.to_owned(),
-            b: texts::ITS_OWN.to_owned(),
+            a: texts::CUSTOM.to_owned(),
+            b: texts::CUSTOM.to_owned(),
         });
     }
     rows

@@ -81,7 +81,7 @@ fn other_protocol(run: &Run) -> Option<Preset> {
     let (scenario, _) = run.session.scenario().with_protocol(about.id);
     Some(Preset {
         text: texts::instead(about.title),
-        hint: texts::promise(consistency(&here), consistency(&there), about.summary),
+        hint: texts::consistency_hint(consistency(&here), consistency(&there), about.summary),
         scenario,
     })
 }

@@ -5,13 +5,13 @@ use netsplit_texts::texts;
 pub(crate) use crate::texts::step_at;
 
 texts! {
-    COMPARING = "Comparing: B starts as a copy of A. Now change something in B";
+    COMPARING = "Comparison started. B is identical to A, so change something in B";
     now_shows(side) = "Controls and panels now show {side}";
 
     preset_hint(value, summary) = "A has {value}. {summary}";
-    instead(protocol) = "{protocol} instead";
-    promise(a, b, summary) = "A: {a}; B: {b}. {summary}";
-    preset_made(difference) = "B is now like A, except for this: {difference}";
+    instead(protocol) = "Switch to {protocol}";
+    consistency_hint(a, b, summary) = "A: {a}; B: {b}. {summary}";
+    preset_made(difference) = "B now differs from A in one way: {difference}";
 
     NOT_SHARDED = "Not sharded";
 
@@ -29,18 +29,18 @@ texts! {
     OF_NETWORK = "Network: ";
     OF_CLUSTER = "Cluster: ";
     of_link(a, b) = "Link {a}–{b}: ";
-    HAS_NO_CONTROL = "A detail that has no control";
-    ITS_OWN = "its own";
+    HAS_NO_CONTROL = "Other settings";
+    CUSTOM = "custom";
     POSITION = "position";
     position(x, y) = "{x}, {y} km";
-    WORK_VARIES = "work varies";
+    WORK_VARIES = "random service time";
     YES = "yes";
     NO = "no";
-    OPERATION_WORK = "work per operation";
+    OPERATION_WORK = "service time per operation";
     SLOW_MESSAGES = "slow messages";
     slow_messages(share, times) = "{share}, {times} times as long";
     CLOCK = "clock";
     clock(ahead, fast) = "{ahead} ns ahead, {fast} ppm fast";
     more(count) = "{count} more";
-    DONE_DURING_THE_RUN = "Done during the run";
+    DONE_DURING_THE_RUN = "Actions during the run";
 }

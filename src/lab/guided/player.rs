@@ -50,7 +50,7 @@ impl Guided {
     fn open_fetched(&mut self, workspace: &mut Workspace, slug: Option<&str>) {
         let found = self.scenes.iter().find(|scene| Some(scene.slug.as_str()) == slug).cloned();
         if slug.is_some() && found.is_none() {
-            workspace.out.notify(Tone::Plain, texts::NO_SUCH_GUIDED_RUN);
+            workspace.out.notify(Tone::Plain, texts::NO_SUCH_SCENE);
         }
         let Some(scene) = found.or(self.scenes.first().cloned()) else { return };
         let is_open = workspace.scene.slug.as_ref() == Some(&scene.slug) && self.current(workspace).is_some();
@@ -83,9 +83,9 @@ impl Guided {
             }
             Some(Err(problems)) => {
                 let problem = problems.first().map(ToString::to_string).unwrap_or_default();
-                workspace.out.notify(Tone::Bad, texts::guided_runs_unreadable(&problem));
+                workspace.out.notify(Tone::Bad, texts::scenes_unreadable(&problem));
             }
-            None => workspace.out.notify(Tone::Bad, texts::GUIDED_RUNS_NOT_LOADED),
+            None => workspace.out.notify(Tone::Bad, texts::SCENES_NOT_LOADED),
         }
         if workspace.page.route.is_chapter() && !self.scenes.is_empty() {
             self.follow_route(workspace);

@@ -3,8 +3,8 @@
 use netsplit_texts::texts;
 
 texts! {
-    NO_SUCH_GUIDED_RUN = "That guided run doesn’t exist, so here’s the first one.";
-    guided_runs_unreadable(problem) = "The guided runs can’t be read: {problem}";
-    GUIDED_RUNS_NOT_LOADED = "Could not load the guided runs. Reload the page to try again.";
-    FOLLOW_THE_BUTTONS = "In a guided run, the buttons lead the way. In the lab you can change everything.";
+    NO_SUCH_SCENE = "That scene doesn’t exist, so here’s the first one.";
+    scenes_unreadable(problem) = "The scenes can’t be read: {problem}";
+    SCENES_NOT_LOADED = "The scenes didn’t load. Reload the page to try again.";
+    FOLLOW_THE_BUTTONS = "You can’t change that during a scene. Use the scene’s buttons, or go to the lab, where you can change everything.";
 }

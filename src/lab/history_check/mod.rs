@@ -113,7 +113,7 @@ impl History {
                 self.key.clear();
                 self.model = violated().next().map(|verdict| verdict.name.clone()).unwrap_or_default();
                 let violated = violated().count();
-                let announcement = texts::history_judged(&opened.name, &opened.operations, violated);
+                let announcement = texts::history_checked(&opened.name, &opened.operations, violated);
                 self.opened = Some(opened);
                 announcement
             }

@@ -45,7 +45,7 @@ pub fn caption(workspace: &Workspace, side: Side, pointed: Option<MessageId>) ->
             cluster.history().operations.iter().filter(|operation| operation.outcome.is_success());
         let reads = succeeded.clone().filter(|operation| operation.call.kind() == CallKind::Read).count();
         let writes = units::count((succeeded.count() - reads) as u64, texts::WRITE);
-        return texts::answered_so_far(units::count(reads as u64, texts::READ), writes);
+        return texts::completed_so_far(units::count(reads as u64, texts::READ), writes);
     }
     let playing = workspace.clock.playing;
     let is_notable = |kind: EventKind| {

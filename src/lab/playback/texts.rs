@@ -3,15 +3,15 @@
 use netsplit_texts::texts;
 
 texts! {
-    RECORD_IS_FULL = "The recording has reached its size limit, so the run ends here. Go back in time or start again.";
+    RECORD_IS_FULL = "The recording has reached its size limit, so the run ends here. Rewind, or start again.";
     RUN_ENDS_HERE = "The recording has reached its size limit, so the run ends here.";
-    NOTHING_MORE = "Nothing more will happen: no message is on its way and no timer is set.";
+    NOTHING_MORE = "Nothing more will happen, because no message is in flight and no timer is set.";
     NO_MESSAGE = "No message arrived for a long time.";
-    NO_OPERATION = "No client sent a request or got an answer for a long time.";
+    NO_OPERATION = "No client sent a request or got a response for a long time.";
     START_OF_RUN = "This is the start of the run";
 
-    replaying(share) = "Replaying … {share}";
-    answered_so_far(reads, writes) = "Answered so far: {reads} and {writes}.";
+    replaying(share) = "Replaying… {share}";
+    completed_so_far(reads, writes) = "Completed so far: {reads} and {writes}.";
     READ = "read";
     WRITE = "write";
     carrying(carried) = " ({carried})";
@@ -23,8 +23,8 @@ texts! {
     NO_LATER_BOOKMARK = "There is no later bookmark";
     NO_EARLIER_BOOKMARK = "There is no earlier bookmark";
 
-    BOTH_FORKED = "From here on, both runs go their own way";
-    forked(number) = "Branch {number} starts here, and the run so far is kept";
-    too_many_branches(most) = "There can be at most {most} branches. Drop one first.";
-    branch_dropped(name) = "{name} dropped";
+    BOTH_FORKED = "Both runs were forked here";
+    forked(number) = "Branch {number} starts here. The original run is kept.";
+    too_many_branches(most) = "There can be at most {most} branches. Delete one first.";
+    branch_dropped(name) = "{name} deleted";
 }

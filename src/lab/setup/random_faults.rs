@@ -75,15 +75,15 @@ impl FaultForm {
     /// Crashes from wear use the same period and seed as the other faults.
     pub fn wear(&mut self, form: &mut Form<'_>) {
         let most = limits::SPAN.as_ms();
-        let help = texts::RUNS_FOR_HELP;
-        form.setting("plan_mtbf_ms", texts::RUNS_FOR, help)
+        let help = texts::NODE_MTTF_HELP;
+        form.setting("plan_mtbf_ms", texts::NODE_MTTF, help)
             .number(("ms", 1.0, most, 1.0, 10_000.0), &mut self.machines.mtbf);
-        form.setting("plan_mttr_ms", texts::REPAIR_TAKES, texts::REPAIR_TAKES_HELP)
+        form.setting("plan_mttr_ms", texts::NODE_MTTR, texts::MTTR_HELP)
             .number(("ms", 1.0, most, 1.0, 2_000.0), &mut self.machines.mttr);
         let unit = if self.regions.mtbf == Span::ZERO { texts::NEVER_FAILS } else { "ms" };
-        form.setting("plan_region_mtbf_ms", texts::REGION_RUNS_FOR, texts::REGION_RUNS_FOR_HELP)
+        form.setting("plan_region_mtbf_ms", texts::REGION_MTTF, texts::REGION_MTTF_HELP)
             .number((unit, 0.0, most, 1.0, 10_000.0), &mut self.regions.mtbf);
-        form.setting("plan_region_mttr_ms", texts::REGION_REPAIR_TAKES, texts::REPAIR_TAKES_HELP)
+        form.setting("plan_region_mttr_ms", texts::REGION_MTTR, texts::MTTR_HELP)
             .number(("ms", 1.0, most, 1.0, 2_000.0), &mut self.regions.mttr);
     }
 

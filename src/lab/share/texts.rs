@@ -7,29 +7,30 @@ pub(crate) use crate::texts::step_at;
 texts! {
     SHARES_THIS_RUN = "A link opens exactly this run.";
     TOO_LONG_FOR_A_LINK = "This run is too long for a link.";
-    no_link(problem) = "There is no link: {problem}.";
+    no_link(problem) = "The link can’t be created: {problem}.";
     with_changes(changes) = ", with its {changes}";
     CHANGE = "change";
     shares_run(time, changes) = "this run at {time}{changes}";
     shares_comparison(time) = "both runs side by side at {time}";
-    link_opens(what, length) = "It opens {what}. It has {length} characters.";
+    link_opens(what, length) = "The link opens {what}, and is {length} characters long.";
     COPIED = "Copied.";
     LINK_COPIED = "The link is on your clipboard.";
     SNIPPET_COPIED = "The snippet is on your clipboard.";
-    COPY_IT_YOURSELF = "Your browser won’t let this page copy. Select the text and copy it yourself.";
-    ONLY_HERE = "This address works only on this computer. To hand it out, put Netsplit on a web server (see its README) and share from there.";
+    COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the text and copy it yourself.";
+    ONLY_HERE = "This link works only on this computer. To share it, host Netsplit on a web server (see its README) and create the link there.";
 
     UNTITLED = "A Netsplit run";
 
     too_long_for_a_code(length, most) = "This link has {length} characters, but a QR code holds at most {most}. You can save the scenario as a file below and share that. Or shorten the link: fork the run (F) to drop the rest of the script, or undo changes that the class doesn’t need.";
     easy_code(squares) = "The code has {squares} squares on each side. Phones should be able to scan it from a distance of up to five times its height.";
-    dense_code(squares) = "The link is long, so the code is {squares} squares wide, and a phone has to be close to scan it. Fewer changes and a shorter note make the link shorter.";
+    dense_code(squares) = "The link is long, so the code is {squares} squares wide, and a phone has to be close to scan it. To \
+        shorten the link, make fewer changes or write a shorter note.";
 
     scenario_file(time, hash, scenario) = "# A run of Netsplit. Drop this file onto the page of the lab to open it.\n\
         # It was saved at {time}, where the run has the hash {hash}. The file opens at the start.\n{scenario}";
     reading(name) = "Reading {name}";
     nothing_changed(problem) = "{problem}. Nothing was changed.";
-    file_is_open(name) = "{name} is open, at its start.";
+    file_is_open(name) = "Opened {name} at the start of its run.";
     and_more_lines(count) = " And {count} more.";
-    file_unreadable(name, problems, more) = "{name} can’t be opened; nothing was changed. {problems}{more}";
+    file_unreadable(name, problems, more) = "{name} can’t be opened, so nothing was changed. {problems}{more}";
 }

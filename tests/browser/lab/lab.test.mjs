@@ -255,7 +255,7 @@ test('a refused clipboard still shows the link', async () => {
     },
   });
   await control(page, 'share').click();
-  await page.getByText('won’t let this page copy').first().waitFor();
+  await page.getByText('blocked access to the clipboard').first().waitFor();
   assert.match(await control(page, 'link').inputValue(), /#\/lab\/3\./);
   await closePage(page);
 });

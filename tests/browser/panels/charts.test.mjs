@@ -177,7 +177,7 @@ test('the panel’s charts are read and select, and the panel is no taller for i
     const one = page.locator(`#panel [data-chart="${name}"] > svg`);
     await one.focus();
     await page.keyboard.press('ArrowRight');
-    await page.waitForFunction((name) => document.querySelector(`#panel [data-chart="${name}"] > svg`).getAttribute('aria-valuetext') !== 'none chosen', name);
+    await page.waitForFunction((name) => document.querySelector(`#panel [data-chart="${name}"] > svg`).getAttribute('aria-valuetext') !== 'nothing selected', name);
     assert.match(await one.getAttribute('aria-valuetext'), /\d/, name);
   }
   for (const table of ['latency-numbers', 'time-to-visible-numbers']) {

@@ -9,9 +9,9 @@ import { centre, control, drag, menuOf, netsplit, openTool, play, playUntil, run
 
 const site = useSite();
 
-const RING = 'A fifth node joins: the ring';
+const RING = 'A fifth node joins: hash ring';
 const BLOCKS = 'Shard and replicate: A, B and C';
-const RANGE = 'Range or hash';
+const RANGE = 'Range or hash sharding';
 
 /** A screen that shows the stage and the whole panel, so that a drag needs no scrolling on the way. */
 const TALL = { viewport: { width: 1280, height: 2000 } };
@@ -254,7 +254,7 @@ test('nodes are dragged into the cluster and out of it, but the one that keeps t
   await playWhile(page, () => document.querySelector('[data-inside="true"] [data-card="n2"] [data-copy="serving"]'));
   const before = await run(page);
   await dragTo(page, grip(page, 'n1'), zone(page, false));
-  await notice(page, /n1 keeps the shard map/);
+  await notice(page, /n1 manages the shard map/);
   assert.equal((await run(page)).hash, before.hash);
   assert.equal((await split(page)).inside.includes('n1'), true);
   assertClean(page);

@@ -102,6 +102,6 @@ test('what the browser refuses to copy is not said to be copied, and can be copi
 
   await page.goto('http://netsplit.test/lab.html');
   await control(page, 'share').click();
-  await page.getByText('won’t let this page copy').first().waitFor();
+  await page.getByText('blocked access to the clipboard').first().waitFor();
   await closePage(page);
 });

@@ -81,7 +81,7 @@ test('a scenario goes out as a file and comes in by choice and by drop', async (
   const complaint = page.locator('[data-notice="bad"]');
   await complaint.waitFor({ timeout: 30_000 });
   const words = await complaint.textContent();
-  for (const part of ['bad.toml can’t be opened; nothing was changed', 'line 13: nodes[2].x_km', 'found "far"']) {
+  for (const part of ['bad.toml can’t be opened, so nothing was changed', 'line 13: nodes[2].x_km', 'found "far"']) {
     assert.ok(words.includes(part), words);
   }
   assert.deepEqual(await run(page), before);
@@ -173,7 +173,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   const student = await open(locked);
   await settled(student);
   assert.equal((await run(student)).hash, hash, 'locks change nothing about the run');
-  assert.ok((await student.locator('[data-locked]').textContent()).includes('time travel'));
+  assert.ok((await student.locator('[data-locked]').textContent()).includes('rewinding'));
   await openSettings(student);
   for (const name of ['time', 'start', 'acks', 'add-faults']) {
     assert.ok(await control(student, name).isDisabled(), name);
@@ -186,7 +186,7 @@ test('what the instructor locked can not be touched, and a copy unlocked can', a
   assert.deepEqual(await centre(node), from);
   await menuOf(student, 'n1');
   const crash = student.locator('.menu [data-action="crash"]');
-  assert.ok(await crash.isDisabled() && (await crash.textContent()).includes('Locked by the maker'));
+  assert.ok(await crash.isDisabled() && (await crash.textContent()).includes('Locked by the person'));
   await student.keyboard.press('Escape');
   await student.waitForSelector('.menu', { state: 'detached' });
   // The focus goes back to the node at the next frame.

@@ -69,7 +69,7 @@ test('a task is set in three presses, and eighty answers are marked in one paste
   const link = await control(page, 'task-link').inputValue();
   await control(page, 'task-guess').click();
   const tokens = await solve(link);
-  await page.getByText('It can be solved:').waitFor();
+  await page.getByText('It’s solvable:').waitFor();
   const answers = [...tokens, tokens[0].replace(':s0:', ':friend:')].join('\n');
   await control(page, 'answers').fill(answers);
   await page.waitForSelector('[data-marked]');

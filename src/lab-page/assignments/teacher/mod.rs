@@ -44,7 +44,7 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
     });
     html! {
         <div class="task">
-            <textarea rows="3" data-control="task-words" aria-label={texts::YOUR_TASK} maxlength={WORDS.0.to_string()} value={words.clone()}
+            <textarea rows="3" data-control="task-words" aria-label={texts::ASSIGNMENT} maxlength={WORDS.0.to_string()} value={words.clone()}
                 oninput={handle.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
             { goals(lab) }
             <details data-control="task-goals">
@@ -56,14 +56,14 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
             { guesses(lab.assignments.batch(Batch::Guesses), wanted.len(), handle) }
             { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
             if let Some(warning) = local_address_warning(&lab.page().base) { <p class="small">{ warning }</p> }
-            <h3>{ texts::MARK_THE_ANSWERS }</h3>
-            <textarea rows="2" data-control="answers" aria-label={texts::PASTE_ANSWERS} placeholder={texts::PASTE_ANSWERS} value=""
+            <h3>{ texts::GRADING }</h3>
+            <textarea rows="2" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
                 oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
             <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
             // Above the marks, because a long list of them would push it out of sight.
             { ungraded(&lab.assignments, handle) }
             { marks(lab.assignments.batch(Batch::Answers), handle) }
-            <p>{ link("task-leave", texts::LEAVE_THE_TASK, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
+            <p>{ link("task-leave", texts::CLOSE_ASSIGNMENT, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
         </div>
     }
 }
@@ -125,7 +125,7 @@ fn ungraded(assignments: &Assignments, handle: &Handle) -> Html {
             <h3>{ texts::NOT_GRADED }</h3>
             <ul data-control="ungraded">{ for assignments.ungraded().iter().map(|why| html! { <li>{ why.clone() }</li> }) }</ul>
             // Otherwise this button is beside the marks.
-            if assignments.batch(Batch::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_MARKS, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }</p> }
+            if assignments.batch(Batch::Answers).of == 0 { <p>{ press("marks-clear", texts::CLEAR_GRADES, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }</p> }
         }
     }
 }
@@ -142,10 +142,10 @@ fn marks(Marks { marks, of, .. }: &Marks, handle: &Handle) -> Html {
         }
     };
     html! {
-        if marks.len() < *of { <p role="status">{ texts::marked_so_far(marks.len(), of) }</p> } else if *of > 0 {
+        if marks.len() < *of { <p role="status">{ texts::graded_so_far(marks.len(), of) }</p> } else if *of > 0 {
             <h3 data-marked={of.to_string()}>{ texts::solved_it(solved, of) }</h3>
-            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, handle.press(|lab, _| lab.assignments.save_marks(&mut lab.workspace.out))) }{ press("marks-clear", texts::CLEAR_MARKS, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }
-                if solved > 0 { { press("marks-show", texts::SHOW_NEXT_TIME, handle.press(|lab, _| lab.present_solutions())) } }</p>
+            <p class="exports">{ press("marks-csv", texts::FOR_THE_GRADEBOOK, handle.press(|lab, _| lab.assignments.save_marks(&mut lab.workspace.out))) }{ press("marks-clear", texts::CLEAR_GRADES, handle.press(|lab, _| lab.assignments.clear_answers(&mut lab.workspace.out))) }
+                if solved > 0 { { press("marks-show", texts::PRESENT_SOLUTIONS, handle.press(|lab, _| lab.present_solutions())) } }</p>
             <ul>{ for by_way(marks).into_iter().map(way) }</ul>
         }
     }

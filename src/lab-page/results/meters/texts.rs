@@ -4,8 +4,8 @@ use netsplit_texts::texts;
 
 texts! {
     METERS = "Meters";
-    FLAGS = "Recent gestures, faults and elections";
-    FLAGS_APPEAR_HERE = "Moves, cuts and elections appear here.";
+    FLAGS = "Recent changes, faults and elections";
+    FLAGS_APPEAR_HERE = "Moves, faults and elections appear here.";
     SWAP = "Switch between writes and reads";
     SO_FAR = " so far";
     WHY = "Why?";

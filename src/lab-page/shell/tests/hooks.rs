@@ -86,7 +86,7 @@ fn zones(split: &str) -> [Vec<&str>; 2] {
 
 #[test]
 fn a_fifth_node_joins_the_ring_under_load_and_gets_about_a_fifth_of_the_keys() {
-    let mut lab = open("A fifth node joins: the ring");
+    let mut lab = open("A fifth node joins: hash ring");
     play(&mut lab, 150);
     let before = html(&mut lab, "split");
     assert_eq!(zones(&before), [vec!["n1", "n2", "n3", "n4"], vec!["n5"]]);
@@ -213,7 +213,7 @@ fn ask(lab: &mut Lab, kind: &str) -> ((String, u32, u32, u32), String) {
 
 #[test]
 fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
-    let mut lab = open("A fifth node joins: the ring");
+    let mut lab = open("A fifth node joins: hash ring");
     // Before the client itself gives up.
     lab.apply(|lab| {
         lab.setup.enter(&mut lab.workspace, Side::A, "partitioning.deadline_ms", &Entry::Number(100.0), true);

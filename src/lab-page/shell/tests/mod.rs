@@ -444,7 +444,7 @@ fn every_control_menu_and_selected_thing_is_drawn() {
             keep("menu", &format!("{name}-{target:?}"), &html);
             // Locked settings are disabled and say why, and a locked node can't be moved.
             let locked = lab.run(Side::A).is_locked(Lock::Faults);
-            assert_eq!(html.contains("Locked by the maker"), locked, "{name}: {html}");
+            assert_eq!(html.contains("Locked by the person"), locked, "{name}: {html}");
             assert!(!locked || !html.contains("data-place"), "{html}");
             lab.workspace.page.panel = Some(Panel::NODE_STATE);
             for open in [true, false] {

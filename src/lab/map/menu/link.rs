@@ -18,7 +18,7 @@ impl Map<'_> {
     pub(super) fn link_menu(&self, a: Endpoint, b: Endpoint) -> Menu {
         let ([from, to], link) = (self.end_names(a, b), self.cable(a, b));
         let is_cable = self.is_cable(a, b);
-        let mut menu = Menu::new(if is_cable { texts::cable(from, to) } else { texts::link(from, to) });
+        let mut menu = Menu::new(if is_cable { texts::site_link(from, to) } else { texts::link(from, to) });
         let each = |what: &dyn Fn(Endpoint, Endpoint) -> Action| Command::All(self.for_cable(a, b, what));
         let cut = link.map_or(Cut::No, |link| Cut::of(*self, &link));
         if cut != Cut::No {
@@ -51,7 +51,7 @@ impl Map<'_> {
             let (quality, network) =
                 (menu.group("quality", texts::QUALITY, fields), self.run.scenario_now().network);
             if link.quality != network {
-                quality.now = texts::ITS_OWN.to_owned();
+                quality.now = texts::CUSTOM.to_owned();
                 let reset = each(&|a, b| Action::SetLink(a, b, network));
                 quality.item("as-network", texts::AS_NETWORK, texts::AS_NETWORK_HINT, reset);
             }
@@ -86,7 +86,7 @@ impl Map<'_> {
         menu.item("drop", texts::DROP, texts::DROP_HINT, Action::DropMessage(id));
         menu.item("duplicate", texts::DUPLICATE, texts::DUPLICATE_HINT, Action::DuplicateMessage(id));
         let names = &self.run.names;
-        menu.fact(texts::WAY, texts::from_to(names.endpoint(flight.from), names.endpoint(flight.to)));
+        menu.fact(texts::ROUTE, texts::from_to(names.endpoint(flight.from), names.endpoint(flight.to)));
         let carried = self.run.carried(flight);
         if !carried.is_empty() {
             menu.fact(texts::CARRIES, carried);

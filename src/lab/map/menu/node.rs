@@ -34,7 +34,7 @@ impl Map<'_> {
         if let Some(term) = node.replica.term {
             menu.fact(self.run.term_word(), term.to_string());
         }
-        menu.fact(texts::AT_WORK, units::percent(node.utilisation));
+        menu.fact(texts::UTILISATION, units::percent(node.utilisation));
         menu.fact(texts::WAITING, units::count(node.queue as u64, texts::MESSAGE));
         let holds = self.run.session.scenario().nodes.get(id.index()).map_or(0, |node| node.holds);
         if holds > 0 {
@@ -114,7 +114,7 @@ impl Map<'_> {
         if let Some(node) = scenario.nodes.get(id.index()) {
             let may_wait = controls::may_wait(scenario, id);
             let own = |form: &mut Form<'_>| controls::node(&mut node.clone(), may_wait, form);
-            let hardware = menu.group("machine", texts::MACHINE, list(AppliesFrom::Start, own));
+            let hardware = menu.group("machine", texts::HARDWARE, list(AppliesFrom::Start, own));
             self.region(node.region, hardware);
         }
         menu.groups.retain(|group| !group.items.is_empty() || !group.fields.is_empty());
@@ -162,6 +162,6 @@ fn lie_title(lie: Lie) -> &'static str {
     match lie {
         Lie::WrongValues => texts::WRONG_VALUES,
         Lie::TwoFaced => texts::TWO_FACED,
-        Lie::EmptyPromises => texts::EMPTY_PROMISES,
+        Lie::EmptyPromises => texts::FALSE_ACKS,
     }
 }

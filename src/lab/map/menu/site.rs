@@ -40,16 +40,11 @@ impl Map<'_> {
         let count = |nodes: &[NodeId]| units::count(nodes.len() as u64, texts::NODE);
         if !up.is_empty() {
             let hint = texts::crash_region_hint(count(&up));
-            menu.item("lose-site", texts::lose_site(name), hint, site_action(Together::Lose));
+            menu.item("lose-site", texts::crash_site(name), hint, site_action(Together::Lose));
         }
         if !down.is_empty() {
             let hint = texts::restart_region_hint(count(&down));
-            menu.item(
-                "bring-site-back",
-                texts::bring_site_back(name),
-                hint,
-                site_action(Together::BringBack),
-            );
+            menu.item("bring-site-back", texts::restart_site(name), hint, site_action(Together::BringBack));
         }
         menu.item("add-node", texts::ADD_NODE, texts::FROM_THE_START, Command::AddNode(site));
         menu.item("go-inside", texts::GO_INSIDE, texts::GO_INSIDE_HINT, Command::GoInside(site));
@@ -85,11 +80,11 @@ impl Map<'_> {
         let network = self.run.scenario_now().network;
         let set = |stretch| Action::SetNetwork(LinkQuality { stretch, ..network });
         if network.stretch > 1.0 {
-            let hint = texts::straight_cables_hint(network.stretch);
-            Item::new("straight-cables", texts::STRAIGHT_CABLES, hint, set(1.0))
+            let hint = texts::minimum_delays_hint(network.stretch);
+            Item::new("straight-cables", texts::MINIMUM_DELAYS, hint, set(1.0))
         } else {
-            let hint = texts::realistic_cables_hint(TYPICAL_STRETCH);
-            Item::new("realistic-cables", texts::REALISTIC_CABLES, hint, set(TYPICAL_STRETCH))
+            let hint = texts::realistic_delays_hint(TYPICAL_STRETCH);
+            Item::new("realistic-cables", texts::REALISTIC_DELAYS, hint, set(TYPICAL_STRETCH))
         }
     }
 

@@ -144,7 +144,7 @@ impl Present {
     pub(crate) fn tick(&mut self, workspace: &mut Workspace) {
         let now_ms = workspace.clock.clock_ms;
         if self.showing.bets_until_ms.take_if(|until| *until <= now_ms).is_some() {
-            workspace.out.announce(texts::PLACE_YOUR_BETS);
+            workspace.out.announce(texts::ASK_FOR_PREDICTIONS);
         }
         if !self.on || self.showing.stops.is_empty() {
             return;

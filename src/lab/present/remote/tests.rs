@@ -147,7 +147,7 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
             .out
             .notices()
             .last()
-            .is_some_and(|notice| notice.text.contains("can’t be put on the list"))
+            .is_some_and(|notice| notice.text.contains("can’t be added to the list"))
     );
 }
 

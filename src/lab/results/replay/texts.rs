@@ -14,5 +14,5 @@ texts! {
     OVERWRITTEN_WRITE = "overwritten write";
     STALE_READ = "stale read";
     UNSERVED_REQUEST = "unserved request";
-    WAS_RESET = "The faults are cleared, and the run starts again. The browser’s Back button returns to the old run.";
+    WAS_RESET = "The faults are cleared, and the run starts again. Your browser’s Back button returns to the previous run.";
 }

@@ -73,14 +73,14 @@ texts! {
     SYNCHRONOUS = "The primary waits for backups before it acknowledges a write.";
 
     // The seat
-    is_free(seat) = "Nobody has bought {seat} yet. Click a person, then “Buy”.";
+    is_free(seat) = "No one has bought {seat} yet. Click a person, then “Buy”.";
     has_bought(name, seat, took) = "{name} has bought {seat}, after waiting {took}.";
     have_bought(names, seat) = "{names} were each sold {seat}.";
-    waits(name) = "{name} is waiting for an answer.";
+    waits(name) = "{name} is waiting for a response.";
     got_no_ticket(name) = "{name} got no ticket: the shop couldn’t confirm the sale.";
     went_through(name) = "A shop has recorded the sale to {name} anyway. Not hearing back doesn’t mean that the sale failed.";
     SHOPS_DISAGREE = "Each shop has sold the same seat to a different buyer. Who keeps it once they compare their lists?";
     has_not_heard(shop) = "{shop} hasn’t heard yet: there the seat is still free. Try buying it there.";
     shops_agree(name) = "The shops agree: the seat is {name}’s.";
-    loses(name, winner) = "{name} has a ticket and no seat. These shops keep whichever sale is newer, here {winner}’s, and nobody told {name}.";
+    loses(name, winner) = "{name} has a ticket but no seat, and doesn’t know it. The shops kept the newer sale, which was {winner}’s.";
 }

@@ -13,16 +13,16 @@ pub fn network(link: &mut LinkQuality, form: &mut Form<'_>) {
 }
 
 pub fn speed(slow: &mut u32, form: &mut Form<'_>) {
-    form.setting("slow", texts::SLOWER_BY, texts::SLOWER_BY_HELP)
+    form.setting("slow", texts::SLOWDOWN, texts::SLOWDOWN_HELP)
         .number(("×", 1.0, f64::from(limits::SLOW), 1.0, 50.0), slow);
 }
 
 pub fn clock(ahead_ns: &mut i64, drift_ppm: &mut i32, form: &mut Form<'_>) {
     let (most_ms, most_ppm) = (limits::SPAN.as_ms(), f64::from(limits::DRIFT_PPM));
     let mut ahead_ms = libm::round(*ahead_ns as f64 / 1e3) / 1e3;
-    let help = texts::AHEAD_BY_HELP;
+    let help = texts::CLOCK_OFFSET_HELP;
     let scale = ("ms", -most_ms, most_ms, 1.0, -most_ms);
-    if form.setting("skew_ms", texts::AHEAD_BY, help).number(scale, &mut ahead_ms) {
+    if form.setting("skew_ms", texts::CLOCK_OFFSET, help).number(scale, &mut ahead_ms) {
         *ahead_ns = libm::round(ahead_ms * 1e6) as i64;
     }
     let help = texts::DRIFT_HELP;

@@ -23,7 +23,7 @@ texts! {
     IN_ONE_CITY_EXPLAINED = "Latency is lowest, but one local outage can take down every node.";
     IN_ONE_CITY_SYSTEM = "a regional Spanner instance";
     ACROSS_EUROPE = "across Europe";
-    ACROSS_EUROPE_EXPLAINED = "Frankfurt, Paris and London fail separately, and are only milliseconds apart.";
+    ACROSS_EUROPE_EXPLAINED = "Frankfurt, Paris and London fail independently, but are only milliseconds apart.";
     ACROSS_EUROPE_SYSTEM = "a multi-region Spanner instance";
     ON_THREE_CONTINENTS = "on three continents";
     ON_THREE_CONTINENTS_EXPLAINED = "Ashburn, London and Tokyo. Waiting for another site means crossing an ocean or a continent.";
@@ -61,16 +61,17 @@ texts! {
     BOUNDED_EXPLAINED = "A hash ring on which a full node passes keys on to the next node.";
     BOUNDED_SYSTEM = "HAProxy’s hash-balance-factor";
     ROUND_ROBIN = "round-robin sharding";
-    ROUND_ROBIN_EXPLAINED = "Keys are dealt to the nodes in turn. That is even, but a new node moves most keys.";
+    ROUND_ROBIN_EXPLAINED = "Keys are assigned to the nodes in turn. That spreads them evenly, but a new node moves most keys.";
     ROUND_ROBIN_SYSTEM = "round-robin tables in Azure Synapse";
     DIRECTORY = "directory sharding";
     DIRECTORY_EXPLAINED = "A lookup table says where each key is. You edit it in the Shards panel.";
     DIRECTORY_SYSTEM = "the Google File System’s master";
     ONE_SHARD = "a single shard";
-    ONE_SHARD_EXPLAINED = "One shard has all keys. Nodes that aren’t its replicas only forward requests.";
+    ONE_SHARD_EXPLAINED = "One shard holds all keys. Nodes that aren’t its replicas only forward requests.";
     SHARD_PER_NODE = "one shard per node";
     SHARD_PER_NODE_EXPLAINED = "Two-phase commit already gives each node its own keys. To use a sharding scheme, choose a replication protocol first.";
-    CANNOT_SHARD = "With sharding, a client relies on the one node that it asks, and a Byzantine node could lie. To use sharding, choose another protocol first.";
+    CANNOT_SHARD = "With sharding, a client trusts the one node that it contacts, but a Byzantine node could lie. To use \
+        sharding, choose another protocol first.";
     keys_on(nodes) = "each key on {nodes}";
     KEYS_ON_EXPLAINED = "The quorum protocol places each key on N of the nodes, using its own hash ring.";
 }

@@ -144,7 +144,7 @@ fn the_first_buyer_loses_the_seat_unless_every_replica_must_respond() {
     lab.toggle_link(n(1), n(2));
     play_on(&mut lab, 2_000);
     assert!(
-        said(&mut lab).contains("the seat is Ada’s. Chie has a ticket and no seat"),
+        said(&mut lab).contains("the seat is Ada’s. Chie has a ticket but no seat"),
         "{}",
         said(&mut lab)
     );

@@ -51,7 +51,7 @@ fn measured(lab: &Lab) -> Sharding {
 }
 
 const FIGURE: &str = "Shard and replicate: A, B and C";
-const RING: &str = "A fifth node joins: the ring";
+const RING: &str = "A fifth node joins: hash ring";
 
 #[test]
 fn only_a_sharded_run_has_shards_to_show() {
@@ -175,13 +175,17 @@ fn without_the_keeper_of_the_map_nothing_is_even_asked() {
     lab.set_membership(NodeId(4), true);
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Crash(..))]));
     assert!(
-        lab.workspace.out.notices().last().is_some_and(|notice| notice.text.contains("keeps the shard map"))
+        lab.workspace
+            .out
+            .notices()
+            .last()
+            .is_some_and(|notice| notice.text.contains("manages the shard map"))
     );
 }
 
 #[test]
 fn a_split_point_is_dragged_nudged_and_put_into_force() {
-    let mut lab = open("Range or hash");
+    let mut lab = open("Range or hash sharding");
     play(&mut lab, 300);
     let from = split(&lab).shards[1].first;
     let to = Key(from.0 - 5);
@@ -269,7 +273,7 @@ fn pointing_lights_the_stage_and_the_panel() {
 
 #[test]
 fn a_query_is_asked_and_told_in_words() {
-    let mut lab = open("Range or hash");
+    let mut lab = open("Range or hash sharding");
     play(&mut lab, 300);
     lab.act_by_menu(Action::Ask(ClientId(0), Many::All));
     assert!(matches!(script(&lab)[..], [StepAction::Do(Action::Ask(_, Many::All))]));
