@@ -78,7 +78,7 @@ fn locks_are_listed_with_a_way_to_unlock() {
     let hash = card(&lab).address.split_once('#').expect("it has a fragment").1.to_owned();
     let (lab, html) = picture(page(&hash), "locked");
     keep("locked", "time", &html);
-    assert!(html.contains("moving nodes and clients; and time travel."), "{html}");
+    assert!(html.contains("moving nodes and clients; and rewinding."), "{html}");
     let way = html.split_once("href=\"").expect("a way out").1.split_once('"').expect("it ends").0;
     let free = page(way);
     assert_eq!(free.run(Side::A).session.hash(), lab.run(Side::A).session.hash());
@@ -124,7 +124,7 @@ fn pictures_and_tables_are_saved_under_the_name_of_the_run() {
     };
     assert_eq!(
         name(|lab| lab.save_map(Side::A, "svg", picture::svg)),
-        "netsplit-answer-first-copy-later.svg"
+        "netsplit-asynchronous-replication.svg"
     );
     assert_eq!(
         name(|lab| pictures::save_diagram(
@@ -133,7 +133,7 @@ fn pictures_and_tables_are_saved_under_the_name_of_the_run() {
             &mut lab.views[Side::A].spacetime,
             "png"
         )),
-        "netsplit-answer-first-copy-later-space-time.png"
+        "netsplit-asynchronous-replication-space-time.png"
     );
     let effects = shared().dispatch(To::A, &|lab, _| {
         netsplit_lab::share::files::save_csv(

@@ -12,7 +12,7 @@ texts! {
     action(did) = "action: {did}";
     MESSAGE_HELD = "message held";
     MESSAGE_RELEASED = "message released";
-    messages_cleared(until) = "Most messages before {until} were dropped from the recording to save memory. Rewind to see them again.";
+    messages_cleared(until) = "Most messages before {until} were cleared from the recording to save memory. Rewind to see them again.";
 
     message_from_to(kind, from, to) = "{kind} from {from} to {to}";
     value_of(key) = "a value of {key}";

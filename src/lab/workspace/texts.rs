@@ -35,7 +35,7 @@ texts! {
     LOCKS_FAULTS = "cutting links, crashes and other faults";
     LOCKS_WORKLOAD = "changing the workload";
     LOCKS_PROTOCOL = "changing the protocol, its parameters and the network";
-    LOCKS_TIME = "rewinding and jumping in time";
+    LOCKS_TIME = "rewinding";
     is_locked(what) = "The person who shared this link has locked {what}. To remove the locks, choose “Open an unlocked copy”.";
 
     BOTH = "both";

@@ -63,7 +63,7 @@ fn a_message_is_pressed_held_and_released() {
     assert_eq!(lab.maps[Side::A].menu(), Some(Target::Message(message)));
     let names: Vec<_> = menu.items.iter().map(|item| item.name).collect();
     assert_eq!(names, ["hold", "drop", "duplicate"]);
-    assert!(menu.facts.iter().any(|(name, value)| name == "way" && value.contains(" to ")), "{menu:?}");
+    assert!(menu.facts.iter().any(|(name, value)| name == "route" && value.contains(" to ")), "{menu:?}");
     press_item(&mut lab, "hold", 0);
     assert!(lab.workspace.clock.playing, "and the run goes on when the menu has closed");
     assert_eq!(flight_is_held(&lab, message), Some(true));
