@@ -17,7 +17,7 @@ use crate::widgets::tables::head;
 pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &mut *handle.write();
     let Some(titles) = lab.side_titles() else {
-        return html! { <p class="nothing">{ texts::PRESS_COMPARE }</p> };
+        return html! { <p class="nothing">{ texts::NO_SECOND_RUN }</p> };
     };
     let table = compare::table(&mut lab.workspace.runs, lab.percentiles.quantity());
 

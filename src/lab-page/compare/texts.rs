@@ -7,7 +7,7 @@ pub(crate) use crate::widgets::texts::{FIGURE, FIGURES, PROMISE};
 
 texts! {
     OVER_THE_WHOLE_RUN = "Over the whole run:";
-    PRESS_COMPARE = "Press Compare below the stage to add a second run.";
+    NO_SECOND_RUN = "There is no second run yet.";
     PROMISES_AND_FIGURES = "Guarantees and metrics";
     SHOWN = "Show ";
     CHANGE_ONE_THING = "Change one thing in B";

@@ -53,20 +53,24 @@ fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
     };
     let version = view.sharding.map.version;
     html! {
-        <div class="split" data-map-version={version.to_string()} data-space={shape}
+        <div class="split columns" data-map-version={version.to_string()} data-space={shape}
             onpointerdown={drag_handler(drag::down)} onpointermove={drag_handler(drag::moved)} onpointerup={drag_handler(drag::up)}
             onpointercancel={drag_handler(drag::cancel)} ondblclick={handle.listen(drag::cut)}>
-            <p class="split-head"><b>{ about.title }</b><span class="unit">{ texts::map_version(version) }</span></p>
-            if view.space.shape == Shape::Ring { { view.ring() } } else { { view.bar() } }
-            <p class="small">{ caption }</p>
-            { key_space::heat(view.load.most) }
-            <CheckList handle={handle.clone()} brief=true />
-            if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
-            { for view.sharding.shards.iter().filter(|shard| view.sharding.is_chosen(shard)).map(|shard| view.card(shard)) }
-            { view.nodes() }
-            { view.moves() }
-            { metrics::table(lab) }
-            { queries::list(lab, handle) }
+            <div>
+                <p class="split-head"><b>{ about.title }</b><span class="unit">{ texts::map_version(version) }</span></p>
+                if view.space.shape == Shape::Ring { { view.ring() } } else { { view.bar() } }
+                <p class="small">{ caption }</p>
+                { key_space::heat(view.load.most) }
+                { for view.sharding.shards.iter().filter(|shard| view.sharding.is_chosen(shard)).map(|shard| view.card(shard)) }
+                <CheckList handle={handle.clone()} brief=true />
+                { queries::list(lab, handle) }
+            </div>
+            <div>
+                if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
+                { view.nodes() }
+                { view.moves() }
+                { metrics::table(lab) }
+            </div>
             <div class="ghost" aria-hidden="true" hidden=true></div>
         </div>
     }

@@ -123,7 +123,7 @@ impl Announcer {
         {
             if !before.contains(name) {
                 let title = netsplit_checkers::title(name).unwrap_or(name);
-                self.sentences.insert(0, texts::is_broken(title, result.sentence()));
+                self.sentences.insert(0, texts::is_violated(title, result.sentence()));
             }
             self.violated.push(name);
         }

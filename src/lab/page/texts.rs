@@ -8,13 +8,13 @@ texts! {
     IMPOSSIBLE = "That can’t be done";
     and_more_problems(count) = " (and {count} more)";
 
-    TELL_OWN = "only what I do";
-    TELL_REMARKABLE = "also what goes wrong";
-    TELL_OPERATIONS = "also every operation";
+    TELL_OWN = "only my actions";
+    TELL_REMARKABLE = "my actions and any problems";
+    TELL_OPERATIONS = "all of those, and every operation";
     TELL_EVERYTHING = "every event";
     more(count) = "and {count} more";
-    is_broken(promise, how) = "{promise} is broken: {how}";
+    is_violated(promise, how) = "{promise} is violated: {how}";
     PAUSED = "paused";
-    times_slower(times) = "{times} × slow";
-    lies(how) = "lies: {how}";
+    times_slower(times) = "{times}× slower";
+    lies(how) = "Byzantine: {how}";
 }

@@ -43,27 +43,31 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
         read(handle, &file, limits::TEXT_BYTES, |lab, _, name, text| lab.open_file(name, text));
     });
     html! {
-        <div class="task">
-            <textarea rows="3" data-control="task-words" aria-label={texts::ASSIGNMENT} maxlength={WORDS.0.to_string()} value={words.clone()}
-                oninput={handle.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
-            { goals(lab) }
-            <details data-control="task-goals">
-                <summary>{ texts::CHANGE_GOALS }</summary>
-                <p class="exports">{ texts::STUDENTS_MAY_CHANGE }{ for Part::ALL.map(part) }</p>
-                { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, handle)) }
-                if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, handle.press(|lab, _| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals.push(Goal::default())))) } }
-            </details>
-            { guesses(lab.assignments.batch(Batch::Guesses), wanted.len(), handle) }
-            { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
-            if let Some(warning) = local_address_warning(&lab.page().base) { <p class="small">{ warning }</p> }
-            <h3>{ texts::GRADING }</h3>
-            <textarea rows="2" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
-                oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
-            <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
-            // Above the marks, because a long list of them would push it out of sight.
-            { ungraded(&lab.assignments, handle) }
-            { marks(lab.assignments.batch(Batch::Answers), handle) }
-            <p>{ link("task-leave", texts::CLOSE_ASSIGNMENT, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
+        <div class="columns">
+            <div class="task">
+                <textarea rows="3" data-control="task-words" aria-label={texts::ASSIGNMENT} maxlength={WORDS.0.to_string()} value={words.clone()}
+                    oninput={handle.enter(|lab, _, words| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.words.clone_from(&words)))} />
+                { goals(lab) }
+                <details data-control="task-goals">
+                    <summary>{ texts::CHANGE_GOALS }</summary>
+                    <p class="exports">{ texts::STUDENTS_MAY_CHANGE }{ for Part::ALL.map(part) }</p>
+                    { for wanted.iter().enumerate().map(|(place, one)| goal(place, one, handle)) }
+                    if wanted.len() < GOALS { { press("goal-add", texts::ADD_A_GOAL, handle.press(|lab, _| lab.assignments.change_terms(&mut lab.workspace, &|terms| terms.goals.push(Goal::default())))) } }
+                </details>
+                { guesses(lab.assignments.batch(Batch::Guesses), wanted.len(), handle) }
+            </div>
+            <div class="task">
+                { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
+                if let Some(warning) = local_address_warning(&lab.page().base) { <p class="small">{ warning }</p> }
+                <h3>{ texts::GRADING }</h3>
+                <textarea rows="2" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
+                    oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
+                <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
+                // Above the marks, because a long list of them would push it out of sight.
+                { ungraded(&lab.assignments, handle) }
+                { marks(lab.assignments.batch(Batch::Answers), handle) }
+                <p>{ link("task-leave", texts::CLOSE_ASSIGNMENT, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
+            </div>
         </div>
     }
 }
