@@ -115,7 +115,7 @@ impl Hunt {
         let is_silent = start.clients.iter().all(|client| client.pace == Pace::Silent);
         let wakes = |step: &Step| matches!(step.action, StepAction::Do(Action::SetPace(..)));
         if is_silent && !start.script.iter().any(|step| asks(step) || wakes(step)) {
-            return Err(texts::NOBODY_ASKS.to_owned());
+            return Err(texts::NO_REQUESTS.to_owned());
         }
         let promises = promises(&session, &quarry)?;
         let means = means::allowed(&session, &quarry)?;
@@ -191,12 +191,12 @@ fn promises(session: &Session, quarry: &Quarry) -> Result<Vec<&'static str>, Str
         |name: &&str| if quarry.within_contract { in_this_run(name).0 } else { of_settings(name).0 };
     let promised: Vec<&str> = names.clone().filter(is_promised).collect();
     let known = |asked: &String| match names.clone().find(|name| name == asked) {
-        None => Err(texts::no_such_promise(asked, names.clone().collect::<Vec<_>>().join(", "))),
-        Some(name) if quarry.within_contract && !promised.contains(&name) => Err(texts::not_promised(name)),
+        None => Err(texts::no_such_guarantee(asked, names.clone().collect::<Vec<_>>().join(", "))),
+        Some(name) if quarry.within_contract && !promised.contains(&name) => Err(texts::not_guaranteed(name)),
         Some(name) => Ok(name),
     };
     match &quarry.promises[..] {
-        [] if promised.is_empty() => Err(texts::NO_PROMISES.to_owned()),
+        [] if promised.is_empty() => Err(texts::NO_GUARANTEES.to_owned()),
         [] => Ok(promised),
         asked => asked.iter().map(known).collect(),
     }

@@ -38,7 +38,7 @@ impl Hunt {
             catch.steps.iter().map(|(step, _)| (step.at.0, words(&session, &step.action))).collect();
         let done = steps.iter().map(|(_, words)| &**words).collect::<Vec<_>>().join(texts::THEN);
         let says = match steps.len() {
-            0 => texts::NO_STEP.to_owned(),
+            0 => texts::NO_FAULT_NEEDED.to_owned(),
             1 => texts::one_step(done),
             count => texts::steps(
                 texts::NUMBERS.get(count - 2).map_or(count.to_string(), |word| (*word).to_owned()),
@@ -48,7 +48,7 @@ impl Hunt {
         let short = |text: &str, most| text.chars().take(most).collect::<String>();
         let mut bookmarks: Vec<Bookmark> = Vec::new();
         let captions =
-            catch.steps.iter().zip(&steps).map(|((step, _), (_, words))| (step.at, texts::the_hunt(words)));
+            catch.steps.iter().zip(&steps).map(|((step, _), (_, words))| (step.at, texts::bookmark(words)));
         for (at, caption) in captions.chain([(catch.until, witness.sentence.clone())]).take(limits::BOOKMARKS)
         {
             bookmarks.retain(|bookmark| bookmark.at < at);
@@ -75,11 +75,16 @@ impl Hunt {
 
     pub(super) fn held(&self, tally: &Tally) -> Answer {
         let runs = |count: u32| units::count(count.into(), texts::RUN);
-        let says = if tally.held == 0 { texts::CANT_TELL.to_owned() } else { texts::held(runs(tally.held)) };
+        let says = if tally.held == 0 {
+            texts::INCONCLUSIVE.to_owned()
+        } else {
+            texts::no_violation(runs(tally.held))
+        };
         let mut details = Vec::new();
         // No failure in n trials: with 95 % confidence the chance is below 3/n (Hanley and Lippman-Hand, 1983).
-        if tally.held >= 30 {
-            details.push(texts::bound(units::grouped(f64::from(tally.held / 3))));
+        if tally.held > 0 {
+            let bound = (tally.held >= 30).then(|| texts::bound(units::grouped(f64::from(tally.held / 3))));
+            details.push(texts::NOT_A_PROOF.to_owned() + &bound.unwrap_or_default());
         }
         if tally.undecided > 0 {
             details.push(texts::undecided(runs(tally.undecided)));
@@ -105,7 +110,7 @@ fn words(session: &Session, step: &StepAction) -> String {
     match *step {
         StepAction::Do(Action::DropMessage(id)) => texts::dropped(message(id)),
         StepAction::Do(Action::DuplicateMessage(id)) => texts::duplicated(message(id)),
-        StepAction::Do(Action::HoldMessage(id)) => texts::held_back(message(id)),
+        StepAction::Do(Action::HoldMessage(id)) => texts::delayed(message(id)),
         StepAction::Do(Action::ReleaseMessage(id)) => texts::released(message(id)),
         StepAction::Do(Action::Partition(ref sides)) if sides.len() == 2 => {
             let side = |side: usize| {
@@ -115,7 +120,7 @@ fn words(session: &Session, step: &StepAction) -> String {
                     _ => all.concat(),
                 }
             };
-            texts::cut_off(side(0), side(1))
+            texts::partitioned(side(0), side(1))
         }
         _ => describe::step(names, about, step, Phrasing::Past),
     }

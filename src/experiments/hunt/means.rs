@@ -31,7 +31,7 @@ impl Means {
     pub(super) fn words(self) -> String {
         match self {
             Self::Fault(fault) => fault.title().to_lowercase(),
-            Self::ByHand => texts::BY_HAND.to_owned(),
+            Self::ByHand => texts::OPERATOR_COMMANDS.to_owned(),
         }
     }
 

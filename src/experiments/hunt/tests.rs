@@ -84,7 +84,9 @@ fn what_holds_is_told_with_its_bound_and_with_what_was_not_tried() {
     let details = answer.details.join(" ");
     assert!(answer.found.is_none() && answer.runs > 60, "{answer:?}");
     assert!(details.contains(&format!("fewer than 1 in {} runs", answer.runs / 3)), "{details}");
-    assert!(details.contains("Tried: links cut, nodes crash. Not tried: links cut one way,"), "{details}");
+    let [cut, crash, one_way] =
+        [Fault::Cut, Fault::Crash, Fault::OneWayCut].map(|one| Means::Fault(one).words());
+    assert!(details.contains(&format!("Tried: {cut}, {crash}. Not tried: {one_way},")), "{details}");
 }
 
 #[test]
@@ -113,5 +115,5 @@ fn what_can_not_be_hunted_is_refused_with_a_reason() {
             .contains("“fire”")
     );
     let silent = ASYNCHRONOUS.replace(r#"home = "n1""#, r#"pace = { kind = "silent" }"#);
-    assert_eq!(why(&silent, "converges", Quarry::default()), texts::NOBODY_ASKS);
+    assert_eq!(why(&silent, "converges", Quarry::default()), texts::NO_REQUESTS);
 }

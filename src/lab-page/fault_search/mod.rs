@@ -1,73 +1,131 @@
-//! The fault search panel. The user tries to violate a guarantee by hand, and can then search for the smallest fault that does.
+//! The “Find a failure” panel: a guarantee and the faults to try, and then the smallest failure or a next step.
 
 pub(crate) mod texts;
 
 use netsplit_checkers::LIVE;
-use netsplit_lab::fault_search::{FAULT_SETS, Search};
+use netsplit_experiments::hunt::{Answer, Quarry};
+use netsplit_lab::fault_search::{Search, fault_sets};
+use netsplit_sim::protocol::Promise;
 
-use crate::widgets::buttons::{link, press};
+use crate::widgets::buttons::{Press, link, press};
 use crate::widgets::prelude::*;
 use crate::widgets::select::options;
+use crate::widgets::terms::word;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
 
+/// The glossary entry of each guarantee.
+const TERMS: [(Promise, &str); 6] = [
+    (Promise::Linearizable, "linearizability"),
+    (Promise::ReadYourWrites, "read your writes"),
+    (Promise::MonotonicReads, "monotonic reads"),
+    (Promise::NoLostWrites, "durability"),
+    (Promise::Converges, "eventual consistency"),
+    (Promise::ReadAtomic, "read atomic"),
+];
+
 #[component]
 fn FaultSearchPanel(HandleProps { handle }: &HandleProps) -> Html {
-    let own_try = handle.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
+    let attempt = handle.look(|lab, side| lab.fault_search.describe_attempt(&mut lab.workspace.runs[side]));
     let lab = handle.read();
-    let fault_search = &lab.fault_search;
-    let is_running = fault_search.search().is_some_and(|search| search.answer().is_none());
+    let (fault_search, run) = (&lab.fault_search, lab.shown_run());
+    let (search, guarantee) = (fault_search.search(), fault_search.guarantee());
+    let answer = search.and_then(Search::answer);
+    let is_running = search.is_some() && answer.is_none();
+    let has_several_keys = run.shows_shards() || run.session.about().transactions;
     let guarantees =
-        LIVE.iter().filter(|checker| checker.name != "read-atomic" || lab.shown_run().shows_shards());
-    let means = LIVE
-        .iter()
-        .find(|checker| checker.name == fault_search.guarantee())
-        .map(|checker| checker.explanation);
+        LIVE.iter().filter(|checker| has_several_keys || checker.name != Promise::ReadAtomic.checker());
+    let meaning = LIVE.iter().find(|checker| checker.name == guarantee).map(|checker| checker.explanation);
+    let term = TERMS.iter().find(|(promise, _)| promise.checker() == guarantee);
+    // It stays the same element, so that it keeps the keyboard's focus.
+    let (control, label) = if is_running { ("hunt-stop", texts::STOP) } else { ("hunt-run", texts::SEARCH) };
+    let start_or_stop = handle.press(move |lab, side| match is_running {
+        true => lab.fault_search.stop(&mut lab.workspace.out),
+        false => lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()),
+    });
     html! {
         <section class="hunt" data-running={is_running.to_string()}>
-            <label>{ texts::THE_PROMISE }
-                <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
-                    { options(guarantees.map(|checker| (checker.name, checker.title)), fault_search.guarantee()) }
-                </select></label>
-            <p class="small">{ means }</p>
-            if !lab.fault_search.shows_failure(lab.shown_run()) { <p data-control="hunt-own">{ own_try }</p> }
-            <label>{ texts::THE_HUNT_MAY_USE }
-                <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(FAULT_SETS, fault_search.means()) }</select></label>
-            <p class="buttons">
-                if is_running {
-                    { press("hunt-stop", texts::STOP, handle.press(|lab, _| lab.fault_search.stop(&mut lab.workspace.out))) }
+            <div class="hunt-form">
+                <label>{ texts::GUARANTEE }
+                    <select data-control="hunt-promise" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_guarantee(&mut lab.workspace.out, name))}>
+                        { options(guarantees.map(|checker| (checker.name, checker.title)), guarantee) }
+                    </select></label>
+                <label>{ texts::FAULTS_TO_TRY }
+                    <select data-control="hunt-means" onchange={handle.enter(|lab, _, name| lab.fault_search.choose_faults(&mut lab.workspace.out, name))}>{ options(fault_sets(), fault_search.means()) }</select></label>
+                <button type="button" class={search.is_none().then_some("primary")} data-control={control} onclick={start_or_stop}>{ label }</button>
+            </div>
+            <div>
+                if let Some(search) = search {
+                    { answer.map_or_else(|| progress(search), |answer| result(&lab, search, answer, handle)) }
+                } else if fault_search.problem().is_empty() {
+                    <p>{ texts::intro(units::grouped(Quarry::default().runs.into())) }</p>
                 } else {
-                    <button type="button" class="primary" data-control="hunt-run" onclick={handle.press(|lab, side| lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores()))}>{ texts::BREAK_IT_FOR_ME }</button>
+                    <p class="problem" role="alert">{ capitalized(fault_search.problem()) }</p>
                 }
-            </p>
-            if !fault_search.problem().is_empty() { <p class="problem" role="alert">{ fault_search.problem().to_owned() }</p> }
-            { for fault_search.search().iter().map(|search| self::search(search, handle)) }
+            </div>
+            <div class="hunt-notes">
+                if let Some(answer) = answer.filter(|answer| answer.found.is_none()) {
+                    { for answer.details.iter().skip(usize::from(answer.runs > 0)).map(|detail| html! { <p>{ detail }</p> }) }
+                } else {
+                    <p>{ meaning }{ " " }{ for term.map(|(_, term)| word(term, texts::GLOSSARY)) }</p>
+                }
+                if fault_search.can_return_to_own_run(&lab.workspace) {
+                    <p>{ press("hunt-back", texts::BACK_TO_OWN_RUN, handle.to(To::A).press(|lab, _| lab.fault_search.return_to_own_run(&mut lab.workspace))) }</p>
+                } else if !fault_search.shows_failure(run) {
+                    <p data-control="hunt-own">{ attempt }</p>
+                }
+            </div>
         </section>
     }
 }
 
-fn search(search: &Search, handle: &Handle) -> Html {
-    let Some(answer) = search.answer() else {
-        let done = search.tally.catch().is_none().then(|| search.tally.counted().to_string());
-        return html! {
-            <>
-                <progress max={search.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
-                <p class="small">{ search.progress() }</p>
-            </>
-        };
-    };
-    let state = if answer.found.is_some() { "broken" } else { "held" };
+fn progress(search: &Search) -> Html {
+    let done = search.tally.catch().is_none().then(|| search.tally.counted().to_string());
     html! {
-        <div class="catch" id="catch" tabindex="-1" data-hunted={state}>
-            <p class="small">{ search.title.clone() }</p>
-            <p><b>{ answer.says.clone() }</b>{ for search.score().map(|score| format!(" {score}")) }</p>
-            if answer.found.is_some() {
-                <p class="buttons">
-                    { press("hunt-open", texts::SHOW_ME, handle.to(To::A).press(|lab, _| lab.fault_search.open_failure(&mut lab.workspace))) }
-                    { link("hunt-link", texts::COPY_ITS_LINK, handle.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
-                </p>
+        <>
+            <progress max={search.quarry.runs.to_string()} value={done} aria-label={texts::RUNS_DONE}></progress>
+            <p>{ search.progress() }</p>
+        </>
+    }
+}
+
+fn result(lab: &Lab, search: &Search, answer: &Answer, handle: &Handle) -> Html {
+    let step = |(at, words): &(u64, String)| html! { <li><span class="mono">{ units::playhead(Time(*at)) }</span>{ " " }{ capitalized(words) }</li> };
+    let primary = |control: &'static str, label: &'static str, onclick: Press| html! { <button type="button" class="primary" data-control={control} {onclick}>{ label }</button> };
+    let harder = lab.fault_search.harder_faults().map(|(faults, label)| {
+        let search_again = handle.press(move |lab, side| {
+            lab.fault_search.choose_faults(&mut lab.workspace.out, faults.to_owned());
+            lab.fault_search.start(&mut lab.workspace, side, lab.jobs.cores());
+        });
+        primary("hunt-harder", label, search_again)
+    });
+    html! {
+        <div class="catch" id="catch" tabindex="-1" data-hunted={if answer.found.is_some() { "broken" } else { "held" }}>
+            if let Some(title) = search.other_run(lab.shown_run()) { <p class="small">{ texts::earlier_run(title) }</p> }
+            <h3>{ search.headline() }</h3>
+            if let Some(found) = &answer.found {
+                if !found.steps.is_empty() { <ol>{ for found.steps.iter().map(step) }</ol> }
+            } else if answer.runs > 0 {
+                <p>{ answer.details.first().cloned() }</p>
             }
-            { for answer.details.iter().map(|detail| html! { <p class="small">{ detail }</p> }) }
+            if let Some(score) = search.score() { <p>{ score }</p> }
+            <p class="buttons">
+                if answer.found.is_some() {
+                    { primary("hunt-open", texts::REPLAY, handle.to(To::A).press(|lab, _| lab.replay_failure())) }
+                    { link("hunt-link", texts::COPY_LINK, handle.press(|lab, _| lab.fault_search.copy_failure(&lab.workspace.page, &mut lab.workspace.out))) }
+                } else {
+                    { harder }
+                    { for search.weaker_mode_label().map(|label| press("hunt-weaker", label, handle.press(|lab, side| lab.search_weaker_mode(side)))) }
+                }
+            </p>
         </div>
     }
+}
+
+fn capitalized(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
 }

@@ -6,11 +6,15 @@ use crate::widgets::panel::PanelTexts;
 pub(crate) use crate::widgets::texts::{RUNS_DONE, STOP};
 
 texts! {
-    THE_PROMISE = "The promise to break";
-    BREAK_IT_FOR_ME = "Break it for me";
-    THE_HUNT_MAY_USE = "The hunt may use";
-    SHOW_ME = "Show me";
-    COPY_ITS_LINK = "Copy its link";
+    GUARANTEE = "Guarantee";
+    FAULTS_TO_TRY = "Faults to try";
+    SEARCH = "Search";
+    intro(runs) = "The search runs your cluster up to {runs} times with different faults. If a run violates the guarantee, it reduces that run to as few steps as it can.";
+    GLOSSARY = "More in the glossary";
+    REPLAY = "Replay and explain";
+    COPY_LINK = "Copy link";
+    BACK_TO_OWN_RUN = "Back to my run";
+    earlier_run(title) = "This result is for an earlier run: {title}.";
 }
 
 pub(crate) const HUNT_TAB: PanelTexts =

@@ -3,6 +3,7 @@
 pub(crate) mod background;
 pub(crate) mod canvas;
 mod client;
+mod fault;
 pub(crate) mod host;
 pub(crate) mod input;
 pub(crate) mod keys;
@@ -127,6 +128,7 @@ pub(crate) fn endpoints(picture: &MapPicture, prefix: &str, handle: Option<&Hand
             { for picture.clients.iter().map(|mark| client(mark, picture.detail, prefix, handle)) }
             { for picture.nodes.iter().map(|mark| node(mark, picture, prefix, handle)) }
             { crate::map::keys::overlay(picture) }
+            { for picture.faults.iter().map(fault::tag) }
             { shapes::text("map-hint", picture.size.width / 2.0, picture.size.height - 10.0, picture.hint) }
             // A map of the world has no scale that is right everywhere.
             if picture.cards.is_empty() || picture.inside.is_some() { { scale(picture) } }

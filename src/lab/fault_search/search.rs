@@ -3,6 +3,7 @@
 use netsplit_checkers::Verdict;
 use netsplit_experiments::hunt::{Tally, is_blow};
 use netsplit_experiments::work::{Report, Task};
+use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
 
 use super::{FaultSearch, texts};
@@ -12,8 +13,8 @@ use crate::page::effect::Effect;
 use crate::page::job_queue::{JobQueue, WORKERS};
 use crate::page::outbox::Outbox;
 use crate::page::panels::Panel;
-use crate::page::route::Route;
 use crate::run::Run;
+use crate::run::replication_modes::{self, ReplicationMode};
 use crate::run::side::Side;
 use crate::units;
 use crate::workspace::Workspace;
@@ -48,13 +49,18 @@ impl FaultSearch {
         let steps = |count: usize| units::count(count as u64, texts::STEP);
         match self.steps_by_hand(run) {
             (0, false) => texts::TRY_IT.to_owned(),
-            (0, true) => texts::BROKEN_ANYWAY.to_owned(),
+            (0, true) => texts::VIOLATED_WITHOUT_FAULTS.to_owned(),
             (count, false) => texts::holds_after(steps(count)),
-            (count, true) => texts::broken_in(steps(count)),
+            (count, true) => texts::violated_in(steps(count)),
         }
     }
 
     pub fn start(&mut self, workspace: &mut Workspace, side: Side, cores: u8) {
+        // The search is about the user's own run, not about the failure that an earlier search found.
+        self.return_to_own_run(workspace);
+        // The user's steps can only be counted once the run has reached its playhead.
+        workspace.runs[side].session.resume(u64::MAX);
+        workspace.refresh(side);
         let was_shown = self.shows_failure(&workspace.runs[side]);
         self.cancel(&mut workspace.out);
         if !workspace.allows(side, Lock::Faults) {
@@ -79,8 +85,18 @@ impl FaultSearch {
         let (steps, is_violated) = self.steps_by_hand(run);
         let (title, by_hand) =
             (run.title().to_owned(), Some(steps).filter(|steps| *steps > 0 && is_violated && !was_shown));
-        self.search =
-            Some(Search { link, quarry, tally: Tally::default(), title, by_hand, phase: Phase::Searching });
+        let cluster = (run.session.scenario().protocol.clone(), run.session.scenario().nodes.len());
+        let (weaker_mode, tally) = (weaker_mode(run, &self.guarantee), Tally::default());
+        self.search = Some(Search {
+            link,
+            quarry,
+            tally,
+            title,
+            cluster,
+            weaker_mode,
+            by_hand,
+            phase: Phase::Searching,
+        });
         // The workers need the cores.
         workspace.clock.pause();
     }
@@ -137,27 +153,16 @@ impl FaultSearch {
             _ => {}
         }
     }
+}
 
-    fn failure_route(&self) -> Option<Route> {
-        Some(Route::Run(self.search.as_ref()?.answer()?.found.as_ref()?.link.clone()))
+/// The first mode of the menu that doesn't provide a guarantee. `None` if the run doesn't provide it either.
+fn weaker_mode(run: &Run, guarantee: &str) -> Option<&'static ReplicationMode> {
+    let provides = |session: &Session| session.guarantee_status_without_faults()(guarantee).0;
+    if run.is_locked(Lock::Protocol) || !provides(&run.session) {
+        return None;
     }
-
-    pub fn shows_failure(&self, run: &Run) -> bool {
-        let answer = self.search.as_ref().and_then(Search::answer);
-        answer.is_some_and(|answer| answer.says == run.session.scenario().note)
-    }
-
-    /// Opens the failing run at the moment of the violation. The browser's Back button leads to the previous run.
-    pub fn open_failure(&self, workspace: &mut Workspace) {
-        if let Some(Route::Run(link)) = self.failure_route() {
-            workspace.open_link(&link, true);
-            workspace.push_address();
-            workspace.out.push(Effect::Show("stage"));
-        }
-    }
-
-    pub fn copy_failure(&self, page: &Page, out: &mut Outbox) {
-        let address = self.failure_route().map(|route| page.address(&route));
-        out.extend(address.map(Effect::Copy));
-    }
+    let scenario = run.session.scenario();
+    let is_weaker =
+        |mode: &&ReplicationMode| Session::new(mode.over(scenario).0).is_ok_and(|other| !provides(&other));
+    replication_modes::offered(scenario).into_iter().find(is_weaker)
 }

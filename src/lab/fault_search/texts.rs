@@ -5,17 +5,30 @@ use netsplit_texts::texts;
 pub(crate) use crate::texts::STEP;
 
 texts! {
-    TRY_IT = "Try it yourself first. Cut lines, crash machines, change the leader. How few steps do you need?";
-    BROKEN_ANYWAY = "This run breaks it even with no faults.";
-    holds_after(steps) = "It still holds after {steps}. Some damage only shows after a repair.";
-    broken_in(steps) = "This run breaks it in {steps}.";
+    TRY_IT = "Or try it yourself: cut links, crash nodes or promote a backup. How few steps do you need?";
+    VIOLATED_WITHOUT_FAULTS = "Your run already violates this guarantee, without any fault.";
+    holds_after(steps) = "In your run, the guarantee still holds after {steps}. Some violations only appear after a repair.";
+    violated_in(steps) = "Your run violates this guarantee in {steps}.";
 
-    ALL_MEANS = "faults and commands";
-    ONLY_FAULTS = "only faults";
-    WITHIN_CONTRACT = "faults it should survive";
+    COMMON_AND_COMMANDS = "Common faults and commands";
+    COMMON = "Common faults only";
+    TOLERATED = "Faults that it should tolerate";
+    PARTITIONS = "Network partitions";
+    MESSAGES = "Lost, duplicated or reordered messages";
+    CRASHES = "Crashes";
+    SLOW_NODES = "Slow or paused nodes";
+    CLOCKS = "Clock skew and drift";
+    WIPES = "Disk wipes";
+    BYZANTINE = "Byzantine nodes";
+    TRY_COMMON = "Try all common faults";
+    TRY_WIPES = "Try disk wipes";
+    TRY_BYZANTINE = "Try Byzantine nodes";
+    try_mode(mode) = "Switch to {mode} and search";
+
     runs_so_far(done, all) = "{done} of {all} runs…";
-    SHRINKING = "Found one. Making it smaller…";
-    you_took(steps) = "Your run took {steps}.";
-    A_DRAW = "Your run took the same number of steps.";
-    YOU_WIN = "Your run did better than the hunt.";
+    SHRINKING = "Found a failure. Reducing it to the fewest steps…";
+    smallest_failure(steps) = "Smallest failure found: {steps}";
+    you_needed(steps) = "You needed {steps}.";
+    A_DRAW = "You needed the same number of steps.";
+    YOU_WIN = "You did it in fewer steps than the automatic search.";
 }

@@ -27,6 +27,7 @@ const SLICE: u64 = 400;
 pub(crate) struct Limits {
     /// In virtual nanoseconds per second.
     pub(crate) least_speed: f64,
+    pub(crate) most_speed: f64,
     /// The playhead stops here.
     pub(crate) until: Time,
 }
@@ -39,7 +40,11 @@ pub(crate) fn play(
     has_time: &mut dyn FnMut() -> bool,
 ) {
     let (clock, session) = (&mut workspace.clock, &workspace.runs[Side::A].session);
-    let speed = clock.easing.ease(SPEEDS[clock.speed].0 as f64, clock.clock_ms).max(limits.least_speed);
+    let speed = clock
+        .easing
+        .ease(SPEEDS[clock.speed].0 as f64, clock.clock_ms)
+        .max(limits.least_speed)
+        .min(limits.most_speed);
     let ahead = real_ms / 1_000.0 * speed + clock.remainder;
     let known = session.cluster().trace().len();
     let target = Time(session.now().0.saturating_add(ahead as u64)).min(limits.until);

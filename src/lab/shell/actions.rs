@@ -113,6 +113,23 @@ impl Lab {
         }
     }
 
+    /// Opens the failure that the search found, replays it, and ends with “Why?”.
+    pub fn replay_failure(&mut self) {
+        if let Some(checker) = self.fault_search.open_failure(&mut self.workspace) {
+            // The features have to drop their state of the old run before the replay starts.
+            self.deliver_events();
+            self.replay.up_to_violation(&mut self.workspace, &mut self.why, checker);
+        }
+    }
+
+    /// Switches to the weaker replication that the last search suggests, and searches again.
+    pub fn search_weaker_mode(&mut self, side: Side) {
+        let mode = self.fault_search.search().and_then(|search| search.weaker_mode);
+        if mode.is_some_and(|mode| protocol::choose_mode(&mut self.workspace, side, mode)) {
+            self.fault_search.start(&mut self.workspace, side, self.jobs.cores());
+        }
+    }
+
     /// Chooses a protocol from the list in the settings.
     pub fn choose_protocol(&mut self, side: Side, id: &str) {
         self.setup.list_protocols(false);

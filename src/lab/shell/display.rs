@@ -4,12 +4,14 @@ use netsplit_checkers::Verdict;
 use netsplit_experiments::assignment::Assignment;
 
 use super::Lab;
+use crate::geometry::Point;
 use crate::map::Map;
 use crate::map::picture::MapPicture;
 use crate::page::Page;
 use crate::playback::caption;
 use crate::results::meters::MetersView;
 use crate::results::status::{self, Status};
+use crate::results::why::badges::badges;
 use crate::run::Run;
 use crate::run::side::Side;
 use crate::views::Views;
@@ -60,6 +62,13 @@ impl Lab {
     /// The map as the page draws it.
     pub fn picture(&self, side: Side) -> MapPicture {
         self.map(side).picture(self.meters.latencies_ms(side))
+    }
+
+    /// The numbers on the map, during the replay of a violation and while “Why?” is open.
+    pub fn badges(&mut self, side: Side) -> Vec<(usize, Point)> {
+        let explained = self.why.explanation(&mut self.workspace, side).map(|explanation| explanation.bars);
+        let bars = explained.as_deref().or_else(|| self.replay.bars(self.run(side).session.now()));
+        badges(self.map(side), self.maps[side].size(), bars.unwrap_or_default())
     }
 
     pub fn has_caption(&self, side: Side) -> bool {

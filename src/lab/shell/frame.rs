@@ -24,7 +24,7 @@ impl Lab {
         let workspace = &mut self.workspace;
         self.maps[Side::A].tick(workspace);
         self.why.tick(workspace);
-        self.replay.tick(workspace, real_ms);
+        self.replay.tick(workspace, &mut self.why, real_ms);
         let (run, clock) = (&mut workspace.runs[Side::A], &workspace.clock);
         let news =
             self.announcer.follow(&mut run.session, &run.names, run.viewpoint, clock.playing, clock.clock_ms);
@@ -55,11 +55,11 @@ impl Lab {
         if self.workspace.clock.rebuilding {
             playback::rebuild(&mut self.workspace, has_time);
         } else if self.workspace.clock.playing {
-            let (least_speed, replay_end) = self.replay.pace();
             let now = self.run(Side::A).session.now();
+            let limits = self.replay.limits(now, self.clock());
             let bookmark = self.present.stop().map_or(Time::MAX, |stop| stop.at.max(now));
-            let until = replay_end.min(self.guided.play_limit(&self.workspace)).min(bookmark);
-            playback::play(&mut self.workspace, real_ms, &Limits { least_speed, until }, has_time);
+            let until = limits.until.min(self.guided.play_limit(&self.workspace)).min(bookmark);
+            playback::play(&mut self.workspace, real_ms, &Limits { until, ..limits }, has_time);
         }
     }
 

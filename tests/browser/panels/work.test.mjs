@@ -276,17 +276,15 @@ test('the run is written for other tools as the command line writes it', async (
   await closePage(page);
 });
 
-test('workers hunt down the run that the command line finds, and it opens at its moment', async () => {
+test('workers find the failure that the command line finds, and its link opens at the violation', async () => {
   const page = await openLab(site.browser, site.url, STALE, TALL);
   await openTool(page, 'hunt');
+  await control(page, 'hunt-promise').selectOption('no-lost-writes');
   await control(page, 'hunt-run').click();
   await page.waitForSelector('[data-hunted="broken"]');
-  const { sentence, found } = JSON.parse(tolerant('hunt', linkOf(STALE, 0), '--break', 'no-lost-writes', '--json'));
-  assert.equal(await page.textContent('[data-hunted] b'), sentence);
+  const { found } = JSON.parse(tolerant('hunt', linkOf(STALE, 0), '--break', 'no-lost-writes', '--json'));
+  assert.equal(await page.locator('[data-hunted] li').count(), found.steps.length);
   await assertGoodAtAnyWidth(page, '.hunt');
-  await control(page, 'hunt-open').click();
-  const { hash } = JSON.parse(netsplit('run', found.link, '--json'));
-  await page.waitForSelector(`[data-run-hash="${hash}"]`);
   assertClean(page);
   await closePage(page);
 
@@ -297,4 +295,31 @@ test('workers hunt down the run that the command line finds, and it opens at its
   const { x, width } = await phone.locator('#why [data-lost]').boundingBox();
   assert.ok(x >= 0 && x + width <= 390, `the list of lost writes begins at ${x} px`);
   await closePage(phone);
+});
+
+test('a failure that the search finds is replayed, drawn on the map and explained, and Back leaves it', async () => {
+  const quorum = readFileSync(new URL('../../../static/runs/quorums/quorum-of-three.toml', import.meta.url), 'utf8');
+  const page = await openLab(site.browser, site.url, quorum, { reducedMotion: 'no-preference' });
+  const own = await run(page);
+  await openTool(page, 'hunt');
+  await control(page, 'hunt-run').click();
+  await control(page, 'hunt-open').click();
+
+  const clock = page.locator('[data-fault="clock"]');
+  await page.locator('#status').getByText(/clock is .* (behind|ahead)/).waitFor();
+  await clock.waitFor();
+  await page.waitForSelector('#why [data-bar="stale"]', { timeout: 60_000 });
+  const { found } = JSON.parse(tolerant('hunt', linkOf(quorum, 0), '--break', 'linearizable', '--json'));
+  const { hash, playing } = await run(page);
+  assert.deepEqual([hash, playing], [JSON.parse(netsplit('run', found.link, '--json')).hash, false]);
+  const offset = (await clock.textContent()).replace('clock ', '');
+  assert.ok((await page.textContent('#why [data-bar="fault"]')).includes(offset), offset);
+  assert.equal(await page.locator('.why-badges g').count(), await page.locator('#why [data-bar]').count());
+  await assertGood(page);
+
+  await page.goBack();
+  await page.waitForSelector(`[data-run-hash="${own.hash}"]`);
+  assert.equal(await clock.count(), 0);
+  assertClean(page);
+  await closePage(page);
 });

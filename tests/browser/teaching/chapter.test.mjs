@@ -70,7 +70,7 @@ test('a task is done by hand, and the run says when', async () => {
 test('through the eyes of a node the others are out of sight', async () => {
   const page = await open('be-the-node');
   const spoken = () => page.locator('[data-node="boss"]').getAttribute('aria-label');
-  while ((await spoken()) !== 'Node boss, out of sight') {
+  while ((await spoken()) !== 'Node boss, state unknown') {
     await page.locator('.strip .row button').first().click();
     await settled(page);
   }

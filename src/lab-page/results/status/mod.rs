@@ -99,8 +99,6 @@ pub(crate) fn WhyPanel(HandleProps { handle }: &HandleProps) -> Html {
 
 /// The numbers of the panel's bars, on the map.
 pub(crate) fn why_badges(handle: &Handle) -> Html {
-    lazy::here()
-        .filter(|_| handle.read().why.side().is_some())
-        .map(|tools| (tools.why_badges)(handle))
-        .unwrap_or_default()
+    let has_bars = handle.read().why.side().is_some() || handle.read().replay.bars(Time::ZERO).is_some();
+    lazy::here().filter(|_| has_bars).map(|tools| (tools.why_badges)(handle)).unwrap_or_default()
 }

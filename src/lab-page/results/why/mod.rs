@@ -65,8 +65,7 @@ fn bar(number: usize, bar: &Bar) -> Html {
 
 #[component]
 pub(crate) fn WhyBadges(HandleProps { handle }: &HandleProps) -> Html {
-    let (size, badges) = handle
-        .look(|lab, side| (lab.maps[side].size(), lab.why.badges(&mut lab.workspace, side, &lab.maps[side])));
+    let (size, badges) = handle.look(|lab, side| (lab.maps[side].size(), lab.badges(side)));
     let badge = |(number, point): (usize, Point)| {
         html! { <g transform={format!("translate({:.0} {:.0})", point.x, point.y)}><circle r="13" /><text y="6">{ number }</text></g> }
     };

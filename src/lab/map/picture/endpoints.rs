@@ -3,7 +3,7 @@
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId};
 
-use super::{BLOCKS, texts};
+use super::{BLOCKS, faults, texts};
 use crate::geometry::Point;
 use crate::map::Map;
 use crate::map::health::{self, ReplicaState, Trouble};
@@ -55,7 +55,7 @@ pub struct NodeMark {
     pub leads: bool,
     /// Such as `term 2` or `epoch 2`. A node that follows the leader of its term doesn't repeat it.
     pub term: Option<String>,
-    /// Its role, and whether it lies or is slow.
+    /// Its role.
     pub badge: String,
     /// Including the message that is being served.
     pub queue: usize,
@@ -130,7 +130,7 @@ impl<'a> Marks<'a> {
             cell: map.cell(id),
             status: Status::Up,
             state: None,
-            label: texts::OUT_OF_SIGHT.to_owned(),
+            label: texts::STATE_UNKNOWN.to_owned(),
             key: None,
             value: Some("?".to_owned()),
             values: 0,
@@ -144,7 +144,7 @@ impl<'a> Marks<'a> {
             lit: false,
         };
         if map.run.hides(id) {
-            return mark(texts::spoken_out_of_sight(name));
+            return mark(texts::spoken_unknown(name));
         }
         // No node knows whether it is behind.
         let is_known = node.status != Status::Up || !self.conceals && map.run.viewpoint.is_none();
@@ -161,23 +161,22 @@ impl<'a> Marks<'a> {
             None => Default::default(),
         };
         let has_role = node.status != Status::Down && !map.run.is_guided && !map.run.has_shops();
-        let traits = [
-            if has_role { node.replica.role } else { "" },
-            if node.lie.is_some() { texts::LIES } else { "" },
-            if node.slow > 1 { texts::SLOW } else { "" },
-        ];
-        let badge = joined(&traits, " · ");
+        let badge = if has_role { node.replica.role } else { "" }.to_owned();
+        let mut faults: Vec<String> =
+            faults::of_node(map.run, node).into_iter().map(|(_, text)| text).collect();
+        faults.retain(|_| map.run.viewpoint.is_none());
         // A crashed node may still have this on its disk, but it isn't leading.
         let leads = node.replica.leads && node.status != Status::Down;
         let term = node.replica.term.map(|term| map.run.describe_term(term));
         let (value, holds, values) = self.held(node);
-        let queue = if node.queue == 0 { String::new() } else { texts::in_line(node.queue) };
+        let queue = if node.queue == 0 { String::new() } else { texts::queued(node.queue) };
         let spoken = [
             &texts::spoken_node(name)[..],
             &badge,
             if leads { texts::LEADS } else { "" },
             term.as_deref().unwrap_or_default(),
             &described,
+            &faults.join(", "),
             &holds,
             &queue,
         ];

@@ -72,6 +72,7 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
         return marks;
     }
     let mut taken = obstacles(map);
+    taken.extend(map.fault_tags().into_iter().map(|tag| tag.area));
     if let Some((place, trip)) = limit {
         let mark = &mut marks[place];
         let limit = limit_mark(map, trip, mark.curve, &taken);
@@ -123,9 +124,9 @@ fn mark(
         }
         // A guided scene has no highlighted round trip whose label would explain the times.
         Cut::No if lit && !is_cable || map.run.is_guided => {
-            (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_WHOLE.to_owned())
+            (texts::length_and_trip(&length, &round_trip), texts::LINK_IS_UP.to_owned())
         }
-        Cut::No => (round_trip.clone(), texts::LINK_IS_WHOLE.to_owned()),
+        Cut::No => (round_trip.clone(), texts::LINK_IS_UP.to_owned()),
         Cut::Both => (texts::LINK_CUT.to_owned(), texts::LINK_IS_CUT.to_owned()),
         Cut::Forward => one_way(one, other),
         Cut::Back => one_way(other, one),
@@ -148,7 +149,7 @@ fn mark(
     }
 }
 
-fn covered(area: &Rect, taken: &[Rect]) -> f64 {
+pub(super) fn covered(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
@@ -233,7 +234,7 @@ fn label(marks: &mut [LinkMark], map: Map<'_>, mut taken: Vec<Rect>) {
 }
 
 /// The areas that labels may not cover.
-fn obstacles(map: Map<'_>) -> Vec<Rect> {
+pub(super) fn obstacles(map: Map<'_>) -> Vec<Rect> {
     let mut endpoints = map.run.names.endpoints();
     endpoints.retain(|one| map.is_drawn(*one) && (one.client().is_some() || map.card_of(*one).is_none()));
     let mut taken: Vec<Rect> = endpoints.into_iter().map(|one| map.footprint(one)).collect();

@@ -2,6 +2,7 @@
 //! move all the time.
 
 mod endpoints;
+mod faults;
 mod lands;
 mod links;
 mod texts;
@@ -21,6 +22,7 @@ use endpoints::{Marks, add_copies};
 pub use crate::map::layout::detail::{BLOCK, CLIENT_RADIUS, NODE_RADIUS};
 
 pub use endpoints::{ClientMark, EndpointMark, Housing, NodeMark, joined};
+pub use faults::{FaultKind, FaultTag, TAG_FONT_SIZE, TAG_HEIGHT};
 pub use lands::PartitionRegions;
 pub use links::{LABELLED_LINKS, LimitMark, LinkMark};
 
@@ -37,6 +39,7 @@ pub struct MapPicture {
     pub links: Vec<LinkMark>,
     pub nodes: Vec<NodeMark>,
     pub clients: Vec<ClientMark>,
+    pub faults: Vec<FaultTag>,
     pub moves: Vec<MoveMark>,
     pub keys: Option<crate::map::keys::KeysOverlay>,
     /// Why there is no leader; empty if there is one or none is needed.
@@ -124,6 +127,10 @@ impl Map<'_> {
         picture
     }
 
+    pub(crate) fn fault_tags(&self) -> Vec<FaultTag> {
+        faults::tags(*self)
+    }
+
     pub(crate) fn link_marks(&self) -> Vec<LinkMark> {
         // In a guided scene the limiting round trip would give away the answer.
         links::links(*self, !self.hides_results() && !self.run.is_guided)
@@ -159,6 +166,7 @@ fn draw(map: Map<'_>, latencies_ms: &[Option<f64>]) -> MapPicture {
         keys: None,
         links: map.link_marks(),
         nodes,
+        faults: map.fault_tags(),
         moves: shards.map_or_else(Vec::new, |shards| move_marks(map, &shards)),
         clients: clients.map(|client| marks.client(client)).collect(),
         lands: lands::lands(map, &cards),

@@ -83,7 +83,7 @@ fn only_a_running_node_is_marked_as_leader() {
     let picture = lay_out(&run);
     let leads: Vec<_> = picture.nodes.iter().map(|node| (node.leads, node.term.as_deref())).collect();
     assert_eq!(leads, [(true, Some("term 3")), (false, None), (false, None)]);
-    assert_eq!(picture.nodes[2].badge, "backup · lies");
+    assert!(picture.nodes[2].endpoint.spoken.contains("Byzantine"));
 }
 
 #[test]
@@ -196,4 +196,51 @@ fn a_cable_bends_around_a_site_in_its_way() {
     let top = curve.at(0.5);
     let swiped = crossed(&picture.links, Point::new(top.x, top.y - 9.0), Point::new(top.x, top.y + 9.0));
     assert_eq!(swiped, [(NodeId(0).into(), NodeId(2).into())]);
+}
+
+#[test]
+fn each_fault_has_a_tag_beside_its_node_or_link_and_a_flag_on_the_meters() {
+    use netsplit_sim::action::Action;
+    use netsplit_sim::setup::LinkQuality;
+    use netsplit_sim::time::Span;
+
+    use crate::results::why::tests::{SYNCHRONOUS, three_cities};
+    use crate::shell::tests::play_on;
+
+    let tokyo = NodeId(2);
+    let network = three_cities(SYNCHRONOUS).run(Side::A).session.scenario().network;
+    let link = |quality| Action::SetLink(NodeId(0).into(), tokyo.into(), quality);
+    let cases = [
+        (Action::SetClock(tokyo, -300_000_000, 0), "n3", "clock 300 ms behind", "Skew: Tokyo 300 ms behind"),
+        (Action::SetClock(tokyo, 0, 200_000), "n3", "clock drifting, 200 ms ahead", "Drift: Tokyo 20"),
+        (Action::Wipe(tokyo), "n3", "disk wiped", "Wipe Tokyo"),
+        (Action::CrashUnsynced(tokyo), "n3", "unflushed writes lost", "Crash Tokyo"),
+        (Action::Slow(tokyo, 8), "n3", "8× slower", "Slow Tokyo"),
+        (Action::SetNetwork(LinkQuality { loss: 0.25, ..network }), "", "all links: 25", "Loss 25"),
+        (link(LinkQuality { reorder: 0.5, ..network }), "n1-n3", "reordered", "Reordering 50"),
+        (
+            link(LinkQuality { base: network.base + Span::from_ms(200), ..network }),
+            "n1-n3",
+            "200 ms extra delay",
+            "",
+        ),
+    ];
+    for (action, on, words, flag) in cases {
+        let mut lab = three_cities(SYNCHRONOUS);
+        assert!(lab.picture(Side::A).faults.is_empty() && lab.act(action));
+        play_on(&mut lab, 1_000);
+        for (width, height) in [(800.0, 280.0), (390.0, 400.0), (1200.0, 500.0)] {
+            lab.resize(Size { width, height });
+            let picture = lab.picture(Side::A);
+            let [tag] = &picture.faults[..] else { panic!("{words}: {:?}", picture.faults) };
+            assert!(tag.on == on && tag.text.contains(words) && tag.area.inside(picture.size), "{tag:?}");
+            assert_eq!(
+                links::covered(&tag.area, &links::obstacles(lab.map(Side::A))),
+                0.0,
+                "{width}: {tag:?}"
+            );
+        }
+        let flags = lab.meters_view().flags;
+        assert!(flags.iter().any(|one| one.title.starts_with(flag)), "{flags:?}");
+    }
 }

@@ -14,14 +14,14 @@ texts! {
     CLIENT_TRIP_ESTIMATE = "client’s round trip (estimate)";
     ESTIMATE = "estimate";
     LIMITS_WRITES = ". This round trip limits writes";
-    LINK_IS_WHOLE = "whole; press to cut";
+    LINK_IS_UP = "connected; select to cut";
     some_are_cut(cut, links) = "{cut} of {links} links cut";
     LINK_CUT = "cut";
-    LINK_IS_CUT = "cut; press to heal";
+    LINK_IS_CUT = "cut; select to heal";
     spoken_link(one, other, length, delay, round_trip, state) = "Link {one} to {other}, {length}, {delay} one way, \
         {round_trip} round trip, {state}";
     cut_one_way(from, to) = "cut {from} to {to}";
-    spoken_cut_one_way(from, to) = "cut from {from} to {to} only; press to heal";
+    spoken_cut_one_way(from, to) = "cut from {from} to {to} only; select to heal";
 
     // Drags
     was(site) = "was {site}";
@@ -30,12 +30,10 @@ texts! {
 
     // Nodes
     spoken_node(node) = "Node {node}";
-    OUT_OF_SIGHT = "out of sight";
-    spoken_out_of_sight(node) = "Node {node}, out of sight";
-    LIES = "lies";
-    SLOW = "slow";
+    STATE_UNKNOWN = "state unknown";
+    spoken_unknown(node) = "Node {node}, state unknown";
     LEADS = "leads";
-    in_line(count) = "{count} messages waiting";
+    queued(count) = "{count} messages queued";
     no_value(key) = "{key} has no value here";
     is_value(key, value) = "{key} is {value}";
     several_values(count) = "{count} values";
@@ -43,6 +41,23 @@ texts! {
     holds_shards(shards) = ", holds shards {shards}";
     STANDS_BY = ", on standby outside the cluster";
     STANDBY = "standby";
+
+    // Faults
+    skewed_clock(offset) = "clock {offset}";
+    drifting_clock(offset) = "clock drifting, {offset}";
+    DISK_WIPED = "disk wiped";
+    UNFLUSHED_LOST = "unflushed writes lost";
+    slower(times) = "{times}× slower";
+    BYZANTINE = "Byzantine";
+    all_links(faults) = "all links: {faults}";
+    impaired(percent, how) = "{percent} {how}";
+    LOSS = "loss";
+    REORDERED = "reordered";
+    extra_delay(time) = "{time} extra delay";
+    message_was(kind, what) = "{kind} {what}";
+    DROPPED = "dropped";
+    DUPLICATED = "duplicated";
+    DELAYED = "delayed";
 
     // Clients
     spoken_client(client, node) = "Client {client}, talks to {node}";
@@ -52,5 +67,5 @@ texts! {
     read(value) = "read {value}";
     read_values(count) = "read {count} values";
     wrote(value) = "wrote {value}";
-    done(what) = "{what} done";
+    done(what) = "{what} succeeded";
 }

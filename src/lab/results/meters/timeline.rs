@@ -135,8 +135,13 @@ pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
     let (script, now) = (&run.session.scenario().script, run.session.now());
     let past = script[..script.partition_point(|step| step.at <= now)].iter().rev();
     let mut flags: Vec<Flag> = Vec::new();
-    for step in past.take_while(|step| step.at >= axis.from).filter(|step| is_change(&step.action)) {
-        let new = flag(axis, step.at, title(run, &step.action), false);
+    for step in past.take_while(|step| step.at >= axis.from) {
+        let Some(title) =
+            run.fault_flag(step).or_else(|| is_change(&step.action).then(|| title(run, &step.action)))
+        else {
+            continue;
+        };
+        let new = flag(axis, step.at, title, false);
         // A drag is many steps, and its flag is where it began.
         flags.pop_if(|later| later.title == new.title && later.x - new.x < 10.0);
         if flags.len() == FLAGS {
@@ -195,7 +200,8 @@ fn first_word(title: &str) -> &str {
 pub(super) fn before_label(run: &Run, window: Window) -> String {
     let mut later =
         run.session.scenario().script.iter().filter(|step| step.at >= window.to && is_change(&step.action));
-    later.next().map_or_else(String::new, |step| texts::before(first_word(&title(run, &step.action))))
+    let title = later.next().map(|step| run.fault_flag(step).unwrap_or_else(|| title(run, &step.action)));
+    title.map_or_else(String::new, |title| texts::before(first_word(&title)))
 }
 
 fn title(run: &Run, action: &StepAction) -> String {

@@ -1,8 +1,10 @@
-//! Replays the run's faults under another replication protocol, and compares the two results.
+//! Replays the run from just before its faults: under another protocol, to compare the two results, or up to a violated
+//! guarantee, to explain it.
 
 #[cfg(test)]
 mod tests;
 pub(super) mod texts;
+mod violation;
 
 use netsplit_scenario::metrics::meters::{Reading, Window};
 use netsplit_scenario::model::Lock;
@@ -10,20 +12,24 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::{Span, Time};
 
 use super::why::Why;
+use super::why::bars::Bar;
 use crate::page::emphasis::plain;
+use crate::playback::Limits;
+use crate::run::causes::Subject;
 use crate::run::causes::unserved::is_unserved;
 use crate::run::side::Side;
 use crate::run::{Run, replication_modes};
 use crate::units;
 use crate::workspace::Workspace;
-use crate::workspace::clock::SEEK;
+use crate::workspace::clock::{Clock, SEEK};
+use violation::Violation;
 
 /// The replay is sped up so that it takes no longer than this, in seconds of real time.
 const LONGEST_S: f64 = 6.0;
 /// It starts this long before the first fault, or less in a short run.
 const LEAD_IN: Span = Span::from_s(1);
-/// The comparison stays in the status line while the run plays on for this long, in milliseconds of real time.
-const COMPARISON_MS: f64 = 15_000.0;
+/// The result stays in the status line while the run plays on for this long, in milliseconds of real time.
+const RESULT_MS: f64 = 15_000.0;
 /// A smaller relative change of latency is noise.
 const NOISE: f64 = 0.1;
 
@@ -41,20 +47,26 @@ const COUNTED: [&str; 4] =
     [texts::LOST_WRITE, texts::OVERWRITTEN_WRITE, texts::STALE_READ, texts::UNSERVED_REQUEST];
 
 #[derive(Clone, Debug)]
+enum Purpose {
+    /// With the results under the old protocol.
+    Compare(Results),
+    Explain(Violation),
+}
+
+#[derive(Clone, Debug)]
 struct Playing {
-    before: Results,
+    purpose: Purpose,
     from: Time,
-    /// Where the run was when the protocol changed.
+    /// Where the run was when the replay started.
     until: Time,
     was_playing: bool,
     /// The edit revision at the start of the replay. Any further change ends it.
     changes: u64,
     /// Set when the playhead is back at `until`.
-    comparison: Option<String>,
+    result: Option<String>,
     played_on_ms: f64,
 }
 
-/// The replay that follows a change of protocol, and its comparison with the old protocol.
 #[derive(Default)]
 pub struct Replay {
     current: Option<Playing>,
@@ -87,7 +99,7 @@ impl Replay {
         if let Some(inquiry) = why.dismiss() {
             (until, was_playing) = (inquiry.came_from, inquiry.was_playing);
         }
-        if let Some(unfinished) = self.current.take().filter(|replay| replay.comparison.is_none()) {
+        if let Some(unfinished) = self.current.take().filter(|replay| replay.result.is_none()) {
             (until, was_playing) = (unfinished.until, unfinished.was_playing);
         }
         // The old protocol's results have to cover the same time as the new one's.
@@ -99,20 +111,40 @@ impl Replay {
             .script
             .first()
             .map_or(until, |step| step.at.min(until));
-        let from = Time(first.0.saturating_sub(LEAD_IN.0.min(until.since(first).0 / 5)));
+        let from = just_before(first, until);
         let before = results(&mut workspace.runs[Side::A], from);
         (until > Time::ZERO).then_some(Playing {
-            before,
+            purpose: Purpose::Compare(before),
             from,
             until,
             was_playing,
             changes: 0,
-            comparison: None,
+            result: None,
             played_on_ms: 0.0,
         })
     }
 
-    /// Call it after the protocol has changed.
+    /// Replays the events that led to a violation, and then opens “Why?”. Call it with the playhead at the violation.
+    pub(crate) fn up_to_violation(
+        &mut self,
+        workspace: &mut Workspace,
+        why: &mut Why,
+        checker: &'static str,
+    ) {
+        why.dismiss();
+        let run = &mut workspace.runs[Side::A];
+        let Some(explanation) = why.explain(run, Side::A, Subject::Violation(checker)) else { return };
+        let until = run.session.now();
+        let from = just_before(explanation.bars.first().map_or(until, |bar| bar.from), until);
+        let purpose =
+            Purpose::Explain(Violation::new(checker, explanation, [from, until], workspace.clock.speed));
+        let replay =
+            Playing { purpose, from, until, was_playing: false, changes: 0, result: None, played_on_ms: 0.0 };
+        self.start(workspace, replay);
+        // With reduced motion, it has ended already.
+        self.tick(workspace, why, 0.0);
+    }
+
     fn start(&mut self, workspace: &mut Workspace, replay: Playing) {
         let plays = replay.from < replay.until
             && !workspace.page.reduced_motion
@@ -120,45 +152,65 @@ impl Replay {
         if plays {
             workspace.runs[Side::A].session.seek(replay.from, SEEK);
             workspace.refresh(Side::A);
-            workspace.out.announce(plain(&texts::replaying(protocol_name(&workspace.runs[Side::A]))));
+            workspace.out.announce(plain(&replay.caption(&workspace.runs[Side::A])));
         }
         workspace.clock.playing = plays || replay.was_playing;
         self.current = Some(Playing { changes: workspace.runs.edit_revision(), ..replay });
     }
 
-    /// While a replay plays: its minimum speed in virtual nanoseconds per second, and where it ends.
-    pub(crate) fn pace(&self) -> (f64, Time) {
-        let playing = self.current.as_ref().filter(|replay| replay.comparison.is_none());
-        playing.map_or((0.0, Time::MAX), |replay| {
-            (replay.until.since(replay.from).0 as f64 / LONGEST_S, replay.until)
-        })
+    fn playing(&self) -> Option<&Playing> {
+        self.current.as_ref().filter(|replay| replay.result.is_none())
+    }
+
+    /// The speed of the next frame, and where it has to stop.
+    pub(crate) fn limits(&self, now: Time, clock: &Clock) -> Limits {
+        let free = Limits { least_speed: 0.0, most_speed: f64::MAX, until: Time::MAX };
+        let Some(Playing { purpose, from, until, .. }) = self.playing() else { return free };
+        match purpose {
+            Purpose::Compare(_) => {
+                Limits { least_speed: until.since(*from).0 as f64 / LONGEST_S, until: *until, ..free }
+            }
+            Purpose::Explain(violation) => {
+                match violation.pace(now).filter(|_| violation.speed == clock.speed) {
+                    Some((speed, until)) => Limits { least_speed: speed, most_speed: speed, until },
+                    None => Limits { until: *until, ..free },
+                }
+            }
+        }
     }
 
     /// `real_ms` is the real time since the last call.
-    pub(crate) fn tick(&mut self, workspace: &mut Workspace, real_ms: f64) {
+    pub(crate) fn tick(&mut self, workspace: &mut Workspace, why: &mut Why, real_ms: f64) {
         let Some(mut replay) = self.current.take() else { return };
         let now = workspace.runs[Side::A].session.seek_target();
         if replay.changes != workspace.runs.edit_revision() || workspace.runs.is_comparing() {
             return;
         }
-        if replay.comparison.is_some() {
+        if replay.result.is_some() {
             replay.played_on_ms += if workspace.clock.playing { real_ms } else { 0.0 };
-            if now < replay.until || replay.played_on_ms > COMPARISON_MS {
+            if now < replay.until || replay.played_on_ms > RESULT_MS {
                 return;
             }
         } else if now > replay.until {
-            // The user skipped past the end, so the two results would cover different times.
+            // The user skipped past the end, so the result would be about another moment.
             return;
         } else if now == replay.until && !workspace.clock.rebuilding {
-            let after = results(&mut workspace.runs[Side::A], replay.from);
-            // The same fault is a different test if it hits a follower instead of the leader.
-            let other_leader = replay.before.leader.zip(after.leader).filter(|(old, new)| old != new);
-            let note = other_leader
-                .map(|(_, new)| texts::other_leader(workspace.runs[Side::A].place_name(new.into())));
-            let comparison = compare(&replay.before, &after, protocol_name(&workspace.runs[Side::A]), note);
-            workspace.out.announce(plain(&comparison));
             workspace.clock.playing = replay.was_playing;
-            replay.comparison = Some(comparison);
+            let result = match &replay.purpose {
+                Purpose::Compare(before) => comparison(&mut workspace.runs[Side::A], before, replay.from),
+                Purpose::Explain(violation) => {
+                    why.open_here(workspace, Side::A, Subject::Violation(violation.checker));
+                    texts::violated_at(&violation.title, units::playhead(now))
+                }
+            };
+            workspace.out.announce(plain(&result));
+            replay.result = Some(result);
+        } else if let Purpose::Explain(violation) = &mut replay.purpose {
+            let caption = violation.caption(now);
+            if violation.announced != caption && !violation.bars(now).is_empty() {
+                workspace.out.announce(plain(&caption));
+                violation.announced = caption;
+            }
         }
         self.current = Some(replay);
     }
@@ -166,9 +218,42 @@ impl Replay {
     /// The status line's sentence during a replay and after it, and whether the replay has ended.
     pub(crate) fn status(&self, run: &Run) -> Option<(String, bool)> {
         let replay = self.current.as_ref()?;
-        let playing = || (texts::replaying(protocol_name(run)), false);
-        Some(replay.comparison.clone().map_or_else(playing, |comparison| (comparison, true)))
+        Some(replay.result.clone().map_or_else(|| (replay.caption(run), false), |result| (result, true)))
     }
+
+    /// The violation that the replay is about.
+    pub(crate) fn subject(&self) -> Option<Subject> {
+        let Purpose::Explain(violation) = &self.current.as_ref()?.purpose else { return None };
+        Some(Subject::Violation(violation.checker))
+    }
+
+    /// While a replay leads up to a violation: the bars of its explanation that have begun.
+    pub fn bars(&self, now: Time) -> Option<&[Bar]> {
+        let Purpose::Explain(violation) = &self.playing()?.purpose else { return None };
+        Some(violation.bars(now))
+    }
+}
+
+impl Playing {
+    fn caption(&self, run: &Run) -> String {
+        match &self.purpose {
+            Purpose::Compare(_) => texts::replaying(protocol_name(run)),
+            Purpose::Explain(violation) => violation.caption(run.session.seek_target()),
+        }
+    }
+}
+
+/// Where a replay from `first` to `until` starts.
+fn just_before(first: Time, until: Time) -> Time {
+    Time(first.0.saturating_sub(LEAD_IN.0.min(until.since(first).0 / 5)))
+}
+
+fn comparison(run: &mut Run, before: &Results, from: Time) -> String {
+    let after = results(run, from);
+    // The same fault is a different test if it hits a follower instead of the leader.
+    let other_leader = before.leader.zip(after.leader).filter(|(old, new)| old != new);
+    let note = other_leader.map(|(_, new)| texts::other_leader(run.place_name(new.into())));
+    compare(before, &after, protocol_name(run), note)
 }
 
 fn protocol_name(run: &Run) -> &'static str {

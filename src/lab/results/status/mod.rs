@@ -57,7 +57,7 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
     if !workspace.shows_results(side) {
         return None;
     }
-    let replay = replay.status(&workspace.runs[side]);
+    let (violation, replay) = (replay.subject(), replay.status(&workspace.runs[side]));
     if let Some((text, false)) = replay {
         return Some(Status::new(Tone::Plain, text));
     }
@@ -68,8 +68,8 @@ pub fn status(workspace: &mut Workspace, side: Side, map: &MapState, replay: &Re
         let text = if is_untouched { note(run).to_owned() } else { sale };
         return Some(Status::new(Tone::Plain, text).about(why));
     }
-    if let Some((comparison, _)) = replay {
-        return Some(Status::new(Tone::Plain, comparison).about(why));
+    if let Some((result, _)) = replay {
+        return Some(Status::new(Tone::Plain, result).about(violation.or(why)));
     }
     let map = map.read(workspace);
     if let Some(status) = trouble.or_else(|| invitation(workspace).filter(|_| map.drag().is_none())) {

@@ -2,32 +2,41 @@
 
 use netsplit_sim::ids::Endpoint;
 
-use super::Why;
-use crate::geometry::Point;
+use super::bars::{Bar, Look};
+use crate::geometry::{Point, Rect, Size};
+use crate::map::Map;
 use crate::map::picture::LinkMark;
-use crate::map::{Map, MapState};
-use crate::run::side::Side;
-use crate::workspace::Workspace;
 
 /// The distance between the centres of two badges, in pixels.
 const SPACING: f64 = 28.0;
+const RADIUS: f64 = 13.0;
 
-impl Why {
-    /// Each bar's number with its point. A bar has none if its place isn't drawn.
-    pub fn badges(&self, workspace: &mut Workspace, side: Side, map: &MapState) -> Vec<(usize, Point)> {
-        let mut badges: Vec<(usize, Point)> = Vec::new();
-        let bars = self.explanation(workspace, side).unwrap_or_default().bars;
-        let map = map.read(workspace);
-        let links = map.link_marks();
-        for (number, bar) in (1..).zip(bars) {
-            let Some(mut point) = bar.place.and_then(|ends| badge_point(map, ends, &links)) else { continue };
-            while badges.iter().any(|(_, other)| other.distance(point) < SPACING) {
-                point.y += SPACING;
-            }
-            badges.push((number, point));
+/// Each bar's number with its point. A bar has none if its place isn't drawn.
+pub(crate) fn badges(map: Map<'_>, size: Size, bars: &[Bar]) -> Vec<(usize, Point)> {
+    let mut badges: Vec<(usize, Point)> = Vec::new();
+    let (links, tags) = (map.link_marks(), map.fault_tags());
+    let is_on_tag =
+        |point| tags.iter().any(|tag| tag.area.overlap(&Rect::around(point, RADIUS, RADIUS)) > 0.0);
+    for (number, bar) in (1..).zip(bars) {
+        let tag = tags.iter().find(|tag| bar.look == Look::Fault && tag.is_at(bar.place));
+        let point = tag.map(|tag| beside(tag.area)).or_else(|| badge_point(map, bar.place?, &links));
+        let Some(mut point) = point else { continue };
+        let step = if point.y > size.height - 3.0 * SPACING { -SPACING } else { SPACING };
+        while badges.iter().any(|(_, other)| other.distance(point) < SPACING) || is_on_tag(point) {
+            point.y += step;
         }
-        badges
+        badges.push((number, point));
     }
+    badges
+}
+
+/// To the left of a fault's tag, or to its right at the edge of the map.
+fn beside(tag: Rect) -> Point {
+    let offset = tag.half_width + RADIUS + 1.0;
+    Point::new(
+        tag.centre.x + if tag.centre.x - offset < RADIUS { offset } else { -offset },
+        tag.centre.y.max(RADIUS),
+    )
 }
 
 /// Above the cross of a cut link or the middle of another, or to the left of a node or client.

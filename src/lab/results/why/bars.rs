@@ -1,6 +1,7 @@
 //! Lays out the bars of an explanation. They begin and end in the right order, but not to scale: a partition lasts a thousand
 //! times longer than a read.
 
+use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
@@ -8,10 +9,12 @@ use netsplit_sim::time::Time;
 use super::texts;
 use crate::run::Run;
 use crate::run::causes::faults::Fault;
-use crate::units;
+use crate::{describe, units};
 
 /// The minimum width of a bar, as a multiple of the gap between two moments.
 const WIDTH: f64 = 10.0;
+/// A bar with more characters than this is wider, so that they fit on two lines.
+const WORDY: usize = 48;
 /// The minimum distance between two labels of the time axis, as a fraction of its length.
 const LABEL_GAP: f64 = 0.2;
 
@@ -29,7 +32,7 @@ pub enum Look {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Bar {
-    /// A client or a node, which is the subject of `text`. Empty for a fault.
+    /// A client or a node, which is the subject of `text`. Empty for a fault, unless an operator caused it.
     pub who: String,
     /// With the markup of [`crate::page::emphasis`].
     pub text: String,
@@ -53,10 +56,36 @@ impl Bar {
         Self { who, text, look, from, to: Time::MAX, place, ..Self::default() }
     }
 
+    pub(super) fn of_operation(run: &Run, operation: &Operation, look: Look) -> Self {
+        let (history, key) = (run.session.cluster().history(), run.shown_key(operation.call.key()));
+        let text = match (operation.call, operation.outcome) {
+            (Call::Write { value, .. }, Outcome::Written) => {
+                texts::writes_acknowledged(key, describe::value(value))
+            }
+            (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
+            (_, Outcome::Read(Some(value))) => {
+                texts::reads(key, describe::stored_value(history, operation.call.key(), value))
+            }
+            (_, Outcome::Read(None)) => texts::reads_nothing(key),
+            (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),
+            (call, Outcome::NotSwapped) => texts::fails_to(describe::call(call)),
+            (call, _) => texts::asks_to(describe::call(call)),
+        };
+        Self {
+            who: run.names.client(operation.client).to_owned(),
+            text,
+            look,
+            from: operation.invoked,
+            to: operation.returned.unwrap_or(Time::MAX),
+            place: Some([operation.client.into(); 2]),
+            ..Self::default()
+        }
+    }
+
     /// The name of its row.
     pub fn row(&self) -> &str {
         match self.look {
-            Look::Fault => texts::FAULT,
+            Look::Fault if self.who.is_empty() => texts::FAULT,
             Look::Lag => texts::NO_FAULT,
             _ => &self.who,
         }
@@ -65,7 +94,7 @@ impl Bar {
 
 /// Sorts the bars and sets their edges. Anything after `now` isn't known yet.
 pub(super) fn arrange(bars: &mut [Bar], now: Time) {
-    bars.put_in_order_by_key(|bar| (bar.from, !bar.who.is_empty()));
+    bars.put_in_order_by_key(|bar| (bar.from, !matches!(bar.look, Look::Fault | Look::Lag)));
     let mut markers = Vec::new();
     for bar in bars.iter_mut() {
         // An operation that takes no time still needs room.
@@ -78,7 +107,9 @@ pub(super) fn arrange(bars: &mut [Bar], now: Time) {
     let mut positions: Vec<f64> = (0..markers.len()).map(|rank| rank as f64).collect();
     for end in 0..markers.len() {
         for bar in bars.iter().filter(|bar| rank(bar.to) == end) {
-            let lacking = (WIDTH - positions[end] + positions[rank(bar.from)]).max(0.0);
+            let is_wordy = bar.to != Time::MAX && bar.text.chars().count() > WORDY;
+            let width = if is_wordy { 1.5 * WIDTH } else { WIDTH };
+            let lacking = (width - positions[end] + positions[rank(bar.from)]).max(0.0);
             positions[end..].iter_mut().for_each(|position| *position += lacking);
         }
     }

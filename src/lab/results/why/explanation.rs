@@ -1,12 +1,17 @@
 //! The content of the “Why?” panel: the fault and the operations as bars, a title and a sentence.
 
-use netsplit_scenario::metrics::lost_writes::{LossCause, is_acknowledged};
-use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
+use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite, is_acknowledged};
+use netsplit_scenario::model::StepAction;
+use netsplit_sim::action::Action;
+use netsplit_sim::history::{CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId, OpId};
 use netsplit_sim::protocol::Promise;
 use netsplit_sim::time::Time;
 
 use super::bars::{Bar, Look};
+use super::necessity::necessity;
+use super::timestamps::explain_inversion;
+use super::violation::explain_violation;
 use super::{Why, texts, witness};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -15,9 +20,6 @@ use crate::run::causes::losses::Failover;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::{describe, units};
-
-/// Only this many of a witness's last operations get a bar.
-const WITNESSED: usize = 3;
 
 #[derive(Debug, Default)]
 pub struct Explanation {
@@ -31,7 +33,7 @@ pub struct Explanation {
     pub(super) guarantee: Option<Promise>,
 }
 
-const GUARANTEES: [(Promise, &str, &str); 6] = [
+pub(super) const GUARANTEES: [(Promise, &str, &str); 6] = [
     (Promise::Linearizable, texts::LINEARIZABILITY_TITLE, texts::LINEARIZABILITY),
     (Promise::ReadYourWrites, texts::READ_YOUR_WRITES_TITLE, texts::READ_YOUR_WRITES),
     (Promise::MonotonicReads, texts::MONOTONIC_READS_TITLE, texts::MONOTONIC_READS),
@@ -42,9 +44,13 @@ const GUARANTEES: [(Promise, &str, &str); 6] = [
 
 impl Why {
     /// `None` while the run is being replayed, or if the panel is closed or about the other run.
-    pub fn explanation(&self, workspace: &mut Workspace, side: Side) -> Option<Explanation> {
+    pub fn explanation(&mut self, workspace: &mut Workspace, side: Side) -> Option<Explanation> {
         let subject = self.open.filter(|open| open.side == side && !workspace.clock.rebuilding)?.subject;
-        let run = &mut workspace.runs[side];
+        self.explain(&mut workspace.runs[side], side, subject)
+    }
+
+    /// Explains a subject as of the playhead, whether the panel is open or not.
+    pub(crate) fn explain(&mut self, run: &mut Run, side: Side, subject: Subject) -> Option<Explanation> {
         let mut explanation = match subject {
             Subject::StaleRead(op) => explain_stale_read(run, op),
             Subject::LostWrite(op) => explain_loss(run, op),
@@ -54,19 +60,33 @@ impl Why {
                 explain_overwrite(run, op, by?)
             }
             Subject::Unserved(op) => explain_unserved(run, op),
-            Subject::Violation(name) => explain_violation(run, name),
+            Subject::Violation(checker) => {
+                let until = witness(run, checker)?.at.unwrap_or(run.session.now());
+                let (question, known) =
+                    ((checker, until, run.session.edit_revision()), &mut self.necessity[side]);
+                known.take_if(|(asked, _)| *asked != question);
+                let find = || (question, necessity(run.session.scenario(), checker, until));
+                let necessity = &known.get_or_insert_with(find).1;
+                explain_violation(run, checker, necessity)
+            }
         }?;
         super::bars::arrange(&mut explanation.bars, run.session.now());
         Some(explanation)
     }
 }
 
-fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
+pub(super) fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
     let lost = run.session.lost_writes().discarded.iter().find(|lost| lost.op == op).copied();
     let write = run.operation(op)?;
     let (client, name) = (run.names.client(write.client), |node: NodeId| run.place_name(node.into()));
+    let mut overwrites = run.session.cluster().overwrites().iter();
+    let winner = lost.and_then(|lost| overwrites.find(|one| (one.op, one.event) == (op, lost.event)));
+    if let Some((bars, says)) = winner.and_then(|one| explain_inversion(run, run.operation(one.by)?, write)) {
+        let title = texts::write_is_lost(client);
+        return Some(Explanation { title, bars, says, ..violation_of(run, Promise::NoLostWrites) });
+    }
     let end = lost.map_or(run.session.now(), |lost| run.time_of(lost.event));
-    let mut bars = vec![bar(run, write, Look::Plain)];
+    let mut bars = vec![Bar::of_operation(run, write, Look::Plain)];
     let mut says = lost.map(|lost| texts::sentence(run.loss_reason(&lost))).unwrap_or_default();
     if let Some(Failover { old, new, at, accepted_afterwards }) =
         run.failover(write, lost.as_ref(), &run.takeovers())
@@ -86,7 +106,7 @@ fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
             texts::lagged_at_failover(name(new), role)
         };
     } else {
-        bars.extend(Faults::during(run, write.invoked, end).latest().map(Bar::of_fault));
+        bars.extend(lost.and_then(|lost| fault_behind(run, &lost)).map(Bar::of_fault));
     }
     let title = match lost {
         Some(lost) => {
@@ -107,35 +127,22 @@ fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
     Some(Explanation { title, bars, says, ..violation_of(run, Promise::NoLostWrites) })
 }
 
-fn explain_violation(run: &mut Run, checker: &str) -> Option<Explanation> {
-    let &(guarantee, title, _) = GUARANTEES.iter().find(|(promise, ..)| promise.checker() == checker)?;
-    let first_loss = run.session.lost_writes().discarded.first().map(|lost| lost.op);
-    if let Some(op) = first_loss.filter(|_| guarantee == Promise::NoLostWrites) {
-        return explain_loss(run, op);
-    }
-    let witness = witness(run, checker)?.clone();
-    let all: Vec<&Operation> = witness.operations.iter().filter_map(|op| run.operation(*op)).collect();
-    let shown = &all[all.len().saturating_sub(WITNESSED)..];
-    let last = shown.iter().max_by_key(|one| one.returned);
-    let mut bars = Vec::new();
-    for one in shown {
-        let is_wrong = Some(one) == last && one.call.kind() == CallKind::Read;
-        bars.push(bar(run, one, if is_wrong { Look::Stale } else { Look::Plain }));
-    }
-    let missed = last.and_then(|read| Some((*read, *missed_writes(run, read).first()?)));
-    bars.extend(match missed {
-        Some((read, write)) => why_missed(run, write, read),
-        None => {
-            let from = all.first().map_or(Time::ZERO, |first| first.invoked);
-            Faults::during(run, from, witness.at.unwrap_or(run.session.now())).latest().map(Bar::of_fault)
+/// The crash or the wipe that destroyed a write, or the Byzantine node that never stored it.
+fn fault_behind(run: &Run, lost: &LostWrite) -> Option<Fault> {
+    let (node, end) = (run.wiped_node(lost).unwrap_or(lost.node), run.time_of(lost.event));
+    let begin = run.operation(lost.op)?.invoked;
+    let step = run.session.scenario().script.iter().rfind(|step| match step.action {
+        StepAction::Do(Action::Wipe(of) | Action::CrashUnsynced(of)) => {
+            of == node && (begin..=end).contains(&step.at)
         }
-    });
-    let says = texts::sentence(witness.sentence.trim_end_matches('.'));
-    Some(Explanation { title: texts::is_violated(title), bars, says, ..violation_of(run, guarantee) })
+        StepAction::Do(Action::Lie(of, _)) => of == node && step.at <= end,
+        _ => false,
+    })?;
+    run.fault_of_step(step)
 }
 
 /// Says whether these settings provide a guarantee.
-fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
+pub(super) fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
     let name = GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
     let terms = run.session.guarantee_status();
     let terms = match terms(guarantee.checker()) {
@@ -177,10 +184,12 @@ fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
     };
     let proof = missed.iter().find(is_proof);
     let write = *proof.or(missed.first())?;
-    let mut stale = bar(run, read, Look::Stale);
+    let mut stale = Bar::of_operation(run, read, Look::Stale);
     stale.text += &texts::behind(missed.len());
-    let bars =
-        why_missed(run, write, read).into_iter().chain([bar(run, write, Look::Plain), stale]).collect();
+    let bars = why_missed(run, write, read)
+        .into_iter()
+        .chain([Bar::of_operation(run, write, Look::Plain), stale])
+        .collect();
     let says = texts::read_began_after(units::span(read.invoked.since(write.returned?)));
     let violation = Explanation { bars, says, ..violation_of(run, Promise::Linearizable) };
     Some(match proof {
@@ -190,7 +199,7 @@ fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
 }
 
 /// The reason why a write missed the replica that served a later request: a fault, or else replication lag.
-fn why_missed(run: &Run, write: &Operation, later: &Operation) -> Option<Bar> {
+pub(super) fn why_missed(run: &Run, write: &Operation, later: &Operation) -> Option<Bar> {
     let ((_, origin), end) = (run.origin(write)?, later.returned?);
     let lag = |text, place| {
         Some(Bar { look: Look::Lag, ..Bar::of_fault(Fault { from: write.invoked, to: end, text, place }) })
@@ -202,19 +211,26 @@ fn why_missed(run: &Run, write: &Operation, later: &Operation) -> Option<Bar> {
     let has_it = run.applied(write, later.invoked).any(|(_, node)| node == asked);
     let faults = Faults::during(run, write.invoked, end);
     if has_it || run.session.is_sharded() {
-        return faults.latest().map(Bar::of_fault).or_else(|| lag(texts::LAG.to_owned(), None));
+        let holders: Vec<NodeId> = run.applied(write, later.invoked).map(|(_, node)| node).collect();
+        let mut lacking = run.frame.nodes.iter().filter(|node| !holders.contains(&node.id));
+        let fault = lacking.find_map(|node| faults.between(origin.into(), node.id.into()));
+        return fault
+            .or_else(|| faults.delay())
+            .map(Bar::of_fault)
+            .or_else(|| lag(texts::LAG.to_owned(), None));
     }
     let (ends, name) = ([origin, asked].map(Endpoint::from), run.place_name(asked.into()));
     match faults.between(ends[0], ends[1]) {
         Some(fault) => Some(Bar::of_fault(Fault { text: texts::so_cant_reach(&fault.text, name), ..fault })),
-        None => faults.degradation().map(Bar::of_fault).or_else(|| lag(texts::lag_to(name), Some(ends))),
+        None => faults.delay().map(Bar::of_fault).or_else(|| lag(texts::lag_to(name), Some(ends))),
     }
 }
 
 fn explain_overwrite(run: &Run, op: OpId, by: OpId) -> Option<Explanation> {
     let (loser, winner) = (run.operation(op)?, run.operation(by)?);
     let [client, other] = [loser, winner].map(|write| run.names.client(write.client));
-    let (mut overwritten, mut kept) = (bar(run, loser, Look::Lost), bar(run, winner, Look::Plain));
+    let (mut overwritten, mut kept) =
+        (Bar::of_operation(run, loser, Look::Lost), Bar::of_operation(run, winner, Look::Plain));
     overwritten.text += texts::THEN_OVERWRITTEN;
     kept.text += texts::NEWER_TIMESTAMP;
     Some(Explanation {
@@ -242,7 +258,7 @@ fn explain_unserved(run: &Run, op: OpId) -> Option<Explanation> {
         Outcome::Unknown(_) => (texts::timed_out(client, kind, took), texts::outcome_unknown(client)),
         _ => (texts::was_slow(client, kind, took), String::new()),
     };
-    let mut bars = vec![bar(run, request, Look::Failed)];
+    let mut bars = vec![Bar::of_operation(run, request, Look::Failed)];
     let says = match run.obstacle(request) {
         Some(obstacle) => {
             let since = obstacle.fault.as_ref().map_or(Time::ZERO, |fault| fault.from).max(request.invoked);
@@ -266,30 +282,4 @@ fn explain_unserved(run: &Run, op: OpId) -> Option<Explanation> {
         terms: texts::ONLY_AVAILABILITY.to_owned(),
         guarantee: None,
     })
-}
-
-fn bar(run: &Run, operation: &Operation, look: Look) -> Bar {
-    let (history, key) = (run.session.cluster().history(), run.shown_key(operation.call.key()));
-    let text = match (operation.call, operation.outcome) {
-        (Call::Write { value, .. }, Outcome::Written) => {
-            texts::writes_acknowledged(key, describe::value(value))
-        }
-        (Call::Write { value, .. }, _) => texts::writes(key, describe::value(value)),
-        (_, Outcome::Read(Some(value))) => {
-            texts::reads(key, describe::stored_value(history, operation.call.key(), value))
-        }
-        (_, Outcome::Read(None)) => texts::reads_nothing(key),
-        (_, Outcome::Values(values)) => texts::reads(key, describe::values(history.values(values))),
-        (call, Outcome::NotSwapped) => texts::fails_to(describe::call(call)),
-        (call, _) => texts::asks_to(describe::call(call)),
-    };
-    Bar {
-        who: run.names.client(operation.client).to_owned(),
-        text,
-        look,
-        from: operation.invoked,
-        to: operation.returned.unwrap_or(Time::MAX),
-        place: Some([operation.client.into(); 2]),
-        ..Bar::default()
-    }
 }

@@ -3,15 +3,18 @@
 //! This file opens and closes the panel. [`explanation`] fills it, from the causes that it looks up in the run. The status line
 //! uses the same causes.
 
-mod badges;
+pub(crate) mod badges;
 pub mod bars;
 pub mod explanation;
 pub mod log_divergence;
 pub mod lost_writes;
+mod necessity;
 pub mod offer;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod texts;
+mod timestamps;
+mod violation;
 
 use netsplit_checkers::{Verdict, Witness};
 use netsplit_scenario::model::Lock;
@@ -24,13 +27,19 @@ use crate::run::Run;
 use crate::run::causes::Subject;
 use crate::run::side::{PerSide, Side};
 use crate::workspace::Workspace;
+use necessity::Necessity;
 
 #[derive(Default)]
 pub struct Why {
     open: Option<Inquiry>,
     /// When a node's log was seen to diverge from the leader's, and at which entry.
     divergence: PerSide<Option<(Time, NodeId, u64)>>,
+    /// The faults that the last explained violation depends on. Finding them takes several replays, so they are kept.
+    necessity: PerSide<Option<(Question, Necessity)>>,
 }
+
+/// A checker, the moment of its violation, and the edit revision of the run.
+type Question = (&'static str, Time, u64);
 
 /// The run is paused while the panel is open. Closing the panel returns to where the run was.
 #[derive(Clone, Copy, Debug)]
@@ -98,7 +107,7 @@ impl Why {
     }
 
     pub(crate) fn invalidate(&mut self, side: Side) {
-        self.divergence[side] = None;
+        (self.divergence[side], self.necessity[side]) = (None, None);
     }
 
     /// The panel explains one moment of one run, so it closes when the user plays, scrubs or changes anything.

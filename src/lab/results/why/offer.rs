@@ -25,7 +25,7 @@ pub struct Offer {
 
 impl Why {
     /// `None` if no protocol on the menu would help.
-    pub fn offer(&self, workspace: &mut Workspace, side: Side) -> Option<Offer> {
+    pub fn offer(&mut self, workspace: &mut Workspace, side: Side) -> Option<Offer> {
         let guarantee = self.explanation(workspace, side)?.guarantee;
         if workspace.runs[side].is_locked(Lock::Protocol) || workspace.runs.is_comparing() {
             return None;

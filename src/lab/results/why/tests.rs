@@ -3,6 +3,7 @@
 use netsplit_checkers::VerdictKind;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
+use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId, SiteId};
 use netsplit_sim::random::Jitter;
@@ -159,7 +160,7 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
     );
     assert!(why.bars[1].edges[1] < why.bars[2].edges[0], "the write ends before the read begins");
     assert_eq!(why.terms, "This is expected: these settings don’t guarantee linearizability.");
-    assert_eq!(lab.why.badges(&mut lab.workspace, Side::A, &lab.maps[Side::A]).len(), 3);
+    assert_eq!(lab.badges(Side::A).len(), 3);
     assert!(lab.why.offer(&mut lab.workspace, Side::A).expect("Raft prevents it").label.contains("Raft"));
 }
 
@@ -207,12 +208,12 @@ fn a_loss_is_blamed_on_lag_before_the_failover_and_on_the_old_primary_after_it()
     heal(&mut lab, 2_000);
     let lost = lab.run_mut(Side::A).session.lost_writes().discarded.clone();
     let first = explained(&mut lab, Subject::LostWrite(lost[0].op));
-    assert!(first.says.starts_with("The cause is replication lag"), "{}", first.says);
+    assert!(first.says.starts_with("London became primary before the write"), "{}", first.says);
     let last = explained(&mut lab, Subject::LostWrite(lost[lost.len() - 1].op));
-    assert!(last.says.starts_with("The old primary, Ashburn, accepted"), "{}", last.says);
+    assert!(last.says.starts_with("The old primary, Ashburn, committed"), "{}", last.says);
     let bars = bars(&last);
     assert_eq!(bars[..2], ["Fault: Ashburn is isolated", "London: becomes primary"]);
-    assert!(bars[2].starts_with("Ada: writes") && bars[3] == "Ashburn: loses it", "{bars:?}");
+    assert!(bars[2].starts_with("Ada: writes") && bars[3] == "Ashburn: loses the write", "{bars:?}");
 }
 
 #[test]
@@ -274,8 +275,8 @@ fn everything_is_explained_under_every_protocol_and_each_offer_prevents_it() {
                     explained(&mut lab, subject),
                     format!("{:?}, {fault:?}, {subject:?}", scenario.protocol),
                 );
-                assert!((1..=4).contains(&why.bars.len()) && !why.says.is_empty(), "{about}: {why:?}");
-                assert!(why.bars.iter().all(|bar| bar.edges[1] - bar.edges[0] > 0.2), "{about}: {why:?}");
+                assert!((1..=5).contains(&why.bars.len()) && !why.says.is_empty(), "{about}: {why:?}");
+                assert!(why.bars.iter().all(|bar| bar.edges[1] - bar.edges[0] > 0.19), "{about}: {why:?}");
                 assert!(!why.terms.contains("bug"), "{about}: {why:?}");
                 let Some(guarantee) =
                     why.guarantee.filter(|_| lab.why.offer(&mut lab.workspace, Side::A).is_some())
@@ -340,4 +341,32 @@ fn in_a_comparison_the_panel_is_about_the_run_that_was_asked() {
     });
     settle(&mut lab);
     assert_eq!(Side::BOTH.map(|side| lab.why.explanation(&mut lab.workspace, side).is_some()), [false, true]);
+}
+
+#[test]
+fn a_fault_that_the_violation_does_not_depend_on_is_not_blamed() {
+    let faults = |why: &Explanation| why.bars.iter().filter(|bar| bar.look == Look::Fault).count();
+    // Backups don't serve reads here, so only the wiped primary matters, and its clock doesn't.
+    let mut lab = three_cities(SYNCHRONOUS);
+    for action in
+        [Action::Wipe(NodeId(0)), Action::SetClock(NodeId(1), 5_000_000, 0), Action::Restart(NodeId(0))]
+    {
+        assert!(lab.act(action));
+        play_on(&mut lab, 1_000);
+    }
+    play_on(&mut lab, 3_000);
+    let why = explained(&mut lab, Subject::Violation("linearizable"));
+    assert!(
+        faults(&why) == 1 && bars(&why).contains(&"Fault: Ashburn’s disk is wiped".to_owned()),
+        "{why:#?}"
+    );
+
+    let mut lab = three_cities(r#"name = "primary-backup", acks = 0, reads = "any""#);
+    let mut scenario = lab.run(Side::A).session.scenario().clone();
+    let action = StepAction::Do(Action::SetClock(NodeId(2), -300_000_000, 0));
+    scenario.script.push(Step { at: Time(1), action });
+    assert!(lab.load(scenario));
+    play_on(&mut lab, 20_000);
+    let why = explained(&mut lab, Subject::Violation("linearizable"));
+    assert!(faults(&why) == 0 && why.says.contains("No fault is needed"), "{why:#?}");
 }

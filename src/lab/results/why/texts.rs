@@ -14,7 +14,7 @@ texts! {
     leader_lacks(leader) = "{leader} has taken over, and doesn’t have these writes. They are discarded when the other nodes resync from it.";
     confirmed_from(name, time) = "{name}’s writes, first acknowledged at {time}";
     at(time, why) = "At {time} {why}.";
-    EARLIER_ONES = "Earlier losses are listed under “Look closer”, with the guarantees.";
+    EARLIER_ONES = "Earlier losses are listed in the Guarantees tab.";
 
     ONE_ENTRY = "1 entry";
     entries(count) = "{count} entries";
@@ -32,12 +32,32 @@ texts! {
     reads_nothing(key) = "finds «{key} empty»";
     asks_to(call) = "asks to «{call}»";
     fails_to(call) = "fails to «{call}»";
-    is_violated(guarantee) = "{guarantee} is violated";
+    writes_with_older_timestamp(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»⟦ with an older timestamp⟧: discarded";
+    holds(key, value) = "holds «{key}\u{a0}=\u{a0}{value}»";
+    holds_nothing(key) = "has «no value for {key}»";
+    is_violated(guarantee, what) = "{guarantee} is violated{what}";
+    read_stale(client) = ": {client} read a stale value";
+    read_went_back(client) = ": {client}’s read went back in time";
+    read_made_up(client) = ": {client} read a value that no client wrote";
+    still_differ(one, other) = ": {one} and {other} still differ";
+    stamped_by(node, value) = "{node} timestamped {value} with its faulty clock. ";
+    older_timestamp(later, earlier, gap) = "{later} was written after {earlier}, but its timestamp is {gap} older, so last-write-wins kept {earlier}.";
+    not_applied_yet(node) = "The read was served by {node}, which hadn’t applied the write when the read began.";
+    read_from_cache(client) = "{client} read from its own cache, which didn’t have the write yet.";
+    forgot_after_wipe(node) = "{node} lost the write when its disk was wiped, and then served the read without it.";
+    old_leader_took_write(role, old, new) = "The old {role}, {old}, committed the write after {new} had replaced it, so {new} didn’t have it.";
+    old_leader_served_read(role, old, new) = "The old {role}, {old}, kept serving reads after {new} had replaced it and accepted the write.";
+    read_siblings(client) = ": {client} read several values";
+    SIBLINGS = "Neither write had seen the other, so the cluster kept both as siblings. A linearizable register holds only one value.";
+    later_read_proves(value) = " The two writes were concurrent, but the later read shows that {value} came last.";
+    MADE_UP = "A Byzantine node made the value up, and the protocol trusted it.";
+    NOTHING_REPAIRS = "The cluster is idle and no link is cut, but nothing brings the two replicas back in sync.";
+    NO_FAULT_NEEDED = " «No fault is needed» to violate this guarantee.";
     LINEARIZABILITY_TITLE = "Linearizability";
     LINEARIZABILITY = "linearizability";
-    READ_YOUR_WRITES_TITLE = "The read-your-writes guarantee";
+    READ_YOUR_WRITES_TITLE = "Read-your-writes";
     READ_YOUR_WRITES = "that clients read their own writes";
-    MONOTONIC_READS_TITLE = "The monotonic-reads guarantee";
+    MONOTONIC_READS_TITLE = "Monotonic-read consistency";
     MONOTONIC_READS = "monotonic reads";
     DURABILITY_TITLE = "Durability";
     DURABILITY = "that acknowledged writes survive";
@@ -55,10 +75,10 @@ texts! {
     write_is_lost(client) = "Durability is violated: {client}’s ⟦acknowledged ⟧write is lost";
     write_will_be_lost(client, will) = "{client}’s acknowledged write {will} be lost";
     takes_over(role) = "becomes {role}";
-    LOSES_THE_WRITE = "loses it";
+    LOSES_THE_WRITE = "loses the write";
     KEEPS_OLDER_VALUE = "keeps an older value";
-    lagged_at_failover(new, role) = "The cause is replication lag: {new} didn’t have the write yet when it became {role}.";
-    accepted_after_failover(old, gap, new, role) = "The old {role}, {old}, accepted the write {gap} after {new} had replaced it.";
+    lagged_at_failover(new, role) = "{new} became {role} before the write had been replicated to it.";
+    accepted_after_failover(old, gap, new, role) = "The old {role}, {old}, committed the write {gap} after {new} had replaced it.";
     write_is_overwritten(client) = "{client}’s acknowledged write was overwritten⟦ by a concurrent write⟧";
     THEN_OVERWRITTEN = "⟦, overwritten⟧";
     NEWER_TIMESTAMP = "⟦, wins⟧";
@@ -78,6 +98,7 @@ texts! {
 
     FAULT = "Fault";
     NO_FAULT = "Delay";
+    OPERATOR = "Operator";
 
     replay_with(protocol) = "Replay with {protocol}";
     PRICE_MAJORITY = "In return, every write waits for a majority.";

@@ -61,6 +61,12 @@ impl<'a> Faults<'a> {
         self.bands.iter().rfind(|band| !stops.contains(&band.fault)).map(|band| self.of_band(band))
     }
 
+    /// A fault that can make a write arrive late: a slow node, or lost or reordered messages.
+    pub(crate) fn delay(&self) -> Option<Fault> {
+        let delays = [fault_spans::Fault::Slow, fault_spans::Fault::Loss, fault_spans::Fault::Reorder];
+        self.bands.iter().rfind(|band| delays.contains(&band.fault)).map(|band| self.of_band(band))
+    }
+
     /// The fault that began last.
     pub(crate) fn latest(&self) -> Option<Fault> {
         self.bands.iter().max_by_key(|band| band.from).map(|band| self.of_band(band))
@@ -73,7 +79,12 @@ impl<'a> Faults<'a> {
             fault_spans::Fault::Down => texts::is_down(node),
             fault_spans::Fault::Paused => texts::is_paused(node),
             fault_spans::Fault::Slow => texts::is_slow(node),
-            fault_spans::Fault::Clock => texts::has_wrong_clock(node),
+            fault_spans::Fault::Clock => {
+                let at = self.to.min(Time(band.to.0.saturating_sub(1)));
+                let error =
+                    band.endpoint.and_then(Endpoint::node).and_then(|id| self.run.describe_clock(id, at));
+                error.unwrap_or_else(|| texts::has_wrong_clock(node))
+            }
             fault_spans::Fault::Lies => texts::is_byzantine(node),
             fault_spans::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
             fault_spans::Fault::Duplicate => texts::DUPLICATES_MESSAGES.to_owned(),
@@ -82,7 +93,7 @@ impl<'a> Faults<'a> {
         Fault { from: band.from, to: band.to, text, place: band.endpoint.map(|node| [node; 2]) }
     }
 
-    fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
+    pub(super) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let (mut since, mut until) = (None, Time::MAX);
         for step in self.run.session.scenario().script.iter().filter(|_| a != b) {
             match (self.cuts(&step.action, a, b), since) {
@@ -197,9 +208,15 @@ impl Run {
         })
     }
 
-    /// When and where an acknowledged write was first applied.
+    /// When and where an acknowledged write took effect: on the primary that accepted it, or else on the first replica.
     pub(crate) fn origin(&self, write: &Operation) -> Option<(Time, NodeId)> {
         let acknowledged = write.returned?;
-        self.applied(write, acknowledged).next().or(write.node.map(|node| (acknowledged, node)))
+        // A primary that waits for its backups applies a write after they do.
+        let primary =
+            write.version.filter(|_| self.leader_word() == Some(texts::PRIMARY)).map(|version| version.node);
+        let first = self
+            .applied(write, acknowledged)
+            .find(|(_, node)| primary.is_none_or(|primary| primary == *node));
+        first.or(primary.or(write.node).map(|node| (acknowledged, node)))
     }
 }

@@ -41,7 +41,7 @@ impl Run {
     }
 
     /// A node whose disk was wiped between a write and its loss.
-    fn wiped_node(&self, lost: &LostWrite) -> Option<NodeId> {
+    pub(crate) fn wiped_node(&self, lost: &LostWrite) -> Option<NodeId> {
         let period = self.operation(lost.op)?.invoked_event..=lost.event;
         self.session.cluster().wipes().iter().find(|(_, at)| period.contains(at)).map(|(node, _)| *node)
     }
@@ -55,7 +55,7 @@ impl Run {
                 texts::resynced_after_wipe(self.place_name(wiped.into()), node)
             }
             (LossCause::Gone(How::Replaced), None) if self.leader_word() == Some(texts::PRIMARY) => {
-                texts::gave_way(node)
+                texts::stepped_down(node)
             }
             (LossCause::Gone(How::Replaced), None) => texts::resynced(node),
             (LossCause::Gone(How::Unsynced), _) => texts::crashed_before_flush(node),

@@ -1,7 +1,9 @@
 //! Finds out why a request failed or a write was lost.
 
 pub(crate) mod faults;
+pub(crate) mod labels;
 pub(crate) mod losses;
+pub(crate) mod steps;
 pub(crate) mod texts;
 pub(crate) mod unserved;
 

@@ -11,7 +11,7 @@ texts! {
     disk_was_wiped(node) = "{node}’s disk was wiped⟦, and no other replica had the data⟧";
     resynced_after_wipe(wiped, node) = "{wiped}’s disk was wiped⟦, and then {node} discarded its own data to resync⟧";
     resynced(node) = "{node} discarded its ⟦unreplicated ⟧data to resync⟦ from another node⟧";
-    gave_way(node) = "{node} gave way to another primary⟦, and discarded its own data⟧";
+    stepped_down(node) = "{node} stepped down for another primary⟦ and discarded its own data⟧";
     crashed_before_flush(node) = "{node} crashed before flushing to disk";
     never_stored(node) = "{node} acknowledged data that no disk held";
     kept_older_value(node) = "{node} kept an older value⟦ because its timestamp is newer⟧";
@@ -32,11 +32,48 @@ texts! {
     DUPLICATES_MESSAGES = "Messages are being duplicated";
     REORDERS_MESSAGES = "Messages are being reordered";
 
+    is_cut_one_way(from, to) = "The link from {from} to {to} is cut⟦ one way⟧";
+    partition_separates(one, other) = "A partition separates {one} from {other}";
+    loses_unflushed(node) = "{node} loses its unflushed writes and is down";
+    disk_is_wiped(node) = "{node}’s disk is wiped";
+    is_byzantine_and(node, how) = "{node} is Byzantine⟦ (it {how})⟧";
+    is_slower(node, times) = "{node} is {times} times slower";
+    lasting(time) = "⟦ for {time}⟧";
+    message_is(kind, from, to, what) = "One {kind} message from {from} to {to} is {what}";
+    DROPPED = "dropped";
+    DUPLICATED = "duplicated";
+    DELAYED = "delayed";
+    mistreats(who, what, percent) = "{who} {what} {percent} of messages";
+    THE_NETWORK = "The network";
+    the_link(one, other) = "The link {one}–{other}";
+    DROPS = "drops";
+    DUPLICATES = "duplicates";
+    REORDERS = "reorders";
+
+    clock_of(node, error) = "{node}’s clock {error}";
+    is(offset) = "is {offset}";
+    runs(rate) = "runs {rate}";
+    behind(time) = "{time} behind";
+    ahead(time) = "{time} ahead";
+    slow(rate) = "{rate} slow";
+    fast(rate) = "{rate} fast";
+    ppm(parts) = "{parts} ppm";
+
+    // Flags on the meters. Where there is little room, only the first word is shown.
+    skew_flag(node, offset) = "Skew: {node} {offset}";
+    drift_flag(node, rate) = "Drift: {node} {rate}";
+    drop_flag(message) = "Drop {message}";
+    duplicate_flag(message) = "Duplicate {message}";
+    delay_flag(message) = "Delay {message}";
+    loss_flag(percent) = "Loss {percent}";
+    duplication_flag(percent) = "Duplication {percent}";
+    reordering_flag(percent) = "Reordering {percent}";
+
     own_link_is_cut(node) = "the ⟦client’s ⟧link to {node} is cut";
     cant_reach(from, to) = "{from} can’t reach {to}";
     cant_reach_the(from, role) = "{from} can’t reach the {role}";
     cant_reach_leader(role, leader) = "can’t reach the {role}⟦, {leader}⟧";
-    DOESNT_ANSWER = "doesn’t respond";
+    DOESNT_RESPOND = "doesn’t respond";
     waits_for(needed) = "waits for {needed}";
     EVERY_BACKUP = "every backup";
     MORE_BACKUPS = "more backups than it can reach";

@@ -54,7 +54,7 @@ impl Run {
         if let Some(fault) = faults.between(request.client.into(), asked.into()) {
             let reason =
                 if fault.is_cut() { texts::own_link_is_cut(name(asked)) } else { fault.text.clone() };
-            let stuck = Some((asked, texts::DOESNT_ANSWER.to_owned()));
+            let stuck = Some((asked, texts::DOESNT_RESPOND.to_owned()));
             return Some(Obstacle { fault: Some(fault), reason, stuck, is_between_nodes: false });
         }
         let leader = self.leader_at(request.invoked).zip(self.leader_word());

@@ -172,7 +172,7 @@ fn a_nodes_clock_speed_and_byzantine_faults_are_set_from_its_menu() {
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "two-faced", 0);
     assert_eq!(lab.run(Side::A).frame.nodes[1].lie, Some(Lie::TwoFaced));
-    assert!(lab.picture(Side::A).nodes[1].badge.contains("lies"));
+    assert!(lab.picture(Side::A).faults.iter().any(|tag| tag.on == "n2" && tag.text == "Byzantine"));
     lab.open_menu(Target::Endpoint(n(2)));
     press_item(&mut lab, "honest", 0);
     assert_eq!(lab.run(Side::A).frame.nodes[1].lie, None);
