@@ -22,7 +22,7 @@ pub(crate) fn badges(map: Map<'_>, size: Size, bars: &[Bar]) -> Vec<(usize, Poin
         let point = tag.map(|tag| beside(tag.area)).or_else(|| badge_point(map, bar.place?, &links));
         let Some(mut point) = point else { continue };
         let step = if point.y > size.height - 3.0 * SPACING { -SPACING } else { SPACING };
-        while badges.iter().any(|(_, other)| other.distance(point) < SPACING) || is_on_tag(point) {
+        while badges.iter().any(|(_, other)| other.distance(point) < 2.0 * RADIUS) || is_on_tag(point) {
             point.y += step;
         }
         badges.push((number, point));

@@ -123,7 +123,7 @@ pub fn ticks(bars: &[Bar]) -> Vec<(f64, String)> {
     let mut ticks: Vec<(f64, String)> = Vec::new();
     for (at, position) in bars.iter().flat_map(|bar| [(bar.from, bar.edges[0]), (bar.to, bar.edges[1])]) {
         // The axis ends with “not to scale”.
-        if position < 1.0 - 1.5 * LABEL_GAP
+        if position < 1.0 - 1.8 * LABEL_GAP
             && ticks.iter().all(|(other, _)| (position - other).abs() >= LABEL_GAP)
         {
             ticks.push((position, units::playhead(at)));
