@@ -148,6 +148,7 @@ impl Component for Shell {
             // Classes, because selectors with `:has()` make the browser restyle much of the page at every frame.
             lab.why.subject().map(|_| "why-open"),
             has_tools.then_some("with-tools"),
+            lab.page().all_controls.then_some("all-controls"),
             has_panel.then_some("panel-open"),
             (has_panel && lab.page().panel_height.is_full()).then_some("panel-full")
         );
