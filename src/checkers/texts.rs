@@ -7,48 +7,51 @@ use netsplit_texts::texts;
 texts! {
     // The promises: the name of each, and what it means, for a student.
     LINEARIZABLE = "Linearizable";
-    LINEARIZABLE_MEANS = "The cluster behaves as if there were one copy of the data. Every operation takes effect at one \
-        instant between its call and its answer, so once a write is acknowledged, nobody reads anything older.";
+    LINEARIZABLE_MEANS = "The cluster behaves as if there were one copy of the data. Every operation takes effect at one instant \
+        between its request and its response, so once a write is acknowledged, no later read returns anything \
+        older.";
     SEQUENTIAL = "Sequential";
-    SEQUENTIAL_MEANS = "Everybody agrees on one order of all operations, in which each session’s own stay in sequence. But reads can \
-        be stale: you may see a value that was overwritten long ago.";
+    SEQUENTIAL_MEANS = "All clients see the same order of operations, and it preserves each client’s own order. It doesn’t have \
+        to match real time, so reads can be stale.";
     CAUSAL_MEMORY = "Causal memory";
-    CAUSAL_MEMORY_MEANS = "Nobody sees an effect without its cause, and each session sees all writes in one order that never changes. Two sessions may order concurrent writes differently, and may never agree.";
+    CAUSAL_MEMORY_MEANS = "No client sees an effect without its cause, and each client sees the writes in one order that never \
+        changes. Two clients can order concurrent writes differently, and may never agree.";
     CAUSAL_CONVERGENCE = "Causal convergence";
-    CAUSAL_CONVERGENCE_MEANS = "Nobody sees an effect without its cause, and everybody agrees which of two writes is newer. \
-        So two copies that have seen the same writes hold the same data.";
+    CAUSAL_CONVERGENCE_MEANS = "No client sees an effect without its cause, and all clients agree on which of two writes is newer. So two \
+        replicas that have received the same writes hold the same data.";
     CAUSAL = "Causal";
-    CAUSAL_MEANS = "Nobody sees an effect without its cause: if you have read a value, you also see what its writer had \
-        written or read before. Concurrent writes may be seen in any order.";
+    CAUSAL_MEANS = "No client sees an effect without its cause: if you have read a value, you also see what its writer had \
+        written or read before. Concurrent writes can be seen in any order.";
     PRAM = "PRAM";
-    PRAM_MEANS = "You see each session’s writes in the order it made them, as if through a pipe. What the session had read before a write doesn’t matter, so an answer may reach you before its question.";
+    PRAM_MEANS = "You see each client’s writes in the order in which it made them (pipelined RAM). Writes from different \
+        clients can arrive in any order, so you might see a reply before the post that it replies to.";
     READ_YOUR_WRITES_BY_CLOCK = "Read your writes, by the clock";
     READ_YOUR_WRITES_BY_CLOCK_MEANS = "After your own write, you never read a value from before it. Real time decides which of two values is older.";
     MONOTONIC_READS_BY_CLOCK = "Monotonic reads, by the clock";
     MONOTONIC_READS_BY_CLOCK_MEANS = "Once you have read a value, you never read an older one. Real time decides which of \
         two values is older.";
     BOUNDED_STALENESS = "Bounded staleness";
-    BOUNDED_STALENESS_MEANS = "A read may be out of date, but only by a few versions and for a short time. Reads may even go backwards, but not too far.";
+    BOUNDED_STALENESS_MEANS = "A read can be stale, but only by a limited number of versions and a limited time. Within those limits, \
+        reads can even go backwards.";
     READ_YOUR_WRITES = "Read your writes";
     READ_YOUR_WRITES_MEANS = "After your own write you never read anything older. Post a comment, reload the page, and it \
         is there.";
     MONOTONIC_READS = "Monotonic reads";
     MONOTONIC_READS_MEANS = "Once you have read something, it won’t disappear. Reload the page, and you’ll never see an older version.";
     MONOTONIC_WRITES = "Monotonic writes";
-    MONOTONIC_WRITES_MEANS = "If you’ve seen one of my writes, you also see the ones I made before it. If I write a page and then link \
-        to it, nobody sees the link before the page.";
+    MONOTONIC_WRITES_MEANS = "If you have seen one of a client’s writes, you also see its earlier writes. If it creates a page and then \
+        links to it, you never see the link without the page.";
     WRITES_FOLLOW_READS = "Writes follow reads";
-    WRITES_FOLLOW_READS_MEANS = "If you have seen my write, you also see what I had read before I made it. Nobody reads the \
-        answer without the question.";
+    WRITES_FOLLOW_READS_MEANS = "If you have seen a client’s write, you also see what that client had read before making it. You never see \
+        a reply without the post that it replies to.";
     NO_LOST_WRITES = "No acknowledged write lost";
-    NO_LOST_WRITES_MEANS = "A write that was acknowledged is never forgotten: it stays until a newer one replaces it.";
+    NO_LOST_WRITES_MEANS = "Once a write is acknowledged, the cluster keeps it until a newer write replaces it.";
     CONVERGES = "Convergence";
     CONVERGES_MEANS = "Once the network has healed and writes stop, all replicas end up with the same data.";
     READ_ATOMIC = "Read atomic";
-    READ_ATOMIC_MEANS = "When a client writes several values at once, others see either all of them or none. Nobody sees new values mixed with old ones.";
-    ONLY_IF_CLOCKS_AGREE = "Only if the clocks agree: copies that are cut off from each other have no other way to order \
-        their writes.";
-    UNTIL_THE_BOUND = "Everybody can be served as long as the partition doesn’t last longer than the staleness bound.";
+    READ_ATOMIC_MEANS = "When a client writes several keys together, other clients see either all of those writes or none of them.";
+    ONLY_IF_CLOCKS_AGREE = "That requires synchronised clocks, because partitioned replicas have no other way to order their writes.";
+    UNTIL_THE_BOUND = "All clients can be served as long as the partition is shorter than the staleness bound.";
 
     // Values and keys.
     NOTHING = "nothing";
@@ -88,7 +91,7 @@ texts! {
     FAILED = "failed";
     REFUSED = "was refused";
     UNKNOWN_OUTCOME = "ended without a known outcome";
-    PENDING = "has not ended";
+    PENDING = "is still in progress";
 
     // When something happened.
     in_brackets(sentence, more) = "{sentence} ({more})";
@@ -118,18 +121,18 @@ texts! {
     versions_and_ms(versions, ms) = "{versions} and {ms} ms";
 
     // Answers that no order of the operations explains.
-    no_order_on(key, answers) = "No order of the operations on {key} explains all of these answers: {answers}";
+    no_order_on(key, answers) = "No order of the operations on {key} explains all of these results: {answers}";
     earlier_ones(count) = "and {count} earlier ones";
-    several_at_once(read, values, origins) = "{read} returned {values} at once, but a register holds only one value: they are {origins}";
+    several_at_once(read, values, origins) = "{read} returned {values} together, but a register holds only one value: they are {origins}";
     several_in_register(read, answer) = "{read} {answer}, but a register holds only one value";
-    never_written(value) = "{value}, which nobody had written";
-    which_nobody_wrote(found) = "{found}, which nobody ever wrote";
-    before_the_write(found) = "{found}, before anyone had begun to write it";
-    before_the_insertion(found) = "{found}, before anyone had begun to insert it";
+    never_written(value) = "{value}, which no client had written";
+    which_nobody_wrote(found) = "{found}, which no client ever wrote";
+    before_the_write(found) = "{found}, before any client had begun to write it";
+    before_the_insertion(found) = "{found}, before any client had begun to insert it";
     but_only(found, write) = "{found}, but there was only {write}";
     but(sentence, why) = "{sentence}, but {why}";
-    there_and_back(first, old, second, new, third) = "{first} returned {old}, then {second} returned {new}, and then {third} \
-        returned {old} again, though nobody had put it back";
+    there_and_back(first, old, second, new, third) = "{first} returned {old}, then {second} returned {new}, and then {third} returned {old} again, though no \
+        client had written it again";
     each_before_the_other(key, one, other, operations) = "On {key}, {one} must have come before {other} and {other} before \
         {one}, and each was written only once: {operations}";
     both_found_nothing(first, second) = "{first} and {second} both found nothing there, but only one can have been the first";
@@ -142,15 +145,15 @@ texts! {
     wrong_sum(found, before, others) = "{found}, but {before}, and {others}";
     NO_ADDITION_BEFORE = "no addition was acknowledged before it began";
     additions_before(sum) = "the additions acknowledged before it began add up to {sum}";
-    NO_OTHER_ADDITION = "no other was under way";
+    NO_OTHER_ADDITION = "no other was in progress";
     ONE_OTHER_ADDITION = "the one other addition that may have taken effect can't explain the difference";
     other_additions(count) = "the {count} other additions that may have taken effect can't explain the difference";
     wrong_way(sentence) = "{sentence}, but all additions go the other way";
     still_in_it(began, element) = "{began}, and {element} was still in it";
     not_in_it(began, element) = "{began}, and {element} was not in it";
-    not_removed(sentence) = "{sentence}, though nobody had asked to remove it";
-    not_removed_since(sentence) = "{sentence}, though nobody had asked to remove it since";
-    never_removed(sentence) = "{sentence}, though nobody can have removed it";
+    not_removed(sentence) = "{sentence}, though no client had asked to remove it";
+    not_removed_since(sentence) = "{sentence}, though no client had asked to remove it since";
+    never_removed(sentence) = "{sentence}, though no client can have removed it";
     inserted_once(sentence) = "{sentence}, though it was inserted only once";
     showed(read, element) = "{read} showed {element}";
     showed_no_more(read, element) = "{read} no longer showed {element}";
@@ -159,8 +162,8 @@ texts! {
 
     // Sessions that disagree about the order of the writes.
     with_the_likeliest(sentence) = "Each of these reads may have seen one of several writes, but no choice explains them all. With the likeliest choice: {sentence}";
-    SOMEBODY = "Somebody";
-    impossible_effect(who, cas) = "{who} saw the effect of {cas}, which can't have had any: what it expected was never written";
+    SOMEBODY = "A client";
+    impossible_effect(who, cas) = "{who} saw the effect of {cas}, which can't have succeeded, because the value that it expected was never written";
     failed_alone(cas) = "{cas} failed, though nothing else was ever written there";
     comma(sentence, more) = "{sentence}, {more}";
     which(operation, found) = "{operation}, which {found}";
@@ -192,43 +195,44 @@ texts! {
     counted_twice(amount) = "{amount} was counted more than once";
     MISSING_OR_TWICE = "some of it is missing, or was counted more than once";
     whichever_counted(sentence) = "{sentence}, whichever additions with an unknown outcome took effect";
-    not_seen_since(sentence) = "{sentence}; nobody has seen it since";
-    rest_not_seen(sentence) = "{sentence}; nobody has seen the rest since";
+    not_seen_since(sentence) = "{sentence}; no client has seen it since";
+    rest_not_seen(sentence) = "{sentence}; no client has seen the rest since";
     one_more_lost(sentence) = "{sentence}, and one more is lost too";
     more_lost(sentence, more) = "{sentence}, and {more} more are lost too";
 
     // Writes that were made together.
-    half_refused(writer, done, refused) = "{writer} wrote two keys together, but only one of them: its {done} took effect, and its {refused} was refused";
-    half_read(reader, keys, writer, answer, older) = "{reader} asked for {keys} together, and saw half of what {writer} had written together: the first {answer}, and the second {older}";
+    half_refused(writer, done, refused) = "{writer} wrote two keys together, but only one write was applied: its {done} took effect, and its {refused} was refused";
+    half_read(reader, keys, writer, answer, older) = "{reader} read {keys} together, and saw half of what {writer} had written together: the first {answer}, and the second {older}";
 
     // Replicas that differ.
-    still_differ(difference) = "The network is whole and quiet, but {difference}";
+    still_differ(difference) = "The network has healed and writes have stopped, but {difference}";
     different_values(one, held, key, other, held_there) = "{one} holds {held} for {key} and {other} holds {held_there}";
     missing_value(one, value, key, other) = "{one} holds {value} among the values of {key} and {other} does not";
     more_differences(sentence, count) = "{sentence}; they differ in {count} values";
     down_and_behind(node) = "{node} is down and out of date";
 
     // Why a verdict is unknown.
-    ABOUT_REPLICAS = "This is about what the replicas hold, and a history doesn't say that unless it has final reads";
-    NOTHING_TOGETHER = "This is about writes to several keys at once, and the history doesn’t say which were made together";
-    not_settled(difference) = "Not settled yet: {difference}";
-    too_many_overlap(key, steps) = "Too many operations on {key} overlap: no answer after {steps} steps of the search";
-    too_many_orders(steps) = "No answer after {steps} search steps: too many orders of the operations are possible";
-    too_many_choices(steps) = "No answer after {steps} search steps: too many values may come from more than one write, or a session had too many operations open at once";
-    TOO_LONG = "The history is too long for this budget of steps";
-    only_registers(answered) = "This model is only about registers: {answered}, and that doesn't say which write it saw";
-    not_a_register(key, read) = "{key} is not a register, and {read} doesn't tell which version it saw";
+    ABOUT_REPLICAS = "This check needs the replicas' final state, which a history shows only if it has final reads";
+    NOTHING_TOGETHER = "This check applies to multi-key writes, and the history doesn’t say which writes were made together";
+    not_settled(difference) = "Not converged yet: {difference}";
+    too_many_overlap(key, steps) = "Too many operations on {key} overlap: no result after {steps} search steps";
+    too_many_orders(steps) = "No result after {steps} search steps: too many orders of the operations are possible";
+    too_many_choices(steps) = "No result after {steps} search steps: too many values may come from more than one write, or a session had \
+        too many operations in flight";
+    TOO_LONG = "The history is too long to check within the step budget";
+    only_registers(answered) = "This model applies only to registers: {answered}, and that doesn't say which write it saw";
+    not_a_register(key, read) = "{key} is not a register, and {read} doesn't show which version it saw";
     several_writers(read, value) = "{read} returned {value}, which may come from more than one write";
     text_hides_writes(key, read) = "{key} is append-only text, and {read} doesn’t show which writes it saw";
-    sum_hides_writes(key, read) = "{key} is both added to and taken from, and {read} doesn't show which changes it saw";
+    sum_hides_writes(key, read) = "{key} is both incremented and decremented, and {read} doesn't show which changes it saw";
     mixture_hides_writes(key, read) = "{key} is updated in several ways, and {read} doesn't show which updates it saw";
-    text_hides_its_writes(key) = "{key} is a text that grows, and its value doesn’t show which writes are in it";
+    text_hides_its_writes(key) = "{key} is append-only text, and its value doesn’t show which writes are in it";
     mixture_hides_its_writes(key) = "{key} is updated in several ways, and its value doesn't show which writes are in it";
-    late_or_lost(sentence) = "{sentence}. It may be late or lost: the clients can't tell";
+    late_or_lost(sentence) = "{sentence}. The history doesn't show whether it is delayed or lost";
     missed_and_replaced(read, write) = "{read} missed {write}, which was overwritten before any later read saw it";
-    missed_and_removed(read, insertion) = "{read} missed {insertion}, and the element was removed before anybody saw it";
+    missed_and_removed(read, insertion) = "{read} missed {insertion}, and the element was removed before any client saw it";
     only_down(sentence, node) = "{sentence}; only {node}, which is down, still holds it";
     lost_or_twice(sentence) = "{sentence}: something was lost, or counted more than once";
-    too_often(value, key) = "{value} was inserted into {key} and removed too often to follow";
+    too_often(value, key) = "{value} was inserted into {key} and removed too often to check";
     up_and_down(key) = "{key} goes up and down too often to tell what each read of it saw";
 }

@@ -50,7 +50,7 @@ pub(crate) fn call(call: Call) -> String {
         Call::Cas { from: Some(from), to, .. } => {
             format!("{key} = {} if it is {}", value_name(to), value_name(from))
         }
-        Call::Cas { from: None, to, .. } => format!("{key} = {} if it is new", value_name(to)),
+        Call::Cas { from: None, to, .. } => format!("{key} = {} if it is unset", value_name(to)),
         Call::Add { amount, .. } => format!("{key} + {amount}"),
         Call::Insert { value: element, .. } => format!("{key} with {}", value_name(element)),
         Call::Remove { value: element, .. } => format!("{key} without {}", value_name(element)),

@@ -6,7 +6,7 @@
 //! | file | content |
 //! |---|---|
 //! | `about` | its name, parameters, messages and timers ([`netsplit_sim::protocol::About`]) |
-//! | `contract` | its guarantees, and the faults that they survive |
+//! | `contract` | its guarantees, the faults that they survive, and why it lacks the other guarantees |
 //! | `profile` | its menu entries, glossary and message costs, for the lab and the command line ([`profile`]) |
 //! | `message`, `disk` | its messages, and the state that survives a crash |
 //! | `view` | the state that the inspector shows |
@@ -32,6 +32,7 @@ pub mod sharded;
 pub mod single_copy;
 mod texts;
 pub mod two_phase_commit;
+pub mod wording;
 
 use netsplit_sim::watch::Source;
 

@@ -4,6 +4,8 @@
 //! It is separate from [`About`](netsplit_sim::protocol::About) because every page that runs a protocol links its `About`,
 //! and the start page and the scenes page must not download the lab's texts.
 
+use netsplit_sim::protocol::Promise;
+
 /// Each protocol declares one, as `profile::PROFILE` in its folder. Look it up with [`crate::Entry::profile`].
 #[derive(Debug)]
 pub struct Profile {
@@ -30,6 +32,9 @@ pub struct Profile {
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
     /// multiple of it. The lab doesn't report a replica as lagging before then.
     pub propagation_delay: Option<(&'static str, u64)>,
+    /// Why the contract for these parameters and this number of nodes lacks a guarantee, as a sentence. It is shown when the
+    /// guarantee is violated, and is only called for one that the contract lacks. `None` gives a generic sentence.
+    pub why_not_guaranteed: fn(&[u64], u16, Promise) -> Option<&'static str>,
 }
 
 /// Returns the value of a parameter, given its id.
@@ -49,6 +54,7 @@ impl Profile {
         coordinator: Coordinator::AnyReplica,
         write_quorum: |_, _| WriteQuorum::Replicas { count: 1, rounds: 1 },
         propagation_delay: None,
+        why_not_guaranteed: |_, _, _| None,
     };
 }
 

@@ -226,7 +226,7 @@ impl<F: Flaws> Protocol for Leaderless<F> {
                 self.write(Asker::Client, request, value, token, context);
             }
             Call::Cas { .. } => {
-                context.reply(request, Answer::Refused(texts::NO_COMPARING_WITHOUT_LEADER));
+                context.reply(request, Answer::Refused(texts::NO_CAS_WITHOUT_LEADER));
             }
             Call::Add { .. } => {
                 context.reply(request, Answer::Refused(texts::NO_ADDING_WITHOUT_LEADER));

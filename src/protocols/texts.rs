@@ -1,61 +1,90 @@
-//! Words that protocols say in the middle of their work. All others stand in their `about`, `contract` and `view`.
+//! The reasons that protocols give while they run. Their other texts are in their `about`, `contract`, `profile` and `view`.
 
 use netsplit_texts::texts;
 
-// Why a request is refused, or why its outcome is unknown. The run hash covers these: never change one.
-texts! {
-    TOO_OLD = "the request is too old to tell whether it was carried out before";
-    NO_SETS_HERE = "this store holds single values, not sets";
-    NO_COMPARING_WITHOUT_LEADER = "a leaderless store can't compare and set";
-    NO_ADDING_WITHOUT_LEADER = "a leaderless store of registers can't add";
-    ONLY_REGISTERS = "a register only reads and writes: its consensus number is 1, and this needs more";
-    FEWER_THAN_R = "fewer than R replicas answered in time";
-    FEWER_THAN_W = "fewer than W replicas confirmed the write in time";
-    TOO_MANY_SIBLINGS = "the key has 16 siblings; read it and write with what was read";
-    FORWARDED_TO_A_STRANGER = "the node that the write was passed on to does not hold the key";
-    NO_OWNER = "no node that holds the key answered in time";
-    NO_MAJORITY = "no majority answered in time";
-    NO_MAJORITY_AND_NOTHING_SENT = "no majority answered in time, and nothing was sent";
-    CONTRADICT = "the nodes contradict each other, and no value has enough votes";
-    NOT_CONFIRMED = "no majority confirmed the write in time";
-    NO_LEADER = "no leader is known";
-    NO_SUCH_ELEMENT = "this copy does not show that element";
-    NO_COMPARING_ALONE = "no copy can compare and set alone: another may be changing the value now";
-    HOLDS_REGISTERS = "this store holds registers: they are read and written";
-    HOLDS_COUNTERS = "this store holds counters: they are read and added to";
-    HOLDS_SETS = "this store holds sets: elements are inserted and removed";
-    NO_LOCAL_REPLICA = "no replica of this key is at the site of the node that was asked";
-    NO_SUCH_KEY = "the store has no such key";
-    TOO_MANY_WAIT = "too many requests wait for this shard";
-    SHARD_REPLACED = "its shard changed hands while the write was under way";
-    KEY_IS_HELD = "another transaction holds one of its keys";
-    GIVEN_UP = "a node had given the transaction up before it was asked";
-    VOTES_MISSING = "not every node voted in time";
+/// Declares each identifier as a constant, and `REASONS`, which pairs it with its wording.
+macro_rules! reasons {
+    ($($name:ident = $identifier:literal => $wording:literal;)*) => {
+        $(pub(crate) const $name: &str = $identifier;)*
+        pub(crate) static REASONS: &[(&str, &str)] = &[$(($name, $wording)),*];
+    };
 }
 
-// Why a node refuses or delays a command, and what became of the change.
+// Why a request is refused, or why its outcome is unknown. The first text is an identifier that is part of the run hash, so
+// never change it. The second is what users read (`crate::wording::reason`).
+reasons! {
+    TOO_OLD = "the request is too old to tell whether it was carried out before"
+        => "the request is too old to tell whether it was already executed";
+    NO_SETS_HERE = "this store holds single values, not sets" => "this store doesn’t support sets";
+    NO_CAS_WITHOUT_LEADER = "a leaderless store can't compare and set"
+        => "a leaderless store doesn’t support compare-and-set";
+    NO_ADDING_WITHOUT_LEADER = "a leaderless store of registers can't add"
+        => "a leaderless store of registers doesn’t support increments";
+    ONLY_REGISTERS = "a register only reads and writes: its consensus number is 1, and this needs more"
+        => "a register supports only reads and writes";
+    FEWER_THAN_R = "fewer than R replicas answered in time"
+        => "too few replicas responded in time for a read quorum";
+    FEWER_THAN_W = "fewer than W replicas confirmed the write in time"
+        => "too few replicas responded in time for a write quorum";
+    TOO_MANY_SIBLINGS = "the key has 16 siblings; read it and write with what was read"
+        => "the key already has 16 siblings, so the client must read them before it writes";
+    FORWARDED_TO_NON_REPLICA = "the node that the write was passed on to does not hold the key"
+        => "the write was forwarded to a node that doesn’t store the key";
+    NO_OWNER = "no node that holds the key answered in time"
+        => "none of the key’s replicas responded in time";
+    NO_MAJORITY = "no majority answered in time" => "a majority didn’t respond in time";
+    NO_MAJORITY_AND_NOTHING_SENT = "no majority answered in time, and nothing was sent"
+        => "a majority didn’t respond in time, so the write was never sent";
+    CONTRADICT = "the nodes contradict each other, and no value has enough votes"
+        => "the nodes disagree, and no value has enough votes";
+    NOT_CONFIRMED = "no majority confirmed the write in time"
+        => "a majority didn’t acknowledge the write in time";
+    NO_LEADER = "no leader is known" => "the node doesn’t know of a leader";
+    NO_SUCH_ELEMENT = "this copy does not show that element" => "the element isn’t in this replica’s set";
+    NO_CAS_WITHOUT_COORDINATION = "no copy can compare and set alone: another may be changing the value now"
+        => "compare-and-set needs coordination, and these replicas don’t coordinate";
+    HOLDS_REGISTERS = "this store holds registers: they are read and written"
+        => "this store’s registers support only reads and writes";
+    HOLDS_COUNTERS = "this store holds counters: they are read and added to"
+        => "this store’s counters support only reads and additions";
+    HOLDS_SETS = "this store holds sets: elements are inserted and removed"
+        => "this store’s sets support only reads, insertions and removals";
+    NO_LOCAL_REPLICA = "no replica of this key is at the site of the node that was asked"
+        => "the key has no replica at the coordinator’s site";
+    NO_SUCH_KEY = "the store has no such key" => "the key doesn’t exist";
+    TOO_MANY_WAIT = "too many requests wait for this shard" => "too many requests are queued for this shard";
+    SHARD_REPLACED = "its shard changed hands while the write was under way"
+        => "the shard moved while the write was in progress";
+    KEY_IS_LOCKED = "another transaction holds one of its keys"
+        => "another transaction has locked one of the keys";
+    GIVEN_UP = "a node had given the transaction up before it was asked"
+        => "a participant had already aborted the transaction";
+    VOTES_MISSING = "not every node voted in time" => "not every participant voted in time";
+}
+
+// Why a node refuses or delays a command, and what happens to a pending change.
 texts! {
-    LEADS_NO_LONGER = "it is no longer the leader";
-    KNOWS_NO_LEADER = "it knows no leader";
+    NO_LONGER_LEADER = "it is no longer the leader";
+    KNOWS_NO_LEADER = "it doesn’t know of a leader";
     IS_MEMBER = "that node is already a member";
     CANT_BE_MEMBER = "that node can't be a member";
-    IS_NO_MEMBER = "that node is not a member";
-    LAST_MEMBER = "the last member has to stay";
-    CHANGE_UNDER_WAY = "the previous change of members is not finished";
+    IS_NOT_A_MEMBER = "that node is not a member";
+    LAST_MEMBER = "the last member can’t be removed";
+    CHANGE_IN_PROGRESS = "the previous membership change is still in progress";
     LEADS_ALREADY = "it is already the leader";
-    HANDS_ON_ALREADY = "it is already handing on its leadership";
+    TRANSFER_IN_PROGRESS = "a leadership transfer is already in progress";
     NO_SUCH_COMMAND = "there is no such command";
     WAITS_FOR_CHANGE = "this change waits until the previous one is committed";
     WAITS_FOR_OWN_TERM = "this change waits until the leader has committed an entry of its own term";
-    NOT_ADDED = "the node that it was adding is not added";
+    NOT_ADDED = "the pending addition of a node is dropped";
     REMOVAL_DROPPED = "the pending removal is dropped";
-    CHANGE_NOT_COMMITTED = "a change of members is not committed yet, and the next leader may drop it";
-    TOO_SLOW = "new entries arrive faster than the node can take them";
-    DOES_NOT_ANSWER = "the node does not answer";
-    WAITS_FOR_MAJORITY = "the change of members waits until a majority answers";
-    CHANGE_CUT_OFF = "a change of members was among them, and is dropped";
+    CHANGE_NOT_COMMITTED = "a membership change isn’t committed yet, and the next leader may drop it";
+    TOO_SLOW = "new entries arrive faster than the node can catch up";
+    NOT_RESPONDING = "the node isn’t responding";
+    WAITS_FOR_MAJORITY = "the membership change waits until a majority responds";
+    CHANGE_TRUNCATED = "they included a membership change, which is dropped";
     IS_PRIMARY = "it is already the primary";
-    LOWEST_LEADS = "with these settings the lowest-numbered node leads";
+    LOWEST_LEADS = "with these settings, the lowest-numbered node is the primary";
     NEEDS_VOTES = "a majority has to vote for it first";
-    NO_HEARTBEAT_YET = "it has had no heartbeat yet from the node that it follows";
+    NO_HEARTBEAT_YET = "it hasn’t received a heartbeat from its primary yet";
 }

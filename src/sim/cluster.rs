@@ -543,7 +543,7 @@ impl Cluster {
                 Work::Message { slot } => self.drop_flight(slot, DropCause::NodeDown),
                 Work::Command { cause, .. } => {
                     self.idle.push(cause);
-                    self.reasons.push((cause, "the node crashed before it came to that"));
+                    self.reasons.push((cause, "the node crashed before it could do that"));
                 }
                 _ => {}
             }

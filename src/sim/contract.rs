@@ -20,6 +20,16 @@ pub enum Promise {
 }
 
 impl Promise {
+    pub const ALL: [Self; 7] = [
+        Self::Linearizable,
+        Self::ReadYourWrites,
+        Self::ReadLocalWrites,
+        Self::MonotonicReads,
+        Self::NoLostWrites,
+        Self::Converges,
+        Self::ReadAtomic,
+    ];
+
     /// The name of its checker.
     pub fn checker(self) -> &'static str {
         match self {
@@ -94,8 +104,7 @@ impl Contract {
     /// How safe an acknowledged write is.
     pub fn durability(&self) -> String {
         let others = if self.overwrites {
-            " Of two concurrent writes only the one with the newer timestamp is kept. The other is dropped, although its \
-             client was told “done”."
+            " If two writes are concurrent, only the one with the newer timestamp is kept, even though both were acknowledged."
         } else {
             ""
         };
@@ -216,20 +225,20 @@ impl Fault {
 
     pub fn title(self) -> &'static str {
         match self {
-            Self::Cut => "Links cut",
-            Self::OneWayCut => "Links cut one way",
-            Self::Loss => "Messages lost",
-            Self::Duplication => "Messages duplicated",
-            Self::Reordering => "Messages reordered",
-            Self::Crash => "Nodes crash",
-            Self::UnsyncedCrash => "Nodes crash and lose unsynced writes",
-            Self::Wipe => "Disks wiped",
-            Self::Pause => "Nodes pause",
-            Self::Slow => "Nodes work slowly",
-            Self::ClockSkew => "Clocks differ",
-            Self::ClockDrift => "Clocks drift",
-            Self::Lie => "Nodes lie",
-            Self::Retry => "Clients retry",
+            Self::Cut => "Network partitions",
+            Self::OneWayCut => "One-way link failures",
+            Self::Loss => "Message loss",
+            Self::Duplication => "Message duplication",
+            Self::Reordering => "Message reordering",
+            Self::Crash => "Node crashes",
+            Self::UnsyncedCrash => "Crashes with data loss",
+            Self::Wipe => "Wiped disks",
+            Self::Pause => "Node pauses",
+            Self::Slow => "Slow nodes",
+            Self::ClockSkew => "Clock skew",
+            Self::ClockDrift => "Clock drift",
+            Self::Lie => "Byzantine nodes",
+            Self::Retry => "Client retries",
         }
     }
 }

@@ -27,6 +27,7 @@ pub mod ordered;
 pub mod protocol;
 mod queue;
 pub mod random;
+pub mod reasons;
 mod replicas;
 mod restraint;
 pub mod revision;

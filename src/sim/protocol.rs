@@ -12,6 +12,7 @@ use crate::history::{Call, Many, QueryId};
 use crate::ids::{ClientId, Key, NodeId, OpId, Value, Version};
 use crate::ledger::{Name, Written};
 use crate::random::Random;
+use crate::reasons;
 use crate::replicas::MessageSlot;
 use crate::revision::Revision;
 use crate::time::{Span, Time};
@@ -62,7 +63,7 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// A client asks about several keys. Exactly one [`Context::tell`] is expected. Without shards it is refused.
     fn on_ask(&mut self, ask: Ask, context: &mut Context<'_, Self>) {
-        let refused = Answer::Refused("this cluster does not answer for several keys at once");
+        let refused = Answer::Refused(reasons::NO_MULTI_KEY);
         let answers = ask.parts.iter().map(|part| (part.op, refused.clone())).collect();
         context.tell(ask.told(answers, 0));
     }
@@ -187,9 +188,9 @@ pub enum Answer {
     Swapped(Version),
     /// The compare-and-set found another value and wrote nothing.
     NotSwapped,
-    /// Refused, surely without effect. With the reason.
+    /// Refused, certainly without effect. The reason is part of the run hash.
     Refused(&'static str),
-    /// It may or may not take effect. With the reason.
+    /// It may or may not take effect. The reason is part of the run hash.
     Unknown(&'static str),
     /// Nothing was done here; this node may do it. The client asks there, and begins there the next time.
     Redirect(NodeId),
@@ -250,7 +251,7 @@ pub struct Command {
     pub title: &'static str,
     /// In one sentence.
     pub summary: &'static str,
-    /// What the person did, such as `told {node} to take over`. `{target}` is the other node.
+    /// What the person did, such as `asked {node} to step down`. `{target}` is the other node.
     pub done: &'static str,
     /// Whether it needs another node.
     pub target: bool,

@@ -248,7 +248,9 @@ fn a_client_that_reaches_enough_nodes_is_served() {
             for operation in late {
                 match operation.outcome {
                     Outcome::Unknown(_) => other.push(operation),
-                    Outcome::Refused(why) if why.contains("time") => other.push(operation),
+                    Outcome::Refused(why) if netsplit_protocols::wording::is_timeout(why) => {
+                        other.push(operation);
+                    }
                     _ => served += 1,
                 }
             }

@@ -178,8 +178,8 @@ fn tables_are_read_by_the_names_of_their_columns() {
     let odd = old.replace("client,start", "who,von");
     assert_eq!(
         refused(&odd),
-        "line 1: expected a column for the client; there are `who`, `von`, `end`, `op`, `key`, `value`, `result`. \
-         `--columns client=NAME` says which it is"
+        "line 1: expected a column for the client; the columns are `who`, `von`, `end`, `op`, `key`, `value`, `result`. \
+         Choose one with `--columns client=NAME`"
     );
     let (_, seen) =
         open(&odd, Reading { columns: "client=who, start=von", ..Reading::default() }).expect("told");

@@ -37,7 +37,7 @@ fn the_registers_of_the_literature_get_their_verdicts() {
     // A completed read of a value whose write begins later.
     assert_eq!(
         lin("c1 r1 0 10; c2 w1 20 30"),
-        "broken: c1's read of k1 returned v1 at 10.0 ms, before anyone had begun to write it"
+        "broken: c1's read of k1 returned v1 at 10.0 ms, before any client had begun to write it"
     );
     // Figure 2 of Bouajjani and others (POPL 2017), one operation after another in each session, the sessions
     // side by side: none of the three can be one copy.
@@ -81,7 +81,7 @@ fn an_unknown_outcome_may_take_effect_at_any_later_time_or_never() {
     );
     assert_eq!(
         lin("c1 w1! 0 10; c2 r1 20 30"),
-        "broken: c2's read of k1 returned v1 at 30.0 ms, before anyone had begun to write it",
+        "broken: c2's read of k1 returned v1 at 30.0 ms, before any client had begun to write it",
         "and never if it was refused"
     );
     assert_eq!(
@@ -108,7 +108,7 @@ fn the_common_shapes_have_sentences_of_their_own() {
     );
     assert_eq!(
         lin("c1 w3 0 90; c2 w7 1 91; c3 r3 10 20; c4 r7 30 40; c5 r3 50 60"),
-        "broken: c3's read of k1 returned v3, then c4's read returned v7, and then c5's read returned v3 again, though nobody had put it back"
+        "broken: c3's read of k1 returned v3, then c4's read returned v7, and then c5's read returned v3 again, though no client had written it again"
     );
     assert_eq!(
         lin("c1 w3 0 10; c2 w7 20 30; c3 s3>9 40 50"),
@@ -124,7 +124,7 @@ fn the_common_shapes_have_sentences_of_their_own() {
     );
     assert_eq!(
         lin("c1 w1 0 10; c2 s1>1 20 30; c3 w1 40 50; c4 w2 60 90; c5 w3 61 91; c6 r2 92 93; c7 n2>4 94 95"),
-        "broken: No order of the operations on k1 explains all of these answers: c6's read returned v2 \
+        "broken: No order of the operations on k1 explains all of these results: c6's read returned v2 \
          (92.0 to 93.0 ms); c7's compare-and-set from v2 to v4 failed (94.0 to 95.0 ms)"
     );
 }
@@ -240,7 +240,7 @@ fn a_write_is_lost_when_nobody_finds_it_any_more() {
     let lost = |text| says("no-lost-writes", text);
     assert_eq!(
         lost("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80"),
-        "broken: c2's read of k1 began 40.0 ms after c1's write of v7 was acknowledged, and returned the older value v3; nobody has seen it since"
+        "broken: c2's read of k1 began 40.0 ms after c1's write of v7 was acknowledged, and returned the older value v3; no client has seen it since"
     );
     assert_eq!(lost("c1 w7 20 30; c2 r- 70 80").split(':').next(), Some("broken"));
     assert_eq!(lost("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80; c3 r7 90 95"), "holds", "it was late, not lost");
@@ -255,7 +255,7 @@ fn a_write_is_lost_when_nobody_finds_it_any_more() {
     assert_eq!(
         lost("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80; c1 w8 90 95; c2 r8 96 99"),
         "unknown: c2's read of k1 missed c1's write of v7, which was overwritten before any later read saw it. \
-         It may be late or lost: the clients can't tell"
+         The history doesn't show whether it is delayed or lost"
     );
     assert_eq!(
         lost("c1 w3 0 10; c1 w7 20 30; c2 r3 70 80; c1 n4>8 90 95").split(':').next(),
@@ -302,12 +302,12 @@ fn replicas_converge_or_not_or_not_yet() {
     assert_eq!(converges(&replicas(false, &[&[(0, 3), (1, 4)], &[(0, 3), (1, 4)]])), "holds");
     assert_eq!(
         converges(&replicas(false, &[&[(0, 3)], &[(0, 3)], &[]])),
-        "unknown: Not settled yet: n1 holds v3 for k1 and n3 holds nothing"
+        "unknown: Not converged yet: n1 holds v3 for k1 and n3 holds nothing"
     );
     let apart = replicas(true, &[&[(0, 3)], &[(0, 3)], &[(0, 7)]]);
     assert_eq!(
         converges(&apart),
-        "broken: The network is whole and quiet, but n1 holds v3 for k1 and n3 holds v7"
+        "broken: The network has healed and writes have stopped, but n1 holds v3 for k1 and n3 holds v7"
     );
     let Verdict::Broken(witness) = judge_with("converges", &history(text), Some(&apart)) else {
         panic!("broken")
@@ -315,7 +315,7 @@ fn replicas_converge_or_not_or_not_yet() {
     assert_eq!((witness.operations, witness.nodes), (vec![OpId(0), OpId(1)], vec![NodeId(0), NodeId(2)]));
     let mut down = replicas(false, &[&[(0, 3)], &[]]);
     down.replicas[1].live = false;
-    assert_eq!(converges(&down), "unknown: Not settled yet: n2 is down and out of date");
+    assert_eq!(converges(&down), "unknown: Not converged yet: n2 is down and out of date");
     down.replicas[1].values.insert(Key(0), vec![Value(3)]);
     assert_eq!(converges(&down), "holds");
     assert_eq!(judge("converges", &history(text)).name(), "unknown");

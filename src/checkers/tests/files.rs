@@ -60,7 +60,7 @@ fn texts_that_grow_are_judged_by_all_that_was_appended() {
     assert_eq!(judge_text(&TEXTS.replace("\"bac\"", "\"abc\"")).name(), "broken", "turned round");
     assert_eq!(
         judge_text(&TEXTS.replace("\"bac\"", "\"bc\"")).sentence(),
-        "No order of the operations on key `0` explains all of these answers: p2's read returned “ba” \
+        "No order of the operations on key `0` explains all of these results: p2's read returned “ba” \
          (events 6 to 7); p2's read returned “bc” (events 10 to 11)"
     );
     let sessions = judge("monotonic-reads-by-clock", &jsonl::read(TEXTS).expect("a history"));
@@ -97,7 +97,7 @@ fn a_problem_names_its_line_its_field_and_what_was_expected() {
     );
     assert_eq!(
         problem(r#""out": 6"#, r#""out": {"6": 6}"#),
-        "line 8, field `out`: expected a whole number, a text or null"
+        "line 8, field `out`: expected a whole number, a string or null"
     );
     assert_eq!(
         problem(r#""process": 3"#, r#""process": "3""#),

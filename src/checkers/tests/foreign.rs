@@ -55,7 +55,7 @@ fn console_logs_are_read() {
     );
     assert_eq!(
         problem(":read\t5", ":read\t5.5"),
-        "line 14, field `:value`: expected a whole number, a text, a keyword, true, false or nil"
+        "line 14, field `:value`: expected a whole number, a string, a keyword, true, false or nil"
     );
     assert_eq!(
         problem("- 5\t:invoke", "- 6\t:ok"),
@@ -124,7 +124,7 @@ fn jepsens_histories_are_read_in_all_their_shapes() {
     };
     assert_eq!(
         problem(":value 3, :process 1", ":value 3.5, :process 1"),
-        "line 8, field `:value`: expected a whole number, a text, a keyword, true, false or nil"
+        "line 8, field `:value`: expected a whole number, a string, a keyword, true, false or nil"
     );
     assert_eq!(problem(":index 6}]", ":index 6}"), "line 9: expected ] at the end");
     assert_eq!(

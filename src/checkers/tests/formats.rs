@@ -247,9 +247,9 @@ fn what_has_no_words_is_refused_by_a_sentence_or_left_out_and_told() {
     assert_eq!(
         fitted.notes,
         [
-            "1 operation was left out: about another key",
+            "1 operation was left out: on another key",
             "1 operation was left out: refused by the cluster, so it had no effect",
-            "1 operation was left out: a read without an answer",
+            "1 operation was left out: a read without a response",
             "1 operation was saved as “never returned”, because the outcome is unknown",
             "1 more processes than sessions: in this format, a process does one thing at a time, and ends when an outcome is unknown",
         ]

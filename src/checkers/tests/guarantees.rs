@@ -266,7 +266,7 @@ fn a_broken_model_is_told_in_a_sentence() {
         "broken: c3's read of x came after c3's own write of v2, which came after v1, with 3 operations \
          in between, and still returned the older value v1"
     );
-    assert_eq!(says("causal", "Wx1 Rx9"), "broken: c1's read of x returned v9, which nobody ever wrote");
+    assert_eq!(says("causal", "Wx1 Rx9"), "broken: c1's read of x returned v9, which no client ever wrote");
 }
 
 #[test]
@@ -295,11 +295,11 @@ fn what_is_no_register_is_not_judged() {
     let judge = |text: &str| judge("causal", &history(text));
     assert_eq!(
         judge("c1 i1 0 1; c2 m1 2 3").sentence(),
-        "This model is only about registers: c2's read of k1 returned v1, and that doesn't say which write it saw"
+        "This model applies only to registers: c2's read of k1 returned v1, and that doesn't say which write it saw"
     );
     assert_eq!(
         judge("c1 w1 0 1; c1 w2 0 1; c2 m1,2 2 3").sentence(),
-        "This model is only about registers: c2's read of k1 returned v1 and v2, and that doesn't say which write it saw"
+        "This model applies only to registers: c2's read of k1 returned v1 and v2, and that doesn't say which write it saw"
     );
     assert_eq!(judge("c1 a1 0 1; c2 w1 2 3").name(), "holds", "nobody read it");
     assert_eq!(judge("c1 a1 0 1; c2 r1 2 3; c1 k2:w1 4 5; c1 k2:r- 6 7").name(), "broken", "another key is");

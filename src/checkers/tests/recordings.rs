@@ -78,7 +78,7 @@ fn why_a_compare_and_set_failed_is_not_told() {
         explained(&failed),
         (
             "holds",
-            "A compare-and-set can fail for any reason. If all of these failed because they found another value, this promise would be broken: p1's compare-and-set from 7 to 9 on x failed, though it began one event after \
+            "A compare-and-set can fail for any reason. If all of these failed because they found another value, this guarantee would be violated: p1's compare-and-set from 7 to 9 on x failed, though it began one event after \
          p0's write of 7 was acknowledged, and nothing else had been written since".to_owned()
         )
     );
@@ -161,7 +161,7 @@ fn what_was_acknowledged_and_is_missing_is_lost() {
     let set = "0 invoke add 1; 0 ok add 1; 0 invoke add 2; 0 ok add 2; 0 invoke add 3; 0 info add 3";
     assert_eq!(
         lost(&format!("{set}; 1 invoke read nil; 1 ok read #{{2}}")),
-        "broken p1's read of x began 5 events after p0's insertion of 1 was acknowledged, and 1 was not in it; nobody has seen it since"
+        "broken p1's read of x began 5 events after p0's insertion of 1 was acknowledged, and 1 was not in it; no client has seen it since"
     );
     let more = lost(&format!("{set}; 1 invoke read nil; 1 ok read #{{}}"));
     assert!(more.ends_with("since, and one more is lost too"), "{more}");
@@ -169,25 +169,25 @@ fn what_was_acknowledged_and_is_missing_is_lost() {
     let late = format!("{set}; 1 invoke read nil; 1 ok read #{{2}}; 1 invoke read nil; 1 ok read #{{1 2}}");
     assert_eq!(lost(&late), "holds", "it was only late");
     let removed = format!("{set}; 1 invoke read nil; 1 ok read #{{2}}; 1 invoke remove 1; 1 ok remove 1");
-    assert!(lost(&removed).ends_with("late or lost: the clients can't tell"), "{}", lost(&removed));
+    assert!(lost(&removed).ends_with("whether it is delayed or lost"), "{}", lost(&removed));
     let gone = format!("{set}; 1 invoke remove 1; 1 ok remove 1; 1 invoke read nil; 1 ok read #{{2}}");
     assert_eq!(lost(&gone), "holds");
 
     let sum = "0 invoke add 2; 0 ok add 2; 0 invoke add 3; 0 ok add 3; 2 invoke add 4; 2 info add 4";
     assert_eq!(
         lost(&format!("{sum}; 1 invoke read nil; 1 ok read 3")),
-        "broken p1's read of x returned 3, but the additions acknowledged before it began add up to 5; nobody has seen the rest since"
+        "broken p1's read of x returned 3, but the additions acknowledged before it began add up to 5; no client has seen the rest since"
     );
     assert_eq!(lost(&format!("{sum}; 1 invoke read nil; 1 ok read 9")), "holds");
     let twice = lost(&format!("{sum}; 1 invoke read nil; 1 ok read 7"));
     assert!(twice.starts_with("unknown ") && twice.ends_with("or counted more than once"), "{twice}");
     let late = lost(&format!("{sum}; 1 invoke read nil; 1 ok read 1; 1 invoke read nil; 1 ok read 9"));
-    assert!(late.ends_with("late or lost: the clients can't tell"), "{late}");
+    assert!(late.ends_with("whether it is delayed or lost"), "{late}");
 
     let text = "0 invoke append \"a\"; 0 ok append \"a\"; 0 invoke append \"b\"; 0 ok append \"b\"";
     assert_eq!(
         lost(&format!("{text}; 1 invoke read nil; 1 ok read \"a\"")),
-        "broken p1's read of x began one event after p0's append of “b” was acknowledged, and “b” was not in it; nobody has seen it since"
+        "broken p1's read of x began one event after p0's append of “b” was acknowledged, and “b” was not in it; no client has seen it since"
     );
     assert_eq!(lost(&format!("{text}; 1 invoke read nil; 1 ok read \"ba\"")), "holds", "in whatever order");
 }
@@ -199,7 +199,7 @@ fn a_history_without_an_answer_proves_nothing() {
         ("{:process 0, :type :invoke, :f :write, :value 1}", "no operation succeeded"),
     ] {
         for model in recording::checkers() {
-            assert_eq!(says(model.name, &recorded(text)), format!("unknown Nothing to judge: {why}"));
+            assert_eq!(says(model.name, &recorded(text)), format!("unknown Nothing to check: {why}"));
         }
         let all = recording::judge_all(&Input::of(&recorded(text)), DEFAULT_BUDGET);
         assert!(all.iter().all(|(_, verdict)| verdict.name() == "unknown"));
@@ -251,10 +251,10 @@ fn a_register_may_begin_with_a_value() {
         "1 invoke read nil; 1 ok read 0; 0 invoke write 1; 0 ok write 1; 1 invoke read nil; 1 ok read 1";
     assert_eq!(
         says("linearizable", &edn(begun)),
-        "broken p1's read of x returned 0 at event 1, before anyone had begun to write it; if x began with 0, say so: `--initial 0`"
+        "broken p1's read of x returned 0 at event 1, before any client had begun to write it; if x began with 0, pass `--initial 0`"
     );
     for model in ["sequential", "causal", "pram"] {
-        assert!(says(model, &edn(begun)).ends_with("say so: `--initial 0`"), "{}", says(model, &edn(begun)));
+        assert!(says(model, &edn(begun)).ends_with("pass `--initial 0`"), "{}", says(model, &edn(begun)));
     }
     let with = |short: &str, first: &str| {
         let mut seen = edn(short);

@@ -29,13 +29,13 @@ fn a_register_never_shows_two_values_at_once() {
     let lin = |text| says("linearizable", text);
     assert_eq!(
         lin("c1 w3 0 10; c2 w5 2 12; c3 m3,5 20 30"),
-        "broken: c3's read of k1 returned v3 and v5 at once, but a register holds only one value: they \
+        "broken: c3's read of k1 returned v3 and v5 together, but a register holds only one value: they \
          are c1's write of v3 (0.0 to 10.0 ms) and c2's write of v5 (2.0 to 12.0 ms)"
     );
     assert_eq!(
         lin("c1 w3 0 10; c3 m3,5 20 30"),
-        "broken: c3's read of k1 returned v3 and v5 at once, but a register holds only one value: they \
-         are c1's write of v3 (0.0 to 10.0 ms) and v5, which nobody had written"
+        "broken: c3's read of k1 returned v3 and v5 together, but a register holds only one value: they \
+         are c1's write of v3 (0.0 to 10.0 ms) and v5, which no client had written"
     );
     assert_eq!(lin("c1 w3 0 10; c3 m3 20 30"), "holds", "one value is no two");
     let Verdict::Broken(Witness { operations, event, .. }) =
@@ -62,15 +62,15 @@ fn what_a_liar_told_is_named_so() {
     };
     assert_eq!(
         forged("c1 w3 0 10; c2 r99 20 30"),
-        "broken: c2's read of k1 returned n2's forged value at 30.0 ms, which nobody ever wrote"
+        "broken: c2's read of k1 returned n2's forged value at 30.0 ms, which no client ever wrote"
     );
     assert_eq!(
         forged("c1 i3 0 10; c2 m3,99 20 30"),
-        "broken: c2's read of k1 returned n2's forged value at 30.0 ms, which nobody ever wrote"
+        "broken: c2's read of k1 returned n2's forged value at 30.0 ms, which no client ever wrote"
     );
     assert_eq!(
         forged("c1 a3 0 10; c2 r99 20 30"),
-        "broken: c2's read of k1 returned n2's forged value, but the additions acknowledged before it began add up to 3, and no other was under way"
+        "broken: c2's read of k1 returned n2's forged value, but the additions acknowledged before it began add up to 3, and no other was in progress"
     );
 }
 
@@ -83,7 +83,7 @@ fn a_number_is_what_was_added() {
     assert_eq!(lin("c1 w7 0 10; c2 s7>9 12 14; c1 a-10 20 30; c1 r18446744073709551615 40 50"), "holds");
     assert_eq!(
         lin("c1 a2 0 10; c2 a3 5 12; c1 r3 22 30"),
-        "broken: c1's read of k1 returned 3, but the additions acknowledged before it began add up to 5, and no other was under way"
+        "broken: c1's read of k1 returned 3, but the additions acknowledged before it began add up to 5, and no other was in progress"
     );
     assert_eq!(
         lin("c1 a2 0 10; c2 a3? 5 12; c1 r7 22 30"),
@@ -109,17 +109,17 @@ fn a_set_is_what_was_inserted_and_not_removed() {
     assert_eq!(lin("c1 i3? 0 10; c1 m 20 30; c1 m3 40 50; c1 d3? 52 54; c1 m 60 70"), "holds");
     assert_eq!(
         lin("c1 i3 0 10; c2 m5 22 30"),
-        "broken: c2's read of k1 returned v5 at 30.0 ms, before anyone had begun to insert it"
+        "broken: c2's read of k1 returned v5 at 30.0 ms, before any client had begun to insert it"
     );
     assert_eq!(
         lin("c1 i3 0 10; c2 m 22 30"),
         "broken: c2's read of k1 began 12.0 ms after c1's insertion of v3 was acknowledged, and v3 was not in it, \
-         though nobody had asked to remove it"
+         though no client had asked to remove it"
     );
     assert_eq!(
         lin("c1 i3 0 10; c1 d3 12 14; c1 i3 16 18; c2 m 22 30"),
         "broken: c2's read of k1 began 4.0 ms after c1's insertion of v3 was acknowledged, and v3 was not in it, \
-         though nobody had asked to remove it since"
+         though no client had asked to remove it since"
     );
     assert_eq!(
         lin("c1 i3 0 10; c1 d3 12 14; c2 m3 22 30"),
@@ -127,7 +127,7 @@ fn a_set_is_what_was_inserted_and_not_removed() {
     );
     assert_eq!(
         lin("c1 i3 0 90; c2 m3 12 14; c3 m 22 30"),
-        "broken: c2's read of k1 showed v3; c3's read began 8.0 ms after that and did not, though nobody had asked to remove it"
+        "broken: c2's read of k1 showed v3; c3's read began 8.0 ms after that and did not, though no client had asked to remove it"
     );
 }
 
@@ -166,7 +166,7 @@ fn a_session_counts_on_its_own_additions_and_on_what_it_read() {
     assert_eq!(ryw("c1 a2 0 35; c1 r- 32 40"), "holds", "not yet acknowledged");
     assert_eq!(
         ryw("c1 a2 0 10; c2 a-2? 12 20; c1 r- 32 40"),
-        "unknown: k1 is both added to and taken from, and c1's read doesn't show which changes it saw"
+        "unknown: k1 is both incremented and decremented, and c1's read doesn't show which changes it saw"
     );
     let mr = |text| says("monotonic-reads-by-clock", text);
     assert_eq!(
@@ -183,7 +183,7 @@ fn a_session_counts_on_the_elements_that_it_knows() {
     assert_eq!(
         ryw("c1 i3 0 10; c1 m 22 30"),
         "broken: c1's read of k1 began 12.0 ms after its own insertion of v3 was acknowledged, and v3 was not in \
-         it, though nobody can have removed it"
+         it, though no client can have removed it"
     );
     assert_eq!(ryw("c1 i3 0 10; c2 d3 12 90; c1 m 22 30"), "holds", "somebody may have removed it");
     assert_eq!(ryw("c1 i3 0 10; c2 d3! 12 20; c1 m 22 30").split(':').next(), Some("broken"));
@@ -197,7 +197,7 @@ fn a_session_counts_on_the_elements_that_it_knows() {
     let mr = |text| says("monotonic-reads-by-clock", text);
     assert_eq!(
         mr("c1 i3 0 10; c2 m3 12 20; c2 m 22 30"),
-        "broken: c2's read of k1 showed v3; its next one began 2.0 ms after that and did not, though nobody can have removed it"
+        "broken: c2's read of k1 showed v3; its next one began 2.0 ms after that and did not, though no client can have removed it"
     );
     assert_eq!(
         mr("c1 i3 0 10; c1 d3 11 90; c2 m3 12 20; c2 m 22 30; c2 m3 32 40"),
@@ -238,7 +238,7 @@ fn elements_that_are_lost_or_resurrected_are_named() {
     assert_eq!(lost("c1 i3 0 10; c2 i5 5 12", &[&[3, 5], &[5]]), "holds", "it is still somewhere");
     assert_eq!(
         lost("c1 i3 0 10; c2 i5 5 12", &[&[5], &[5]]),
-        "broken: c1's insertion of v3 into k1, sent to n1, was acknowledged at 10.0 ms, but no replica has kept it, though nobody can have removed it"
+        "broken: c1's insertion of v3 into k1, sent to n1, was acknowledged at 10.0 ms, but no replica has kept it, though no client can have removed it"
     );
     assert_eq!(lost("c1 i3 0 10; c2 d3? 12 14", &[&[], &[]]), "holds");
     let again = "c1 i3 0 10; c2 d3 12 14; c1 i3 16 18";
@@ -285,19 +285,19 @@ fn replicas_that_differ_in_one_element_name_it() {
     assert_eq!(converges("c1 i3 0 10; c2 i5 5 12", &[&[3, 5], &[3, 5]]), "holds");
     assert_eq!(
         converges("c1 i3 0 10; c2 i5 5 12", &[&[3, 5], &[3]]),
-        "broken: The network is whole and quiet, but n1 holds v5 among the values of k1 and n2 does not"
+        "broken: The network has healed and writes have stopped, but n1 holds v5 among the values of k1 and n2 does not"
     );
     assert_eq!(
         converges("c1 w3 0 10; c2 w5 5 12", &[&[3], &[3, 5]]),
-        "broken: The network is whole and quiet, but n2 holds v5 among the values of k1 and n1 does not"
+        "broken: The network has healed and writes have stopped, but n2 holds v5 among the values of k1 and n1 does not"
     );
     assert_eq!(
         converges("c1 i3 0 10; c2 i5 5 12; c2 i7 15 22", &[&[3, 5], &[5, 7]]),
-        "broken: The network is whole and quiet, but n1 holds v3 among the values of k1 and n2 does not; they differ in 2 values"
+        "broken: The network has healed and writes have stopped, but n1 holds v3 among the values of k1 and n2 does not; they differ in 2 values"
     );
     assert_eq!(
         converges("c1 a3 0 10; c2 a5 5 12", &[&[3], &[8]]),
-        "broken: The network is whole and quiet, but n1 holds 3 for k1 and n2 holds 8"
+        "broken: The network has healed and writes have stopped, but n1 holds 3 for k1 and n2 holds 8"
     );
 }
 
@@ -314,7 +314,7 @@ fn numbers_and_sets_are_read_from_text() {
     assert_eq!(judged(&(number.clone() + &line(0, "read", "null", "-2", 4))), "holds");
     assert_eq!(
         judged(&(number + &line(0, "read", "null", "5", 4))),
-        "broken: p0's read of x returned 5, but the additions acknowledged before it began add up to -2, and no other was under way"
+        "broken: p0's read of x returned 5, but the additions acknowledged before it began add up to -2, and no other was in progress"
     );
     let set = line(0, "insert", "\"a\"", "null", 0) + &line(1, "insert", "\"b\"", "null", 2);
     assert_eq!(judged(&(set.clone() + &line(0, "read", "null", "[\"b\",\"a\"]", 4))), "holds");
@@ -326,11 +326,11 @@ fn numbers_and_sets_are_read_from_text() {
     let problem = |text: String| jsonl::read(&text).expect_err("a problem").to_string();
     assert_eq!(
         problem(set + &line(0, "add", "1", "null", 4)),
-        "line 3, field `f`: expected no such call: line 1 says the key is a set"
+        "line 3, field `f`: expected an operation that fits the key's type: line 1 says the key is a set"
     );
     assert_eq!(
         problem(line(0, "insert", "null", "null", 0)),
-        "line 1, field `value`: expected a whole number or non-empty text for an element"
+        "line 1, field `value`: expected a whole number or non-empty string for an element"
     );
     assert_eq!(
         problem(line(0, "add", "1.5", "null", 0)),

@@ -64,6 +64,7 @@ fn node(id: u16, status: Status, copies: &[(u32, ShardState)], held: &[(u32, u64
         clock_ahead_ns: 0,
         clock_drift_ppm: 0,
         slow: 1,
+        disk_delay: netsplit_sim::time::Span::ZERO,
         lie: None,
         queue: 0,
         utilisation: 0.0,
@@ -100,16 +101,16 @@ fn a_key_is_compared_among_those_that_hold_it() {
     assert_eq!(converges(&[(0, 3), (1, 4)], Status::Up), "holds: ");
     assert_eq!(
         converges(&[(0, 3), (1, 9)], Status::Up),
-        "broken: The network is whole and quiet, but n2 holds v9 for k2 and n3 holds v4"
+        "broken: The network has healed and writes have stopped, but n2 holds v9 for k2 and n3 holds v4"
     );
     assert_eq!(
         converges(&[(1, 4)], Status::Up),
-        "broken: The network is whole and quiet, but n1 holds v3 for k1 and n2 holds nothing"
+        "broken: The network has healed and writes have stopped, but n1 holds v3 for k1 and n2 holds nothing"
     );
     assert_eq!(converges(&[(0, 3), (1, 4)], Status::Down), "holds: ");
     assert_eq!(
         converges(&[(0, 3), (1, 9)], Status::Down),
-        "unknown: Not settled yet: n2 is down and out of date"
+        "unknown: Not converged yet: n2 is down and out of date"
     );
 }
 

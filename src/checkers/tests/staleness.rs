@@ -137,7 +137,7 @@ fn only_registers_are_judged_and_siblings_by_the_newest() {
     assert_eq!(verdict("c1 w1 0 1; c1 w2 2 3; c1 w3 4 5; c2 m1,2 6 7").name(), "broken");
     assert_eq!(
         verdict("c1 i1 0 1; c2 m 2 3").sentence(),
-        "k1 is not a register, and c2's read doesn't tell which version it saw"
+        "k1 is not a register, and c2's read doesn't show which version it saw"
     );
     assert_eq!(verdict("c1 i1 0 1; c2 k2:r- 2 3"), Verdict::Holds);
 }

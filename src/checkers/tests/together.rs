@@ -38,7 +38,7 @@ fn a_query_sees_all_or_nothing() {
 #[test]
 fn half_of_what_was_written_together_is_a_fractured_read() {
     let half = ("c2 r7 30 40; c2 k2:r- 30 40", &[2usize, 3][..]);
-    let told = "c2 asked for k1 and k2 together, and saw half of what c1 had written together: the first returned v7, and the \
+    let told = "c2 read k1 and k2 together, and saw half of what c1 had written together: the first returned v7, and the \
                 second nothing";
     assert_eq!(of(half.0, &[half.1]), ("broken", told.to_owned()));
     // Two questions may well have two answers.
@@ -51,7 +51,7 @@ fn a_write_that_took_effect_was_not_made_with_one_that_was_refused() {
         let verdict = judge("read-atomic", &together(text, &[&[0, 1]]));
         (verdict.name(), verdict.sentence().to_owned())
     };
-    let told = "c1 wrote two keys together, but only one of them: its write of v7 to k1 took effect, and its write of v8 to k2 \
+    let told = "c1 wrote two keys together, but only one write was applied: its write of v7 to k1 took effect, and its write of v8 to k2 \
                 was refused";
     assert_eq!(written("c1 w7 10 20; c1 k2:w8! 10 20"), ("broken", told.to_owned()));
     assert_eq!(written("c1 w7? 10 20; c1 k2:w8! 10 20"), HOLDS);

@@ -4,12 +4,13 @@ use netsplit_texts::texts;
 
 texts! {
     // Recordings that are judged.
-    NO_OPERATION = "Nothing to judge: the history has no operations";
-    NO_SUCCESS = "Nothing to judge: no operation succeeded";
+    NO_OPERATION = "Nothing to check: the history has no operations";
+    NO_SUCCESS = "Nothing to check: no operation succeeded";
     recorded_as_failed(write) = "{write} is recorded as failed, which means it certainly had no effect. Record a write that timed out as unknown (`:info` in Jepsen’s histories)";
     also(sentence) = "; {sentence}";
-    perhaps_first(value, key, name) = "; if {key} began with {value}, say so: `--initial {name}`";
-    only_if_failures_compared(sentence) = "A compare-and-set can fail for any reason. If all of these failed because they found another value, this promise would be broken: {sentence}";
+    perhaps_first(value, key, name) = "; if {key} began with {value}, pass `--initial {name}`";
+    only_if_failures_compared(sentence) = "A compare-and-set can fail for any reason. If all of these failed because they found another value, this \
+        guarantee would be violated: {sentence}";
     if_it_compared(sentence) = "{sentence}; this counts only if the compare-and-set failed because it found another value";
 
     NEEDS_TIMES = "This model needs times: it depends on when each operation started and ended, and this history doesn't say";
@@ -41,8 +42,8 @@ texts! {
     // Where a file is wrong: each of these follows "expected".
     in_line(line, expected) = "line {line}: expected {expected}";
     in_field(line, field, expected) = "line {line}, field `{field}`: expected {expected}";
-    a_history(forms) = "a history in one of these forms: {forms}";
-    at_most_mb(megabytes) = "a text of at most {megabytes} MB";
+    a_history(forms) = "a history in one of these formats: {forms}";
+    at_most_mb(megabytes) = "a file of at most {megabytes} MB";
     at_most_operations(count) = "at most {count} operations";
     JSON_OBJECT = "a JSON object";
     json_object_at(column, error) = "a JSON object; at column {column}: {error}";
@@ -60,26 +61,26 @@ texts! {
     NOTHING_MORE = "nothing after the end of the history";
     MISSING_FIELD = "a value (the field is missing)";
     WHOLE_NUMBER = "a whole number";
-    WHOLE_FROM_0 = "a whole number from 0";
-    WHOLE_FROM_0_OR_NULL = "a whole number from 0, or null";
+    WHOLE_FROM_0 = "a whole number, 0 or more";
+    WHOLE_FROM_0_OR_NULL = "a whole number, 0 or more, or null";
     WHOLE_63_BITS = "a whole number of at most 63 bits";
     NANOSECONDS = "a whole number of nanoseconds";
-    TEXT = "a text";
-    NUMBER_TEXT_OR_NULL = "a whole number, a text or null";
-    NUMBERS_AND_TEXTS = "a list of whole numbers and non-empty texts";
+    TEXT = "a string";
+    NUMBER_TEXT_OR_NULL = "a whole number, a string or null";
+    NUMBERS_AND_TEXTS = "a list of whole numbers and non-empty strings";
     OK_VALUES = "true, false or null";
     NULL_FOR_READ = "null for a read";
     PAIR_FOR_CAS = "[from, to] for a cas";
-    TEXT_FOR_APPEND = "a text for an append";
+    TEXT_FOR_APPEND = "a string for an append";
     NUMBER_FOR_ADD = "a whole number for an add";
     WHOLE_63_BITS_FOR_ADD = "a whole number of at most 63 bits for an add";
-    ELEMENT = "a whole number or non-empty text for an element";
+    ELEMENT = "a whole number or non-empty string for an element";
     after_the_call(call) = "a number no smaller than the call’s, {call}";
     NULL_IF_PENDING = "null for an operation that never returned";
     CLIENT_OR_NAME = "a whole number, or a name for a process that is not a client";
     EVENT_TYPES = ":invoke, :ok, :fail or :info";
     EDN_PAIR_FOR_CAS = "[from to] or [key [from to]] for a cas";
-    EDN_VALUE = "a whole number, a text, a keyword, true, false or nil";
+    EDN_VALUE = "a whole number, a string, a keyword, true, false or nil";
     EDN_AFTER_CALL = "a value in EDN after the name of the call";
     KEY_AND_VALUE = "[key value], as in its call";
     sorted_events(least) = "a number, {least} or more: events are sorted by it";
@@ -118,28 +119,28 @@ texts! {
     EDN_CALLS = ":read, :write, :delete, :cas, :append, :add, :insert or :remove";
     TABLE_CALLS = "read, write, delete, cas or add";
     NO_TRANSACTIONS = "single operations, but found a transaction. Transactions are not supported; Elle is a checker for them";
-    lock(known, found) = "{known}; “{found}” is about a lock, and all models here are about data. To get a verdict, record it as a :cas of the holder’s name";
-    queue(known, found) = "{known}; “{found}” is for a queue, and the models here are only for registers, numbers, sets and texts";
+    lock(known, found) = "{known}; “{found}” is a lock operation, and locks are not supported. To check it, record it as a :cas of the holder’s name";
+    queue(known, found) = "{known}; “{found}” is a queue operation, and only registers, counters, sets and append-only text are supported";
     unknown_call(known, found) = "{known}; “{found}” is none of these";
-    GROWING_TEXT = "a text that grows";
-    NUMBER = "a number you can add to";
+    GROWING_TEXT = "append-only text";
+    NUMBER = "a counter";
     SET = "a set";
-    no_such_call(line, kind) = "no such call: line {line} says the key is {kind}";
+    no_such_call(line, kind) = "an operation that fits the key's type: line {line} says the key is {kind}";
 
     // Tables.
-    WHO = "Who asked";
-    CALLED = "When it was called";
-    RETURNED = "When it returned";
-    OPERATION = "Whether it read or wrote";
-    KEY = "The key";
-    VALUE = "The value";
-    RESULT = "Whether it succeeded";
-    FOUND = "What a read found, if not in “The value”";
+    WHO = "Client";
+    CALLED = "Start time";
+    RETURNED = "End time";
+    OPERATION = "Operation";
+    KEY = "Key";
+    VALUE = "Value";
+    RESULT = "Outcome";
+    FOUND = "Read result, if not in “Value”";
     known_columns(known, pair) = "columns such as client=NAME, where client is one of {known}; `{pair}` is not";
-    column_called(name, all) = "a column called `{name}`; there are {all}";
-    column_for(name, all) = "a column for the {name}; there are {all}. `--columns {name}=NAME` says which it is";
-    columns_for_times(name, all) = "a column for the {name}; there are {all}. `--columns start=NAME,end=NAME` says which ones hold \
-        the times, and `--columns start=none,end=none` checks the table without times";
+    column_called(name, all) = "a column called `{name}`; the columns are {all}";
+    column_for(name, all) = "a column for the {name}; the columns are {all}. Choose one with `--columns {name}=NAME`";
+    columns_for_times(name, all) = "a column for the {name}; the columns are {all}. Choose the time columns with `--columns \
+        start=NAME,end=NAME`, or check the table without times with `--columns start=none,end=none`";
     ROW_PER_OPERATION = "one row per operation, but found separate rows for calls and returns. Save Jepsen's events as EDN or JSON instead";
     and_found(expected, found) = "{expected}, and found `{found}`";
     spreadsheet_error(cell) = "a value, and found `{cell}`, which is a spreadsheet error";
@@ -147,10 +148,10 @@ texts! {
     DATE = "a date such as 2026-12-14T09:30:00.100Z, as in the rows above";
     NUMBER_OR_DATE = "a number, or a date in every row, such as 2026-12-14T09:30:00.100Z";
     NOT_BEFORE_START = "a time that is not before the start";
-    TIME_IF_ANSWERED = "a time, because it was answered";
+    TIME_IF_ANSWERED = "a time, because the operation got a response";
     NAME_IN_EVERY_ROW = "a name or a number in every row";
     TWO_FOR_CAS = "two values for a cas, such as `3 4`";
-    RESULTS = "ok, not found, failed or unknown (a time-out is unknown)";
+    RESULTS = "ok, not found, failed or unknown (a timeout is unknown)";
 
     // What a form has no words for.
     WITHOUT_TIMES = "this format needs times, and the history has none";
@@ -169,7 +170,7 @@ texts! {
     refused_update(operation) = "operation {operation} was refused, but this format can’t show refused updates";
     refused_cas(operation) = "operation {operation} is a refused compare-and-set, and the only refusal this format can record is “found another value”";
     open_read(operation) = "operation {operation} is a read that never returned, and this format would make it look as if it had found nothing";
-    unanswered(operation) = "operation {operation} ended without an answer, and this format only has operations that succeed";
+    unanswered(operation) = "operation {operation} ended without a response, and this format only has operations that succeed";
     looks_like_set(key) = "{key} gets additions, and a read found several values: this format would take it for a set";
     EMPTY_NAME = "this format can't tell an empty value from a missing one";
     alike_values(name) = "several different values are called “{name}”, and this format can't tell them apart";
@@ -180,9 +181,9 @@ texts! {
     ONE_WAS = "1 operation was";
     were(count) = "{count} operations were";
     left_out(operations, why) = "{operations} left out: {why}";
-    OTHER_KEY = "about another key";
+    OTHER_KEY = "on another key";
     WITHOUT_EFFECT = "refused by the cluster, so it had no effect";
-    UNANSWERED_READ = "a read without an answer";
+    UNANSWERED_READ = "a read without a response";
     as_never_returned(operations) = "{operations} saved as “never returned”, because the outcome is unknown";
     more_processes(count) = "{count} more processes than sessions: in this format, a process does one thing at a time, and ends when an outcome is unknown";
     NO_TIMES = "This history has no times, so only each client's own order counts. Linearizability and the other models that need \
@@ -193,6 +194,5 @@ texts! {
     transactions_ignored(column) = "The column `{column}` is ignored, and each row is checked as a single operation. Transactions are not supported";
     UNMARKED_FINAL_READS = "The reads after the last pause of 10 s are treated as final reads, as in Maelstrom's g-set workload";
     shown_twice(line, value) = "Line {line} shows {value} twice; it was counted once";
-    shown_twice_and_more(line, value, reads) = "Line {line} shows {value} twice, and {reads} more reads show a value twice: each \
-        was judged as if it were there once";
+    shown_twice_and_more(line, value, reads) = "Line {line} shows {value} twice, and {reads} more reads show a value twice; each was counted once";
 }

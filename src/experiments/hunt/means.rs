@@ -30,6 +30,8 @@ impl Means {
 
     pub(super) fn words(self) -> String {
         match self {
+            // Its title begins with a proper name.
+            Self::Fault(Fault::Lie) => Fault::Lie.title().to_owned(),
             Self::Fault(fault) => fault.title().to_lowercase(),
             Self::ByHand => texts::BY_HAND.to_owned(),
         }

@@ -84,7 +84,7 @@ fn what_holds_is_told_with_its_bound_and_with_what_was_not_tried() {
     let details = answer.details.join(" ");
     assert!(answer.found.is_none() && answer.runs > 60, "{answer:?}");
     assert!(details.contains(&format!("fewer than 1 in {} runs", answer.runs / 3)), "{details}");
-    assert!(details.contains("Tried: links cut, nodes crash. Not tried: links cut one way,"), "{details}");
+    assert!(details.contains("Tried: network partitions, node crashes. Not tried: one-way"), "{details}");
 }
 
 #[test]

@@ -17,7 +17,7 @@ const NAMED: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Such as `R: replicas that a read waits for`.
+    /// Such as `Read quorum (R)`.
     pub what: String,
     pub a: String,
     pub b: String,

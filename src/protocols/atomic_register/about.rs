@@ -16,45 +16,50 @@ pub(super) fn about() -> About {
     About {
         id: "abd",
         title: "Atomic register",
-        summary: "There is no leader and no clock. Any node asks a majority for the newest value. Before it answers, it makes sure that a majority has the value that was read or written.",
+        summary: "A linearizable register without a leader or clocks (ABD). Any node can coordinate a request: it asks a \
+            majority for the newest value, and stores the value that it reads or writes on a majority before it \
+            responds.",
         paper: "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, JACM 1995; Lynch and \
                 Shvartsman, Robust Emulation of Shared Memory, FTCS 1997",
         parameters: vec![
             choice(
                 "write_back",
-                "Reads write back",
-                "A read makes sure that a majority has the value before it answers. If this is off, a later read may return an older value.",
+                "Read write-back",
+                "A read stores its value on a majority before it returns. If this is off, a later read can return an older value.",
                 0,
                 &[("on", "on"), ("off", "off")],
             ),
             time(
                 "timeout",
-                "Give up after",
+                "Coordinator timeout",
                 "How long the coordinator waits for a majority.",
                 [ms(1), Span::from_s(60), Span::from_s(1)],
             ),
             time(
                 "retransmit",
-                "Ask again after",
-                "How long the coordinator waits before it asks silent replicas again.",
+                "Retransmit interval",
+                "How long the coordinator waits for a replica before it resends the request.",
                 [ms(1), Span::from_s(60), ms(200)],
             ),
         ],
         messages: kinds(&[
-            ("Query", "The coordinator asks a replica what it holds."),
+            ("Query", "The coordinator asks a replica for its value and tag (version)."),
             ("Holds", "The replica sends its value and tag."),
-            ("Store", "The coordinator asks a replica to keep a value and its tag."),
+            ("Store", "The coordinator asks a replica to store a value and its tag."),
             ("Stored", "The replica has this tag or a greater one on disk."),
         ]),
         timers: kinds(&[
-            ("Deadline", "No majority has answered in time."),
-            ("Send again", "Ask silent replicas again."),
+            ("Deadline", "A majority didn’t respond in time."),
+            ("Send again", "Resend the request to replicas that haven’t responded."),
         ]),
         notes: kinds(&[
-            ("wrote back", "The replicas differed, so the read first brings the newest value to a majority."),
-            ("fast read", "A majority agreed, so the read answers at once."),
-            ("sent again", "Some replicas have not answered, so they are asked again."),
-            ("coordinator gave up", "No majority answered in time."),
+            (
+                "wrote back",
+                "The replicas disagreed, so the read stores the newest value on a majority before it returns.",
+            ),
+            ("fast read", "A majority agreed, so the read returns without a write-back."),
+            ("sent again", "Some replicas haven’t responded, so the coordinator resends the request."),
+            ("coordinator gave up", "A majority didn’t respond in time."),
         ]),
         commands: Vec::new(),
         transactions: false,

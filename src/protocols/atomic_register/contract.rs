@@ -1,4 +1,4 @@
-//! What the atomic register promises.
+//! The guarantees of the atomic register.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -27,6 +27,22 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    Some(match promise {
+        Promise::ReadAtomic => return None,
+        Promise::Converges => {
+            "A write needs only a majority, and nothing repairs the other replicas in the background."
+        }
+        Promise::Linearizable | Promise::MonotonicReads => {
+            "Read write-back is off, so one read can return a new value and a later read the old one."
+        }
+        _ => {
+            "Read write-back is off, so an incomplete write can reappear later and replace an acknowledged one."
+        }
+    })
+}
+
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write]
 }
@@ -39,32 +55,32 @@ fn tolerances(nodes: u16, majority: u16) -> Vec<Tolerance> {
         of(
             Fault::Cut,
             Survives::Any,
-            "A node that reaches a majority goes on serving. The others refuse their clients.",
+            "A node that can reach a majority keeps serving requests. The others refuse them.",
         ),
         of(
             Fault::OneWayCut,
             Survives::Any,
-            "A link that works in only one direction is no use, because every request needs a reply.",
+            "A one-way link is as bad as no link, because every request needs a response.",
         ),
-        of(Fault::Loss, Survives::Any, "Lost messages are sent again until a majority has answered."),
-        of(Fault::Duplication, Survives::Any, "A replica counts once, however often it answers."),
+        of(Fault::Loss, Survives::Any, "Lost messages are resent until a majority has responded."),
+        of(Fault::Duplication, Survives::Any, "Each replica counts once, however often it responds."),
         of(Fault::Reordering, Survives::Any, "The greatest tag wins, whatever order the messages arrive in."),
         of(
             Fault::Crash,
             Survives::Any,
-            "A replica confirms only what is on its disk. A minority may be down.",
+            "A replica acknowledges a write only once it is on disk. A minority can be down.",
         ),
-        of(Fault::UnsyncedCrash, Survives::Any, "A replica confirms only what is on its disk."),
+        of(Fault::UnsyncedCrash, Survives::Any, "A replica acknowledges a write only once it is on disk."),
         of(
             Fault::Wipe,
             wipe,
             "Every read needs a node that has the write and was not wiped. With an even number of nodes, any two majorities share at least two nodes. With an odd number, they may share only one.",
         ),
-        of(Fault::Pause, Survives::Any, "A paused replica does not answer, but a majority does."),
-        of(Fault::Slow, Survives::Any, "The fastest majority answers."),
-        of(Fault::ClockSkew, Survives::Any, "Nothing is ordered by clocks."),
-        of(Fault::ClockDrift, Survives::Any, "Clocks only decide when to ask again and when to give up."),
-        of(Fault::Lie, Survives::None, "A single liar can show a value that nobody wrote."),
+        of(Fault::Pause, Survives::Any, "A paused replica doesn’t respond, but a majority is enough."),
+        of(Fault::Slow, Survives::Any, "Requests wait only for the fastest majority."),
+        of(Fault::ClockSkew, Survives::Any, "Writes aren’t ordered by clocks."),
+        of(Fault::ClockDrift, Survives::Any, "Clocks are used only for retransmissions and timeouts."),
+        of(Fault::Lie, Survives::None, "A single Byzantine node can return a value that no client wrote."),
         of(
             Fault::Retry,
             Survives::None,

@@ -18,54 +18,56 @@ pub(super) fn about() -> About {
     About {
         id: "gossip",
         title: "Gossip with CRDTs",
-        summary: "Any node changes its own copy and answers at once. Changes spread by gossip, and the data types merge \
-                  them so that all copies end up the same.",
+        summary: "Any node applies a write locally and responds immediately. Updates spread by gossip, and conflict-free \
+            replicated data types (CRDTs) merge them so that all replicas converge.",
         paper: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987; Shapiro et \
                 al., Conflict-free Replicated Data Types, SSS 2011",
         parameters: vec![
             choice(
                 "data",
-                "What a key holds",
+                "Data type",
                 "The data type decides how concurrent changes are merged.",
                 0,
                 &[
-                    ("lww-register", "a register: the last writer wins"),
-                    ("mv-register", "a register: concurrent values are kept"),
-                    ("pn-counter", "a counter"),
-                    ("or-set", "a set"),
+                    ("lww-register", "last-write-wins register"),
+                    ("mv-register", "multi-value register"),
+                    ("pn-counter", "counter (PN-Counter)"),
+                    ("or-set", "set (OR-Set)"),
                 ],
             ),
             choice(
                 "exchange",
                 "Direction",
-                "Push sends what the other node lacks, pull asks for what this one lacks, push-pull does both.",
+                "Push sends updates to a peer, pull fetches updates from it, and push-pull does both.",
                 2,
                 &[("push", "push"), ("pull", "pull"), ("push-pull", "push-pull")],
             ),
             replicas(
                 "fan_out",
-                "Partners in each round",
-                "With more partners a change spreads in fewer rounds, but with more messages.",
+                "Fan-out",
+                "How many peers a node contacts in each round. With more peers, an update spreads in fewer rounds but costs more messages.",
                 [1, 1, 1],
             ),
             time(
                 "interval",
-                "Time between rounds",
-                "Shorter rounds spread a change sooner, but with more messages.",
+                "Gossip interval",
+                "The time between rounds. A shorter interval spreads updates faster but costs more messages.",
                 [Span::from_ms(1), Span::from_s(60), Span::from_ms(50)],
             ),
             choice(
                 "mode",
-                "What is told",
-                "Anti-entropy keeps comparing everything. A rumour is told only while it is news, so some nodes may \
-                 never hear it.",
+                "Gossip mode",
+                "Anti-entropy keeps comparing all the data. Rumour mongering spreads an update only while it is new, so \
+                 some nodes may never get it.",
                 0,
                 &[("anti-entropy", "anti-entropy"), ("rumor-mongering", "rumour mongering")],
             ),
             choice(
                 "stop",
-                "When to stop telling a rumour",
-                "Feedback counts only rounds in which nobody needed the rumour, and blind counts every round. With a counter, the node stops after k such rounds in a row. With a coin, it stops after each one with probability 1/k.",
+                "Rumour stop rule",
+                "Feedback counts only rounds in which no peer needed the rumour, and blind counts every round. With a \
+                 counter, the node stops after k such rounds in a row. With a coin, it stops after each one with \
+                 probability 1/k.",
                 0,
                 &[
                     ("feedback-counter", "feedback and counter"),
@@ -76,28 +78,34 @@ pub(super) fn about() -> About {
             ),
             count(
                 "k",
-                "k: patience with a rumour",
+                "Rumour persistence (k)",
                 "With a larger k, fewer nodes miss a rumour, but it takes more messages.",
                 [1, 20, 2],
             )
             .called("k"),
         ],
         messages: kinds(&[
-            ("Offer", "The sender says what it knows, so that the other node can ask for the rest."),
-            ("Ask", "Says what the sender knows, and asks for what it lacks."),
-            ("Compare", "Lists what the sender has, so that the two can swap what is missing."),
-            ("News", "The changes the other node is missing."),
-            ("Rumours", "The sender passes on changes that may still be news."),
-            ("Ask rumours", "Asks the other node for its rumours."),
+            (
+                "Offer",
+                "The sender summarises the updates that it has, so that the peer can request the ones it is missing.",
+            ),
+            ("Ask", "The sender summarises the updates that it has, and requests the rest."),
+            (
+                "Compare",
+                "The sender summarises the updates that it has, so that both nodes can exchange the missing ones.",
+            ),
+            ("News", "The sender delivers the updates that the peer is missing."),
+            ("Rumours", "The sender spreads updates that may still be new to the peer."),
+            ("Ask rumours", "The sender requests the peer’s rumours."),
             ("Heard", "The sender says which of the rumours it already knew."),
         ]),
         timers: kinds(&[("Round", "Time to gossip with other nodes.")]),
         notes: kinds(&[
-            ("heard news", "The node learnt something new."),
+            ("heard news", "The node received an update that it didn’t have."),
             ("lost interest", "The node stops spreading a rumour."),
-            ("siblings made", "Values written concurrently now stand side by side."),
+            ("siblings made", "The node keeps concurrently written values as siblings."),
             ("siblings resolved", "A write that had seen the siblings replaced them."),
-            ("found nothing new", "The exchange told the node nothing new."),
+            ("found nothing new", "The exchange had no new updates for this node."),
         ]),
         commands: Vec::new(),
         transactions: false,

@@ -1,4 +1,4 @@
-//! What gossip promises with given settings.
+//! The guarantees of gossip with given settings.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -30,6 +30,19 @@ pub fn contract(parameters: &[u64], _nodes: u16) -> Contract {
     }
 }
 
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    Some(match promise {
+        Promise::ReadAtomic => return None,
+        Promise::Converges | Promise::NoLostWrites => {
+            "Rumour mongering stops spreading an update after a while, so some replicas may never get it."
+        }
+        _ => {
+            "Each replica responds without contacting the others, so a read can miss a write that hasn’t reached it yet."
+        }
+    })
+}
+
 pub fn calls(parameters: &[u64]) -> Vec<CallKind> {
     Data::from_parameter(parameters[0]).calls()
 }
@@ -38,9 +51,9 @@ fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {
     let (clocks, clocks_then) = match data {
         Data::Lww => (
             Survives::None,
-            "A write at a node with a slow clock may lose to an older write that the node had not heard of.",
+            "A write at a node whose clock is behind can lose to an older write that the node hadn’t received yet.",
         ),
-        _ => (Survives::Any, "Clocks decide nothing."),
+        _ => (Survives::Any, "Writes aren’t ordered by clocks."),
     };
     let (retry, retry_then) = match data {
         Data::Lww => (
@@ -53,7 +66,7 @@ fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {
         ),
         Data::Counter => (
             Survives::None,
-            "A retry at another node counts again, because that node can't have heard of the first try.",
+            "An increment that is retried at another node is counted twice, because that node can’t recognise it as a retry.",
         ),
         Data::Set => (
             Survives::None,
@@ -62,7 +75,7 @@ fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {
         ),
     };
     let lost = if rumors {
-        "A node that misses a rumour may never hear it again."
+        "A node that misses a rumour may never get that update."
     } else {
         "A later exchange makes up for lost messages."
     };
@@ -70,40 +83,44 @@ fn tolerances(data: Data, rumors: bool) -> Vec<Tolerance> {
         of(
             Fault::Cut,
             Survives::Any,
-            "All nodes go on reading and writing, but changes can't cross the cut.",
+            "Every node keeps serving reads and writes, but updates can’t cross the partition.",
         ),
         of(
             Fault::OneWayCut,
             Survives::Any,
-            "Most exchanges need both directions, so a one-way cut is nearly as bad as a full one.",
+            "Most exchanges need both directions, so a one-way link is nearly as bad as no link.",
         ),
         of(Fault::Loss, Survives::Any, lost),
         of(
             Fault::Duplication,
             Survives::Any,
-            "Merging twice is the same as merging once, and a node carries out a request only once.",
+            "Merging is idempotent, and a node executes each request only once.",
         ),
-        of(Fault::Reordering, Survives::Any, "Changes merge in any order."),
+        of(Fault::Reordering, Survives::Any, "Updates can be merged in any order."),
         of(
             Fault::Crash,
             Survives::Any,
             if rumors {
-                "Acknowledged writes are on disk, but after a restart the node no longer tells anyone about them."
+                "Acknowledged writes are on disk, but the node stops spreading them after a restart."
             } else {
                 "Acknowledged writes are on disk, and spread after the restart."
             },
         ),
-        of(Fault::UnsyncedCrash, Survives::Any, "Nothing is acknowledged or passed on before it is on disk."),
+        of(Fault::UnsyncedCrash, Survives::Any, "A write is on disk before it is acknowledged or gossiped."),
         of(
             Fault::Wipe,
             Survives::None,
-            "Writes that the node had acknowledged but not yet passed on are lost. It learns the rest from the others.",
+            "Writes that the node had acknowledged but not yet gossiped are lost. It recovers the rest from its peers.",
         ),
         of(Fault::Pause, Survives::Any, "The node catches up afterwards."),
-        of(Fault::Slow, Survives::Any, "Changes reach the node later, and leave it later."),
+        of(Fault::Slow, Survives::Any, "Updates spread more slowly to and from the node."),
         of(Fault::ClockSkew, clocks, clocks_then),
         of(Fault::ClockDrift, clocks, clocks_then),
-        of(Fault::Lie, Survives::None, "Nodes believe what they are told."),
+        of(
+            Fault::Lie,
+            Survives::None,
+            "Nodes trust every message, so a single Byzantine node can corrupt the data.",
+        ),
         of(Fault::Retry, retry, retry_then),
     ]
 }

@@ -64,7 +64,7 @@ impl Data {
 
     pub fn refusal(self, call: Call) -> Answer {
         Answer::Refused(match (call, self) {
-            (Call::Cas { .. }, _) => texts::NO_COMPARING_ALONE,
+            (Call::Cas { .. }, _) => texts::NO_CAS_WITHOUT_COORDINATION,
             (_, Self::Lww | Self::Mv) => texts::HOLDS_REGISTERS,
             (_, Self::Counter) => texts::HOLDS_COUNTERS,
             (_, Self::Set) => texts::HOLDS_SETS,

@@ -7,7 +7,7 @@ pub(crate) static PROFILE: Profile = Profile {
     presets: &[Preset {
         id: "gossip",
         phrase: "gossip with CRDTs",
-        explanation: "Eventually consistent: each replica updates its own copy, and the copies merge later.",
+        explanation: "Eventually consistent: each replica applies writes locally, and the replicas merge their updates later.",
         system: "Akka Distributed Data",
         ..Preset::DEFAULT
     }],
@@ -21,5 +21,6 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Demers et al. (PODC 1987): everything spreads in the background",
     }],
     propagation_delay: Some(("interval", 3)),
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

@@ -9,16 +9,15 @@ pub(super) fn about() -> About {
         transactions: false,
         id: "masking",
         title: "Masking quorums",
-        summary: "Some nodes may be Byzantine: they may do anything, even lie. Clients ask every node, and believe a \
-                  value only if more nodes agree on it than may lie.",
+        summary: "Tolerates Byzantine nodes, which may do anything, including lie. A client queries every node, and accepts \
+            a value only if more nodes report it than can be faulty.",
         paper: "Malkhi and Reiter, Byzantine Quorum Systems, STOC 1997",
         parameters: vec![choice(
             "values",
-            "Values are",
-            "If clients sign what they write, no node can make up a value. Then 4 nodes outvote one liar; otherwise it \
-             takes 5.",
+            "Signatures",
+            "If clients sign their writes, a node can’t forge a value. Tolerating one Byzantine node then takes 4 nodes instead of 5.",
             0,
-            &[("plain", "not signed"), ("signed", "signed")],
+            &[("plain", "unsigned values"), ("signed", "signed values")],
         )],
         messages: Vec::new(),
         timers: Vec::new(),

@@ -1,4 +1,4 @@
-//! What masking quorums promise.
+//! The guarantees of masking quorums.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -9,7 +9,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let rule = Rule::new(parameters, nodes);
     Contract {
         consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is on the disks of a quorum, except for nodes there that lie.",
+        durability: "An acknowledged write is on the disk of every honest node in a quorum.",
         reads: Needs::Any(rule.quorum),
         writes: Needs::Any(rule.quorum),
         promises: vec![
@@ -24,6 +24,12 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    (promise == Promise::Converges)
+        .then_some("A write needs only a quorum, and nothing repairs the other nodes in the background.")
+}
+
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write]
 }
@@ -31,29 +37,34 @@ pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
 fn tolerance(fault: Fault, rule: Rule) -> Tolerance {
     let up_to = |nodes| if nodes == 0 { Survives::None } else { Survives::Nodes(nodes) };
     let (survives, then) = match fault {
-        Fault::Cut => (Survives::Any, "Clients that reach a quorum are served. The others wait in vain."),
-        Fault::OneWayCut => (Survives::Any, "Like a cut: a request and its answer both have to get through."),
-        Fault::Loss => (Survives::Any, "Clients that miss too many answers have to try again."),
-        Fault::Duplication => (Survives::Any, "A node has one vote, however often it answers."),
-        Fault::Reordering => (Survives::Any, "The newest version wins, in whatever order they arrive."),
-        Fault::Crash | Fault::UnsyncedCrash => {
-            (Survives::Any, "A node confirms only what is on its disk. Clients need a quorum of the others.")
+        Fault::Cut => (Survives::Any, "Clients that can reach a quorum are served. The others time out."),
+        Fault::OneWayCut => {
+            (Survives::Any, "A one-way link is as bad as no link, because every request needs a response.")
         }
+        Fault::Loss => (Survives::Any, "A client that gets too few responses has to retry."),
+        Fault::Duplication => (Survives::Any, "Each node has one vote, however often it responds."),
+        Fault::Reordering => {
+            (Survives::Any, "The newest version wins, whatever order the messages arrive in.")
+        }
+        Fault::Crash | Fault::UnsyncedCrash => (
+            Survives::Any,
+            "A node acknowledges a write only once it is on disk. Clients need a quorum of the remaining nodes.",
+        ),
         Fault::Wipe => (
             up_to(rule.spare()),
-            "A node that lost its disk tells old news, like a liar. That is one too many if the quorums share no node \
-             to spare.",
+            "A wiped node returns stale data, just as a Byzantine node might. That is safe only if quorums overlap in \
+             more nodes than they need to.",
         ),
-        Fault::Pause | Fault::Slow => (Survives::Any, "The fastest quorum answers."),
-        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "No clock is used."),
+        Fault::Pause | Fault::Slow => (Survives::Any, "Requests wait only for the fastest quorum."),
+        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "The protocol doesn’t use clocks."),
         Fault::Lie if rule.liars == 0 => {
-            (Survives::None, "It takes 5 nodes to outvote one liar, or 4 if values are signed.")
+            (Survives::None, "Tolerating one Byzantine node takes 5 nodes, or 4 if values are signed.")
         }
         Fault::Lie => (
             Survives::Nodes(rule.liars),
-            "The honest nodes outvote them. Each further liar takes 4 more nodes, or 3 if values are signed.",
+            "The honest nodes outvote the Byzantine ones. Each additional Byzantine node takes 4 more nodes, or 3 if values are signed.",
         ),
-        Fault::Retry => (Survives::Any, "A write that is tried again keeps its version."),
+        Fault::Retry => (Survives::Any, "A retried write keeps its version."),
     };
     Tolerance { fault, survives, then }
 }

@@ -29,7 +29,7 @@ fn about() -> About {
     About {
         id: "bounded",
         title: "Consistent hashing with bounded loads",
-        summary: "Keys and nodes lie on a ring. A full node passes keys on clockwise, so no node gets much more than its fair share.",
+        summary: "Keys and nodes are hashed onto a ring. A full node passes keys on clockwise, so no node gets many more than the average.",
         paper: "Mirrokni, Thorup and Zadimoghaddam, Consistent Hashing with Bounded Loads, SODA 2018",
         parameters: vec![
             ring::virtual_nodes(),
@@ -37,7 +37,7 @@ fn about() -> About {
                 id: "load",
                 title: "Load limit",
                 symbol: None,
-                summary: "The most keys that a node may have, in per cent of the mean. At 125, a node may have a quarter more than the mean.",
+                summary: "The most keys that a node can have, as a percentage of the mean. At 125, a node can have 25% more than the mean.",
                 range: Range::Count { least: 100, most: 1_000, default: 125 },
             },
         ],

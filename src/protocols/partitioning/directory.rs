@@ -26,8 +26,8 @@ pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic: 
 fn about() -> About {
     About {
         id: "directory",
-        title: "A directory",
-        summary: "A table lists which keys are on which nodes, and you edit it by hand.",
+        title: "Directory",
+        summary: "A lookup table maps keys to nodes, and you edit it manually.",
         paper: "Ghemawat, Gobioff and Leung, The Google File System, SOSP 2003, section 2.6",
         parameters: Vec::new(),
         ordered: true,

@@ -68,7 +68,9 @@ fn balance() -> Vec<Figure> {
         let circles = if virtual_nodes <= 8 { 4_000 } else { 400 };
         let published = libm::sqrt(9.0 / (virtual_nodes as f64 * 10.0 + 1.0));
         figures.push(Figure {
-            what: format!("ring: a node's share, deviation / mean, 10 nodes, {virtual_nodes} virtual"),
+            what: format!(
+                "ring: fraction of the ring per node, deviation / mean, 10 nodes, {virtual_nodes} virtual"
+            ),
             measured: ring_deviation(10, virtual_nodes, circles),
             published,
             within: 0.04 * published,
@@ -76,14 +78,14 @@ fn balance() -> Vec<Figure> {
         });
     }
     figures.push(Figure {
-        what: "ring: the largest share, 10 nodes, 1 virtual".to_owned(),
+        what: "ring: largest fraction of the ring, 10 nodes, 1 virtual".to_owned(),
         measured: ring_largest(10, 4_000),
         published: (1..=10).map(|k| 1.0 / f64::from(k)).sum::<f64>() / 10.0,
         within: 0.005,
         source: SPACINGS,
     });
     figures.push(Figure {
-        what: "jump: keys of a bucket, deviation / mean, 10 buckets, 10,000 keys".to_owned(),
+        what: "jump: keys per bucket, deviation / mean, 10 buckets, 10,000 keys".to_owned(),
         measured: jump_deviation(10, 10_000, 100),
         published: libm::sqrt(9.0 / 10_000.0),
         within: 0.003,
@@ -96,7 +98,7 @@ fn balance() -> Vec<Figure> {
         layout.own[0] = 1;
         let most = measure::keys(&layout.nodes, &layout.place()).into_iter().max().unwrap_or(0);
         figures.push(Figure {
-            what: format!("bounded: most keys of a node, 10 nodes, 10,000 keys, c = {}", load as f64 / 100.0),
+            what: format!("bounded: most keys on a node, 10 nodes, 10,000 keys, c = {}", load as f64 / 100.0),
             measured: most as f64,
             published: (load * 10) as f64,
             within: 0.0,

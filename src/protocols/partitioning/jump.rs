@@ -27,7 +27,8 @@ fn about() -> About {
     About {
         id: "jump",
         title: "Jump hash",
-        summary: "A few steps of arithmetic pick the node. Keys are spread evenly and nothing is stored, but only the last node can leave cheaply.",
+        summary: "A short calculation on the key’s hash picks the node. Keys are spread evenly without a lookup table, but \
+            only the last node can be removed cheaply.",
         paper: "Lamping and Veach, A Fast, Minimal Memory, Consistent Hash Algorithm, arXiv 1406.2294, 2014",
         parameters: Vec::new(),
         ordered: false,

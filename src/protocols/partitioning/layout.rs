@@ -81,37 +81,37 @@ pub fn parameters() -> Vec<Parameter> {
     let up_to_s = |most, default| [Span::ZERO, Span::from_s(most), default];
     let off_up_to = |most| [0, most, 0];
     vec![
-        replicas("replicas", "Copies of each shard", "How many nodes hold each shard.", [1, 0, 3]),
+        replicas("replicas", "Replicas per shard", "How many nodes hold each shard.", [1, 0, 3]),
         choice(
             "placement",
-            "The other copies",
-            "The other copies are on the next nodes in order, or spread over regions so that no region has them all.",
+            "Replica placement",
+            "A shard’s other replicas go on the next nodes in order, or are spread over regions so that no region has them all.",
             0,
             &[("next", "next nodes"), ("spread", "spread over regions")],
         ),
         count(
             "tag",
-            "Keys that stay together",
-            "How many neighbouring keys share a hash tag, and so a shard: all keys of one customer, for example.",
+            "Keys per hash tag",
+            "How many adjacent keys share a hash tag, and therefore a shard, such as all the keys of one customer.",
             [1, 1_000, 1],
         ),
         choice(
             "routing",
-            "When a node without the key is asked",
-            "A node without the key forwards the request, or tells the client which node to ask.",
+            "Shard routing",
+            "A node without the key either forwards the request or redirects the client.",
             0,
             &[("forward", "forward the request"), ("redirect", "redirect the client")],
         ),
         time(
             "deadline",
-            "Wait for a query",
-            "After this time, a query over several shards is answered with what has arrived, even if that is only a part.",
+            "Query timeout",
+            "After this time, a query over several shards returns whatever has arrived, even if the result is incomplete.",
             [ms(1), Span::from_s(60), ms(500)],
         ),
         count(
             "chunk",
-            "Keys in a transfer message",
-            "How many keys are sent at once to a node that takes over a shard.",
+            "Keys per transfer message",
+            "How many keys are sent in each message to a node that takes over a shard.",
             [1, 1_000, 8],
         ),
         time(
@@ -122,32 +122,33 @@ pub fn parameters() -> Vec<Parameter> {
         ),
         time(
             "linger",
-            "Batching between nodes",
-            "How long a node gathers messages for another node, to send them as one. 0: it sends each one right away.",
+            "Batching delay",
+            "How long a node collects messages for another node, to send them as one batch. 0 turns batching off.",
             up_to_s(1, Span::ZERO),
         ),
         time(
             "replace",
-            "Remove a silent node after",
-            "Others then take over its shards. 0: only you can remove a node.",
+            "Node removal timeout",
+            "A node that is unresponsive for this long is removed, and other nodes take over its shards. With 0, only \
+             you can remove a node.",
             up_to_s(3_600, Span::ZERO),
         ),
         count(
             "split",
-            "Split a range above",
-            "A range with more keys than this is split in the middle. 0: never.",
+            "Split threshold (keys)",
+            "A range with more keys than this is split in the middle. 0 turns this off.",
             off_up_to(1_000),
         ),
         count(
             "hot",
-            "Split a range hotter than",
-            "A range with more load than this, in per cent of the average, is split into two with about the same load. 0: never.",
+            "Split threshold (load)",
+            "A range with more load than this, as a percentage of the average, is split into two with about equal load. 0 turns this off.",
             off_up_to(100_000),
         ),
         count(
             "merge",
-            "Join ranges below",
-            "Two neighbouring ranges are joined if they have no more keys than this together, and are not hot. 0: never.",
+            "Merge threshold (keys)",
+            "Two adjacent ranges are merged if together they have at most this many keys and aren’t hot. 0 turns this off.",
             off_up_to(1_000),
         ),
     ]
@@ -278,11 +279,11 @@ impl Layout {
                     return Err("the node is not in the cluster");
                 }
                 if *node == NodeId(0) {
-                    return Err("the first node keeps the shard map and can't leave");
+                    return Err("the first node manages the shard map and can't leave");
                 }
                 if self.rooms.is_empty() && self.nodes.len() <= self.common(common::REPLICAS).max(1) as usize
                 {
-                    return Err("there would be fewer nodes than copies of each shard");
+                    return Err("there would be fewer nodes than replicas per shard");
                 }
                 (self.partitioner().reshape)(self, change)?;
                 self.nodes.retain(|other| other != node);
@@ -295,7 +296,7 @@ impl Layout {
                     return Err("there is no such key");
                 }
                 if owners.is_empty() || !distinct || !owners.iter().all(inside) {
-                    return Err("a shard needs at least one node, all different and in the cluster");
+                    return Err("a shard needs one or more distinct nodes that are in the cluster");
                 }
                 let wanted = self.place();
                 let shard = wanted.iter().find(|shard| shard.keys.binary_search(key).is_ok());

@@ -19,7 +19,7 @@ fn about() -> About {
     About {
         id: "none",
         title: "No sharding",
-        summary: "One shard holds all keys: every copy has all the data.",
+        summary: "One shard holds all the keys, so every replica has all the data.",
         paper: "Takada, Distributed systems for fun and profit, chapter 1",
         parameters: Vec::new(),
         ordered: false,

@@ -37,8 +37,9 @@ pub const SCHEME: Partitioner = Partitioner { about, place, reshape, automatic, 
 fn about() -> About {
     About {
         id: "range",
-        title: "Ranges of keys",
-        summary: "Each shard holds a range of keys. Reading neighbouring keys touches few shards, but popular keys may all be in one.",
+        title: "Key ranges",
+        summary: "Each shard holds a range of keys. A scan of adjacent keys touches few shards, but the popular keys may \
+            all end up in one shard.",
         paper: "Chang et al., Bigtable: A Distributed Storage System for Structured Data, OSDI 2006, section 5",
         parameters: Vec::new(),
         ordered: true,

@@ -35,7 +35,8 @@ fn about() -> About {
     About {
         id: "ring",
         title: "Consistent hashing",
-        summary: "Keys and nodes lie on a ring, and each key belongs to the next node clockwise. A new node takes a few keys from the others, and no other key moves.",
+        summary: "Keys and nodes are hashed onto a ring, and each key belongs to the next node clockwise. A new node takes \
+            a few keys from the others, and no other key moves.",
         paper: "Karger et al., Consistent Hashing and Random Trees, STOC 1997, section 4",
         parameters: vec![virtual_nodes()],
         ordered: false,
@@ -47,7 +48,7 @@ pub(super) fn virtual_nodes() -> Parameter {
         id: "virtual_nodes",
         title: "Virtual nodes",
         symbol: None,
-        summary: "How many places on the ring each node has. With more places, keys are spread more evenly.",
+        summary: "How many positions each node has on the ring. More virtual nodes spread the keys more evenly.",
         range: Range::Count { least: 1, most: 256, default: 8 },
     }
 }

@@ -34,7 +34,7 @@ fn place(layout: &Layout) -> Vec<Wanted> {
 fn reshape(_: &mut Layout, change: &Reshape) -> Result<(), &'static str> {
     match change {
         Reshape::Split(_) | Reshape::Merge(_) | Reshape::Shift(..) => {
-            Err("this scheme deals keys one by one, so there are no ranges to split")
+            Err("this scheme assigns keys one by one, so there are no ranges to split")
         }
         _ => Ok(()),
     }

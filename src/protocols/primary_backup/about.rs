@@ -51,47 +51,45 @@ fn parameters() -> Vec<Parameter> {
     vec![
         replicas(
             "acks",
-            "Backups that must acknowledge",
-            "With 0, replication is asynchronous: writes are fast, but reads at a backup may be stale. With all backups, it is synchronous: each write waits for the farthest one.",
+            "Required backup acks",
+            "How many backups must acknowledge a write. With 0, replication is asynchronous: writes are fast, but \
+             reads at a backup may be stale. With all backups, it is synchronous: each write waits for the slowest \
+             one.",
             [0, 1, 1],
         ),
         choice(
             "reads",
-            "Reads are answered by",
-            "The primary has the latest value. With automatic failover it first asks a majority whether it is still the \
-             primary. Any other node may be nearer, but stale.",
+            "Read mode",
+            "The primary has the latest value. With automatic failover, it first confirms with a majority that it is \
+             still the primary. A backup may be closer, but its data can be stale.",
             0,
-            &[
-                ("primary", "the primary"),
-                ("any", "the node asked"),
-                ("unconfirmed", "the primary, without asking the others"),
-            ],
+            &[("primary", "primary"), ("any", "any replica"), ("unconfirmed", "primary, unconfirmed")],
         ),
         time(
             "resend",
-            "Send again after",
+            "Retransmit interval",
             "How long the primary waits for an acknowledgement before it sends the entries again.",
             [ms(1), Span::from_s(10), ms(200)],
         ),
         choice(
             "routing",
-            "When a backup is asked",
-            "A backup forwards the request to the primary, or tells the client which node to ask.",
+            "Request routing",
+            "A backup either forwards a request to the primary or redirects the client to it.",
             0,
             &[("forward", "forward the request"), ("redirect", "redirect the client")],
         ),
         choice(
             "failover",
             "Failover",
-            "When the primary fails, you promote a backup, or the backups notice and replace it themselves.",
+            "When the primary fails, either you promote a backup or the backups detect the failure and replace it automatically.",
             0,
             &[("manual", "manual"), ("automatic", "automatic")],
         ),
         choice(
             "epochs",
             "Epochs",
-            "With epochs a new primary needs the votes of a majority, and the old one is refused. Without them there may \
-             be two primaries at once (split brain).",
+            "With epochs, a new primary needs votes from a majority, and backups reject the old one. Without epochs, \
+             there can be two primaries at the same time (split brain).",
             0,
             &[("on", "on"), ("off", "off")],
         ),
@@ -105,20 +103,20 @@ fn parameters() -> Vec<Parameter> {
         ),
         time(
             "suspect_after",
-            "Suspect when late by",
-            "How late a heartbeat may be before the fixed timeout trips.",
+            "Failure timeout",
+            "How late a heartbeat can be before the fixed timeout suspects its sender.",
             [ms(5), Span::from_s(60), ms(200)],
         ),
         count(
             "phi",
-            "Suspect at phi",
+            "Phi threshold",
             "How late a heartbeat must be to raise suspicion. 1 gives about one false alarm in 10 heartbeats, and 2 gives one in 100.",
             [1, 16, 8],
         ),
         time(
             "heartbeat",
-            "Heartbeat every",
-            "How often nodes tell each other that they are alive, with automatic failover.",
+            "Heartbeat interval",
+            "How often nodes send each other heartbeats. It applies only with automatic failover.",
             [ms(1), Span::from_s(10), ms(50)],
         ),
     ]
@@ -150,19 +148,19 @@ fn commands() -> Vec<Command> {
         command(
             "promote",
             "Promote",
-            "With epochs, this node becomes primary once a majority votes for it. Without epochs, it becomes primary right away.",
-            "told {node} to take over as primary",
+            "With epochs, this node becomes primary once a majority votes for it. Without epochs, it becomes primary immediately.",
+            "asked {node} to take over as primary",
         ),
         command(
             "demote",
             "Demote",
-            "If this node is the primary, it stops taking writes, so that another node can take over.",
-            "told {node} to step down",
+            "If this node is the primary, it stops accepting writes, so that another node can take over.",
+            "asked {node} to step down",
         ),
         command(
             "force",
             "Promote by force",
-            "This node becomes primary at once, without asking anyone. Any write it lacks is lost, even an acknowledged one.",
+            "This node becomes primary immediately, without a vote. Any write that it is missing is lost, even an acknowledged one.",
             "made {node} primary by force",
         ),
     ]
@@ -172,8 +170,9 @@ pub(super) fn about() -> About {
     About {
         id: "primary-backup",
         title: "Primary / backup",
-        summary: "One node, the primary, takes every write and sends its log to the backups. You choose how many backups \
-                  must acknowledge a write before the client gets its answer, and what happens when the primary fails.",
+        summary: "One node, the primary, accepts every write and replicates its log to the backups. You choose how many \
+            backups must acknowledge a write before the client gets a response, and what happens when the primary \
+            fails.",
         paper: "Alsberg and Day, A Principle for Resilient Sharing of Distributed Resources, 1976; \
                 Budhiraja et al., The Primary-Backup Approach, 1993, section 8.2; \
                 Oki and Liskov, Viewstamped Replication, 1988",
@@ -184,47 +183,50 @@ pub(super) fn about() -> About {
             ("Forward", "A node forwards a client's request to the primary."),
             (
                 "Snapshot",
-                "The primary sends its whole state, because the backup needs entries that are no longer kept.",
+                "The primary sends its whole state, because it has discarded the log entries that the backup needs.",
             ),
             ("Heartbeat", "The sender is alive."),
             ("Prepare", "A node wants to take over, and asks for votes."),
             (
                 "Promise",
-                "The sender gives its vote, and says where its log ends. From now on it refuses older epochs.",
+                "The sender grants its vote and reports where its log ends. From now on it rejects older epochs.",
             ),
             ("Fetch", "A node that is taking over asks for a more complete log."),
-            ("Stale", "The sender refuses a message, because there is a newer epoch."),
-            ("Confirm", "Before it answers reads, the primary asks whether it is still the primary."),
+            ("Stale", "The sender rejects a message from an old epoch."),
+            ("Confirm", "Before it serves reads, the primary checks that it is still the primary."),
             ("Confirmed", "The sender knows of no newer primary."),
             ("Hello", "A backup with an empty disk asks for the log."),
-            ("StandDown", "Somebody made the sender primary by hand, so the receiver steps down."),
+            ("StandDown", "The sender was promoted manually, so the receiver must step down."),
             (
                 "NoPrimary",
-                "A heartbeat from a backup that has lost its primary. An election starts once a majority says so.",
+                "A heartbeat from a backup that has lost contact with its primary. An election starts once a majority has lost contact.",
             ),
         ]),
         timers: kinds(&[
-            ("Resend", "Send entries again to backups that lag behind."),
+            ("Resend", "Resend entries to backups that are lagging."),
             ("Acknowledge", "Tell the primary how much of the log has arrived."),
-            ("Heartbeat", "Send a heartbeat, and check which nodes have fallen silent."),
-            ("Ask", "Ask again for votes, for a log, or for the primary."),
+            ("Heartbeat", "Send a heartbeat, and check for late heartbeats from other nodes."),
+            ("Ask", "Repeat a request for votes, for a log, or for the primary’s identity."),
         ]),
         notes: kinds(&[
             ("suspects a node", "A heartbeat is late, so the detector suspects that its sender has failed."),
             (
                 "trusts it again",
-                "A suspected node was heard from again: it was slow or cut off, or has restarted.",
+                "A suspected node has responded again. It was slow, unreachable or restarting.",
             ),
-            ("wants to take over", "It asks the others to vote for it in the next epoch."),
-            ("became primary", "From now on it takes the writes."),
-            ("stepped down", "It heard of another primary, or was told to step down."),
+            ("wants to take over", "The node requests votes to become primary in the next epoch."),
+            ("became primary", "The node now accepts writes."),
+            ("stepped down", "The node learnt of another primary, or was demoted."),
             ("refused an old epoch", "A message came from a primary that has been replaced."),
             (
                 "discarded entries",
-                "Its log had entries that the primary doesn’t have. An acknowledged write is lost if no other node has it.",
+                "The node’s log had entries that the primary doesn’t have. An acknowledged write is lost if no other node has it.",
             ),
-            ("caught up", "It had fallen behind or was down, and now has the whole log again."),
-            ("took a snapshot", "The entries that it lacked are gone, so it was sent the whole state."),
+            ("caught up", "The node was lagging or down, and now has the whole log again."),
+            (
+                "took a snapshot",
+                "The primary had discarded the entries that this node was missing, so it sent its whole state.",
+            ),
         ]),
         commands: commands(),
         transactions: false,

@@ -1,4 +1,4 @@
-//! What the protocol promises with given parameters, and under which faults.
+//! The guarantees of primary-backup replication with given settings, and the faults that they survive.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{ByHand, Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -79,14 +79,39 @@ fn by_hand(settings: &Settings, nodes: u16) -> Vec<ByHand> {
     };
     let not_all = settings.acks + 1 < usize::from(nodes);
     let by_vote = settings.epochs && settings.acks >= usize::from(nodes.saturating_sub(1) / 2);
-    let promoted =
-        "A primary that you replaced may not know it, and may go on answering. Or both may step down.";
-    let forced = "A node that is made primary by force may lack acknowledged writes, and the old primary may go on serving.";
+    let promoted = "A backup was promoted manually. The old primary may not know that and keep serving requests, or both may step down.";
+    let forced = "A node was promoted by force. It may be missing acknowledged writes, and the old primary may keep serving requests.";
     let promote = (!settings.automatic).then(|| ends(command::PROMOTE, promoted, not_all && !by_vote));
     let force = ends(command::FORCE, forced, not_all);
-    let then = "Without a primary, nobody brings the backups up to date.";
+    let then = "The primary was demoted, and the backups can’t catch up without one.";
     let demote = unled.map(|unled| ByHand { command: command::DEMOTE, ends: vec![unled], then });
     if nodes == 1 { Vec::new() } else { promote.into_iter().chain(demote).chain([force]).collect() }
+}
+
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promise) -> Option<&'static str> {
+    let settings = Settings::new(parameters);
+    Some(match (promise, failover(&settings, nodes)) {
+        (Promise::ReadAtomic, _) => return None,
+        (Promise::Converges, _) => {
+            "The phi threshold is so low that healthy primaries can be replaced before the backups catch up."
+        }
+        _ if promise != Promise::NoLostWrites && settings.reads == ReadAt::Any => {
+            "Backups serve reads, and a backup may not have the latest write yet."
+        }
+        (_, Failover::SplitBrain) => {
+            "Without epochs there can be two primaries (split brain), and each misses the other’s writes."
+        }
+        (_, Failover::ManualAlone | Failover::Lossy) if settings.acks == 0 => {
+            "Replication is asynchronous, so an acknowledged write is lost if the primary is replaced before a backup has it."
+        }
+        (_, Failover::Lossy) => {
+            "Too few backups acknowledge each write, so a failover can promote one that is missing acknowledged writes."
+        }
+        _ => {
+            "The primary serves reads without confirming that it is still the primary, so a replaced one can return stale data."
+        }
+    })
 }
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
@@ -105,8 +130,8 @@ fn durability(failover: Failover, on_all: bool) -> &'static str {
         }
         Failover::Safe => "An acknowledged write is on enough disks that every new primary has it.",
         Failover::Lossy => {
-            "An acknowledged write is lost if the primary fails before enough backups have it: the next primary may never \
-             have heard of it."
+            "An acknowledged write can be lost if the primary fails before enough backups have it, because the next \
+             primary may be missing it."
         }
         Failover::SplitBrain => {
             "An acknowledged write may be lost if there are two primaries, or if the primary fails before the next one has the write."
@@ -134,26 +159,24 @@ fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
         ),
         Fault::Cut if failover == Failover::SplitBrain => (
             Survives::Any,
-            "Each side gets its own primary. After the repair the one with the lower number wins, and the other's writes \
-             are lost.",
+            "Each side of a partition gets its own primary. When the partition heals, the lower-numbered node wins, \
+             and the other primary’s writes are lost.",
         ),
         Fault::Cut => (
             Survives::Any,
-            "A side with a majority keeps its primary or elects a new one. The other side can't write, and its primary \
-             steps down once it hears of the new one. If links are cut so that there are no clear sides, \
-             every client may have to wait.",
+            "The majority side keeps its primary or elects a new one. The minority side can’t write, and its primary \
+             steps down once it learns of the new one. In a partial partition, every client may have to wait.",
         ),
         Fault::OneWayCut => (
             Survives::Any,
-            "A link that works in only one direction is no use, because every entry has to be acknowledged.",
+            "A one-way link is as bad as no link, because every entry has to be acknowledged.",
         ),
-        Fault::Loss => (Survives::Any, "Lost entries are sent again, so writes take longer."),
+        Fault::Loss => (Survives::Any, "Lost entries are resent, so writes take longer."),
         Fault::Duplication => (Survives::Any, "An entry that arrives twice is applied once."),
         Fault::Reordering => (Survives::Any, "An entry that arrives early waits for those before it."),
         Fault::Crash if manual => (
             Survives::Any,
-            "A backup catches up after its restart. While the primary is down nobody can write, unless you promote a \
-             backup.",
+            "A backup catches up after it restarts. While the primary is down, clients can’t write unless you promote a backup.",
         ),
         Fault::Crash => (
             Survives::Any,
@@ -161,7 +184,7 @@ fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
         ),
         Fault::UnsyncedCrash => (
             Survives::Any,
-            "Only what is on disk is acknowledged, so no acknowledged write is lost this way.",
+            "A write is acknowledged only once it is on disk, so no acknowledged write is lost this way.",
         ),
         Fault::Wipe => wiped(failover),
         Fault::Pause if manual => {
@@ -173,11 +196,14 @@ fn tolerance(fault: Fault, failover: Failover) -> Tolerance {
         Fault::Slow if manual => (Survives::Any, "Writes wait for a slow primary."),
         Fault::Slow => (Survives::Any, "A slow node may be suspected although it has not failed."),
         Fault::ClockSkew => (Survives::Any, "Writes are not ordered by clocks."),
-        Fault::ClockDrift => {
-            (Survives::Any, "A node with a fast clock suspects others too soon, but nothing worse happens.")
+        Fault::ClockDrift => (
+            Survives::Any,
+            "A node with a fast clock suspects others too early, but that doesn’t affect safety.",
+        ),
+        Fault::Lie => {
+            (Survives::None, "Nodes trust every message, so a single Byzantine node can corrupt the data.")
         }
-        Fault::Lie => (Survives::None, "Nodes believe what they are told."),
-        Fault::Retry => (Survives::Any, "A repeated request is answered, but not carried out again."),
+        Fault::Retry => (Survives::Any, "A retry gets the original response. It isn’t executed again."),
     };
     Tolerance { fault, survives, then }
 }
@@ -186,14 +212,15 @@ fn wiped(failover: Failover) -> (Survives, &'static str) {
     match failover {
         Failover::Manual | Failover::ManualAlone => (
             Survives::None,
-            "A backup is sent all the data again. But if the primary finds its disk empty, the backups drop their data too.",
+            "A wiped backup resyncs from the primary. But if the primary is wiped, the backups discard their data too.",
         ),
         Failover::Safe => (
             Survives::None,
-            "A backup gets all its data back. But until then it may vote, though it has forgotten what it acknowledged.",
+            "A wiped backup resyncs from the primary. Until then it can still vote, even though it has lost the writes \
+             that it acknowledged.",
         ),
         Failover::Lossy | Failover::SplitBrain => {
-            (Survives::Any, "The copies become equal again, but writes may have been lost.")
+            (Survives::Any, "The replicas converge again, but writes may be lost.")
         }
     }
 }

@@ -75,11 +75,11 @@ pub(crate) static PROFILE: Profile = Profile {
     glossary: &[
         (
             "[primary, backup](primary-backup)",
-            "The primary takes all writes and sends them to the backups in order.",
+            "The primary accepts all writes and sends them to the backups in order.",
         ),
         (
             "[epoch]",
-            "Goes up with each new primary. A node that hears of a higher epoch stops following the old primary.",
+            "A number that increases with each new primary. A node that learns of a higher epoch stops following the old primary.",
         ),
     ],
     cost_rank: 20,
@@ -106,5 +106,6 @@ pub(crate) static PROFILE: Profile = Profile {
     scaled_timeouts: &[("suspect_after", 8), ("heartbeat", 2), ("resend", 4)],
     coordinator: Coordinator::Primary,
     write_quorum: |parameter, _| WriteQuorum::Replicas { count: parameter("acks") + 1, rounds: 1 },
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

@@ -1,4 +1,4 @@
-//! What the leaderless store promises with given parameters.
+//! The guarantees of the leaderless store with given settings.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -28,11 +28,13 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
         consistency: if compares { Consistency::Eventual } else { Consistency::None },
         durability: match (rules.accepts, rules.sloppy, rules.writes) {
             (true, ..) => "An acknowledged write is on the disk of at least one node.",
-            (_, true, _) => "An acknowledged write is on the disks of W nodes, owners or stand-ins.",
+            (_, true, _) => {
+                "An acknowledged write is on the disks of W nodes, some of which may be fallback nodes."
+            }
             (.., Level::Any(_)) => "An acknowledged write is on the disks of W replicas.",
             (.., Level::LocalQuorum) => {
-                "An acknowledged write is on the disks of a majority of the replicas at the site that took it. If that site is \
-                 lost before the others have heard, so is the write."
+                "An acknowledged write is on the disks of a majority of the replicas at the coordinator’s site. If that \
+                 site is lost before the write reaches another, so is the write."
             }
             (.., Level::EachQuorum) => {
                 "An acknowledged write is on the disks of a majority of the replicas at every site."
@@ -45,6 +47,48 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
         overwrites: rules.versions == Versions::Timestamps,
         by_hand: Vec::new(),
     }
+}
+
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(parameters: &[u64], nodes: u16, promise: Promise) -> Option<&'static str> {
+    let rules = Rules::of(parameters, nodes);
+    let common = Common::of(&rules, parameters, nodes);
+    Some(match promise {
+        Promise::ReadAtomic => return None,
+        Promise::Converges if rules.compares.is_none() => {
+            "Anti-entropy is off, so a replica that missed a write can stay stale indefinitely."
+        }
+        Promise::Converges => {
+            "Each key is on only N of the nodes, so the nodes don’t all hold the same data."
+        }
+        Promise::NoLostWrites => {
+            "Read and write quorums don’t have to overlap, so an acknowledged write may be on too few replicas."
+        }
+        _ if rules.accepts => {
+            "The coordinator accepts requests without a quorum, so a read can miss the latest write."
+        }
+        _ if rules.sloppy => {
+            "With a sloppy quorum, a write can be stored on fallback nodes that a later read doesn’t contact."
+        }
+        _ if common.everywhere == 0 => match (rules.reads, rules.writes) {
+            (Level::Any(_), Level::Any(_)) => {
+                "R + W is not greater than N, so a read can miss the latest write."
+            }
+            (Level::LocalQuorum, Level::LocalQuorum) => {
+                "LOCAL_QUORUM waits for only one site, so a read at another site can miss the latest write."
+            }
+            _ => {
+                "At these consistency levels the quorums don’t always overlap, so a read can miss the latest write."
+            }
+        },
+        Promise::Linearizable if rules.versions == Versions::Vectors => {
+            "Overlapping quorums aren’t enough, because a read can return siblings, or a value that a later read misses."
+        }
+        _ => {
+            "Overlapping quorums aren’t enough. While a write is on only some replicas, one read can return it and a later read \
+             can miss it."
+        }
+    })
 }
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
@@ -147,41 +191,47 @@ fn tolerances(rules: &Rules, common: &Common) -> Vec<Tolerance> {
         1 => Survives::None,
         common => Survives::Nodes(common - 1),
     };
-    let by_vectors = "Version vectors order the writes. Clocks only decide when to give up.";
+    let by_vectors = "Version vectors order the writes. Clocks are used only for timeouts.";
     vec![
         of(
             Fault::Cut,
             Survives::Any,
-            "A node that reaches enough replicas goes on serving. The others refuse or accept, as you chose. If they accept, \
-             or if there are stand-ins, clients may miss acknowledged writes.",
+            "A node that can reach enough replicas keeps serving requests. The others refuse or accept them, depending \
+             on the setting. If they accept, or if quorums are sloppy, reads can miss acknowledged writes.",
         ),
         of(
             Fault::OneWayCut,
             Survives::Any,
-            "A link that works in only one direction is no use, because every request needs a reply.",
+            "A one-way link is as bad as no link, because every request needs a response.",
         ),
-        of(Fault::Loss, Survives::Any, "A lost message is like a replica that does not answer."),
-        of(Fault::Duplication, Survives::Any, "A replica counts once, and a write is carried out once."),
-        of(Fault::Reordering, Survives::Any, "Versions merge in any order."),
+        of(
+            Fault::Loss,
+            Survives::Any,
+            "A lost message has the same effect as a replica that doesn’t respond.",
+        ),
+        of(Fault::Duplication, Survives::Any, "Each replica counts once, and each write is applied once."),
+        of(Fault::Reordering, Survives::Any, "Versions can be merged in any order."),
         of(
             Fault::Crash,
             Survives::Any,
-            "A replica confirms only what is on its disk. If it was coordinating an operation when it crashed, the client can’t know the outcome.",
+            "A replica acknowledges a write only once it is on disk. If a coordinator crashes during an operation, the \
+             client can’t know the outcome.",
         ),
-        of(Fault::UnsyncedCrash, Survives::Any, "A replica confirms only what is on its disk."),
+        of(Fault::UnsyncedCrash, Survives::Any, "A replica acknowledges a write only once it is on disk."),
         of(
             Fault::Wipe,
             wipe,
-            "Every read has to meet a replica that confirmed the write and was not wiped, so at most R + W - N - 1 replicas \
-             may be wiped. Repair and anti-entropy fill them again, but perhaps not before the next read.",
+            "Every read must reach a replica that acknowledged the write and wasn’t wiped, so at most R + W - N - 1 \
+             replicas can be wiped. Read repair and anti-entropy restore the data, but perhaps not before the next \
+             read.",
         ),
-        of(Fault::Pause, Survives::Any, "A paused replica does not answer. It catches up afterwards."),
-        of(Fault::Slow, Survives::Any, "The fastest replicas answer."),
+        of(Fault::Pause, Survives::Any, "A paused replica doesn’t respond. It catches up afterwards."),
+        of(Fault::Slow, Survives::Any, "Requests wait only for the fastest replicas."),
         of(
             Fault::ClockSkew,
             by_clock,
             if stamped {
-                "A write through a node with a slow clock loses to older writes, even if it was acknowledged."
+                "A write whose coordinator’s clock is behind can lose to older writes, even though it was acknowledged."
             } else {
                 by_vectors
             },
@@ -190,21 +240,25 @@ fn tolerances(rules: &Rules, common: &Common) -> Vec<Tolerance> {
             Fault::ClockDrift,
             by_clock,
             if stamped {
-                "As clocks drift apart, a write through a node with a slow clock loses to older writes."
+                "As clocks drift apart, a write whose coordinator has a slow clock can lose to older writes."
             } else {
                 by_vectors
             },
         ),
-        of(Fault::Lie, Survives::None, "Nodes believe what they are told."),
+        of(
+            Fault::Lie,
+            Survives::None,
+            "Nodes trust every message, so a single Byzantine node can corrupt the data.",
+        ),
         of(
             Fault::Retry,
             if only_at_a_site { Survives::None } else { by_clock },
             if only_at_a_site {
-                "A client that tries again at another site may miss what it wrote at the first."
+                "A client that retries at another site can miss what it wrote at the first."
             } else if stamped {
                 "A write retried at another node gets a second timestamp, and a delayed attempt may overwrite newer writes."
             } else {
-                "A second attempt may show its value again beside newer ones, but nothing is lost."
+                "A retried write can reappear as a sibling of newer values, but nothing is lost."
             },
         ),
     ]

@@ -50,13 +50,19 @@ pub(crate) static PROFILE: Profile = Profile {
     ],
     glossary: &[
         ("[N, R, W](r-w-n)", "Each key has N replicas. A write waits for W of them, a read for R."),
-        ("[sibling]", "One of several values whose writers did not know of each other. All are kept."),
-        ("[hint](hinted-handoff)", "A write kept for a node that does not answer, and handed over later."),
+        (
+            "[sibling]",
+            "One of several values of a key that were written concurrently. The store keeps all of them.",
+        ),
+        (
+            "[hint](hinted-handoff)",
+            "A write that a fallback node stores for an unreachable replica, and delivers later.",
+        ),
     ],
     cost_rank: 30,
     write_costs: &[
         WriteCost {
-            title: "all replicas asked",
+            title: "all replicas contacted",
             parameters: &[],
             counted: Counted::Nodes,
             formula: "2(n-1)",
@@ -64,12 +70,12 @@ pub(crate) static PROFILE: Profile = Profile {
             source: "Dynamo (SOSP 2007), section 4.5",
         },
         WriteCost {
-            title: "a majority asked",
+            title: "a majority contacted",
             parameters: &[("ask", CostValue::Choice("minimum")), ("w", CostValue::Count(|n| n / 2 + 1))],
             counted: Counted::Nodes,
             formula: "2(w-1)",
             expected: |n| 2 * (n / 2),
-            source: "Gifford (SOSP 1979): only a quorum has to be asked",
+            source: "Gifford (SOSP 1979): only a quorum has to be contacted",
         },
     ],
     scaled_timeouts: &[("timeout", 8)],
@@ -78,5 +84,6 @@ pub(crate) static PROFILE: Profile = Profile {
         1 => WriteQuorum::LocalMajority,
         _ => WriteQuorum::MajorityAtEachSite,
     },
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

@@ -105,7 +105,7 @@ impl<F: Flaws> Leaderless<F> {
             }
             Remembered::New if asker == Asker::Client => self.relay(request, token, context),
             Remembered::New => {
-                let answer = Answer::Unknown(texts::FORWARDED_TO_A_STRANGER);
+                let answer = Answer::Unknown(texts::FORWARDED_TO_NON_REPLICA);
                 Self::respond(asker, request, answer, None, context);
             }
         }

@@ -1,10 +1,26 @@
-//! What Raft promises with given settings.
+//! The guarantees of Raft with given settings.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 
 use super::about::{ReadBy, Settings, first_members};
 use crate::describe::tolerance as of;
+
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    Some(match promise {
+        Promise::ReadAtomic => return None,
+        Promise::Converges => {
+            "Some nodes start as spares, and a node that isn’t a member doesn’t get the data."
+        }
+        _ if Settings::read(parameters).reads == ReadBy::Any => {
+            "Any replica can serve reads, and a follower may not have applied the latest write yet."
+        }
+        _ => {
+            "Leader stickiness is off, so a new leader can be elected while the old one still serves reads on its lease."
+        }
+    })
+}
 
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add]
@@ -48,18 +64,21 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
             Fault::Cut,
             Survives::Any,
             if checks {
-                "To lead, a node has to reach a majority whose logs are no newer than its own. If none does, everybody waits."
+                "To become leader, a node must reach a majority whose logs are no newer than its own. If no node can, all clients wait."
             } else {
-                "To lead, a node must reach a majority whose logs are no newer than its own and who no longer hear the old leader. If no node can, everybody waits."
+                "To become leader, a node must reach a majority whose logs are no newer than its own and that has lost \
+                 contact with the old leader. If no node can, all clients wait."
             },
         ),
         of(
             Fault::OneWayCut,
             Survives::Any,
             if checks {
-                "A leader and its majority have to hear each other. A leader that hears no majority steps down, even if the others still hear it."
+                "A leader needs two-way links to a majority. If it gets no responses from a majority, it steps down, even \
+                 if its heartbeats still arrive."
             } else {
-                "A leader and its majority have to hear each other. A leader that hears no majority stays leader: while the others still hear it, nobody is served."
+                "A leader needs two-way links to a majority. If its heartbeats arrive but the responses don’t, it stays \
+                 leader and can’t commit anything."
             },
         ),
         of(Fault::Loss, Survives::Any, "The next heartbeat or election makes up for lost messages."),
@@ -71,7 +90,7 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
         of(
             Fault::Reordering,
             Survives::Any,
-            "Each message says which entry comes before its own, so entries that arrive too early are refused.",
+            "Each message names the preceding log entry, so a follower rejects entries that arrive too early.",
         ),
         of(
             Fault::Crash,
@@ -81,12 +100,12 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
         of(
             Fault::UnsyncedCrash,
             Survives::Any,
-            "Term, vote and entries are on disk before any other node hears of them.",
+            "A node writes its term, vote and entries to disk before it sends any message that depends on them.",
         ),
         of(
             Fault::Wipe,
             Survives::None,
-            "A node without its disk has forgotten its vote and what it acknowledged. Remove it and add it again.",
+            "A wiped node has forgotten its vote and the entries that it acknowledged. Remove it from the cluster and add it again.",
         ),
         of(
             Fault::Pause,
@@ -96,23 +115,27 @@ fn tolerances(lease: bool, settings: &Settings) -> Vec<Tolerance> {
         of(
             Fault::Slow,
             Survives::Any,
-            "Nobody waits for a slow follower, as long as a majority is fast. A slow leader slows everybody down.",
+            "A slow follower delays nothing as long as a majority is fast. A slow leader delays every client.",
         ),
-        of(Fault::ClockSkew, Survives::Any, "Only lengths of time matter, not what a clock shows."),
+        of(Fault::ClockSkew, Survives::Any, "Raft only measures durations, so clock offsets don’t matter."),
         if lease {
             of(
                 Fault::ClockDrift,
                 Survives::None,
-                "A leader with a slow clock trusts its lease for too long, and still answers reads after another leader was elected.",
+                "A leader with a slow clock trusts its lease for too long, and can serve stale reads after another leader is elected.",
             )
         } else {
             of(
                 Fault::ClockDrift,
                 Survives::Any,
-                "Timeouts become longer or shorter, so elections may take longer, but nothing worse happens.",
+                "Timeouts become longer or shorter. Elections may take longer, but that doesn’t affect safety.",
             )
         },
-        of(Fault::Lie, Survives::None, "Nodes believe each other, so a single liar can break everything."),
-        of(Fault::Retry, Survives::Any, "A repeated request is answered, but not carried out again."),
+        of(
+            Fault::Lie,
+            Survives::None,
+            "Nodes trust every message, so a single Byzantine node can violate every guarantee.",
+        ),
+        of(Fault::Retry, Survives::Any, "A retry gets the original response. It isn’t executed again."),
     ]
 }

@@ -50,7 +50,7 @@ impl<F: Flaws> Raft<F> {
                 return context.send(leader, Message::Command { command, target });
             }
             _ => {
-                let reason = if passed_on { texts::LEADS_NO_LONGER } else { texts::KNOWS_NO_LEADER };
+                let reason = if passed_on { texts::NO_LONGER_LEADER } else { texts::KNOWS_NO_LEADER };
                 return Self::refuse(reason, context);
             }
         }
@@ -60,9 +60,9 @@ impl<F: Flaws> Raft<F> {
         let reason = match command {
             command::ADD if member => texts::IS_MEMBER,
             command::ADD if !exists => texts::CANT_BE_MEMBER,
-            command::REMOVE | command::TRANSFER if !member => texts::IS_NO_MEMBER,
+            command::REMOVE | command::TRANSFER if !member => texts::IS_NOT_A_MEMBER,
             command::REMOVE if self.members().count() == 1 => texts::LAST_MEMBER,
-            command::ADD | command::REMOVE if busy => texts::CHANGE_UNDER_WAY,
+            command::ADD | command::REMOVE if busy => texts::CHANGE_IN_PROGRESS,
             command::ADD => return self.begin_joining(target, context),
             command::REMOVE => {
                 self.pending_removal = Some(target);
@@ -73,7 +73,7 @@ impl<F: Flaws> Raft<F> {
                 return;
             }
             command::TRANSFER if target == self.me => texts::LEADS_ALREADY,
-            command::TRANSFER if self.transfer.is_some() => texts::HANDS_ON_ALREADY,
+            command::TRANSFER if self.transfer.is_some() => texts::TRANSFER_IN_PROGRESS,
             command::TRANSFER => return self.begin_transfer(target, context),
             _ => texts::NO_SUCH_COMMAND,
         };
@@ -236,7 +236,7 @@ impl<F: Flaws> Raft<F> {
         if self.joining.is_some_and(|joining| joining.silent >= PATIENCE) {
             self.joining = None;
             context.note(note::JOINING_FAILED);
-            context.explain(texts::DOES_NOT_ANSWER);
+            context.explain(texts::NOT_RESPONDING);
         }
         let alone = !self.members().majority_in(heard);
         if alone && !self.alone {

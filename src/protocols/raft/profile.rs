@@ -15,14 +15,14 @@ pub(crate) static PROFILE: Profile = Profile {
     glossary: &[
         (
             "[term]",
-            "Counts the elections. A term has at most one leader, and a node that hears of a higher term adopts it.",
+            "A number that increases with each election. A term has at most one leader, and a node that sees a higher term adopts it.",
         ),
         ("[log]", "The writes, in the order in which every replica applies them."),
         (
             "[committed]",
             "An entry from the leader’s current term is committed once a majority has stored it, and so is everything before it. Every later leader has it.",
         ),
-        ("applied", "The node has carried out the write, so reads see it."),
+        ("applied", "The node has executed the write, so reads see it."),
     ],
     cost_rank: 50,
     write_costs: &[WriteCost {
@@ -40,5 +40,6 @@ pub(crate) static PROFILE: Profile = Profile {
     write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 1 },
     // A follower applies an entry when the next heartbeat says that it is committed.
     propagation_delay: Some(("heartbeat", 1)),
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

@@ -357,7 +357,7 @@ impl<F: Flaws> Raft<F> {
             && self.configurations.last().is_some_and(|(index, _)| *index > last)
         {
             self.configurations.pop();
-            context.explain(texts::CHANGE_CUT_OFF);
+            context.explain(texts::CHANGE_TRUNCATED);
         }
     }
 

@@ -29,7 +29,7 @@ fn every_protocol_describes_itself_completely() {
         assert!(about.notes.iter().all(|note| !note.name.is_empty() && note.summary.ends_with('.')));
         for command in &about.commands {
             assert!(command.summary.ends_with('.'), "{}", about.id);
-            assert!(command.done.contains("{node}"), "{}", command.done);
+            assert!(command.target || command.done.contains("{node}"), "{}", command.done);
             assert_eq!(command.done.contains("{target}"), command.target, "{}", command.done);
         }
     }

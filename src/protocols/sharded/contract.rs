@@ -1,4 +1,4 @@
-//! What holds in a cluster with shards.
+//! The guarantees of a sharded cluster.
 
 use netsplit_sim::protocol::{Contract, Fault, Survives};
 
@@ -9,7 +9,7 @@ pub fn contract(of: fn(&[u64], u16) -> Contract, parameters: &[u64], copies: u16
     for tolerance in &mut contract.tolerances {
         if tolerance.fault == Fault::Wipe {
             tolerance.survives = Survives::None;
-            tolerance.then = "A node without its disk has forgotten which copies it gave away. Remove it, and others take over its shards.";
+            tolerance.then = "A wiped node has forgotten which shards it handed over. Remove it, and other nodes take over its shards.";
         }
     }
     contract

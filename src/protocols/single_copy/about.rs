@@ -7,13 +7,14 @@ use crate::describe::{choice, kinds};
 pub(super) fn about() -> About {
     About {
         id: "single",
-        title: "Single copy",
-        summary: "One node holds all the data. That is simple and always consistent, but the data is unavailable while that node is down.",
+        title: "Single node",
+        summary: "One node stores all the data, without replication. That is simple and always consistent, but the data is \
+            unavailable while that node is down.",
         paper: "Herlihy and Wing, Linearizability: A Correctness Condition for Concurrent Objects, 1990",
         parameters: vec![choice(
             "routing",
-            "When another node is asked",
-            "A node without the data forwards the request, or tells the client which node to ask.",
+            "Request routing",
+            "A node without the data either forwards the request or redirects the client.",
             0,
             &[("forward", "forward the request"), ("redirect", "redirect the client")],
         )],

@@ -1,4 +1,4 @@
-//! What a single copy promises.
+//! The guarantees of a single node.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -22,6 +22,12 @@ pub fn contract(_parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    (promise == Promise::Converges)
+        .then_some("Only the first node stores data, so there are no replicas to converge.")
+}
+
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add]
 }
@@ -30,24 +36,25 @@ fn tolerance(fault: Fault) -> Tolerance {
     let (survives, then) = match fault {
         Fault::Cut => (Survives::Any, "Clients that can't reach the first node are not served."),
         Fault::OneWayCut => {
-            (Survives::Any, "A client gets no answer, even though its write may have been done.")
+            (Survives::Any, "A client gets no response, even though its write may have been applied.")
         }
-        Fault::Loss => {
-            (Survives::Any, "If a request or its answer is lost, the client can't tell whether it was done.")
-        }
-        Fault::Duplication => (Survives::Any, "A request that arrives twice is carried out once."),
+        Fault::Loss => (
+            Survives::Any,
+            "If a request or its response is lost, the client can’t tell whether the operation was applied.",
+        ),
+        Fault::Duplication => (Survives::Any, "A request that arrives twice is executed once."),
         Fault::Reordering => (Survives::Any, "Operations take effect in the order they arrive."),
-        Fault::Crash => (Survives::Any, "Nobody is served while the first node is down."),
+        Fault::Crash => (Survives::Any, "The store is unavailable while the first node is down."),
         Fault::UnsyncedCrash => (
             Survives::Any,
             "A write is acknowledged only once it’s on disk, so no acknowledged write is lost.",
         ),
-        Fault::Wipe => (Survives::None, "The only disk is gone, and all the data with it."),
-        Fault::Pause => (Survives::Any, "Nobody is served while the first node is paused."),
-        Fault::Slow => (Survives::Any, "Everybody waits for the slow node."),
-        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "No clock is used."),
-        Fault::Lie => (Survives::None, "There is no other copy to compare with."),
-        Fault::Retry => (Survives::Any, "A repeated request is answered, but not carried out again."),
+        Fault::Wipe => (Survives::None, "All the data is lost, because it was on only one disk."),
+        Fault::Pause => (Survives::Any, "The store is unavailable while the first node is paused."),
+        Fault::Slow => (Survives::Any, "Every client waits for the slow node."),
+        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "The protocol doesn’t use clocks."),
+        Fault::Lie => (Survives::None, "There is no other replica to check a response against."),
+        Fault::Retry => (Survives::Any, "A retry gets the original response. It isn’t executed again."),
     };
     Tolerance { fault, survives, then }
 }

@@ -14,13 +14,14 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     cost_rank: 10,
     write_costs: &[WriteCost {
-        title: "one copy",
+        title: "no replication",
         parameters: &[],
         counted: Counted::Nodes,
         formula: "0",
         expected: |_| 0,
-        source: "there is nobody to tell",
+        source: "there are no replicas to update",
     }],
     coordinator: Coordinator::OnlyReplica,
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

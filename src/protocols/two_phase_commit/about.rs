@@ -38,53 +38,63 @@ pub(super) fn about() -> About {
     About {
         id: "two-phase-commit",
         title: "Two-phase commit",
-        summary: "Each node keeps its own keys. A write to several nodes happens on all of them or on none: first each \
-                  participant votes, then the coordinator decides. If the coordinator crashes in between, the \
-                  participants are stuck, unless they can ask one that knows the decision.",
+        summary: "Each node stores different keys. A transaction across several nodes commits on all of them or on none: \
+            first each participant votes, then the coordinator decides. If the coordinator crashes in between, the \
+            participants are stuck, unless they can ask one that knows the decision.",
         paper: "Gray, Notes on Data Base Operating Systems, 1978; Mohan, Lindsay and Obermarck, Transaction Management \
                 in the R* Distributed Database Management System, 1986",
         parameters: vec![
             time(
                 "patience",
-                "Wait for votes",
+                "Vote timeout",
                 "How long the coordinator waits for every vote before it aborts.",
                 [ms(1), Span::from_s(60), ms(500)],
             ),
             time(
                 "again",
-                "Ask again after",
-                "How long a node waits for the verdict, or for its acknowledgement, before it asks.",
+                "Retransmit interval",
+                "How long a participant waits for the decision, or the coordinator for an acknowledgement, before it tries again.",
                 [ms(1), Span::from_s(60), ms(250)],
             ),
             choice(
                 "asked",
-                "When the verdict does not come",
-                "A node in doubt asks the coordinator, and maybe the other participants, one of which may know.",
+                "Termination protocol",
+                "A participant that voted yes and gets no decision asks the coordinator. With cooperative termination, it \
+                 also asks the other participants, which may know the decision.",
                 0,
                 &[("everyone", "ask every participant"), ("coordinator", "ask only the coordinator")],
             ),
         ],
         messages: kinds(&[
             ("Forward", "A node forwards a request to the node that has the key."),
-            ("Prepare", "The coordinator asks a participant whether it can do its part."),
-            ("Yes", "The participant can, and has given its word: it waits for the verdict."),
-            ("No", "The participant can’t, so the transaction is aborted."),
-            ("Commit", "The verdict: everybody does it."),
-            ("Abort", "The verdict: nobody does it."),
-            ("Acknowledge", "The participant has done it, so the coordinator may forget about it."),
-            ("Inquire", "A participant in doubt asks what the verdict is."),
+            (
+                "Prepare",
+                "The coordinator asks a participant to prepare its part of the transaction and vote.",
+            ),
+            (
+                "Yes",
+                "The participant votes to commit. It keeps its keys locked until it learns the decision.",
+            ),
+            ("No", "The participant votes to abort."),
+            ("Commit", "The decision is to commit, so every participant applies its writes."),
+            ("Abort", "The decision is to abort, so no participant applies its writes."),
+            (
+                "Acknowledge",
+                "The participant has committed, so the coordinator no longer needs to remind it.",
+            ),
+            ("Inquire", "A participant in doubt asks for the decision."),
         ]),
         timers: kinds(&[
             ("Votes", "Not every participant has voted in time."),
-            ("Verdict", "The verdict has not come yet."),
+            ("Verdict", "The decision hasn’t arrived yet."),
             ("Acknowledgement", "Not every participant has acknowledged the commit."),
         ]),
         notes: kinds(&[
-            ("waits for a key", "A transaction holds the key, so the request has to wait."),
-            ("aborted", "The coordinator decides that nothing is written."),
-            ("in doubt", "It voted yes, and now asks whether the transaction committed."),
-            ("settled a doubt", "It tells another participant the verdict."),
-            ("read its log", "After a crash it goes on with the transactions that its log says are open."),
+            ("waits for a key", "A transaction has locked the key, so the request has to wait."),
+            ("aborted", "The coordinator aborts the transaction, so nothing is written."),
+            ("in doubt", "The participant voted yes, and now asks whether the transaction committed."),
+            ("settled a doubt", "The node sends the decision to a participant that was in doubt."),
+            ("read its log", "After a crash, the node resumes the open transactions in its log."),
         ]),
         commands: Vec::new(),
         transactions: true,

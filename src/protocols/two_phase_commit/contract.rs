@@ -1,4 +1,4 @@
-//! What two-phase commit promises.
+//! The guarantees of two-phase commit.
 
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
@@ -10,8 +10,7 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     let asks_everyone = Settings::new(parameters).asks_all;
     Contract {
         consistency: Consistency::Linearizable,
-        durability: "An acknowledged write is on one disk: that of the node that has the key. If that disk is lost, so \
-                     is the write.",
+        durability: "An acknowledged write is only on the disk of the node that owns the key. If that disk is lost, so is the write.",
         // Each has keys that no other has.
         reads: Needs::Any(nodes),
         writes: Needs::Any(nodes),
@@ -28,6 +27,12 @@ pub fn contract(parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
+/// See [`crate::profile::Profile::why_not_guaranteed`].
+pub(super) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    (promise == Promise::Converges)
+        .then_some("Each key is on only one node, so there are no replicas to converge.")
+}
+
 pub fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write, CallKind::Cas, CallKind::Add]
 }
@@ -36,44 +41,47 @@ fn survived(fault: Fault, asks_everyone: bool) -> Tolerance {
     let (survives, then) = match fault {
         Fault::Cut if asks_everyone => (
             Survives::Any,
-            "A node that voted yes and can’t reach the coordinator holds its keys until the link is back, unless \
-             another participant that it can reach knows the decision.",
+            "A participant that voted yes and can’t reach the coordinator keeps its keys locked until the partition \
+             heals, unless another participant that it can reach knows the decision.",
         ),
         Fault::Cut => (
             Survives::Any,
-            "A node that said yes and can’t reach the coordinator holds its keys until the link is back.",
+            "A participant that voted yes and can’t reach the coordinator keeps its keys locked until the partition heals.",
         ),
         Fault::OneWayCut => {
-            (Survives::Any, "Like a cut: a question and its answer both have to get through.")
+            (Survives::Any, "A one-way link is as bad as no link, because every request needs a response.")
         }
         Fault::Loss => (
             Survives::Any,
-            "Without every vote nothing is written. A verdict that is lost is asked for again.",
+            "A lost vote aborts the transaction. If the decision is lost, the participant asks for it again.",
         ),
-        Fault::Duplication => (Survives::Any, "A vote counts once, and a transaction is begun once."),
-        Fault::Reordering => (Survives::Any, "A question that comes after the verdict gets the verdict."),
+        Fault::Duplication => (Survives::Any, "Each vote counts once, and each transaction starts once."),
+        Fault::Reordering => (Survives::Any, "A message that arrives after the decision can’t change it."),
         Fault::Crash if asks_everyone => (
             Survives::Any,
-            "If the coordinator is down, nodes that voted yes hold their keys until it is back, unless another \
-             participant knows the decision.",
+            "If the coordinator is down, participants that voted yes keep their keys locked until it restarts, unless \
+             another participant knows the decision.",
         ),
         Fault::Crash => (
             Survives::Any,
-            "If the coordinator is down, nodes that said yes hold their keys until it is back and has read its log.",
+            "If the coordinator is down, participants that voted yes keep their keys locked until it restarts and recovers from its log.",
         ),
-        Fault::UnsyncedCrash => (Survives::Any, "Every yes and every commit is on disk before it’s told."),
+        Fault::UnsyncedCrash => {
+            (Survives::Any, "Every yes vote and every commit decision is on disk before it is sent.")
+        }
         Fault::Wipe => (
             Survives::None,
-            "A promise that is gone is broken, and without its log the coordinator takes back what it committed.",
+            "A wiped participant forgets its yes vote, and a wiped coordinator reports committed transactions as aborted.",
         ),
-        Fault::Pause => {
-            (Survives::Any, "A paused node holds its keys, and the others may have to wait for it.")
-        }
-        Fault::Slow => (Survives::Any, "Everybody waits for the slowest vote."),
-        Fault::ClockSkew => (Survives::Any, "Nothing is ordered by clocks."),
-        Fault::ClockDrift => (Survives::Any, "Clocks only decide when to ask again and when to give up."),
-        Fault::Lie => (Survives::None, "There is no other copy to compare with."),
-        Fault::Retry => (Survives::Any, "A repeated request is answered, but not carried out again."),
+        Fault::Pause => (
+            Survives::Any,
+            "A paused node keeps its keys locked, and the other nodes may have to wait for it.",
+        ),
+        Fault::Slow => (Survives::Any, "A transaction waits for the slowest vote."),
+        Fault::ClockSkew => (Survives::Any, "Writes aren’t ordered by clocks."),
+        Fault::ClockDrift => (Survives::Any, "Clocks are used only for retransmissions and timeouts."),
+        Fault::Lie => (Survives::None, "There is no other replica to check a response against."),
+        Fault::Retry => (Survives::Any, "A retry gets the original response. It isn’t executed again."),
     };
     tolerance(fault, survives, then)
 }

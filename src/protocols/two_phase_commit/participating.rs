@@ -54,7 +54,7 @@ impl<F: Flaws> TwoPhaseCommit<F> {
     fn objection(&self, ask: &Ask) -> Option<&'static str> {
         let own = self.own(ask);
         if own.iter().any(|part| self.holder(part.call).is_some()) {
-            return Some(texts::KEY_IS_HELD);
+            return Some(texts::KEY_IS_LOCKED);
         }
         let has_sworn = |part: &Request| {
             matches!(self.disk.begun.of(part.op), Remembered::Refused | Remembered::Forgotten)

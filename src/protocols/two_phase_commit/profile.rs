@@ -21,5 +21,6 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Mohan et al. (TODS 1986): four for each participant",
     }],
     coordinator: Coordinator::KeyOwner,
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

@@ -9,14 +9,14 @@ use super::Session;
 use super::texts;
 
 impl Session {
-    /// Each guarantee that a fault so far has ended, with the reason.
+    /// Each guarantee that a fault so far endangers, with the reason. That includes guarantees that the contract lacks.
     pub(super) fn ended_by_faults(&self, contract: &Contract) -> Vec<(Promise, &'static str)> {
         let mut ended = Vec::new();
         for &Tolerance { fault, survives, .. } in &contract.tolerances {
             let (tolerated, why) = match (survives, fault) {
                 (Survives::Any, _) => continue,
                 (Survives::Nodes(most), Fault::Wipe) => (most, texts::TOO_MANY_WIPES),
-                (Survives::Nodes(most), Fault::Lie) => (most, texts::TOO_MANY_LIARS),
+                (Survives::Nodes(most), Fault::Lie) => (most, texts::TOO_MANY_BYZANTINE),
                 (Survives::None, Fault::Wipe) => (0, texts::AFTER_A_WIPE),
                 (Survives::None, Fault::Lie) => (0, texts::AFTER_A_LIE),
                 (Survives::None, Fault::ClockSkew) => (0, texts::AFTER_SKEW),
@@ -25,9 +25,13 @@ impl Session {
                 _ => unreachable!("no contract limits {}, so it isn't counted", fault.id()),
             };
             if self.affected_by(fault) > u32::from(tolerated) {
-                let affected = contract.promises.iter().filter(|promise| endangers(fault, **promise));
-                ended.extend(affected.map(|promise| (*promise, why)));
+                let affected = Promise::ALL.into_iter().filter(|promise| endangers(fault, *promise));
+                ended.extend(affected.map(|promise| (promise, why)));
             }
+        }
+        // A contract without durability has no reason to limit wipes, but a wipe still explains a lost write.
+        if !contract.promises.contains(&Promise::NoLostWrites) && self.affected_by(Fault::Wipe) > 0 {
+            ended.push((Promise::NoLostWrites, texts::AFTER_A_WIPE));
         }
         ended
     }

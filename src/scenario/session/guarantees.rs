@@ -1,5 +1,6 @@
 //! Determines which guarantees apply to a session, given its current parameters, commands and faults.
 
+use netsplit_protocols::sharded;
 use netsplit_sim::action::Action;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::protocol::{Consistency, Contract, Promise};
@@ -31,7 +32,7 @@ impl Session {
         if let Some(place) = contract.promises.iter().position(|one| *one == Promise::ReadLocalWrites)
             && self.clients_change_sites()
         {
-            ended.push((contract.promises.remove(place), texts::WANDERS));
+            ended.push((contract.promises.remove(place), texts::CHANGES_SITES));
         }
         for timed in &self.runner.built.script[..self.runner.applied] {
             if let Action::Command(_, command, _) = timed.action {
@@ -58,26 +59,56 @@ impl Session {
     pub fn guarantee_status(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
         let (of_settings, ended) =
             (self.guarantee_status_without_faults(), self.ended_by_faults(&self.contract()));
-        move |checker| match (of_settings(checker), ended.iter().find(|(one, _)| one.checker() == checker)) {
-            ((true, _), Some((_, why))) => (false, *why),
+        move |checker| match (of_settings(checker), reason_for(&ended, checker)) {
+            ((true, _), Some(why)) => (false, why),
             (terms, _) => terms,
         }
     }
 
     /// Like [`Session::guarantee_status`], whatever the faults.
     pub fn guarantee_status_without_faults(&self) -> impl Fn(&str) -> (bool, &'static str) + use<> {
-        let (contract, ended) = self.contract_and_reasons();
+        let (contract, mut reasons) = self.contract_and_reasons();
+        reasons.extend(self.missing_guarantees());
         move |checker| {
             if contract.overwrites && checker == Promise::NoLostWrites.checker() {
-                return (false, texts::LAST_WRITER_WINS);
+                return (false, texts::LAST_WRITE_WINS);
             }
             if let Some(promise) = contract.promises.iter().find(|promise| promise.checker() == checker) {
                 let is_local = *promise == Promise::ReadLocalWrites;
-                return (true, if is_local { texts::PROMISED_AT_A_SITE } else { texts::PROMISED });
+                return (true, if is_local { texts::GUARANTEED_AT_A_SITE } else { texts::GUARANTEED });
             }
-            let why = ended.iter().find(|(promise, _)| promise.checker() == checker).map(|(_, why)| *why);
-            (false, why.unwrap_or(texts::NOT_PROMISED))
+            (false, reason_for(&reasons, checker).unwrap_or(texts::NOT_GUARANTEED))
         }
+    }
+
+    /// Whether a violation of this checker's guarantee is expected in this run, and why. It begins with “This is expected”
+    /// or “This is not expected”.
+    pub fn expectation(&self, checker: &str) -> String {
+        let fault = reason_for(&self.ended_by_faults(&self.contract()), checker);
+        let reason = match (self.guarantee_status_without_faults()(checker), fault) {
+            ((true, _), None) => return texts::a_bug(self.about().title, guarantee_name(checker)),
+            ((true, _), Some(reason)) | ((false, reason), None) => reason.to_owned(),
+            ((false, reason), Some(fault)) => texts::even_without(fault, mid_sentence(reason)),
+        };
+        texts::expected(mid_sentence(&reason))
+    }
+
+    /// The guarantees that the protocol lacks with the current parameters of some node, each with the protocol's reason.
+    fn missing_guarantees(&self) -> Vec<(Promise, &'static str)> {
+        let (entry, script_state) = (self.runner.built.entry, &self.runner.script_state);
+        let members = script_state.group_size();
+        let mut missing = Vec::new();
+        for values in self.group_parameters(script_state.parameters_by_node(), members) {
+            let made = (entry.contract)(&values, members).promises;
+            for promise in Promise::ALL {
+                if !made.iter().any(|one| one.checker() == promise.checker()) {
+                    let reason = (entry.profile().why_not_guaranteed)(&values, members, promise);
+                    let fallback = (promise == Promise::ReadAtomic).then_some(texts::NO_TRANSACTIONS);
+                    missing.extend(reason.or(fallback).map(|reason| (promise, reason)));
+                }
+            }
+        }
+        missing
     }
 
     pub fn guarantees(&self) -> Vec<Promise> {
@@ -100,6 +131,17 @@ impl Session {
 
     /// The contract for a group of `members` nodes, given the parameters of each.
     pub(super) fn contract_of(&self, parameters: &[Vec<u64>], members: u16) -> Contract {
+        let built = &self.runner.built;
+        crate::build::contract::weakest(&self.group_parameters(parameters, members), |values| {
+            match built.layout {
+                Some(_) => sharded::contract(built.entry.contract, values, members),
+                None => (built.entry.contract)(values, members),
+            }
+        })
+    }
+
+    /// The parameters with which the protocol runs in groups of `members` nodes, given those of each node.
+    fn group_parameters(&self, parameters: &[Vec<u64>], members: u16) -> Vec<Vec<u64>> {
         let of = |values: &Vec<u64>| {
             // A shard may have been given fewer nodes by hand.
             let bounded = values.iter().zip(&self.runner.built.about.parameters).map(|(value, parameter)| {
@@ -108,7 +150,35 @@ impl Session {
             });
             self.runner.script_state.with_regions(bounded.collect(), members)
         };
-        let placed: Vec<Vec<u64>> = parameters.iter().flat_map(of).collect();
-        crate::build::contract::weakest(&placed, |values| (self.runner.built.entry.contract)(values, members))
+        let mut placed: Vec<Vec<u64>> = parameters.iter().flat_map(of).collect();
+        placed.dedup();
+        placed
     }
+}
+
+fn reason_for(reasons: &[(Promise, &'static str)], checker: &str) -> Option<&'static str> {
+    reasons.iter().find(|(promise, _)| promise.checker() == checker).map(|(_, reason)| *reason)
+}
+
+fn guarantee_name(checker: &str) -> &str {
+    match Promise::ALL.into_iter().find(|promise| promise.checker() == checker) {
+        Some(Promise::Linearizable) => texts::LINEARIZABILITY,
+        Some(Promise::ReadYourWrites | Promise::ReadLocalWrites) => texts::READ_YOUR_WRITES,
+        Some(Promise::MonotonicReads) => texts::MONOTONIC_READS,
+        Some(Promise::NoLostWrites) => texts::DURABILITY,
+        Some(Promise::Converges) => texts::CONVERGENCE,
+        Some(Promise::ReadAtomic) => texts::READ_ATOMICITY,
+        None => checker,
+    }
+}
+
+/// Puts a sentence's first letter in lower case, unless it begins a symbol such as `R` or `LOCAL_QUORUM`.
+fn mid_sentence(sentence: &str) -> String {
+    let is_word =
+        sentence.starts_with("A ") || sentence.as_bytes().get(1).is_some_and(u8::is_ascii_lowercase);
+    let mut text = sentence.to_owned();
+    if let Some(first) = text.get_mut(..1).filter(|_| is_word) {
+        first.make_ascii_lowercase();
+    }
+    text
 }

@@ -1,19 +1,37 @@
 //! Texts that say whether a guarantee applies to a run, and why not.
+//!
+//! Each reason is a sentence that can stand alone, or follow “This is expected:”. It must not begin with a proper name.
 
 use netsplit_texts::texts;
 
 texts! {
-    LAST_WRITER_WINS = "Not guaranteed: under last-write-wins, the write with the newer timestamp replaces the other, even if that was acknowledged.";
-    CACHED = "Not promised, because a client serves reads from its cache.";
-    PROMISED = "Promised by this protocol.";
-    PROMISED_AT_A_SITE = "Promised only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
-    WANDERS = "Promised only to clients that stick to one site. Here, some clients might use more than one.";
-    NOT_PROMISED = "Not promised with these settings.";
-    AFTER_A_WIPE = "Not guaranteed in this run, because a disk was wiped. This protocol guarantees nothing after a wipe.";
-    TOO_MANY_WIPES = "Not guaranteed in this run, because more disks were wiped than these settings tolerate.";
-    AFTER_A_LIE = "Not guaranteed in this run, because a node lied. These settings don’t tolerate Byzantine nodes.";
-    TOO_MANY_LIARS = "Not guaranteed in this run, because more nodes lied than these settings tolerate.";
-    AFTER_SKEW = "Not guaranteed in this run, because a node’s clock was wrong. These settings rely on synchronized clocks.";
-    AFTER_DRIFT = "Not guaranteed in this run, because a node’s clock drifted. These settings rely on clocks that run at the same rate.";
-    AFTER_A_RETRY = "Not guaranteed in this run, because a client retried a write. With these settings, a retried write can be applied twice.";
+    expected(reason) = "This is expected: {reason}";
+    even_without(fault, reason) = "{fault} Even without that fault, {reason}";
+    a_bug(protocol, guarantee) = "This is not expected: {protocol} should guarantee {guarantee} with these settings and faults, so this is a bug.";
+
+    LINEARIZABILITY = "linearizability";
+    READ_YOUR_WRITES = "read-your-writes";
+    MONOTONIC_READS = "monotonic reads";
+    DURABILITY = "durability";
+    CONVERGENCE = "convergence";
+    READ_ATOMICITY = "read atomicity";
+
+    GUARANTEED = "Guaranteed with these settings.";
+    GUARANTEED_AT_A_SITE = "Guaranteed only to clients that stay at one site, because writes made elsewhere may not have arrived yet.";
+
+    // Reasons in the settings.
+    NOT_GUARANTEED = "These settings don’t provide this guarantee.";
+    NO_TRANSACTIONS = "This protocol has no transactions, so each key is read and written separately.";
+    LAST_WRITE_WINS = "Last-write-wins keeps only the write with the higher timestamp, even if the other one was acknowledged.";
+    CACHED = "A client serves reads from its cache, which can be stale.";
+    CHANGES_SITES = "LOCAL_QUORUM covers only one site, and some clients may send requests to more than one.";
+
+    // Faults that the contract doesn't tolerate.
+    AFTER_A_WIPE = "A disk was wiped, and these settings assume that disks keep their data.";
+    TOO_MANY_WIPES = "More disks were wiped than these settings tolerate.";
+    AFTER_A_LIE = "A node was Byzantine, and these settings assume that nodes don’t lie.";
+    TOO_MANY_BYZANTINE = "More nodes were Byzantine than these settings tolerate.";
+    AFTER_SKEW = "A node’s clock was wrong, and these settings rely on synchronised clocks.";
+    AFTER_DRIFT = "A node’s clock drifted, and these settings rely on clocks that run at the same rate.";
+    AFTER_A_RETRY = "A client retried a write, and with these settings a retry can be applied twice or reach other replicas.";
 }

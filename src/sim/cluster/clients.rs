@@ -12,6 +12,7 @@ use crate::history::{Call, History, Many, Operation, Outcome, Query, QueryId, Va
 use crate::ids::{ClientId, Endpoint, EventId, NodeId, OpId, Value, Version};
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
+use crate::reasons;
 use crate::revision::Fix;
 use crate::setup::Pace;
 use crate::sorting::InOrder;
@@ -93,13 +94,7 @@ impl Cluster {
             return self.returned(event, id, op, outcome, version);
         }
         if !is_sent {
-            return self.returned(
-                invoked_event,
-                id,
-                op,
-                Outcome::Refused("its circuit breaker is open"),
-                None,
-            );
+            return self.returned(invoked_event, id, op, Outcome::Refused(reasons::BREAKER_OPEN), None);
         }
         let client = &mut self.state.clients[id.index()];
         client.advance_turn(nodes);
@@ -245,7 +240,7 @@ impl Cluster {
             }
         } else {
             let invoked = self.history.operations[op.index()].invoked_event;
-            self.returned(invoked, id, op, Outcome::Unknown("no answer within the timeout"), None);
+            self.returned(invoked, id, op, Outcome::Unknown(reasons::CLIENT_TIMEOUT), None);
         }
     }
 
@@ -397,26 +392,12 @@ impl Cluster {
 
     pub(super) fn gave_up(&mut self, query: QueryId) {
         let Query { client, invoked_event, .. } = self.history.queries[query.0 as usize];
-        self.ended(
-            invoked_event,
-            client,
-            query,
-            Vec::new(),
-            0,
-            Outcome::Unknown("no answer within the timeout"),
-        );
+        self.ended(invoked_event, client, query, Vec::new(), 0, Outcome::Unknown(reasons::CLIENT_TIMEOUT));
     }
 
     pub(super) fn told(&mut self, cause: EventId, told: Told) {
         let Told { query, client, answers, shards } = told;
-        self.ended(
-            cause,
-            client,
-            query,
-            answers,
-            shards,
-            Outcome::Unknown("its shard did not answer in time"),
-        );
+        self.ended(cause, client, query, answers, shards, Outcome::Unknown(reasons::SHARD_TIMEOUT));
     }
 
     /// A query ends: its parts have the outcomes that were told, and `rest` where none was.

@@ -8,9 +8,10 @@ use crate::frame::ReplicaView;
 use crate::history::Call;
 use crate::ids::{EventId, Key, NodeId};
 use crate::protocol::{Answer, Ask, Request, Token};
+use crate::reasons;
 use crate::replicas::Task;
 
-const FULL: Answer = Answer::Refused("full: a node that would have to keep this key has no room for it");
+const FULL: Answer = Answer::Refused(reasons::NODE_FULL);
 
 impl Cluster {
     /// Lets a replica handle a client's request, if there is room for it.

@@ -120,7 +120,7 @@ fn a_promotion_that_changes_nothing_says_why() {
     let mut play = Play::new(3, &[("failover", 1), ("epochs", 1)]);
     play.until(100).command(N2, command::PROMOTE).until(200);
     assert!(play.nodes()[0].0 && !play.nodes()[1].0);
-    assert_eq!(play.reasons(), ["with these settings the lowest-numbered node leads"]);
+    assert_eq!(play.reasons(), ["with these settings, the lowest-numbered node is the primary"]);
 }
 
 #[test]

@@ -278,7 +278,7 @@ fn a_change_of_the_members_that_waits_or_is_dropped_says_why() {
     // Refused.
     let mut lab = Lab::new(&room(13, 4, 1), &parameters(4, &[(parameter::MEMBERS, 3)]));
     lab.tell(0, tell::ADD, 3);
-    assert_eq!(lab.reasons(), ["it knows no leader"]);
+    assert_eq!(lab.reasons(), ["it doesn’t know of a leader"]);
     let leader = lab.elect();
     lab.tell(leader, tell::ADD, leader);
     assert_eq!(lab.reasons().last(), Some(&"that node is already a member"));
@@ -294,18 +294,18 @@ fn a_change_of_the_members_that_waits_or_is_dropped_says_why() {
     // What it had in its log is cut off when it is back.
     lab.act(Action::HealAll);
     lab.run(1_000);
-    assert!(lab.reasons().contains(&"a change of members was among them, and is dropped"));
+    assert!(lab.reasons().contains(&"they included a membership change, which is dropped"));
     // Nobody answers, a node crashes, and one that is down hears nothing.
     let leader = lab.elect();
     lab.act(Action::Crash(NodeId(3)));
     lab.tell(leader, tell::ADD, 3);
     lab.run(1_000);
-    assert_eq!(lab.reasons().last(), Some(&"the node does not answer"));
+    assert_eq!(lab.reasons().last(), Some(&"the node isn’t responding"));
     lab.tell(leader, tell::ADD, 3);
     lab.act(Action::Crash(NodeId(leader)));
-    assert_eq!(lab.reasons().last(), Some(&"the node that it was adding is not added"));
+    assert_eq!(lab.reasons().last(), Some(&"the pending addition of a node is dropped"));
     lab.tell(leader, tell::ADD, 3);
-    assert_eq!(lab.reasons().last(), Some(&"the node is down and does nothing"));
+    assert_eq!(lab.reasons().last(), Some(&"the node is down"));
 }
 
 /// What is said of events is part of the record: it goes and comes with it.

@@ -21,8 +21,8 @@ fn every_figure_is_as_published() {
         let found = figures.iter().filter(|figure| figure.what.starts_with(start));
         found.map(|figure| (figure.published * 10_000.0).round() / 10_000.0).collect::<Vec<f64>>()
     };
-    assert_eq!(published("ring: a node's share"), [0.9045, 0.3333, 0.1185, 0.0948, 0.0838, 0.03]);
-    assert_eq!(published("ring: the largest share"), [0.2929]);
+    assert_eq!(published("ring: fraction"), [0.9045, 0.3333, 0.1185, 0.0948, 0.0838, 0.03]);
+    assert_eq!(published("ring: largest"), [0.2929]);
     assert_eq!(published("modulo: keys moved"), [0.75, 0.8, 0.9091, 0.5]);
     assert_eq!(published("range: largest"), [5.3, 6.9, 8.3]);
     assert_eq!(published("hash: largest"), [1.5, 2.2, 3.0]);

@@ -70,10 +70,11 @@ fn result(run: &Run, operation: &Operation) -> Option<String> {
     Some(match operation.outcome {
         Outcome::Pending | Outcome::Read(Some(_)) => return None,
         Outcome::Unknown(why) => {
+            let why = describe::wording::reason(why);
             let (first, rest) = why.split_at(why.chars().next().map_or(0, char::len_utf8));
             texts::unknown(first.to_uppercase(), rest)
         }
-        Outcome::Refused(why) => texts::was_refused(why),
+        Outcome::Refused(why) => texts::was_refused(describe::wording::reason(why)),
         Outcome::Written | Outcome::Swapped => texts::WAS_ACKNOWLEDGED.to_owned(),
         Outcome::NotSwapped => texts::NOT_SWAPPED.to_owned(),
         Outcome::Values(id) => texts::returned(describe::values(run.session.cluster().history().values(id))),

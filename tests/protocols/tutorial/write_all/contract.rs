@@ -21,6 +21,10 @@ pub(crate) fn contract(_parameters: &[u64], nodes: u16) -> Contract {
     }
 }
 
+pub(crate) fn why_not_guaranteed(_parameters: &[u64], _nodes: u16, promise: Promise) -> Option<&'static str> {
+    (promise == Promise::Converges).then_some("After a crash, the primary doesn't resend unfinished writes.")
+}
+
 pub(crate) fn calls(_parameters: &[u64]) -> Vec<CallKind> {
     vec![CallKind::Read, CallKind::Write]
 }
@@ -34,9 +38,9 @@ fn tolerance(fault: Fault) -> Tolerance {
         Fault::Duplication | Fault::Retry => (Survives::Any, "A repeated write is applied only once."),
         Fault::Reordering => (Survives::Any, "A backup keeps the newest version."),
         Fault::UnsyncedCrash => (Survives::Any, "A node syncs its disk before it confirms a write."),
-        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "Clocks only decide when to resend."),
+        Fault::ClockSkew | Fault::ClockDrift => (Survives::Any, "Clocks only trigger retransmissions."),
         Fault::Wipe => (Survives::None, "A wiped primary doesn't fetch its data from the backups."),
-        Fault::Lie => (Survives::None, "Clients believe whatever the primary says."),
+        Fault::Lie => (Survives::None, "Clients trust the primary's responses."),
     };
     Tolerance { fault, survives, then }
 }

@@ -12,7 +12,7 @@ pub(crate) static PROFILE: Profile = Profile {
     }],
     glossary: &[(
         "[primary, backup](primary-backup)",
-        "The primary takes all writes and sends them to the backups.",
+        "The primary accepts all writes and sends them to the backups.",
     )],
     write_costs: &[WriteCost {
         title: "all backups",
@@ -25,5 +25,6 @@ pub(crate) static PROFILE: Profile = Profile {
     scaled_timeouts: &[("resend", 4)],
     coordinator: Coordinator::Primary,
     write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas, rounds: 1 },
+    why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };
