@@ -28,7 +28,7 @@ pub(crate) struct CheckListProps {
 pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Html {
     let lab = &mut *handle.write();
     let side = lab.shown_side();
-    let (results, gone) =
+    let (results, losses) =
         (lab.checks.results(&mut lab.workspace.runs[side]), lab.run_mut(side).session.loss_groups());
     let session = &lab.shown_run().session;
     let shown =
@@ -36,9 +36,9 @@ pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Ht
     let others = results.iter().filter(|check| !shown(check) && check.kind == VerdictKind::Holds).count();
     html! {
         <>
-            <ul class="lamps" aria-label={texts::VERDICTS}>{ for results.iter().filter(shown).map(|check| {
-                let gone = (check.name == FIRST_CHECK).then_some(()).and_then(|()| self::gone(&gone, check.open, session, handle));
-                self::check(check, gone, lab.workspace.shows_results(side), handle)
+            <ul class="guarantees" aria-label={texts::GUARANTEES}>{ for results.iter().filter(shown).map(|check| {
+                let lost = (check.name == FIRST_CHECK).then(|| lost_writes(&losses, check.open, session, handle));
+                row(check, lost, lab.workspace.shows_results(side), handle)
             }) }</ul>
             if *brief {
                 <p class="small">{ texts::others_hold(others) }
@@ -48,24 +48,22 @@ pub(crate) fn CheckList(CheckListProps { handle, brief }: &CheckListProps) -> Ht
     }
 }
 
-fn gone(
-    [thrown_away, overwritten]: &[Vec<LossGroup>; 2],
+/// Discarded and overwritten writes, grouped by the moment of the loss.
+fn lost_writes(
+    [discarded, overwritten]: &[Vec<LossGroup>; 2],
     open: bool,
     session: &Session,
     handle: &Handle,
-) -> Option<Html> {
-    if thrown_away.is_empty() && overwritten.is_empty() {
-        return None;
-    }
-    let count = overwritten.iter().map(|together| together.writes.len()).sum::<usize>() as u64;
-    let row = |together: &LossGroup| {
-        let at = together.at;
+) -> Html {
+    let count = overwritten.iter().map(|group| group.writes.len()).sum::<usize>() as u64;
+    let row = |group: &LossGroup| {
+        let at = group.at;
         html! {
             <li>
                 <button type="button" class="text" onclick={handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at))}>{ units::playhead(at) }</button>
                 // A single reason is in the sentence above already.
-                { if thrown_away.as_slice() != std::slice::from_ref(together) { format!(" {}: ", together.explanation) } else { ": ".to_owned() } }
-                { for together.writes.iter().map(|&op| {
+                { if discarded.as_slice() != std::slice::from_ref(group) { format!(" {}: ", group.explanation) } else { ": ".to_owned() } }
+                { for group.writes.iter().map(|&op| {
                     let select = handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(op))));
                     let call = session.cluster().history().operations[op.index()].call;
                     let name = call.writes().map_or_else(|| describe::call_kind(call.kind()).to_owned(), describe::value);
@@ -74,44 +72,52 @@ fn gone(
             </li>
         }
     };
-    Some(html! {
+    html! {
         <>
-            if !thrown_away.is_empty() { <ul class="gone">{ for thrown_away.iter().map(row) }</ul> }
+            if !discarded.is_empty() { <ul class="lost-writes">{ for discarded.iter().map(row) }</ul> }
             if count > 0 {
                 <p>{ describe::overwritten(count) }</p>
-                if open { <ul class="gone">{ for overwritten.iter().map(row) }</ul> }
+                if open { <ul class="lost-writes">{ for overwritten.iter().map(row) }</ul> }
             }
         </>
-    })
+    }
 }
 
-fn check(check: &CheckResult, gone: Option<Html>, offers_why: bool, handle: &Handle) -> Html {
+/// One guarantee: its name, its result, what the result means, and its buttons.
+fn row(check: &CheckResult, lost: Option<Html>, offers_why: bool, handle: &Handle) -> Html {
     let (look, state) = check.look();
-    let name = check.name;
-    let toggle = handle.press(move |lab, _| lab.checks.toggle(name));
+    let (name, is_violated) = (check.name, check.kind == VerdictKind::Broken);
     let id = format!("witness-{name}");
     let go = check.at.map(|at| handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, at)));
+    let standing = match check.kind {
+        VerdictKind::Broken => "",
+        _ if check.is_qualified => "",
+        _ if check.promised => check.terms,
+        VerdictKind::Holds => texts::NOT_VIOLATED_YET,
+        VerdictKind::Unknown => texts::NOT_GUARANTEED,
+    };
     html! {
-        <li class={classes!("lamp", look)} data-verdict={name} data-state={check.kind.name()}>
-            <button type="button" onclick={toggle} aria-expanded={check.open.to_string()} aria-controls={id.clone()}>
-                { result_icon(check.sign()) }
-                <span class="title">{ check.title }</span>
-                <span class="state">{ state }</span>
-            </button>
-            if check.open || check.kind == VerdictKind::Broken || gone.is_some() {
-                <div class="witness" {id}>
-                    if check.open { <p class="explanation">{ check.explanation }{ " " }{ word(name, texts::LOOK_IT_UP) }</p> }
-                    if !check.sentence.is_empty() { <p>{ check.sentence.clone() }</p> }
-                    { for gone }
-                    <p class="small">
-                        { check.terms }
-                        if let (Some(go), true) = (go, check.open) {
-                            { " " }<button type="button" class="text" onclick={go}>{ texts::GO_TO_THAT_MOMENT }</button>
-                        }
+        <li class={look} data-verdict={name} data-state={check.kind.name()}>
+            <span class="name">{ result_icon(check.sign()) }{ word(name, check.title) }</span>
+            <span class="state">{ state }</span>
+            <span class="actions">
+                <button type="button" class="text" onclick={handle.press(move |lab, _| lab.checks.toggle(name))}
+                    aria-label={texts::details_of(check.title)} aria-expanded={check.open.to_string()} aria-controls={id.clone()}>{ texts::DETAILS }</button>
+                if offers_why && is_violated { { why_button(handle.press(move |lab, side| lab.why.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
+            </span>
+            <div class="finding" {id}>
+                if !check.sentence.is_empty() { <p>{ check.sentence.trim_end_matches('.').to_owned() }{ "." }</p> }
+                { for lost }
+                if is_violated { <p class="expectation">{ check.expectation.clone() }</p> }
+                if !standing.is_empty() {
+                    <p class="standing">{ standing }if check.open && !check.promised { { " " }{ check.terms } }</p>
+                }
+                if check.open {
+                    <p class="definition">{ check.explanation }
+                        if let Some(go) = go { { " " }<button type="button" class="text" onclick={go}>{ texts::GO_TO_THAT_MOMENT }</button> }
                     </p>
-                    if offers_why && check.kind == VerdictKind::Broken { { why_button(handle.press(move |lab, side| lab.why.open(&mut lab.workspace, side, Subject::Violation(name)))) } }
-                </div>
-            }
+                }
+            </div>
         </li>
     }
 }

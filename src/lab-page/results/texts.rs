@@ -6,17 +6,20 @@ use crate::widgets::tab::TabTexts;
 pub(crate) use crate::widgets::texts::{FIGURE, FIGURES, TRY_AGAIN};
 
 texts! {
-    VERDICTS = "Verdicts";
-    others_hold(count) = "{count} other verdicts hold. ";
+    GUARANTEES = "Guarantees";
+    others_hold(count) = "Other guarantees that hold: {count}. ";
     SEE_ALL = "See all";
-    GO_TO_THAT_MOMENT = "go to that moment";
-    LOOK_IT_UP = "Look it up";
+    GO_TO_THAT_MOMENT = "Go to that moment";
+    DETAILS = "Details";
+    details_of(guarantee) = "Details: {guarantee}";
+    NOT_GUARANTEED = "Not guaranteed.";
+    NOT_VIOLATED_YET = "Not guaranteed, but not violated so far.";
 
     MORE_CHARTS = "More charts";
     SINCE_LAST_CHANGE = "since the last change";
     WHOLE_RUN = "whole run";
-    FIGURES_SAY = "A dash means that nothing was measured. Press a name to see what it means.";
-    MORE_FIGURES = "More figures";
+    FIGURES_SAY = "A dash means that nothing was measured. Select a metric to see its definition.";
+    MORE_FIGURES = "More metrics";
 
     LINEARIZABLE_BOX = "Linearizable";
     SEQUENTIAL_BOX = "Sequential";
@@ -31,30 +34,30 @@ texts! {
     WRITES_FOLLOW_READS_BOX = "Writes/follow reads";
     READ_YOUR_WRITES_BOX = "Read your/writes";
     MONOTONIC_READS_BOX = "Monotonic/reads";
-    JUDGING = "Judging the run …";
-    judged_up_to(time) = "Judged up to {time}";
-    MODELS_SAY = "What the clients saw, judged by each model. Each model implies those below it.";
+    CHECKING = "Checking the run…";
+    checked_up_to(time) = "Checked up to {time}.";
+    MODELS_HINT = "Each model implies those below it.";
     MODELS_STRONGEST_FIRST = "Consistency models, strongest first";
-    MODEL_KEPT = " kept";
-    MODEL_BROKEN = " broken";
-    MODEL_UNKNOWN = " unknown";
-    NOT_IN_PARTITION = " impossible in a partition";
-    IF_STICKY = " possible if clients stay with their replicas";
-    ALWAYS = " always possible";
-    UNAVAILABLE = "In a partition some clients must wait or be refused: no system can promise this and still answer every client.";
-    STICKY = "This holds even during a partition, as long as clients still reach the replicas they used before.";
-    AVAILABLE = "This holds even during a partition, for anyone who can reach a replica.";
-    KEPT_BY_THIS_RUN = "kept by this run";
-    BROKEN_BY_THIS_RUN = "broken by this run";
+    LEGEND_HOLDS = " holds";
+    LEGEND_VIOLATED = " violated";
+    LEGEND_UNKNOWN = " unknown";
+    LEGEND_UNAVAILABLE = " unavailable in a partition";
+    LEGEND_STICKY = " sticky available";
+    LEGEND_AVAILABLE = " totally available";
+    UNAVAILABLE = "Unavailable in a partition: to guarantee this model, a system must make some clients wait or refuse their requests.";
+    STICKY = "Sticky available: a system can guarantee this model during a partition, as long as each client keeps using the same replica.";
+    AVAILABLE = "Totally available: a system can guarantee this model during a partition, for every client that can reach a replica.";
+    HOLDS_IN_THIS_RUN = "holds in this run";
+    VIOLATED_IN_THIS_RUN = "violated in this run";
     UNKNOWN_FOR_THIS_RUN = "unknown for this run";
-    NOT_JUDGED = "not judged yet";
-    IMPLIES = "It implies: ";
-    RUN_KEPT_IT = "This run kept it.";
-    RUN_BROKE_IT = "This run broke it: ";
+    NOT_CHECKED = "not checked yet";
+    IMPLIES = "Implies: ";
+    RUN_SATISFIES_IT = "Holds in this run.";
+    RUN_VIOLATES_IT = "Violated in this run: ";
     RUN_UNKNOWN = "Unknown for this run: ";
-    RUN_NOT_JUDGED = "This run has not been judged yet.";
-    SMALLEST_BREAK = "The shortest history that breaks it";
-    BREAKING_HISTORY = "A history that breaks it";
+    RUN_NOT_CHECKED = "This run hasn’t been checked yet.";
+    MINIMAL_VIOLATION = "A minimal violation";
+    VIOLATING_HISTORY = "A history that violates this model";
 }
 
 pub(crate) const CLIENTS_TAB: TabTexts = [

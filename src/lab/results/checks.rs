@@ -24,8 +24,10 @@ pub struct CheckResult {
     pub is_qualified: bool,
     /// Whether the protocol guarantees it in this run.
     pub promised: bool,
-    /// The same as a sentence, including the conditions of the guarantee.
+    /// The conditions of the guarantee, or why it doesn't apply.
     pub terms: &'static str,
+    /// Whether the violation is expected, and why; empty unless it is violated.
+    pub expectation: String,
     /// How it is violated, or why it is unknown; empty if it holds.
     pub sentence: String,
     pub at: Option<Time>,
@@ -42,10 +44,19 @@ impl CheckResult {
     /// Its CSS class and its label.
     pub fn look(&self) -> (&'static str, &'static str) {
         if self.is_qualified {
-            ("qualified", texts::BUT_OVERWRITTEN)
+            ("qualified", texts::SOME_OVERWRITTEN)
         } else {
-            (self.kind.name(), self.kind.name())
+            (self.kind.name(), result_label(self.kind))
         }
+    }
+}
+
+/// The word for a result on the page. Attributes and the command line use [`VerdictKind::name`].
+pub fn result_label(kind: VerdictKind) -> &'static str {
+    match kind {
+        VerdictKind::Holds => texts::HOLDS,
+        VerdictKind::Broken => texts::VIOLATED,
+        VerdictKind::Unknown => texts::UNKNOWN,
     }
 }
 
@@ -65,13 +76,18 @@ pub(crate) fn check_results(session: &mut Session, open: Option<&'static str>) -
             is_qualified: has_overwritten && *name == "no-lost-writes" && matches!(verdict, Verdict::Holds),
             promised,
             terms,
+            expectation: String::new(),
             sentence: verdict.sentence().to_owned(),
             at: witness.and_then(|witness| witness.at),
             operations: witness.map_or_else(Vec::new, |witness| witness.operations.clone()),
             open: open == Some(name),
         })
     };
-    session.check_results().iter().filter_map(check).collect()
+    let mut results: Vec<CheckResult> = session.check_results().iter().filter_map(check).collect();
+    for violated in results.iter_mut().filter(|result| result.kind == VerdictKind::Broken) {
+        violated.expectation = session.expectation(violated.name);
+    }
+    results
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -232,6 +248,24 @@ mod tests {
         };
         assert_eq!(look(Time::ZERO), Some(("holds", "holds")));
         assert_eq!(look(Time(5_000_000_000)), Some(("holds", "qualified")));
+    }
+
+    #[test]
+    fn a_violated_guarantee_says_why_that_is_expected() {
+        let scenario = r#"protocol = { name = "quorum", r = 1, w = 1 }
+            keys = 1
+            nodes = [{ name = "n1" }, { name = "n2", x_km = 9000 }]
+            clients = [{ name = "c1" }, { name = "c2", x_km = 9000, pace = { kind = "closed", think = "7ms" } }]"#;
+        let mut session = Session::new(netsplit_scenario::format::text::parse(scenario).expect("a scenario"))
+            .expect("valid");
+        assert!(check_results(&mut session, None).iter().all(|check| check.expectation.is_empty()));
+        session.advance(Time(2_000_000_000), u64::MAX);
+        let linearizable = &check_results(&mut session, None)[0];
+        assert_eq!(linearizable.look(), ("broken", "violated"));
+        assert_eq!(
+            linearizable.expectation,
+            "This is expected: R + W is not greater than N, so a read can miss the latest write."
+        );
     }
 
     #[test]

@@ -3,5 +3,8 @@
 use netsplit_texts::texts;
 
 texts! {
-    BUT_OVERWRITTEN = "but some overwritten";
+    HOLDS = "holds";
+    VIOLATED = "violated";
+    UNKNOWN = "unknown";
+    SOME_OVERWRITTEN = "some overwritten";
 }

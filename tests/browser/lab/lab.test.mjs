@@ -151,6 +151,7 @@ test('a cut under asynchronous replication: a stale read, and the lamp says whic
   const { state, words } = await verdict(page, 'linearizable');
   assert.equal(state, 'broken');
   assert.match(words, /c2's read .* (older|missed|had|nothing)/i);
+  assert.match(words, /violated.*This is expected: backups serve reads/);
   assert.equal(await metric(page, 'availability', 'recent'), 1, 'and everybody was served');
   assertClean(page);
   await closePage(page);

@@ -18,23 +18,23 @@ use crate::widgets::timeline::{Scale, Timeline};
 
 pub(crate) const PANEL: Tab = Tab::new::<ModelsPanel>(Panel::MODELS, texts::MODELS_TAB);
 
-const BOX: (f64, f64) = (62.0, 36.0);
+const BOX: (f64, f64) = (85.0, 33.0);
 
 /// Each model's box: its centre, and its title on one or two lines.
 const PLACES: [(&str, f64, f64, &str); 13] = [
-    ("linearizable", 128.0, 20.0, texts::LINEARIZABLE_BOX),
-    ("sequential", 63.0, 82.0, texts::SEQUENTIAL_BOX),
-    ("causal-memory", 31.0, 144.0, texts::CAUSAL_MEMORY_BOX),
-    ("causal-convergence", 95.6, 144.0, texts::CAUSAL_CONVERGENCE_BOX),
-    ("pram", 31.0, 212.0, texts::PRAM_BOX),
-    ("causal", 95.6, 212.0, texts::CAUSAL_BOX),
-    ("bounded-staleness", 225.0, 82.0, texts::BOUNDED_STALENESS_BOX),
-    ("read-your-writes-by-clock", 160.4, 212.0, texts::READ_YOUR_WRITES_BY_CLOCK_BOX),
-    ("monotonic-reads-by-clock", 225.0, 212.0, texts::MONOTONIC_READS_BY_CLOCK_BOX),
-    ("monotonic-writes", 31.0, 296.0, texts::MONOTONIC_WRITES_BOX),
-    ("writes-follow-reads", 95.6, 296.0, texts::WRITES_FOLLOW_READS_BOX),
-    ("read-your-writes", 160.4, 296.0, texts::READ_YOUR_WRITES_BOX),
-    ("monotonic-reads", 225.0, 296.0, texts::MONOTONIC_READS_BOX),
+    ("linearizable", 182.0, 23.0, texts::LINEARIZABLE_BOX),
+    ("sequential", 90.0, 69.0, texts::SEQUENTIAL_BOX),
+    ("causal-memory", 44.0, 115.0, texts::CAUSAL_MEMORY_BOX),
+    ("causal-convergence", 136.0, 115.0, texts::CAUSAL_CONVERGENCE_BOX),
+    ("pram", 44.0, 166.0, texts::PRAM_BOX),
+    ("causal", 136.0, 166.0, texts::CAUSAL_BOX),
+    ("bounded-staleness", 320.0, 69.0, texts::BOUNDED_STALENESS_BOX),
+    ("read-your-writes-by-clock", 228.0, 166.0, texts::READ_YOUR_WRITES_BY_CLOCK_BOX),
+    ("monotonic-reads-by-clock", 320.0, 166.0, texts::MONOTONIC_READS_BY_CLOCK_BOX),
+    ("monotonic-writes", 44.0, 229.0, texts::MONOTONIC_WRITES_BOX),
+    ("writes-follow-reads", 136.0, 229.0, texts::WRITES_FOLLOW_READS_BOX),
+    ("read-your-writes", 228.0, 229.0, texts::READ_YOUR_WRITES_BOX),
+    ("monotonic-reads", 320.0, 229.0, texts::MONOTONIC_READS_BOX),
 ];
 
 const TINY: Scale = Scale { names: 24.0, begin: 22.0, lane: 26.0, column: 23.0, at: 0.2, rest: 0.0 };
@@ -50,25 +50,27 @@ fn ModelsPanel(HandleProps { handle }: &HandleProps) -> Html {
     let chosen = models.chosen().or_else(first_violated).unwrap_or(PLACES[0].0);
     let status = match models.checked() {
         _ if !models.problem().is_empty() => models.problem().to_owned(),
-        None => texts::JUDGING.to_owned(),
-        Some((_, at)) => texts::judged_up_to(units::playhead(at)),
+        None => texts::CHECKING.to_owned(),
+        Some((_, at)) => texts::checked_up_to(units::playhead(at)),
     };
     html! {
         <section class="models" data-busy={models.asked().is_some().to_string()}>
-            <p class="small">{ texts::MODELS_SAY }</p>
-            <svg class="lattice" viewBox="0 0 256 318" role="group" aria-label={texts::MODELS_STRONGEST_FIRST}>
-                { for MODELS.iter().map(implied) }
-                { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, handle)) }
-            </svg>
-            <p class="keys small">
-                <span>{ result_icon(VerdictKind::Holds) }{ texts::MODEL_KEPT }</span><span>{ result_icon(VerdictKind::Broken) }{ texts::MODEL_BROKEN }</span><span>{ result_icon(VerdictKind::Unknown) }{ texts::MODEL_UNKNOWN }</span>
-                { for [("none", texts::NOT_IN_PARTITION), ("sticky", texts::IF_STICKY), ("total", texts::ALWAYS)].map(|(class, words)| html! {
-                    <span><svg viewBox="0 0 20 12" aria-hidden="true"><rect {class} x="1" y="1" width="18" height="10" rx="2" /></svg>{ words }</span>
-                }) }
-            </p>
-            <p class="small" data-control="models-status">{ status }
-                if models.waits_for_retry() { { " " }{ link("models-again", texts::TRY_AGAIN, handle.press(|lab, side| lab.retry_jobs(side))) } }
-            </p>
+            <div class="model-graph">
+                <svg class="lattice" viewBox="0 0 364 248" role="group" aria-label={texts::MODELS_STRONGEST_FIRST}>
+                    { for MODELS.iter().map(implied) }
+                    { for PLACES.iter().map(|place| model(place, state(models, place.0), place.0 == chosen, handle)) }
+                </svg>
+                <p class="keys">
+                    <span>{ texts::MODELS_HINT }</span>
+                    <span>{ result_icon(VerdictKind::Holds) }{ texts::LEGEND_HOLDS }</span><span>{ result_icon(VerdictKind::Broken) }{ texts::LEGEND_VIOLATED }</span><span>{ result_icon(VerdictKind::Unknown) }{ texts::LEGEND_UNKNOWN }</span>
+                    { for [("none", texts::LEGEND_UNAVAILABLE), ("sticky", texts::LEGEND_STICKY), ("total", texts::LEGEND_AVAILABLE)].map(|(class, words)| html! {
+                        <span><svg viewBox="0 0 20 12" aria-hidden="true"><rect {class} x="1" y="1" width="18" height="10" rx="2" /></svg>{ words }</span>
+                    }) }
+                </p>
+                <p class="small" data-control="models-status">{ status }
+                    if models.waits_for_retry() { { " " }{ link("models-again", texts::TRY_AGAIN, handle.press(|lab, side| lab.retry_jobs(side))) } }
+                </p>
+            </div>
             { for find(chosen).map(|model| card(models, model, handle)) }
         </section>
     }
@@ -120,14 +122,14 @@ fn model(
     let Some(model) = find(name) else { return Html::default() };
     let (onclick, onkeydown) = handle.press_or_key(move |lab, _| lab.models.choose(name));
     let words = match state {
-        Some(VerdictKind::Holds) => texts::KEPT_BY_THIS_RUN,
-        Some(VerdictKind::Broken) => texts::BROKEN_BY_THIS_RUN,
+        Some(VerdictKind::Holds) => texts::HOLDS_IN_THIS_RUN,
+        Some(VerdictKind::Broken) => texts::VIOLATED_IN_THIS_RUN,
         Some(VerdictKind::Unknown) => texts::UNKNOWN_FOR_THIS_RUN,
-        None => texts::NOT_JUDGED,
+        None => texts::NOT_CHECKED,
     };
     let seen = title.replace('/', " ");
     let named = if seen == model.title { seen } else { format!("{seen}: {}", model.title) };
-    let first = y + if title.contains('/') { -3.0 } else { 4.0 };
+    let first = y + if title.contains('/') { -2.5 } else { 4.5 };
     let (left, top) = (middle - BOX.0 / 2.0, y - BOX.1 / 2.0);
     html! {
         <g class={classes!("model", state_name(state), availability(model).0, chosen.then_some("chosen"))} role="button" tabindex="0"
@@ -137,7 +139,7 @@ fn model(
             // One text with a space between its lines, so that screen readers read it as one.
             <text>
                 { for title.split('/').enumerate().map(|(line, text)| html! {
-                    <><tspan x={px(middle)} y={px(first + 12.0 * line as f64)}>{ text }</tspan>{ " " }</>
+                    <><tspan x={px(middle)} y={px(first + 13.0 * line as f64)}>{ text }</tspan>{ " " }</>
                 }) }
             </text>
             <g class="sign" transform={format!("translate({:.1} {:.1})", left + BOX.0 - 7.0, top - 5.0)}>
@@ -161,23 +163,23 @@ fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
         <div class="model-card" data-card={model.checker}>
             <h3>{ word(model.checker, model.title) }</h3>
             <p>{ model.words }</p>
-            <p class="small">{ availability(model).1 }{ " " }{ model.availability_note }</p>
-            if !implies.is_empty() { <p class="small">{ texts::IMPLIES }{ implies.join(", ") }{ "." }</p> }
             <p class={classes!("found", state_name(state))}>
                 { result_icon(state.unwrap_or(VerdictKind::Unknown)) }
                 { match state {
-                    Some(VerdictKind::Holds) => texts::RUN_KEPT_IT,
-                    Some(VerdictKind::Broken) => texts::RUN_BROKE_IT,
+                    Some(VerdictKind::Holds) => texts::RUN_SATISFIES_IT,
+                    Some(VerdictKind::Broken) => texts::RUN_VIOLATES_IT,
                     Some(VerdictKind::Unknown) => texts::RUN_UNKNOWN,
-                    None => texts::RUN_NOT_JUDGED,
+                    None => texts::RUN_NOT_CHECKED,
                 } }
-                { found.map_or("", |found| &found.sentence).to_owned() }
+                { for found.filter(|found| !found.sentence.is_empty()).map(|found| format!("{}.", found.sentence)) }
                 if let Some(at) = found.and_then(|found| found.at_ns) {
                     { " " }{ link("models-go", texts::GO_TO_THAT_MOMENT, handle.press(move |lab, side| playback::scrub(&mut lab.workspace, side, Time(at)))) }
                 }
             </p>
-            <h4>{ texts::SMALLEST_BREAK }</h4>
+            <h4>{ texts::MINIMAL_VIOLATION }</h4>
             { tiny(model, check_result(models.small(), model.checker)) }
+            <p class="small">{ availability(model).1 }{ " " }{ model.availability_note }</p>
+            if !implies.is_empty() { <p class="small">{ texts::IMPLIES }{ implies.join(", ") }{ "." }</p> }
         </div>
     }
 }
@@ -198,7 +200,7 @@ fn tiny(model: &Model, found: Option<&Judgement>) -> Html {
     });
     html! {
         <>
-            { timeline.draw(texts::BREAKING_HISTORY, Some(sentence.clone()), bars.collect()) }
+            { timeline.draw(texts::VIOLATING_HISTORY, Some(sentence.clone()), bars.collect()) }
             <p class="small">{ sentence }</p>
         </>
     }

@@ -58,7 +58,7 @@ fn every_model_shows_a_history_that_violates_it() {
         let html;
         (lab, html) = picture(lab, "models");
         assert_eq!(values(&html, "data-card"), [model.checker]);
-        let (_, tiny) = html.split_once("A history that breaks it").expect("it has a small history");
+        let (_, tiny) = html.split_once(super::texts::VIOLATING_HISTORY).expect("it has a small history");
         assert!(!values(tiny, "aria-label")[0].is_empty(), "{}", model.checker);
         assert!(tiny.contains("lit\">"), "{}: nothing is lit", model.checker);
     }
