@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::json;
 use crate::reply::{Reply, did_you_mean, sentences};
 
-/// The instant to play to if nobody says.
+/// The instant to play to by default.
 pub(crate) const UNTIL: Time = Time(10_000_000_000);
 
 /// Gives the text of a file, or `None` if there is no such file.
@@ -25,7 +25,7 @@ pub(crate) fn open(source: &str, read: ReadFile<'_>) -> Result<SharedRun, String
     };
     scenario(source, text.clone()).map_err(|error| match text {
         Some(text) if is_history(&text) => {
-            format!("{source}: this is a history, not a scenario; netsplit check reads it\n")
+            format!("{source}: this is a history, not a scenario; use netsplit check for it\n")
         }
         _ => error,
     })
@@ -132,7 +132,9 @@ pub(crate) fn to_text(link: &str, json: bool, read: ReadFile<'_>) -> Result<Repl
 
 #[cfg(test)]
 mod tests {
-    use crate::tests::with_files;
+    use serde_json::Value;
+
+    use crate::tests::{json, netsplit, perform, with_files};
 
     #[test]
     fn an_empty_file_is_not_taken_for_a_history() {
@@ -140,5 +142,49 @@ mod tests {
         assert_eq!((reply.code, reply.error.as_str()), (64, "new.toml: This file is empty\n"));
         let reply = with_files(&["run", "cut.json"], &[("cut.json", "{\"nodes\": [")]);
         assert!(reply.error.contains("the file ends in the middle of a list"), "{}", reply.error);
+    }
+
+    #[test]
+    fn a_link_is_the_same_run_and_its_hash_is_verified() {
+        let link = netsplit(&["link", "a.toml"]).out;
+        let link = link.trim();
+        assert!(link.starts_with("3.") && link.len() < 200, "{}", link.len());
+        let report = json(&netsplit(&["run", link, "--json"]));
+        assert_eq!(report["replay"], "verified");
+        assert_eq!(report["hash"], json(&netsplit(&["run", "a.toml", "--json"]))["hash"]);
+        let address = format!("https://example.org/netsplit/#{link}");
+        assert_eq!(json(&netsplit(&["run", &address, "--json", "--seed", "9"]))["replay"], Value::Null);
+        let text = netsplit(&["text", link]);
+        assert!(text.out.starts_with("# Shared at 10000 ms, where the hash of the run is "));
+        assert!(text.out.contains("\ntitle = \"A cut\"\n") && text.out.contains("\naction = \"isolate\"\n"));
+    }
+
+    #[test]
+    fn a_link_and_its_json_are_the_same_run() {
+        let link = netsplit(&["link", "a.toml", "--until", "250ms"]).out;
+        let as_json = netsplit(&["text", link.trim(), "--json"]).out;
+        let link_run = json(&netsplit(&["run", link.trim(), "--json"]));
+        assert_eq!(link_run["time_ns"], 250_000_000);
+        let read = |name: &str| Ok((name == "pair.json").then(|| as_json.clone()));
+        let words: Vec<String> =
+            ["run", "pair.json", "--until", "250ms", "--json"].iter().map(|&word| word.to_owned()).collect();
+        assert_eq!(json(&perform(&words, &read))["hash"], link_run["hash"]);
+    }
+
+    #[test]
+    fn a_link_with_another_hash_differs() {
+        use netsplit_scenario::link::{decode, encode};
+        let link = netsplit(&["link", "a.toml"]).out;
+        let mut shared = decode(&link).expect("valid");
+        shared.hash = shared.hash.map(|hash| hash ^ 1);
+        let reply = netsplit(&["run", &encode(&shared).expect("short"), "--json"]);
+        assert_eq!((reply.code, &json(&reply)["replay"]), (1, &"differs".into()));
+    }
+
+    #[test]
+    fn a_history_is_no_scenario() {
+        let reply = netsplit(&["run", "holds.jsonl"]);
+        let expected = "holds.jsonl: this is a history, not a scenario; use netsplit check for it\n";
+        assert_eq!((reply.code, reply.error.as_str()), (64, expected));
     }
 }

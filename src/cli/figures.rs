@@ -1,4 +1,4 @@
-//! `netsplit figures`: published figures, measured again.
+//! `netsplit figures`: reproduces published results.
 //!
 //! As JSON, `figures` is a list of `group`, `what`, `measured`, `published`, `difference`, `within` (how much of a difference
 //! luck and rounding allow), `agrees`, `note` (why it may differ) and `source`.
@@ -42,7 +42,7 @@ fn json_of(group: &Heading, figure: &Figure) -> Value {
 
 /// A heading, what it is about, and a table. Notes stand below it, as they are sentences.
 fn text_of(group: &Heading, figures: &[Figure]) -> String {
-    let mut rows = vec![["measured", "published", "difference", "what"].map(str::to_owned).to_vec()];
+    let mut rows = vec![["measured", "published", "difference", "quantity"].map(str::to_owned).to_vec()];
     let mut notes: Vec<&str> = Vec::new();
     for figure in figures {
         let note = figure.note.as_str();
@@ -54,7 +54,7 @@ fn text_of(group: &Heading, figures: &[Figure]) -> String {
             what.push_str(&format!(" [{}]", place + 1));
         }
         if !figure.agrees() {
-            what.push_str(&format!(": TOO FAR OFF, by more than {}", number(figure.within, places(figure))));
+            what.push_str(&format!(": MISMATCH, the tolerance is {}", number(figure.within, places(figure))));
         }
         let numbers =
             [figure.measured, figure.published, figure.difference()].map(|it| number(it, places(figure)));
@@ -79,4 +79,54 @@ fn number(number: f64, places: usize) -> String {
     }
     let text = format!("{number:.places$}");
     if text.bytes().all(|byte| matches!(byte, b'-' | b'0' | b'.')) { "0".to_owned() } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use crate::tests::{json, netsplit};
+
+    #[test]
+    fn figures_are_measured_beside_the_published_ones() {
+        let reply = netsplit(&["figures", "partitioning", "--json"]);
+        assert_eq!(reply.code, 0);
+        let report = json(&reply);
+        let list = report["figures"].as_array().expect("a list");
+        let number = |figure: &Value, key: &str| figure[key].as_f64().expect("a number");
+        for figure in list {
+            let difference = number(figure, "measured") - number(figure, "published");
+            assert!((difference - number(figure, "difference")).abs() < 1e-9, "{figure}");
+            assert!(difference.abs() <= number(figure, "within"), "{figure}");
+            assert_eq!((&figure["group"], &figure["agrees"]), (&"partitioning".into(), &true.into()));
+            for key in ["source", "note"] {
+                assert!(figure[key].as_str().is_some_and(|text| !text.is_empty()), "{key} of {figure}");
+            }
+        }
+        let text = netsplit(&["figures", "partitioning"]).out;
+        assert!(text.starts_with("partitioning: Spreading keys over nodes\nThese results "), "{text}");
+        let cells = |line: &'static str| -> Vec<&'static str> {
+            line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()
+        };
+        let lines: Vec<Vec<&str>> = text.clone().leak().lines().map(cells).collect();
+        assert!(lines.contains(&vec!["measured", "published", "difference", "quantity"]));
+        let modulo = lines
+            .iter()
+            .find(|cells| cells.last().is_some_and(|what| what.starts_with("modulo: keys moved, 4 to 5")));
+        assert_eq!(modulo.expect("a row")[1], "0.8000");
+        assert!(text.ends_with("[9] Measured in a running cluster.\n\n"), "{text}");
+    }
+
+    #[test]
+    fn figures_come_in_groups() {
+        let nines = &json(&netsplit(&["figures", "nines", "--json"]))["figures"];
+        let groups = |list: &Value| -> Vec<String> {
+            let list = list.as_array().expect("a list").iter();
+            let mut groups: Vec<String> =
+                list.filter_map(|figure| Some(figure["group"].as_str()?.to_owned())).collect();
+            groups.dedup();
+            groups
+        };
+        assert_eq!(groups(nines), ["nines"]);
+    }
 }

@@ -1,4 +1,4 @@
-//! `netsplit hunt`: the smallest fault that breaks a promise.
+//! `netsplit hunt`: the smallest fault that violates a guarantee.
 //!
 //! As JSON: `state`, `broken`, `holds` or `unknown`; `sentence` and `details`, as printed; `runs`, those up to the catch, or those
 //! that held; and `found`, which is null or has `verdict` (its name), `steps` (each `time_ns` and `sentence`) and `link`.
@@ -31,7 +31,7 @@ pub(crate) fn hunt(options: &HuntOptions, read: ReadFile<'_>, watcher: Watcher<'
             tally.catch().is_none()
         },
     );
-    (watcher.progress)("making it smaller");
+    (watcher.progress)("minimising the faults");
     let answer = hunt.answer(&tally);
     let (code, state) = match answer.found {
         Some(_) => (1, "broken"),
@@ -59,6 +59,6 @@ fn as_text(answer: &Answer) -> String {
     let steps: Vec<_> =
         found.steps.iter().map(|(ns, words)| vec![units::playhead(Time(*ns)), words.clone()]).collect();
     let broken = heading(&format!("{} is broken", found.promise));
-    let link = heading("Its link, for netsplit run, netsplit text, or behind lab.html#/lab/");
+    let link = heading("Link (for netsplit run, netsplit text, or after lab.html#/lab/)");
     format!("{}{}{broken}{details}{link}{}\n", wrapped(&answer.says, 0), table(&steps), found.link)
 }

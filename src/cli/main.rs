@@ -1,4 +1,4 @@
-//! The command line of Netsplit: plays scenarios and judges histories without a page.
+//! The command line of Netsplit: runs scenarios and checks histories without a browser.
 //!
 //! What it can do is in [`arguments`], which is also its help; each command has a file, which says what its JSON holds.
 //! Anything wrong with what was given is a sentence on the standard error and exit code 64.
@@ -33,7 +33,7 @@ use arguments::{Arguments, Command};
 use convert::ReadFile;
 use reply::Reply;
 
-/// The exit code if the answer can't be written, after `sysexits.h`.
+/// The exit code if the output can't be written, after `sysexits.h`.
 const NOT_WRITTEN: u8 = 74;
 /// Back to the start of a terminal's line, and away with what is there.
 const LINE_AWAY: &str = "\r\x1b[K";
@@ -83,7 +83,7 @@ fn write(text: &str) -> std::io::Result<()> {
 fn code(written: &std::io::Result<()>, code: u8) -> u8 {
     match written {
         Err(problem) if problem.kind() != ErrorKind::BrokenPipe => {
-            let _ = writeln!(std::io::stderr(), "the answer can't be written: {problem}");
+            let _ = writeln!(std::io::stderr(), "the output can't be written: {problem}");
             NOT_WRITTEN
         }
         _ => code,

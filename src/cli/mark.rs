@@ -1,4 +1,4 @@
-//! `netsplit mark`: the answers of a class, judged, as a table for the gradebook.
+//! `netsplit mark`: grades the submissions to an assignment, and prints a table for the gradebook.
 //!
 //! Rows without a token and files that can't be used are listed on the standard error, and the rest is still graded.
 
@@ -12,7 +12,7 @@ use crate::reply::{BAD_INPUT, Reply};
 pub(crate) fn mark(task: &str, files: &[String], read: ReadFile<'_>) -> Result<Reply, String> {
     let link = if task.contains("#/task/") { None } else { read(task)? };
     let marker = Assignment::read(link.as_deref().unwrap_or(task)).and_then(Marker::new);
-    let (mut marker, mut marks) = (marker.map_err(|why| format!("the task: {why}\n"))?, Vec::new());
+    let (mut marker, mut marks) = (marker.map_err(|why| format!("the assignment: {why}\n"))?, Vec::new());
     let (mut code, mut error) = (0, String::new());
     for file in files {
         let text = read(file).and_then(|text| text.ok_or_else(|| missing(file, "")));

@@ -85,7 +85,7 @@ impl Row {
         });
         vec![
             self.protocol.to_owned(),
-            self.setting.map_or("its defaults", |setting| setting.title).to_owned(),
+            self.setting.map_or("defaults", |setting| setting.title).to_owned(),
             expected.unwrap_or_default(),
             number(self.measured()),
             format!("{:.1} per s", self.cost.background_per_s),
@@ -125,6 +125,8 @@ fn number(number: f64) -> String {
 
 #[cfg(test)]
 mod tests {
+    use crate::tests::{json, netsplit};
+
     #[test]
     fn protocols_are_listed_by_their_rank() {
         let mut protocols: Vec<&str> =
@@ -132,5 +134,26 @@ mod tests {
         protocols.dedup();
         let ranked = ["single", "primary-backup", "quorum", "abd", "raft", "gossip", "two-phase-commit"];
         assert!(protocols.starts_with(&ranked), "{protocols:?}");
+    }
+
+    #[test]
+    fn messages_are_measured_beside_the_formula() {
+        let report = json(&netsplit(&["messages", "--nodes", "4", "--json"]));
+        let list = report["messages"].as_array().expect("a list");
+        let row = list.iter().find(|row| row["setting"] == "synchronous").expect("a row");
+        assert_eq!(
+            (&row["expected"], &row["measured"], &row["difference"]),
+            (&8.into(), &8.into(), &0.into())
+        );
+        assert_eq!(
+            (&row["between_nodes"], &row["requests"], &row["writes"]),
+            (&6.into(), &1.into(), &20.into())
+        );
+        let text = netsplit(&["messages", "--nodes", "4"]).out;
+        assert!(text.starts_with("Messages for each committed write in a cluster of n = 4 nodes"), "{text}");
+        let line = text.lines().find(|line| line.contains("  synchronous ")).expect("a line");
+        let cells: Vec<&str> = line.split("  ").filter(|cell| !cell.is_empty()).map(str::trim).collect();
+        assert_eq!(cells[..4], ["primary-backup", "synchronous", "2n = 8", "8"]);
+        assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
     }
 }

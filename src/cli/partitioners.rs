@@ -12,7 +12,7 @@ use crate::json;
 use crate::protocols::{parameter_json, parameter_rows, section};
 use crate::reply::{Reply, wrapped};
 
-const HEAD: &str = "parameter values default what it does";
+const HEAD: &str = "parameter values default description";
 
 pub(crate) fn describe(as_json: bool) -> Reply {
     let abouts = ALL.iter().map(|entry| (entry.about)());
@@ -40,4 +40,36 @@ fn json_of(about: &About) -> Value {
         "ordered": about.ordered,
         "parameters": about.parameters.iter().map(parameter_json).collect::<Vec<_>>(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use crate::tests::{json, netsplit};
+
+    #[test]
+    fn partitioners_describe_themselves() {
+        let report = json(&netsplit(&["partitioners", "--json"]));
+        let schemes = report["schemes"].as_array().expect("a list");
+        let ids: Vec<_> = schemes.iter().filter_map(|scheme| scheme["id"].as_str()).collect();
+        let order =
+            ["none", "range", "round-robin", "modulo", "ring", "rendezvous", "jump", "bounded", "directory"];
+        assert_eq!(ids, order);
+        assert!(schemes.iter().all(|scheme| scheme["paper"].as_str().is_some_and(|paper| !paper.is_empty())));
+        let ordered = |scheme: &&Value| scheme["ordered"].as_bool().expect("told");
+        assert_eq!(schemes.iter().filter(ordered).count(), 2);
+        let virtual_nodes = &schemes[4]["parameters"][0];
+        assert_eq!((&virtual_nodes["id"], &virtual_nodes["default"]), (&"virtual_nodes".into(), &8.into()));
+        let common = report["parameters"].as_array().expect("a list");
+        assert_eq!(common.len(), netsplit_protocols::partitioning::layout::parameters().len());
+        assert!(common.iter().any(|parameter| parameter["name"] == "pause_ms"));
+        let text = netsplit(&["partitioners"]).out;
+        assert_eq!(text.matches("\n  replicas ").count(), 1, "what all have is told once");
+        assert_eq!(text.matches("\n  virtual_nodes ").count(), 2);
+        for id in order {
+            assert!(text.contains(&format!("\n{id}: ")), "{id}");
+        }
+        assert_eq!(netsplit(&["partitioners", "ring"]).code, 64);
+    }
 }

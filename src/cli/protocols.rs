@@ -32,7 +32,7 @@ pub(crate) fn describe(only: Option<&str>, as_json: bool) -> Reply {
     }
     let row = |entry: &Entry| row([(entry.about)().id, (entry.about)().summary]);
     let list = table(&ALL.iter().map(row).collect::<Vec<_>>());
-    Reply::good(format!("{list}\nAll about one of them: netsplit protocols {}\n", (ALL[0].about)().id))
+    Reply::good(format!("{list}\nFor details, name a protocol: netsplit protocols {}\n", (ALL[0].about)().id))
 }
 
 fn defaults(entry: &Entry) -> Vec<u64> {
@@ -157,32 +157,32 @@ fn text_of(entry: &Entry) -> String {
     let contract = contract(entry);
     let mut out = format!("{}: {}\n", about.id, about.title);
     out.push_str(&(wrapped(about.summary, 2) + &wrapped(about.paper, 2)));
-    section(&mut out, "parameter values default what it does", parameter_rows(&about.parameters));
+    section(&mut out, "parameter values default description", parameter_rows(&about.parameters));
     let list = |words: &[&str]| if words.is_empty() { "none".to_owned() } else { words.join(", ") };
     let rows = vec![
         row(["operations", &list(&calls(entry))]),
         row(["consistency", contract.consistency.name()]),
         row(["durability", &contract.durability()]),
-        row(["a read needs", &needs(contract.reads)]),
-        row(["a write needs", &needs(contract.writes)]),
-        row(["promises", &list(&promises(&contract))]),
+        row(["reads need", &needs(contract.reads)]),
+        row(["writes need", &needs(contract.writes)]),
+        row(["guarantees", &list(&promises(&contract))]),
     ];
     section(&mut out, "", rows);
     let tolerances = contract.tolerances.iter().map(|t| {
         row([t.fault.id(), &survives(t.survives), &survives(contract.serves(t.fault, NODES)), t.then])
     });
-    section(&mut out, "fault correct serving what happens", tolerances.collect());
+    section(&mut out, "fault safe available effect", tolerances.collect());
     let kinds = |kinds: &[Kind]| kinds.iter().map(|kind| row([kind.name, kind.summary])).collect();
-    section(&mut out, "message what it is for", kinds(&about.messages));
-    section(&mut out, "timer what it is for", kinds(&about.timers));
-    section(&mut out, "note what it marks", kinds(&about.notes));
+    section(&mut out, "message purpose", kinds(&about.messages));
+    section(&mut out, "timer purpose", kinds(&about.timers));
+    section(&mut out, "event meaning", kinds(&about.notes));
     let command = |c: &Command| row([c.id, if c.target { "a node" } else { "" }, c.summary]);
-    section(&mut out, "command target what it does", about.commands.iter().map(command).collect());
+    section(&mut out, "command target effect", about.commands.iter().map(command).collect());
     let by_hand = contract.by_hand.iter().map(|by_hand| {
         let ends: Vec<&str> = by_hand.ends.iter().map(|promise| promise.checker()).collect();
         row([about.commands[usize::from(by_hand.command)].id, &ends.join(", "), by_hand.then])
     });
-    section(&mut out, "after does-not-promise because", by_hand.collect());
+    section(&mut out, "command forfeits reason", by_hand.collect());
     out
 }
 
@@ -239,5 +239,68 @@ fn survives(survives: Survives) -> String {
         Survives::Nodes(1) => "on 1 node".to_owned(),
         Survives::Nodes(nodes) => format!("on {nodes} nodes"),
         Survives::None => "no".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use crate::tests::{json, netsplit};
+
+    #[test]
+    fn protocols_describe_themselves() {
+        let list = &json(&netsplit(&["protocols", "--json"]))["protocols"];
+        let list = list.as_array().expect("a list");
+        assert_eq!(list.len(), netsplit_protocols::ALL.len());
+        let quorum = list.iter().find(|protocol| protocol["id"] == "quorum").expect("there");
+        let timeout = quorum["parameters"].as_array().expect("a list").iter().find(|p| p["id"] == "timeout");
+        assert_eq!(timeout.expect("there")["name"], "timeout_ms");
+        let keys =
+            ["title", "summary", "paper", "calls", "messages", "timers", "notes", "commands", "promises"];
+        for key in keys {
+            assert!(!quorum[key].is_null(), "{key}");
+        }
+        for protocol in list {
+            let contract = &protocol["contract"];
+            for key in ["consistency", "durability"] {
+                assert!(
+                    contract[key].as_str().is_some_and(|text| !text.is_empty()),
+                    "{key} of {}",
+                    protocol["id"]
+                );
+            }
+            assert!(
+                contract["reads"]["nodes"].as_u64().is_some_and(|nodes| nodes >= 1),
+                "{}",
+                protocol["id"]
+            );
+            let tolerances = contract["tolerances"].as_array().expect("a list");
+            let faults: Vec<_> =
+                tolerances.iter().filter_map(|tolerance| tolerance["fault"].as_str()).collect();
+            assert_eq!(faults, netsplit_sim::protocol::Fault::ALL.map(netsplit_sim::protocol::Fault::id));
+            let survives = |value: &Value| value == "any" || value == "none" || value.as_u64().is_some();
+            assert!(
+                tolerances.iter().all(|tolerance| survives(&tolerance["survives"])),
+                "{}",
+                protocol["id"]
+            );
+            assert!(tolerances.iter().all(|tolerance| survives(&tolerance["serves"])), "{}", protocol["id"]);
+        }
+        let short = netsplit(&["protocols"]).out;
+        for entry in netsplit_protocols::ALL {
+            let about = (entry.about)();
+            assert!(short.contains(&format!("  {} ", about.id)), "{short}");
+            let text = netsplit(&["protocols", about.id]).out;
+            assert!(text.contains(&format!("{}: {}\n", about.id, about.title)));
+            let kinds = about.messages.iter().chain(&about.timers).chain(&about.notes).map(|kind| kind.name);
+            for word in kinds.chain(about.commands.iter().map(|command| command.id)) {
+                assert!(text.contains(&format!("\n  {word}")), "{word} of {}", about.id);
+            }
+        }
+        let text = netsplit(&["protocols", "raft"]).out;
+        for line in ["  timeout_ms", "  guarantees   ", "  consistency  linearizable", "  clock-skew      "] {
+            assert!(text.contains(&format!("\n{line}")), "{line}\n{text}");
+        }
     }
 }

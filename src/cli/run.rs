@@ -4,7 +4,8 @@
 //! `replay`, `"verified"` or `"differs"` if a link told the hash and nothing of its run was changed, else
 //! `null`; `full`, whether the record filled up before the instant; `metrics`, an object of numbers by name, `null` where
 //! there was nothing to measure; and `verdicts` ([`crate::verdict`]), each with `promised`: whether the protocol guarantees it,
-//! given the settings and the faults of this run. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`.
+//! given the settings and the faults of this run. `skipped_steps` has the numbers, from 1, of the steps that were
+//! skipped. With `--window`, also `window`: `from_ns`, `to_ns` and its `metrics`.
 
 pub(crate) mod window;
 
@@ -27,7 +28,7 @@ use crate::convert::{ReadFile, open};
 use crate::reply::{Reply, heading, sentences, table, wrapped};
 use crate::{json, sweep, verdict};
 
-const FIGURES: [&str; 14] = [
+const MAIN_METRICS: [&str; 14] = [
     "operations",
     "throughput_per_s",
     "availability_by_time",
@@ -50,8 +51,8 @@ const METERS: [&str; 5] = [
     "meters.fresh_reads",
     "meters.availability",
 ];
-/// The most steps of the script that are told.
-const TOLD: usize = 6;
+/// The most steps that the summary lists.
+const STEPS_SHOWN: usize = 6;
 
 struct Played {
     session: Session,
@@ -101,9 +102,9 @@ fn fails(session: &mut Session, on: &str) -> bool {
 fn is_failure(on: &str, name: &str, verdict: &Verdict, is_promised: bool) -> bool {
     let is_broken = matches!(verdict, Verdict::Broken(_));
     match on {
-        "broken" => is_broken,
+        "broken" | "violated" => is_broken,
         "unknown" => !matches!(verdict, Verdict::Holds),
-        "promised" => is_broken && is_promised,
+        "promised" | "guaranteed" => is_broken && is_promised,
         only => is_broken && name == only,
     }
 }
@@ -182,6 +183,7 @@ impl Played {
             "hash": format!("{:016x}", session.hash()),
             "replay": replay,
             "full": full,
+            "skipped_steps": session.skipped_steps().map(|step| step + 1).collect::<Vec<_>>(),
             "metrics": metrics,
             "verdicts": verdicts,
         });
@@ -198,28 +200,27 @@ impl Played {
         Observations { sessions: Names::of(self.session.scenario()).clients, ..observations }
     }
 
-    /// What matters, on one screen; the figures may be all.
+    /// What matters, on one screen; `all` lists every metric.
     fn summary(&mut self, all: bool) -> String {
         let mut out = self.title();
-        out.push_str(&moments("What was done", &self.steps()));
-        let nobody =
-            |(at, who): &(Time, String)| (*at, if who.is_empty() { "nobody" } else { who }.to_owned());
-        out.push_str(&moments("Who led", &self.leaders.iter().map(nobody).collect::<Vec<_>>()));
-        out.push_str(&heading("What clients can rely on"));
-        let terms = self.session.guarantee_status();
+        out.push_str(&moments("Script", &self.steps()));
+        let or_none =
+            |(at, who): &(Time, String)| (*at, if who.is_empty() { "none" } else { who }.to_owned());
+        out.push_str(&moments("Leaders", &self.leaders.iter().map(or_none).collect::<Vec<_>>()));
+        out.push_str(&heading("Guarantees"));
         let overwritten = self.session.lost_writes().overwritten.len() as u64;
-        for (name, verdict) in self.session.check_results() {
+        let results = self.session.check_results().to_vec();
+        for (name, verdict) in &results {
             if *name == Promise::NoLostWrites.checker() && overwritten > 0 {
                 out.push_str(&verdict::with_reservation(name, verdict, &describe::overwritten(overwritten)));
             } else {
                 out.push_str(&verdict::text(name, verdict, verdict.sentence()));
             }
-            let (promised, why) = terms(name);
-            if matches!(verdict, Verdict::Broken(_)) && !promised {
-                out.push_str(&wrapped(why, 6));
+            if matches!(verdict, Verdict::Broken(_)) {
+                out.push_str(&wrapped(&self.session.expectation(name), 6));
             }
         }
-        out.push_str(&heading(if all { "Figures" } else { "Figures (--metrics prints them all)" }));
+        out.push_str(&heading(if all { "Metrics" } else { "Metrics (--metrics prints them all)" }));
         let metrics = self.session.metrics();
         let row = |metric: &Metric| {
             let (number, unit) = written(metric)?;
@@ -229,7 +230,7 @@ impl Played {
         let rows = if all {
             metrics.list().iter().filter_map(row).collect()
         } else {
-            FIGURES.iter().filter_map(|name| metrics.get(name)).filter_map(row).collect()
+            MAIN_METRICS.iter().filter_map(|name| metrics.get(name)).filter_map(row).collect()
         };
         out.push_str(&table(&align_numbers(rows)));
         if let Some(window) = self.window {
@@ -249,9 +250,10 @@ impl Played {
     fn steps(&self) -> Vec<(Time, String)> {
         let (now, script) = (self.session.now(), &self.session.scenario().script);
         let mut steps: Vec<usize> = (0..script.len()).filter(|step| script[*step].at <= now).collect();
-        let more = steps.len().saturating_sub(TOLD);
-        steps.sort_by_key(|step| weight(&script[*step].action));
-        steps.truncate(TOLD);
+        let more = steps.len().saturating_sub(STEPS_SHOWN);
+        let skipped: Vec<usize> = self.session.skipped_steps().collect();
+        steps.sort_by_key(|step| (!skipped.contains(step), weight(&script[*step].action)));
+        steps.truncate(STEPS_SHOWN);
         steps.sort_unstable();
         let mut told: Vec<_> =
             steps.into_iter().map(|step| (script[step].at, self.session.describe_step(step))).collect();
@@ -266,15 +268,16 @@ impl Played {
         let scenario = session.scenario();
         let title = if scenario.title.is_empty() { session.about().title } else { &scenario.title };
         let replay = match self.replay {
-            Some("verified") => ", the run that was shared",
-            Some(_) => ", NOT THE RUN THAT WAS SHARED",
+            Some("verified") => ", same as the shared run",
+            Some(_) => ", DIFFERENT FROM THE SHARED RUN",
             None => "",
         };
-        let full = if self.full { "The record is full: the run stops here.\n" } else { "" };
+        let full =
+            if self.full { "The run stopped early, because it reached its event limit.\n" } else { "" };
         let old = match scenario.revision {
             Revision::CURRENT => String::new(),
             Revision(old) => format!(
-                "This run uses revision {old}. For the latest bug fixes, set `revision = {}` in\nits scenario (`netsplit text` prints that of a link).\n",
+                "This run uses revision {old}. For the latest bug fixes, set `revision = {}` in\nits scenario (`netsplit text` prints a link’s scenario).\n",
                 Revision::CURRENT.0
             ),
         };
@@ -291,11 +294,11 @@ impl Played {
 
     /// What clients did, what went wrong and what the protocol noted, each with its instant. The messages between are left out.
     fn story(&self) -> String {
-        let (session, machine) = (&self.session, self.session.cluster());
+        let (session, cluster) = (&self.session, self.session.cluster());
         let names = Names::of(session.scenario());
         let mut out = self.title();
         out.push('\n');
-        for (id, event) in machine.trace().numbered(0) {
+        for (id, event) in cluster.trace().numbered(0) {
             let words = match event.kind {
                 EventKind::Sent { .. }
                 | EventKind::Delivered { .. }
@@ -306,9 +309,9 @@ impl Played {
                     let words = step.map_or_else(String::new, |step| {
                         format!("the script {}", session.describe_step(step))
                     });
-                    describe::with_reason(words, id, machine)
+                    describe::with_reason(words, id, cluster)
                 }
-                _ => describe::event(id, machine, session.about(), &names),
+                _ => describe::event(id, cluster, session.about(), &names),
             };
             out.push_str(&format!("{:>12}  {words}\n", units::playhead(event.at)));
         }

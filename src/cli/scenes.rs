@@ -44,4 +44,13 @@ mod tests {
             assert!(missing.contains("“Other”") && missing.ends_with("found no section"), "{missing}");
         }
     }
+
+    #[test]
+    fn scenes_are_one_text_for_each_page() {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/scenes");
+        let reply = netsplit(&["lessons", folder]);
+        assert!(reply.code == 0 && reply.out.contains("light-floor"), "{}", reply.error);
+        let reply = netsplit(&["lessons", "nowhere"]);
+        assert!(reply.code == 64 && reply.error.starts_with("nowhere: "), "{}", reply.error);
+    }
 }

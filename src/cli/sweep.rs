@@ -1,14 +1,13 @@
-//! `netsplit sweep`: the same scenario with a knob at several values, many seeds each, on all cores.
+//! `netsplit sweep`: the same scenario with a parameter at several values, many seeds each, on all cores.
 //!
-//! What is printed is the mean of each measure with its 95 % confidence interval, beside the formula where there is one. As
+//! What is printed is the mean of each metric with its 95% confidence interval, beside the formula where there is one. As
 //! JSON, `cells` is a list of `knobs` (name and value), `measures` (by name `seeds`, `mean`, `half_width_95`, `least`,
-//! `most`, `formula`) and `broke`: the first run that lost a write or broke a promise, as `verdict` (its name), `seed` and the
+//! `most`, `formula`) and `broke`: the first run that lost a write or violated a guarantee, as `verdict` (its name), `seed` and the
 //! `command` that plays it, or null.
 
 use netsplit_experiments::knob::{knobs, turn};
 use netsplit_experiments::sweep::{Axis, Plan, Results, Sweep, measures};
 use netsplit_scenario::Scenario;
-use netsplit_sim::time::Time;
 use serde_json::{Value, json};
 
 use crate::arguments::{SweepOptions, spelled};
@@ -16,7 +15,7 @@ use crate::convert::{ReadFile, open};
 use crate::reply::{Reply, did_you_mean, heading, table};
 use crate::{Watcher, json, threads};
 
-/// The events of a slice; nobody waits for it here.
+/// The events of a slice. Nothing here needs a slice to end early.
 const SLICE: u64 = 1_000_000;
 
 pub(crate) fn sweep(
@@ -37,36 +36,32 @@ pub(crate) fn sweep(
         until_ns: options.until.unwrap_or(shared.until).0,
         measures: options.measure.clone(),
     };
-    let sweep = Sweep::new(scenario.clone(), plan).map_err(|problem| format!("{problem}\n"))?;
-    check_measures(&scenario, &sweep)?;
+    let sweep = Sweep::new(scenario, plan).map_err(|problem| format!("{problem}\n"))?;
     let results = play(&sweep, options.threads, watcher);
     let broken = broken(options, &sweep, &results);
-    Ok(Reply::good(if options.json {
+    let out = if options.json {
         json::print(json!({ "cells": as_json(&sweep, &results, &broken) }))
     } else if options.form.is_some() {
         results.csv(&sweep)
     } else {
         as_table(&sweep, &results) + &as_commands(&sweep, &broken)
-    }))
+    };
+    Ok(Reply { error: skip_warnings(&sweep, &results), ..Reply::good(out) })
 }
 
-/// Some measures appear only during a run, so a name that the scenario lacks is also looked for in the first and the last cell.
-fn check_measures(scenario: &Scenario, sweep: &Sweep) -> Result<(), String> {
-    let mut cells = [0, sweep.cells() - 1].into_iter();
-    let names = |scenario: &Scenario, at| measures(scenario, at).into_iter().map(|(name, ..)| name);
-    let mut known: Vec<String> = names(scenario, Time::ZERO).collect();
-    for measure in &sweep.plan().measures {
-        while !known.contains(measure) {
-            let Some(cell) = cells.next() else {
-                let near = did_you_mean(measure, known.iter().map(String::as_str));
-                return Err(format!(
-                    "there is no measure called {measure:?}; netsplit sweep FILE without --vary lists them{near}\n"
-                ));
-            };
-            known.extend(names(&sweep.scenario_of(cell), Time(sweep.plan().until_ns)));
-        }
-    }
-    Ok(())
+/// A run that skipped a step, such as crashing the leader, would otherwise pass for one that survived it.
+fn skip_warnings(sweep: &Sweep, results: &Results) -> String {
+    let one = |cell| {
+        let jobs = results.skipped(cell);
+        let seed = sweep.scenario_of_job(*jobs.first()?).seed;
+        Some(format!(
+            "warning: {}: {} of {} runs skipped a script step; netsplit run with --seed {seed} shows why\n",
+            sweep.words(cell),
+            jobs.len(),
+            sweep.plan().seeds
+        ))
+    };
+    (0..sweep.cells()).filter_map(one).collect()
 }
 
 struct Broken {
@@ -103,14 +98,14 @@ fn as_commands(sweep: &Sweep, broken: &[Option<Broken>]) -> String {
         Some(format!("  {}: {verdict} is broken\n    {command}\n", sweep.words(cell)))
     };
     let lines: String = broken.iter().enumerate().filter_map(one).collect();
-    if lines.is_empty() { lines } else { heading("Runs that lost a write or broke a promise") + &lines }
+    if lines.is_empty() { lines } else { heading("Runs that lost a write or violated a guarantee") + &lines }
 }
 
 /// Sets a knob of a scenario to a value, such as `acks=0`.
 pub(crate) fn set(text: &str, scenario: &mut Scenario) -> Result<(), String> {
     let Axis { knob, values } = axis(text, scenario)?;
     let [value] = values[..] else {
-        return Err(format!("{text}: expected one value, and found {}\n", values.len()));
+        return Err(format!("{text}: expected one value, but found {}\n", values.len()));
     };
     turn(scenario, &knob, value).map_err(|problem| format!("{problem}\n"))
 }
@@ -119,13 +114,11 @@ pub(crate) fn set(text: &str, scenario: &mut Scenario) -> Result<(), String> {
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, String> {
     let (name, values) = text
         .split_once('=')
-        .ok_or_else(|| format!("{text}: expected a knob and its values, such as acks=0..2\n"))?;
+        .ok_or_else(|| format!("{text}: expected a parameter and its values, such as acks=0..2\n"))?;
     let all = knobs(scenario);
     let knob = all.iter().find(|knob| knob.id == name).ok_or_else(|| {
         let near = did_you_mean(name, all.iter().map(|knob| knob.id.as_str()));
-        format!(
-            "there is nothing called {name:?} to change; netsplit sweep FILE without --vary lists what there is{near}\n"
-        )
+        format!("this scenario has no parameter {name:?} (netsplit sweep FILE lists them){near}\n")
     })?;
     let values = knob.read_list(values).map_err(|problem| format!("{problem}\n"))?;
     Ok(Axis { knob: name.to_owned(), values })
@@ -156,7 +149,7 @@ fn number(value: f64) -> String {
 
 fn as_table(sweep: &Sweep, results: &Results) -> String {
     let mut head: Vec<String> = sweep.knobs().iter().map(|knob| knob.id.clone()).collect();
-    head.extend(["measure", "mean", "± (95 %)", "least", "most", "seeds", "formula"].map(str::to_owned));
+    head.extend(["metric", "mean", "± (95%)", "min", "max", "seeds", "formula"].map(str::to_owned));
     let mut rows = vec![head];
     for cell in 0..sweep.cells() {
         for (index, measure) in sweep.plan().measures.iter().enumerate() {
@@ -225,22 +218,26 @@ fn as_json(sweep: &Sweep, results: &Results, broken: &[Option<Broken>]) -> Value
     Value::from(cells)
 }
 
+fn unit_name(unit: &str) -> &str {
+    if unit == "share" { "fraction" } else { unit }
+}
+
 fn choices(scenario: &Scenario) -> String {
     let mut text =
-        "What can be changed (--vary NAME=VALUES, such as 0, 1, 5 or 1..9 or 0..1 by 0.25):\n".to_owned();
+        "Parameters (--vary NAME=VALUES, with values such as 0,1,5 or 1..9 or 0..1 by 0.25):\n".to_owned();
     let rows = knobs(scenario).into_iter().map(|knob| {
         let range = if knob.choices.is_empty() {
-            format!("{} to {} {}", knob.bounds.0, knob.bounds.1, knob.unit)
+            format!("{} to {} {}", knob.bounds.0, knob.bounds.1, unit_name(knob.unit))
         } else {
             knob.choices.join(", ")
         };
         vec![knob.id.clone(), range, format!("now {}", knob.value_text(knob.now)), knob.title]
     });
     text.push_str(&table(&rows.collect::<Vec<_>>()));
-    text.push_str("\nWhat can be measured (--measure NAME,NAME):\n");
-    let rows = measures(scenario, Time::ZERO)
+    text.push_str("\nMetrics (--metric NAME,NAME):\n");
+    let rows = measures(scenario)
         .into_iter()
-        .map(|(name, title, unit)| vec![name, unit.to_owned(), title]);
+        .map(|(name, title, unit)| vec![name, unit_name(unit).to_owned(), title]);
     text.push_str(&table(&rows.collect::<Vec<_>>()));
     text
 }
@@ -288,7 +285,7 @@ name = \"c1\"
     fn tables_and_lists_are_for_people() {
         let table = run("sweep a.toml --vary acks=0..1 --measure write.p50_ms --seeds 2 --until 500ms");
         assert_eq!((table.code, table.out.matches("write.p50_ms").count()), (0, 2));
-        assert!(table.out.contains("± (95 %)") && table.out.contains("at least"), "{}", table.out);
+        assert!(table.out.contains("± (95%)") && table.out.contains("at least"), "{}", table.out);
         let csv =
             run("sweep a.toml --vary acks=0..1 --measure write.p50_ms --seeds 2 --until 500ms --as csv");
         assert!(csv.out.starts_with("acks,measure,seeds,mean,"));
@@ -323,8 +320,8 @@ name = \"c1\"
         let again = command.trim_start_matches("netsplit ");
         assert_eq!(run(&format!("{again} --fail-on no-lost-writes")).code, 1);
         assert_eq!(cells["cells"][1]["broke"], Value::Null);
-        assert!(run("run a:b.toml --set acks=0..1").error.contains("expected one value, and found 2"));
-        assert!(run("run a:b.toml --set axe=0").error.contains("nothing called \"axe\""));
+        assert!(run("run a:b.toml --set acks=0..1").error.contains("expected one value, but found 2"));
+        assert!(run("run a:b.toml --set axe=0").error.contains("no parameter \"axe\""));
     }
 
     #[test]
@@ -337,13 +334,36 @@ name = \"c1\"
     }
 
     #[test]
+    fn metrics_are_listed_and_checked_without_a_run() {
+        let list = run("sweep a.toml").out;
+        assert!(list.contains("  read.c1.p99_ms ") && !list.contains("cas.c1."), "{list}");
+        // Playing a day even once would take minutes.
+        let typo = run("sweep a.toml --vary acks=0..1 --metric write.c1.p5_ms --until 86400s");
+        let start = "this scenario has no metric “write.c1.p5_ms”; did you mean \"write.c1.p50_ms\", ";
+        assert!(typo.code == 64 && typo.error.starts_with(start), "{}", typo.error);
+        let with = |more: &str| run(&format!("sweep a.toml --seeds 1 --until 200ms {more}")).code;
+        assert_eq!(with("--vary nodes=2,4,3 --metric visible.n4.p50_ms,violated.linearizable"), 0);
+        assert_eq!(with("--vary nodes=2,3 --metric visible.n4.p50_ms"), 64);
+    }
+
+    #[test]
+    fn runs_that_found_no_leader_are_reported() {
+        let scenario = SCENARIO.replace("primary-backup", "raft")
+            + "[[script]]\nat = \"1s\"\naction = \"crash\"\nnode = \"leader\"\n";
+        let words = ["sweep", "r.toml", "--vary", "timeout_ms=150,5000", "--seeds", "3", "--until", "2s"];
+        let reply = crate::tests::with_files(&words, &[("r.toml", &scenario)]);
+        let warning = "warning: timeout_ms 5000: 3 of 3 runs skipped a script step; netsplit run with --seed 1 shows why\n";
+        assert_eq!((reply.code, reply.error.as_str()), (0, warning));
+    }
+
+    #[test]
     fn what_is_wrong_is_said() {
         for (line, sentence) in [
-            ("sweep a.toml --vary acks", "expected a knob and its values"),
+            ("sweep a.toml --vary acks", "expected a parameter and its values"),
             ("sweep a.toml --vary acks=0..9", "acks: expected a whole number from 0 to 1"),
-            ("sweep a.toml --vary nothing=1", "nothing called \"nothing\""),
-            ("sweep a.toml --vary acks=0 --measure nothing", "no measure called \"nothing\""),
-            ("sweep a.toml --vary acks=0 --measure broken.nothing", "no promise called “nothing”"),
+            ("sweep a.toml --vary nothing=1", "no parameter \"nothing\""),
+            ("sweep a.toml --vary acks=0 --measure nothing", "no metric “nothing”"),
+            ("sweep a.toml --vary acks=0 --measure broken.nothing", "no metric “broken.nothing”"),
             ("sweep a.toml --vary acks=0 --as xml", "[possible values: csv]"),
             ("sweep nowhere.toml --vary acks=0", "no such file"),
         ] {

@@ -1,4 +1,4 @@
-//! A verdict for people and for programs.
+//! Formats the result of a check, as text and as JSON.
 
 use clap::builder::styling::{AnsiColor, Style};
 use netsplit_checkers::{Observations, Verdict};
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::reply::wrapped;
 
-/// One line, and below it the sentence that says how the promise is broken or why that is unknown.
+/// One line, and below it the sentence that says how the guarantee was violated, or why the result is unknown.
 pub(crate) fn text(name: &str, verdict: &Verdict, sentence: &str) -> String {
     let colour = match verdict {
         Verdict::Holds => AnsiColor::Green,

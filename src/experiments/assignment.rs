@@ -92,10 +92,11 @@ impl Assignment {
         };
         let goals = vec![
             goal(texts::NOTHING_IS_LOST, Trial::AnyMachine, "thrown_away_writes + overwritten_writes = 0"),
-            goal(texts::WRITES_GO_ON, Trial::AnyMachine, "write.success_share > 0"),
-            goal(texts::WRITES_ARE_QUICK, Trial::Calm, "write.p99_ms < 150 and write.success_share > 0.98"),
+            goal(texts::WRITES_CONTINUE, Trial::AnyMachine, "write.success_share > 0"),
+            goal(texts::WRITES_ARE_FAST, Trial::Calm, "write.p99_ms < 150 and write.success_share > 0.98"),
         ];
-        let terms = Terms { words: texts::A_TASK.to_owned(), free: vec![Part::Protocol, Part::Nodes], goals };
+        let terms =
+            Terms { words: texts::AN_ASSIGNMENT.to_owned(), free: vec![Part::Protocol, Part::Nodes], goals };
         Self { terms, start, wants_check: true }
     }
 
@@ -108,12 +109,12 @@ impl Assignment {
     pub fn read(address: &str) -> Result<Self, String> {
         let address = percent_decoded(address.trim());
         let code = address.rsplit("#/task/").next().and_then(|rest| rest.split('/').next());
-        let (form, rest) = code.and_then(|code| code.split_once('.')).ok_or(texts::NO_TASK)?;
+        let (form, rest) = code.and_then(|code| code.split_once('.')).ok_or(texts::NO_ASSIGNMENT)?;
         let (terms, start) =
-            rest.split_once('!').filter(|_| matches!(form, "1" | "2")).ok_or(texts::NO_TASK)?;
+            rest.split_once('!').filter(|_| matches!(form, "1" | "2")).ok_or(texts::NO_ASSIGNMENT)?;
         let terms = packing::read(terms)
             .filter(|terms: &Terms| terms.goals.len() <= GOALS)
-            .ok_or(texts::DAMAGED_TASK)?;
+            .ok_or(texts::DAMAGED_ASSIGNMENT)?;
         open(start).map(|_| Self { terms, start: start.to_owned(), wants_check: form == "2" })
     }
 }

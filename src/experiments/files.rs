@@ -226,14 +226,14 @@ fn draw(seen: &Observations, operation: &Observation) -> Drawn {
         Call::Remove(element) => texts::remove(&key, value(Some(element))),
     };
     let text = match operation.outcome {
-        Outcome::Pending => texts::never_answered(asked),
+        Outcome::Pending => texts::no_response(asked),
         Outcome::Read(found) => texts::found(asked, value(found)),
         Outcome::Values(id) => {
             let values: Vec<_> = seen.values_of(id).iter().map(|one| seen.shown(*one)).collect();
             texts::found_set(asked, values.join(", "))
         }
         Outcome::Done => asked,
-        Outcome::NotSwapped => texts::found_another(asked),
+        Outcome::NotSwapped => texts::cas_failed(asked),
         Outcome::Refused => texts::refused(asked),
         Outcome::Unknown => texts::unknown(asked),
     };

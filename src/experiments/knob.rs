@@ -443,10 +443,10 @@ mod tests {
             assert!(knob.read("x").unwrap_err().starts_with(&knob.id));
         }
         let acks = knobs(&scenario).into_iter().find(|knob| knob.id == "acks").expect("it is there");
-        assert_eq!(acks.read("3").unwrap_err(), "acks: expected a whole number from 0 to 2 and found “3”");
+        assert_eq!(acks.read("3").unwrap_err(), "acks: expected a whole number from 0 to 2, but found “3”");
         assert_eq!(
             acks.read("0.5").unwrap_err(),
-            "acks: expected a whole number from 0 to 2 and found “0.5”"
+            "acks: expected a whole number from 0 to 2, but found “0.5”"
         );
         let nothing = turn(&mut Scenario::default(), "nothing", 1.0).unwrap_err();
         assert!(nothing.contains("acks") && nothing.contains("base_ms"), "{nothing}");

@@ -7,6 +7,7 @@
 
 use netsplit_checkers::Verdict;
 use netsplit_scenario::model::Scenario;
+use netsplit_scenario::problem::did_you_mean_any;
 use netsplit_scenario::{Session, build};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::protocol::Promise;
@@ -57,6 +58,8 @@ pub struct Outcome {
     pub values: Vec<Option<f64>>,
     /// The name of the checker that found acknowledged writes lost, or else a promise broken that the settings make.
     pub broke: Option<String>,
+    /// Whether the run skipped a step of its script, for example because there was no leader to crash.
+    pub skipped: bool,
 }
 
 pub struct Run {
@@ -68,7 +71,7 @@ impl Sweep {
     pub fn new(scenario: Scenario, plan: Plan) -> Result<Self, String> {
         let all = knob::knobs(&scenario);
         if !(1..=2).contains(&plan.axes.len()) {
-            return Err(texts::ONE_KNOB_OR_TWO.to_owned());
+            return Err(texts::ONE_OR_TWO_PARAMETERS.to_owned());
         }
         let mut knobs = Vec::new();
         for axis in &plan.axes {
@@ -84,20 +87,13 @@ impl Sweep {
         if let [first, second] = plan.axes.as_slice()
             && first.knob == second.knob
         {
-            return Err(texts::TWO_KNOBS_ALIKE.to_owned());
+            return Err(texts::SAME_PARAMETER_TWICE.to_owned());
         }
         if !(1..=SEEDS).contains(&plan.seeds) {
             return Err(texts::count_of_seeds(SEEDS, plan.seeds));
         }
         if !(1..=MEASURES).contains(&plan.measures.len()) {
             return Err(texts::count_of_measures(MEASURES, plan.measures.len()));
-        }
-        for measure in &plan.measures {
-            if let Some(name) = measure.strip_prefix("broken.")
-                && !netsplit_checkers::LIVE.iter().any(|checker| checker.name == name)
-            {
-                return Err(texts::no_such_promise(name));
-            }
         }
         if plan.until_ns == 0 || plan.until_ns > netsplit_scenario::model::limits::TIME.0 {
             return Err(texts::LENGTH_OF_RUN.to_owned());
@@ -112,7 +108,28 @@ impl Sweep {
                 return Err(texts::with_values(sweep.words(cell), first));
             }
         }
+        sweep.check_measures()?;
         Ok(sweep)
+    }
+
+    /// Accepts a metric that the scenario or any cell has, because a parameter can add a node or turn on a cache.
+    fn check_measures(&self) -> Result<(), String> {
+        let names = |scenario: &Scenario| measures(scenario).into_iter().map(|(name, ..)| name);
+        let (mut known, mut cells): (Vec<String>, _) =
+            (names(&self.scenario).collect(), (0..self.cells()).rev());
+        for given in &self.plan.measures {
+            let name = checker_of(given).map_or_else(|| given.clone(), |checker| format!("broken.{checker}"));
+            while !known.contains(&name) {
+                let Some(cell) = cells.next() else {
+                    let hint = did_you_mean_any(&name, known.iter().map(String::as_str));
+                    return Err(texts::no_such_metric(given, hint));
+                };
+                let new: Vec<String> =
+                    names(&self.scenario_of(cell)).filter(|new| !known.contains(new)).collect();
+                known.extend(new);
+            }
+        }
+        Ok(())
     }
 
     pub fn plan(&self) -> &Plan {
@@ -190,7 +207,8 @@ impl Run {
             return None;
         }
         let values = plan.measures.iter().map(|measure| self.measure(measure)).collect();
-        Some(Outcome { values, broke: self.broke().map(str::to_owned) })
+        let skipped = self.session.skipped_steps().next().is_some();
+        Some(Outcome { values, broke: self.broke().map(str::to_owned), skipped })
     }
 
     fn broke(&mut self) -> Option<&'static str> {
@@ -203,7 +221,7 @@ impl Run {
     }
 
     fn measure(&mut self, name: &str) -> Option<f64> {
-        let Some(checker) = name.strip_prefix("broken.") else {
+        let Some(checker) = checker_of(name) else {
             return self.session.metrics().value(name);
         };
         let verdict = self.session.check_results().iter().find(|(name, _)| *name == checker);
@@ -251,6 +269,12 @@ impl Results {
         jobs.filter_map(|(job, outcome)| Some((job, outcome.as_ref()?.broke.as_deref()?))).next()
     }
 
+    /// The jobs of a cell that skipped a step of the script.
+    pub fn skipped(&self, cell: usize) -> Vec<usize> {
+        let jobs = self.outcomes.iter().enumerate().skip(cell).step_by(self.cells.max(1));
+        jobs.filter_map(|(job, outcome)| outcome.as_ref()?.skipped.then_some(job)).collect()
+    }
+
     fn of_cell(&self, cell: usize, measure: usize) -> Vec<f64> {
         let jobs = self.outcomes.iter().skip(cell).step_by(self.cells.max(1)).flatten();
         jobs.filter_map(|outcome| outcome.values.get(measure).copied().flatten()).collect()
@@ -291,21 +315,20 @@ impl Results {
     }
 }
 
-/// The measures that a run of this scenario has at a moment, with title and unit. Some appear only after their first event,
-/// such as a read from a cache.
-pub fn measures(scenario: &Scenario, at: Time) -> Vec<(String, String, &'static str)> {
-    let Ok(mut session) = Session::new(scenario.clone()) else { return Vec::new() };
-    session.advance(at, u64::MAX);
-    let mut measures: Vec<(String, String, &'static str)> = session
-        .metrics()
-        .list()
+/// The name, title and unit of every metric that a sweep of this scenario can measure. It runs nothing.
+pub fn measures(scenario: &Scenario) -> Vec<(String, String, &'static str)> {
+    let Ok(session) = Session::new(scenario.clone()) else { return Vec::new() };
+    let metrics =
+        session.possible_metrics().into_iter().map(|metric| (metric.name, metric.title, metric.unit));
+    let violations = netsplit_checkers::LIVE
         .iter()
-        .map(|metric| (metric.name.clone(), metric.title.clone(), metric.unit))
-        .collect();
-    for checker in netsplit_checkers::LIVE {
-        measures.push((format!("broken.{}", checker.name), texts::runs_that_broke(checker.title), "share"));
-    }
-    measures
+        .map(|checker| (format!("broken.{}", checker.name), texts::violation_rate(checker.title), "share"));
+    metrics.chain(violations).collect()
+}
+
+/// The checker whose violations a metric counts. `violated.` is an alias of `broken.`.
+fn checker_of(metric: &str) -> Option<&str> {
+    metric.strip_prefix("broken.").or_else(|| metric.strip_prefix("violated."))
 }
 
 #[cfg(test)]

@@ -280,7 +280,7 @@ impl Bench {
                     return vec![if jobs.is_empty() {
                         Report::Done
                     } else {
-                        Report::Failed(texts::CANT_BEGIN.to_owned())
+                        Report::Failed(texts::CANT_START.to_owned())
                     }];
                 };
                 let outcome = run.advance(sweep.plan(), SLICE);

@@ -24,8 +24,8 @@ use crate::{Problem, Session};
 
 netsplit_texts::texts! {
     BETWEEN_NODES = "between nodes";
-    WITH_REQUEST = "nodes and request";
-    WITH_ANSWER = "nodes, request, answer";
+    WITH_REQUEST = "between nodes, plus the request";
+    WITH_RESPONSE = "between nodes, plus the request and the response";
 }
 
 /// The messages that a formula includes, as a phrase.
@@ -33,7 +33,7 @@ pub fn describe_counted(counted: Counted) -> &'static str {
     match counted {
         Counted::Nodes => BETWEEN_NODES,
         Counted::Request => WITH_REQUEST,
-        Counted::Client => WITH_ANSWER,
+        Counted::Client => WITH_RESPONSE,
     }
 }
 

@@ -45,7 +45,7 @@ texts! {
 
 // Errors in a scene's file.
 texts! {
-    expected(what, found) = "expected {what} and found {found}";
+    expected(what, found) = "expected {what}, but found {found}";
     only_expected(what) = "expected {what}";
     FILE_NAME = "a file name such as 20-news.toml: a number and a word";
     TITLE = "the scene's question in a few words";
@@ -61,7 +61,7 @@ texts! {
     TWO_NAMES = "two names";
     KNOB = "the word on it";
     NO_SECTION = "no section";
-    listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known} and found {found}{near}";
+    listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known}, but found {found}{near}";
     no_such_beat(measure) = "{measure}: no beat has that name";
 }
 

@@ -4,6 +4,7 @@ use crate::history::{Call, Many};
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
 use crate::setup::{LinkQuality, Pace, Position};
 use crate::sites::Together;
+use crate::time::Span;
 
 /// One change to a running cluster, applied at its time after every event of that time.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +31,9 @@ pub enum Action {
     Resume(NodeId),
     /// Make a node this many times slower, its disk included; 1 is normal.
     Slow(NodeId, u32),
+    /// Add this delay to every flush of a node's disk; zero is normal. It isn't a factor, because by default a flush takes
+    /// no time.
+    SlowDisk(NodeId, Span),
     /// Set a node's clock: how far it is ahead of true time in nanoseconds (negative: behind), and its drift in parts
     /// per million.
     SetClock(NodeId, i64, i32),
@@ -60,6 +64,8 @@ pub enum Action {
     SetPace(ClientId, Pace),
     /// Change protocol parameters, on one node or on all. In the order of [`crate::protocol::About::parameters`].
     Configure(Option<NodeId>, Vec<u64>),
+    /// Do nothing, but leave an event in the trace. It replaces a step that can't be applied when its time comes.
+    Skip,
 }
 
 impl Action {
@@ -78,6 +84,7 @@ impl Action {
             | Self::Pause(node)
             | Self::Resume(node)
             | Self::Slow(node, _)
+            | Self::SlowDisk(node, _)
             | Self::SetClock(node, ..)
             | Self::Lie(node, _)
             | Self::Reshape(Reshape::Join(node) | Reshape::Leave(node) | Reshape::Remove(node)) => {
@@ -92,6 +99,7 @@ impl Action {
             Self::Reshape(Reshape::Assign(_, owners)) => owners.iter().map(|owner| (*owner).into()).collect(),
             Self::Configure(node, _) => node.iter().map(|node| (*node).into()).collect(),
             Self::HealAll
+            | Self::Skip
             | Self::Site(..)
             | Self::SetNetwork(_)
             | Self::DropMessage(_)
@@ -99,6 +107,36 @@ impl Action {
             | Self::HoldMessage(_)
             | Self::ReleaseMessage(_)
             | Self::Reshape(Reshape::Split(_) | Reshape::Merge(_) | Reshape::Shift(..)) => Vec::new(),
+        }
+    }
+
+    /// Replaces every node that [`Action::endpoints`] lists.
+    pub fn replace_nodes(&mut self, with: &dyn Fn(NodeId) -> NodeId) {
+        let replace = |node: &mut NodeId| *node = with(*node);
+        let replace_end = |end: &mut Endpoint| *end = end.map_node(with);
+        match self {
+            Self::Cut(a, b) | Self::CutOneWay(a, b) | Self::Heal(a, b) | Self::SetLink(a, b, _) => {
+                [a, b].into_iter().for_each(replace_end);
+            }
+            Self::Partition(groups) => groups.iter_mut().flatten().for_each(replace_end),
+            Self::Isolate(endpoint) | Self::Move(endpoint, _) => replace_end(endpoint),
+            Self::Crash(node)
+            | Self::CrashUnsynced(node)
+            | Self::Wipe(node)
+            | Self::Restart(node)
+            | Self::Pause(node)
+            | Self::Resume(node)
+            | Self::Slow(node, _)
+            | Self::SlowDisk(node, _)
+            | Self::SetClock(node, ..)
+            | Self::Lie(node, _)
+            | Self::Reshape(Reshape::Join(node) | Reshape::Leave(node) | Reshape::Remove(node)) => {
+                replace(node);
+            }
+            Self::Command(node, _, target) => [node].into_iter().chain(target).for_each(replace),
+            Self::Reshape(Reshape::Assign(_, owners)) => owners.iter_mut().for_each(replace),
+            Self::Configure(node, _) => node.iter_mut().for_each(replace),
+            _ => debug_assert!(self.endpoints().iter().all(|endpoint| endpoint.node().is_none())),
         }
     }
 
@@ -169,9 +207,9 @@ impl Lie {
 
     pub fn summary(self) -> &'static str {
         match self {
-            Self::WrongValues => "tells values that nobody wrote",
-            Self::TwoFaced => "tells some the truth and others a value that nobody wrote",
-            Self::EmptyPromises => "acknowledges messages and forgets them",
+            Self::WrongValues => "returns values that no client wrote",
+            Self::TwoFaced => "returns correct values to some and forged values to others",
+            Self::EmptyPromises => "acknowledges messages without storing them",
         }
     }
 }

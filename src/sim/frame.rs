@@ -27,6 +27,15 @@ pub struct Frame {
     pub leaderless: Option<Leaderless>,
 }
 
+impl Frame {
+    /// The leader or primary. Among the nodes that aren't down and believe that they lead, it is the one with the highest
+    /// term, or the first one if the terms don't decide.
+    pub fn leader(&self) -> Option<NodeId> {
+        let leaders = self.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
+        leaders.rev().max_by_key(|node| node.replica.term).map(|node| node.id)
+    }
+}
+
 /// Why no node leads, or why work can't go on, and what happens next if nothing changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leaderless {
@@ -87,6 +96,8 @@ pub struct NodeFrame {
     pub clock_drift_ppm: i32,
     /// How many times slower than normal it works.
     pub slow: u32,
+    /// How much longer than normal each flush of its disk takes.
+    pub disk_delay: Span,
     pub lie: Option<Lie>,
     /// Messages in its queue, with the one being served.
     pub queue: usize,

@@ -91,6 +91,12 @@ impl Endpoint {
         }
     }
 
+    /// Replaces a node, and leaves a client as it is.
+    #[must_use]
+    pub fn map_node(self, with: &dyn Fn(NodeId) -> NodeId) -> Self {
+        self.node().map_or(self, |node| with(node).into())
+    }
+
     /// `None` for a node.
     pub fn client(self) -> Option<ClientId> {
         match self.kind() {

@@ -36,6 +36,8 @@ pub(crate) struct Node {
     pub(crate) clock: Clock,
     /// How many times slower it works, its disk included.
     pub(crate) slow: u32,
+    /// Added to every flush. `None` until the disk is first slowed.
+    pub(crate) disk_delay: Option<Span>,
     pub(crate) lie: Option<Lie>,
     /// Changes whenever work in progress becomes void: its event then no longer matches.
     pub(crate) incarnation: u32,
@@ -69,6 +71,7 @@ impl Node {
                 drift_ppm: setup.nodes[id.index()].clock_drift_ppm,
             },
             slow: 1,
+            disk_delay: None,
             lie: None,
             incarnation: 0,
             line: VecDeque::new(),
@@ -107,10 +110,9 @@ impl Node {
         self.finished.clear();
     }
 
-    /// Whether anything here ever takes time.
+    /// Whether anything here can take time. Once true, it stays true, so that the record of its work has no gaps.
     pub(crate) fn takes_time(&self) -> bool {
-        let setup = &self.setup;
-        [setup.service, setup.service_per_operation, setup.fsync].iter().any(|span| *span > Span::ZERO)
+        self.setup.takes_time() || self.disk_delay.is_some()
     }
 
     /// How long a message with this many operations takes, and whether that is unusual.
@@ -127,7 +129,7 @@ impl Node {
 
     /// The current duration of a sync.
     pub(crate) fn fsync(&self) -> Span {
-        self.setup.fsync * u64::from(self.slow)
+        self.setup.fsync * u64::from(self.slow) + self.disk_delay.unwrap_or_default()
     }
 }
 

@@ -119,6 +119,11 @@ impl NodeSetup {
     pub fn new(name: impl Into<String>, position: Position) -> Self {
         Self { name: name.into(), position, ..Self::default() }
     }
+
+    /// Whether its messages or its disk take any time.
+    pub fn takes_time(&self) -> bool {
+        [self.service, self.service_per_operation, self.fsync].iter().any(|span| *span > Span::ZERO)
+    }
 }
 
 /// What a link does to messages, besides taking the time of light.

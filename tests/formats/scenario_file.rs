@@ -24,49 +24,49 @@ const EVERYTHING: &str = include_str!("everything.toml");
 const WORDS: &[(&str, &str, &str)] = &[
     ("version", "The version of this format.", "1"),
     ("revision", "Which [bug fixes](#revisions) apply to the run.", "the newest"),
-    ("title", "A few words for lists and links.", ""),
-    ("note", "What there is to see, for the one who opens it.", ""),
-    ("seed", "Another seed gives another run of the same scenario.", "1"),
-    ("keys", "How many keys the clients use, from `k1` on.", "1"),
+    ("title", "A short title, shown in lists and links.", ""),
+    ("note", "A description for whoever opens the run.", ""),
+    ("seed", "The random seed. A different seed gives a different run.", "1"),
+    ("keys", "How many keys the clients use, starting at `k1`.", "1"),
     (
         "locked",
-        "What may not be touched on the page: a list of `move`, `faults`, `workload`, `protocol` and `time`.",
+        "The controls that are disabled in the lab: a list of `move`, `faults`, `workload`, `protocol` and `time`.",
         "nothing",
     ),
     (
         "seat",
-        "For a run from the theatre: the key that it is about. The lab then draws nodes as shops and clients as people.",
+        "For a run from a drawn scene: the key that the scene shows as a seat. The lab then draws nodes as shops and clients as people.",
         "nothing",
     ),
-    ("name", "What it is called on the stage, and everywhere else in the file.", ""),
+    ("name", "Its name on the map and in the rest of the file.", ""),
     ("site", "The name of its site, if there are [sites](#sites).", ""),
-    ("latitude", "To the north of the equator, in degrees; negative: to the south.", ""),
-    ("longitude", "To the east of Greenwich, in degrees; negative: to the west.", ""),
-    ("x_km", "Its place on the map, to the east; with sites, from the middle of its site.", "0"),
-    ("y_km", "Its place on the map, to the south; with sites, from the middle of its site.", "0"),
-    ("home", "The node that it asks first: a name, `\"nearest\"` or `\"round-robin\"`.", "nearest"),
+    ("latitude", "Degrees north of the equator (negative for south).", ""),
+    ("longitude", "Degrees east of Greenwich (negative for west).", ""),
+    ("x_km", "Its position to the east. With sites, this is relative to its site.", "0"),
+    ("y_km", "Its position to the south. With sites, this is relative to its site.", "0"),
     (
-        "service_varies",
-        "Whether the time that it works on a message varies at random, around its service time.",
-        "false",
+        "home",
+        "The node that the client contacts first: a name, `\"nearest\"` or `\"round-robin\"`.",
+        "nearest",
     ),
-    ("service_per_operation_ms", "Added for each operation in a message.", "0"),
-    ("hiccup_share", "The share of messages that take it much longer, as during a garbage collection.", "0"),
-    ("hiccup_times", "How many times as long they take.", "1"),
-    ("clock_skew_ms", "How far its clock is ahead at the start; negative: behind.", "0"),
-    ("clock_drift_ppm", "How many millionths its clock is too fast.", "0"),
-    ("starts_ms", "When it begins.", "0"),
-    ("operations", "After how many operations it stops; 0: never.", "0"),
+    ("service_varies", "Whether the service time is exponentially distributed instead of constant.", "false"),
+    ("service_per_operation_ms", "Extra service time for each operation in a message.", "0"),
+    ("hiccup_share", "The fraction of messages that take much longer, as during garbage collection.", "0"),
+    ("hiccup_times", "How many times longer those messages take.", "1"),
+    ("clock_skew_ms", "How far its clock is ahead at the start (negative for behind).", "0"),
+    ("clock_drift_ppm", "How fast its clock drifts, in parts per million.", "0"),
+    ("starts_ms", "When the client starts.", "0"),
+    ("operations", "The client stops after this many operations. 0 means no limit.", "0"),
     ("ms", "The delay.", ""),
-    ("exponent", "How strong the favourites are.", "0"),
+    ("exponent", "The Zipf exponent: higher values are more skewed.", "0"),
     ("between", "The names of its two ends.", ""),
-    ("at_ms", "When it happens, or is shown.", ""),
-    ("caption", "What there is to see at that moment.", ""),
-    ("scheme", "How keys are given to nodes; see below.", ""),
+    ("at_ms", "Its time in the run.", ""),
+    ("caption", "A description of that moment.", ""),
+    ("scheme", "How keys are assigned to nodes; see below.", ""),
     ("first", "The first key of a block. It ends where the next one begins.", ""),
-    ("target", "the name of the node that it is about", ""),
-    ("node", "the name of a node; without it, all", ""),
-    ("partitioning", "a table of parameters of how the data is split", ""),
+    ("target", "the name of the node that the command applies to", ""),
+    ("node", "the name of a node (default: all nodes)", ""),
+    ("partitioning", "a table of sharding parameters", ""),
     ("owners", "The names of the nodes that hold it.", "the scheme chooses"),
 ];
 
@@ -158,7 +158,7 @@ impl Manual {
 
     /// The fields of some tables as one table; what has a section of its own is left out.
     fn fields(&mut self, tables: &[&str], but: &[&str]) -> String {
-        let mut rows = String::from("| field | what it is | expected | without it |\n|---|---|---|---|\n");
+        let mut rows = String::from("| field | meaning | expected | default |\n|---|---|---|---|\n");
         let mut done: Vec<&str> = but.to_vec();
         for field in self.asked.clone() {
             if !tables.contains(&field.table.as_str()) || done.contains(&field.name) {
@@ -166,7 +166,7 @@ impl Manual {
             }
             done.push(field.name);
             let (help, default) = self.words(&field);
-            let without = if field.required { "**needed**" } else { &default };
+            let without = if field.required { "**required**" } else { &default };
             let expected = field.expected.replace('|', "\\|");
             let _ = writeln!(rows, "| `{}` | {help} | {expected} | {without} |", field.name);
         }
@@ -175,7 +175,7 @@ impl Manual {
 
     /// The kinds of a table such as `pace`, each with its fields.
     fn kinds(&mut self, scenario: &str, table: &str) -> String {
-        let mut rows = String::from("| `kind` | its fields |\n|---|---|\n");
+        let mut rows = String::from("| `kind` | fields |\n|---|---|\n");
         let mut done = Vec::new();
         let places: Vec<String> = self.asked.iter().map(|field| field.table.clone()).collect();
         for place in places.iter().filter(|place| place.ends_with(&format!(".{table}"))) {
@@ -193,7 +193,7 @@ impl Manual {
                 .iter()
                 .map(|field| {
                     let (help, _) = self.words(field);
-                    let needed = if field.required { "" } else { "; may be left out" };
+                    let needed = if field.required { "" } else { "; optional" };
                     format!("`{}`: {} ({}{needed})", field.name, help.trim_end_matches('.'), field.expected)
                 })
                 .collect();
@@ -208,7 +208,7 @@ impl Manual {
     fn actions(&self, scenario: &Scenario) -> String {
         let session = Session::new(scenario.clone()).expect("the scenario with everything is valid");
         let (names, about) = (Names::of(scenario), session.about());
-        let mut rows = String::from("| `action` | its fields | what a run says of it |\n|---|---|---|\n");
+        let mut rows = String::from("| `action` | fields | in the event log |\n|---|---|---|\n");
         for (place, step) in scenario.script.iter().enumerate() {
             let table = format!("script[{}]", place + 1);
             let own =
@@ -218,7 +218,7 @@ impl Manual {
                     WORDS.iter().find(|(name, ..)| *name == field.name).map_or("", |(_, help, _)| help);
                 let expected =
                     if field.expected.is_empty() { known.trim_end_matches('.') } else { &field.expected };
-                let optional = if field.required { "" } else { "; may be left out" };
+                let optional = if field.required { "" } else { "; optional" };
                 format!("`{}`: {expected}{optional}", field.name)
             });
             let fields: Vec<String> = fields.collect();
@@ -254,7 +254,7 @@ fn kind_at(scenario: &str, place: &str) -> Option<String> {
 }
 
 fn parameters(of: &[Parameter]) -> String {
-    let mut rows = String::from("| field | what it does | expected | without it |\n|---|---|---|---|\n");
+    let mut rows = String::from("| field | meaning | expected | default |\n|---|---|---|---|\n");
     for one in of {
         let (name, expected, default) = match &one.range {
             Range::Replicas { least, spare, default } => {
@@ -325,7 +325,7 @@ fn the_manual_tells_what_the_parser_asks_for() {
         protocols.push('\n');
     }
     parts.insert("protocols", protocols);
-    let mut schemes = String::from("| `scheme` | | its own fields |\n|---|---|---|\n");
+    let mut schemes = String::from("| `scheme` | meaning | extra fields |\n|---|---|---|\n");
     for about in partitioning::ALL.iter().map(|entry| (entry.about)()) {
         let own: Vec<String> =
             about.parameters.iter().map(|one| format!("`{}`: {}", one.id, one.summary)).collect();

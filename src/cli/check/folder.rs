@@ -1,4 +1,4 @@
-//! A folder of histories, alone or beside the verdicts that somebody else came to.
+//! A folder of histories, alone or compared with expected results.
 //!
 //! The file of verdicts is a JSON object: by the name of a history, with or without the ending of its file, `true` if the model
 //! holds, or an object of such by the name of the model. What can't be read or compared is left out, and said at the end.
@@ -47,7 +47,7 @@ pub(super) fn check(options: &CheckOptions, verdicts: &str, read: ReadFile<'_>) 
     for case in &cases {
         for &(checker, expected) in &case.expected {
             compared += 1;
-            let found = super::judge(checker, &case.observations, options);
+            let found = super::check_model(checker, &case.observations, options);
             if found.name() != state(expected) {
                 differences.push(Difference { case, model: checker.name, expected, found });
             }
@@ -80,8 +80,8 @@ pub(super) fn check(options: &CheckOptions, verdicts: &str, read: ReadFile<'_>) 
             ));
         }
         out.push_str(&format!(
-            "{histories} histories with {operations} operations: {agreeing} verdicts agree, {differing} differ; \
-             {seconds:.3} s of processor time to judge them\n"
+            "{histories} histories with {operations} operations: {agreeing} results agree, {differing} differ; \
+             {seconds:.3} s of processor time to check them\n"
         ));
         out
     };
@@ -99,7 +99,7 @@ impl Difference<'_> {
     }
 }
 
-pub(super) fn judge_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply, String> {
+pub(super) fn check_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Reply, String> {
     let folder = options.file.trim_end_matches('/');
     let (mut verdicts, mut problems) = (Vec::new(), Vec::new());
     let (mut out, mut list, mut notes) = (String::new(), Vec::new(), String::new());
@@ -114,7 +114,7 @@ pub(super) fn judge_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Re
             }
         };
         notes.push_str(&super::notes(&path, &observations));
-        let found = super::judge_by_models(&observations, options);
+        let found = super::check_models(&observations, options);
         if options.json {
             let mut one = super::json_of(&found, &observations);
             one["history"] = file.into();
@@ -131,7 +131,7 @@ pub(super) fn judge_all(options: &CheckOptions, read: ReadFile<'_>) -> Result<Re
     }
     if verdicts.is_empty() && problems.is_empty() {
         return Err(format!(
-            "{folder}: there are no histories in this folder; their names end with {}\n",
+            "{folder}: this folder has no histories; expected files that end in {}\n",
             one_of(ENDINGS[1..].iter().copied())
         ));
     }
@@ -175,7 +175,7 @@ fn cases(
             None => problems.push(format!("{folder}: there is no history {name}")),
         }
     }
-    problems.extend(files.iter().map(|file| format!("{verdicts}: there is no verdict for {file}")));
+    problems.extend(files.iter().map(|file| format!("{verdicts}: there is no expected result for {file}")));
     Ok((cases, problems))
 }
 
@@ -227,7 +227,7 @@ fn seconds_used() -> f64 {
     if let Some(ns) = scheduled.split(' ').next().and_then(|word| word.parse::<f64>().ok()) {
         return ns / 1e9;
     }
-    #[allow(clippy::disallowed_methods, clippy::disallowed_types)] // It only says how long the judging took.
+    #[allow(clippy::disallowed_methods, clippy::disallowed_types)] // It only says how long the checks took.
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     since.map_or(0.0, |since| since.as_secs_f64())
 }

@@ -3,7 +3,7 @@
 use netsplit_scenario::format::text;
 
 use super::*;
-use crate::tests::{SCENARIO, perform};
+use crate::tests::{SCENARIO, json, netsplit, perform, with_files};
 
 /// A backup that is behind breaks no promise where nobody promised more, and neither does a wiped disk, which the
 /// contract excludes.
@@ -52,7 +52,7 @@ fn a_long_script_is_shortened_to_what_matters() {
         SCENARIO.to_owned() + &writes + &step(600, "\"crash\"\nnode = \"n1\"") + &step(700, "\"heal-all\"");
     let words = ["run", "long.toml", "--until", "1s"].map(str::to_owned);
     let reply = perform(&words, &|_| Ok(Some(scenario.clone())));
-    let (_, done) = reply.out.split_once("What was done\n").expect("it tells");
+    let (_, done) = reply.out.split_once("Script\n").expect("it tells");
     let done: Vec<&str> = done.lines().take(7).map(str::trim_start).collect();
     let write = |at| format!("{at}.00 ms  asked c1 to write to k1");
     let expected = [
@@ -92,14 +92,14 @@ fn every_change_of_the_leader_is_told() {
         let told: String = leaders
             .iter()
             .map(|(at, who)| {
-                let who = if who.is_empty() { "nobody".to_owned() } else { who.join(" and ") };
+                let who = if who.is_empty() { "none".to_owned() } else { who.join(" and ") };
                 format!("{:>12}  {who}\n", units::playhead(*at))
             })
             .collect();
         let words = ["run", "a", "--until", "3s"].map(str::to_owned);
         let out = perform(&words, &|_| Ok(Some(scenario.clone()))).out;
         assert!(
-            told.is_empty() || out.contains(&format!("\nWho led\n{told}\n")),
+            told.is_empty() || out.contains(&format!("\nLeaders\n{told}\n")),
             "{:?}\n{told}{out}",
             file.path()
         );
@@ -118,6 +118,110 @@ fn a_violated_guarantee_fails_on_promised() {
         at: None,
         sentence: String::new(),
     };
-    assert!(is_failure("promised", "linearizable", &Verdict::Broken(witness), true));
-    assert!(!is_failure("promised", "linearizable", &Verdict::Holds, true));
+    for on in ["promised", "guaranteed"] {
+        assert!(is_failure(on, "linearizable", &Verdict::Broken(witness.clone()), true));
+        assert!(!is_failure(on, "linearizable", &Verdict::Holds, true));
+    }
+}
+
+#[test]
+fn a_run_is_measured_and_checked() {
+    let reply = netsplit(&["run", "a.toml", "--json"]);
+    assert_eq!(reply.code, 0);
+    let report = json(&reply);
+    assert_eq!((&report["time_ns"], &report["seed"]), (&10_000_000_000u64.into(), &3.into()));
+    assert_eq!(report["hash"].as_str().map(str::len), Some(16));
+    assert!(report["metrics"]["write.p50_ms"].as_f64().expect("measured") > 3.0);
+    assert_eq!(report["metrics"]["availability"], 1, "whole numbers are written as such");
+    assert_eq!((&report["netsplit"], &report["form"]), (&env!("CARGO_PKG_VERSION").into(), &1.into()));
+    assert_eq!(report["metrics"]["cas.p50_ms"], Value::Null);
+    let verdict = &report["verdicts"][0];
+    assert_eq!((&verdict["name"], &verdict["state"]), (&"linearizable".into(), &"holds".into()));
+    assert_eq!(netsplit(&["run", "a.toml", "--json"]), reply);
+    let other = json(&netsplit(&["run", "a.toml", "--json", "--seed", "4", "--until", "1.5s"]));
+    assert_ne!(other["hash"], report["hash"]);
+    assert_eq!(other["time_ns"], 1_500_000_000u64);
+}
+
+#[test]
+fn a_run_for_people_is_one_screen() {
+    let reply = netsplit(&["run", "a.toml", "--until", "1s"]);
+    assert_eq!((reply.code, reply.error.as_str()), (0, ""));
+    let start = "A cut\nLeaderless quorums: 3 nodes, 1 client; seed 3, 1.000 s; run ";
+    assert!(reply.out.starts_with(start), "{}", reply.out);
+    assert!(reply.out.contains("\nScript\n   500.00 ms  isolated n3\n"), "{}", reply.out);
+    assert!(!reply.out.contains("Leaders"), "nobody leads there: {}", reply.out);
+    assert!(reply.out.lines().count() <= 40 && reply.out.lines().all(|line| line.chars().count() <= 80));
+    let line = reply.out.lines().find(|line| line.contains("  Availability ")).expect("a line");
+    assert!(line.contains("100.00  %"), "{line}");
+    let words = |line: &str| line.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
+    assert!(reply.out.lines().any(|line| words(line) == ["linearizable", "holds"]));
+    assert!(reply.out.lines().all(|line| line.trim_end() == line));
+}
+
+#[test]
+fn a_run_tells_who_led_and_its_story() {
+    let read = |name: &str| Ok((name == "raft.toml").then(|| SCENARIO.replace("quorum", "raft")));
+    let run = |more: &[&str]| {
+        let words = [&["run", "raft.toml", "--until", "2s"], more].concat();
+        perform(&words.into_iter().map(str::to_owned).collect::<Vec<_>>(), &read).out
+    };
+    let (_, leaders) =
+        run(&[]).split_once("\nLeaders\n").map(|(a, b)| (a.to_owned(), b.to_owned())).expect("it tells");
+    assert!(leaders.lines().next().is_some_and(|line| line.contains(" ms  n")), "{leaders}");
+    let all = run(&["--metrics"]);
+    assert!(all.contains("\n  write.c1.p999_ms ") && all.contains("isolated n3"), "{all}");
+    let story = run(&["--events"]);
+    assert!(story.contains("   500.00 ms  the script isolated n3\n"), "{story}");
+    assert!(story.contains("  c1 asked n") && !story.contains(" handled "), "{story}");
+}
+
+#[test]
+fn a_step_that_finds_nothing_to_do_says_so() {
+    let steps = "[[script]]\nat_ms = 600\naction = \"drop-message\"\nmessage = 1000000\n\
+                 [[script]]\nat_ms = 700\naction = \"restart\"\nnode = \"n1\"\n";
+    let read = |name: &str| Ok((name == "idle.toml").then(|| format!("{SCENARIO}{steps}")));
+    let run = |more: &[&str]| {
+        let words = [&["run", "idle.toml", "--until", "1s"], more].concat();
+        perform(&words.into_iter().map(str::to_owned).collect::<Vec<_>>(), &read).out
+    };
+    let done = "isolated n3\n   600.00 ms  tried to drop message 1000000, which wasn’t in flight\n   700.00 ms  tried to restart n1, which was already running\n";
+    assert!(run(&[]).contains(done), "{}", run(&[]));
+    assert!(
+        run(&["--events"]).contains("  the script tried to drop message 1000000, which wasn’t in flight\n")
+    );
+}
+
+#[test]
+fn a_test_can_fail_on_a_verdict() {
+    let stale = include_str!("../../../tests/goldens/quorum-new-then-old.toml");
+    let read = |name: &str| Ok((name == "stale.toml").then(|| stale.to_owned()));
+    let run = |more: &str| {
+        let line = format!("run stale.toml {more}");
+        perform(&line.split_whitespace().map(str::to_owned).collect::<Vec<_>>(), &read)
+    };
+    let report = json(&run("--json"));
+    let broken = &report["verdicts"][0];
+    assert_eq!((&broken["name"], &broken["state"]), (&"linearizable".into(), &"broken".into()));
+    let witness = broken["witness"].as_array().expect("a list");
+    let told = |one: &Value| (one["client"].clone(), one["key"].clone(), one["found"].clone());
+    assert!(witness.iter().any(|one| told(one) == ("first".into(), "k1".into(), 1.into())), "{broken}");
+    assert!(witness.iter().any(|one| told(one) == ("second".into(), "k1".into(), Value::Null)), "{broken}");
+    assert_eq!((run("").code, run("--fail-on broken").code, run("--fail-on unknown").code), (0, 1, 1));
+    assert_eq!(netsplit(&["run", "a.toml", "--fail-on", "broken"]).code, 0);
+    assert_eq!((run("--fail-on violated").code, run("--fail-on guaranteed").code), (1, 0));
+}
+
+#[test]
+fn a_step_that_names_the_leader_is_reported_with_its_node_or_as_skipped() {
+    let step = |at: &str, rest: &str| format!("[[script]]\nat = \"{at}\"\naction = {rest}\n");
+    let (start, _) = SCENARIO.split_once("[[script]]").expect("it has a script");
+    let scenario = start.replace("quorum", "primary-backup")
+        + &step("1s", "\"crash\"\nnode = \"leader\"")
+        + &step("2s", "\"pause\"\nnode = \"leader\"");
+    let run = |more: &str| with_files(&["run", "a", "--until", "3s", more], &[("a", &scenario)]);
+    let steps =
+        "1.000 s  crashed leader n1\n     2.000 s  skipped “Pause the leader”, because there was no leader\n";
+    assert!(run("--metrics").out.contains(steps), "{}", run("--metrics").out);
+    assert_eq!(json(&run("--json"))["skipped_steps"], json!([2]));
 }

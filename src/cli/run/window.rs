@@ -60,6 +60,6 @@ mod tests {
         let operations = |metrics: &Value| metrics["operations"].as_f64().expect("a count");
         assert!(operations(&part["window"]["metrics"]) < operations(&part["metrics"]) / 5.0);
         assert!(part["window"]["metrics"]["meters.availability"].is_number());
-        assert!(perform(&words("run a.toml --window 1s..2s"), &read).out.contains("Reads that are fresh"));
+        assert!(perform(&words("run a.toml --window 1s..2s"), &read).out.contains("Fresh reads"));
     }
 }

@@ -147,7 +147,7 @@ pub(super) fn with_accident(scenario: &Scenario, lost: &[NodeId]) -> Scenario {
 fn measure(condition: &Condition, session: &mut Session) -> Reached {
     // A cluster that does nothing loses nothing.
     if !session.cluster().history().operations.iter().any(|one| one.outcome.is_success()) {
-        return Reached { holds: false, measured: texts::NO_ANSWER_AT_ALL.to_owned() };
+        return Reached { holds: false, measured: texts::NO_RESPONSES.to_owned() };
     }
     let (mut window, mut values) = (Window::since(session, MEASURED[0]), Vec::new());
     condition.measures(&mut |measure| {
@@ -180,7 +180,7 @@ pub fn judge(terms: &Terms, cluster: &Scenario) -> Result<Vec<Reached>, String> 
             if open.peek().is_none() {
                 break;
             }
-            let mut session = Session::new(with_accident(cluster, &lost)).map_err(|_| texts::CANT_BEGIN)?;
+            let mut session = Session::new(with_accident(cluster, &lost)).map_err(|_| texts::CANT_START)?;
             if session.advance(MEASURED[1], budget) != Progress::Reached {
                 return Err(texts::TOO_BUSY.to_owned());
             }

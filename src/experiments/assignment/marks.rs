@@ -104,11 +104,11 @@ pub(super) fn idea(own: &Scenario) -> Vec<String> {
 fn way(own: &Scenario) -> Vec<String> {
     let mut way = idea(own);
     let sites = own.site_ids().map(|site| (own.nodes_at(site).count(), &own.sites[site.index()].name));
-    way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::machines_in(count, name)));
+    way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::nodes_in(count, name)));
     way.extend(
         own.sites
             .is_empty()
-            .then(|| netsplit_scenario::describe::units::count(own.nodes.len() as u64, texts::MACHINE)),
+            .then(|| netsplit_scenario::describe::units::count(own.nodes.len() as u64, texts::NODE)),
     );
     way
 }

@@ -56,7 +56,7 @@ pub(super) fn nines(effort: Effort) -> Vec<Figure> {
         let served = share_served(mtbf_s, operations);
         figures.push(
             Figure::new(
-                texts::felt_downtime(mtbf_s),
+                texts::client_downtime(mtbf_s),
                 downtime_h(served) / 24.0,
                 downtime_h(availability) / 24.0,
                 downtime_h(1.0 - luck(availability, operations)) / 24.0,

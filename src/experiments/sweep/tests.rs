@@ -49,7 +49,7 @@ fn a_cell_is_the_run_that_its_scenario_makes() {
 
 #[test]
 fn the_order_of_jobs_and_the_size_of_slices_change_nothing() {
-    let plan = plan(&[("loss", &[0.0, 0.2])], 3, &["read.mean_ms", "broken.linearizable", "no.such"]);
+    let plan = plan(&[("loss", &[0.0, 0.2])], 3, &["read.mean_ms", "broken.linearizable", "cas.p50_ms"]);
     let sweep = Sweep::new(Scenario::default(), plan.clone()).expect("the plan is sound");
     let whole = all(&sweep);
     let link = encode(&SharedRun { scenario: Scenario::default(), until: Time::ZERO, hash: None })
@@ -83,22 +83,24 @@ fn the_order_of_jobs_and_the_size_of_slices_change_nothing() {
 fn a_plan_that_can_t_be_run_says_why() {
     let refused = |plan: Plan| Sweep::new(Scenario::default(), plan).expect_err("it is wrong");
     let measures: &[&str] = &["read.mean_ms"];
-    assert!(refused(plan(&[("nothing", &[1.0])], 1, measures)).contains("there is no “nothing”"));
+    assert!(refused(plan(&[("nothing", &[1.0])], 1, measures)).contains("has no parameter “nothing”"));
     assert_eq!(
         refused(plan(&[("acks", &[3.0])], 1, measures)),
-        "acks: expected a whole number from 0 to 2 and found “3”"
+        "acks: expected a whole number from 0 to 2, but found “3”"
     );
-    assert!(refused(plan(&[("acks", &[])], 1, measures)).contains("from 1 to 64 values"));
+    assert!(refused(plan(&[("acks", &[])], 1, measures)).contains("1 to 64 values"));
     assert!(refused(plan(&[("acks", &[1.0]), ("acks", &[2.0])], 1, measures)).contains("two different"));
     assert!(refused(plan(&[("acks", &[1.0])], 0, measures)).contains("seeds"));
-    assert!(refused(plan(&[("acks", &[1.0])], 1, &[])).contains("measures"));
-    assert!(refused(plan(&[("acks", &[1.0])], 1, &["broken.nothing"])).contains("no promise"));
+    assert!(refused(plan(&[("acks", &[1.0])], 1, &[])).contains("metrics"));
+    assert!(
+        refused(plan(&[("acks", &[1.0])], 1, &["broken.nothing"])).contains("no metric “broken.nothing”")
+    );
     let many: Vec<f64> = (1..=64).map(f64::from).collect();
     assert!(
         refused(plan(&[("loss", &[0.0]), ("base_ms", &many)], 1_000, measures))
-            .contains("20000 is the limit")
+            .contains("the limit is 20000")
     );
-    assert!(refused(plan(&[], 1, measures)).contains("one knob or two"));
+    assert!(refused(plan(&[], 1, measures)).contains("one or two parameters"));
 }
 
 /// One node that everybody asks at random times.

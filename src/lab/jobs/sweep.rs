@@ -112,7 +112,7 @@ impl ParameterSweep {
         }
         let is_first = self.of.replace(session.scenario().clone()).is_none();
         self.knobs = knob::knobs(session.scenario());
-        self.measures = sweep::measures(session.scenario(), Time::ZERO);
+        self.measures = sweep::measures(session.scenario());
         if is_first {
             let seconds = (session.horizon().as_ms() / 1_000.0).clamp(2.0, 20.0);
             self.seconds = libm::ceil(seconds).to_string();

@@ -26,7 +26,7 @@ impl Run {
     }
 
     pub fn bands(&self) -> Vec<FaultSpan> {
-        self.of_script(|session| fault_spans(session.scenario()))
+        self.of_script(|session| fault_spans(&session.played_scenario()))
     }
 
     /// Empty from the viewpoint of a node.

@@ -4,7 +4,7 @@ use netsplit_protocols::quorum::Quorum;
 use netsplit_scenario::Session;
 use netsplit_scenario::model::StepAction;
 use netsplit_sim::action::Action;
-use netsplit_sim::frame::{LinkFrame, NodeFrame, Status};
+use netsplit_sim::frame::{LinkFrame, NodeFrame};
 use netsplit_sim::ids::{Endpoint, EndpointKind, Key, NodeId, Version};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::setup::Pace;
@@ -75,9 +75,7 @@ impl Run {
 
     /// The running node with the newest term among those that consider themselves the leader.
     pub(crate) fn leader(&self) -> Option<NodeId> {
-        let leaders =
-            self.frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
-        leaders.rev().max_by_key(|node| node.replica.term).map(|node| node.id)
+        self.frame.leader()
     }
 
     /// The side of a partition that an endpoint is on. Guided scenes don't tint the sides.

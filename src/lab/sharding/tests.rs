@@ -85,6 +85,7 @@ pub(crate) fn frame(map: &ShardMap, nodes: u16) -> Frame {
             clock_ahead_ns: 0,
             clock_drift_ppm: 0,
             slow: 1,
+            disk_delay: netsplit_sim::time::Span::ZERO,
             lie: None,
             queue: 0,
             utilisation: 0.0,

@@ -46,6 +46,8 @@ pub(crate) fn lock_of(action: &Action) -> Lock {
         | Action::Pause(..)
         | Action::Resume(..)
         | Action::Slow(..)
+        | Action::SlowDisk(..)
+        | Action::Skip
         | Action::SetClock(..)
         | Action::Lie(..)
         | Action::DropMessage(..)

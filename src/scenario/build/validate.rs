@@ -8,21 +8,23 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::sites::Coordinates;
 use netsplit_sim::time::Span;
 
-use crate::model::Overrides;
 use crate::model::limits;
 use crate::model::names::Names;
 use crate::model::settings::{self, Inner, Number, Setting, Visitor};
+use crate::model::{Overrides, Role};
 use crate::problem::texts;
 use crate::problem::{PROBLEMS, Problem};
 
 pub(crate) struct Validator {
     pub(crate) names: Names,
     pub(crate) problems: Vec<Problem>,
+    /// Whether a [`Role`] can stand for a node, as it can in the script.
+    pub(crate) allows_roles: bool,
 }
 
 impl Validator {
     pub(crate) fn new(names: Names) -> Self {
-        Self { names, problems: Vec::new() }
+        Self { names, problems: Vec::new(), allows_roles: false }
     }
 
     pub(crate) fn add(&mut self, field: impl Into<String>, message: impl Into<String>) {
@@ -31,10 +33,12 @@ impl Validator {
         }
     }
 
-    /// Checks that the endpoints exist. Only a scenario built in code can fail this, because files use names.
+    /// Checks that the endpoints exist.
     pub(crate) fn endpoints(&mut self, field: &str, endpoints: &[Endpoint]) {
-        if let Some(missing) = endpoints.iter().find(|endpoint| !self.names.has(**endpoint)) {
-            self.add(field, texts::not_in_scenario(missing));
+        let is_known = |one: Endpoint| self.names.has(one) || self.allows_roles && Role::of(one).is_some();
+        if let Some(missing) = endpoints.iter().find(|endpoint| !is_known(**endpoint)) {
+            let role = Role::of(*missing).map(Role::name);
+            self.add(field, role.map_or_else(|| texts::not_in_scenario(missing), texts::role_outside_script));
         }
     }
 

@@ -418,22 +418,22 @@ mod tests {
         assert_eq!(value("1 + 3 * (x - 1 / x)", 2.0), Some(5.5));
         assert_eq!(value("1 / x", 0.0), None);
         let problem = |text: &str| Formula::parse(text).expect_err(text);
-        assert_eq!(problem("1 + a@b"), "\"a@b\" means nothing in a formula: expected numbers and x");
-        assert_eq!(problem("x <= 1"), "expected the end and found \"<=\"");
-        assert_eq!(problem("x *"), "expected a measure or a number at the end");
+        assert_eq!(problem("1 + a@b"), "\"a@b\" isn't allowed in a formula: expected numbers and x");
+        assert_eq!(problem("x <= 1"), "expected the end, but found \"<=\"");
+        assert_eq!(problem("x *"), "expected a metric or a number at the end");
     }
 
     #[test]
     fn errors_say_what_was_expected() {
         let problem = |text: &str| Condition::parse(text).expect_err(text);
-        assert_eq!(problem("1 +"), "expected a measure or a number at the end");
+        assert_eq!(problem("1 +"), "expected a metric or a number at the end");
         assert_eq!(problem("not 1 < 2 < 3"), "expected one comparison after “not”");
-        assert_eq!(problem("1 < 2 3"), "expected the end and found \"3\"");
-        assert_eq!(problem("(1 < 2"), "expected a ) and found \"<\"");
+        assert_eq!(problem("1 < 2 3"), "expected the end, but found \"3\"");
+        assert_eq!(problem("(1 < 2"), "expected a ), but found \"<\"");
         assert_eq!(problem("1 < 2 +- 1"), "a tolerance can only be used with =");
-        assert_eq!(problem("1 = 2 +- a@b"), "expected a number as the tolerance and found \"a@b\"");
+        assert_eq!(problem("1 = 2 +- a@b"), "expected a number as the tolerance, but found \"a@b\"");
         for text in ["a@ < 1", "a@b@c < 1"] {
-            assert!(problem(text).contains("is not a measure"), "{text}");
+            assert!(problem(text).contains("is not a metric"), "{text}");
         }
         assert!(problem("1.2.3 < 1").contains("not a number"));
         assert!(problem("a@b ? c").contains("'?'"));

@@ -53,7 +53,7 @@ pub fn render(text: &str, measured: &Measured<'_>) -> Vec<Phrase> {
         }),
         Piece::Sum(sum, unit) => sum.value(&number).map(*unit),
         Piece::Kept(condition) => {
-            condition.holds(&number).map(|holds| if holds { texts::KEPT } else { texts::BROKEN }.to_owned())
+            condition.holds(&number).map(|holds| if holds { texts::KEPT } else { texts::VIOLATED }.to_owned())
         }
     };
     // Malformed sentences are reported when the scene is packed.
@@ -153,11 +153,11 @@ mod tests {
         };
         assert_eq!(
             told("Of {read.count@a} reads {read.stale_share@a} were old."),
-            "Of 1,234 reads 99.99 % were old."
+            "Of 1,234 reads 99.99% were old."
         );
         assert_eq!(told("{read.p50_ms}, {read.p50_ms / 2 as ms}"), "55.9 ms, 28.0 ms");
         assert_eq!(told("{read.count / 617 as times}: {verdict.linearizable@a}"), "2.00 times: broken");
-        assert_eq!(told("{read.p50_ms < 60 as kept}, {read.p50_ms > 60 as kept}"), "kept, broken");
+        assert_eq!(told("{read.p50_ms < 60 as kept}, {read.p50_ms > 60 as kept}"), "kept, violated");
         assert_eq!(told("{nothing.yet@b} and {nothing + 1 as plain}"), "… and …");
     }
 

@@ -6,7 +6,7 @@ pub(super) use crate::describe::texts::times;
 
 texts! {
     KEPT = "kept";
-    BROKEN = "broken";
+    VIOLATED = "violated";
     HOLDS = "it holds";
-    NOT_KNOWN = "not known";
+    UNKNOWN = "unknown";
 }

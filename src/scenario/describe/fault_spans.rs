@@ -4,15 +4,13 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::protocol::About;
 use netsplit_sim::sites::Together;
 use netsplit_sim::sorting::InOrder;
-use netsplit_sim::time::Time;
+use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;
-use crate::describe::{self, Phrasing};
 use crate::model::names::Names;
-use crate::model::{Scenario, Step, StepAction};
+use crate::model::{Role, Scenario, Step, StepAction};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultCategory {
@@ -31,7 +29,7 @@ impl FaultCategory {
             Self::Cut => ("cut", texts::LINKS_CUT),
             Self::Down => ("down", texts::NODE_DOWN),
             Self::Paused => ("paused", texts::NODE_PAUSED),
-            Self::Other => ("odd", texts::SOMETHING_ODD),
+            Self::Other => ("odd", texts::OTHER_FAULT),
         }
     }
 }
@@ -42,6 +40,7 @@ pub enum Fault {
     Down,
     Paused,
     Slow,
+    SlowDisk,
     Clock,
     Lies,
     Loss,
@@ -57,8 +56,9 @@ impl Fault {
             Self::Down => (FaultCategory::Down, texts::DOWN),
             Self::Paused => (FaultCategory::Paused, texts::PAUSED),
             Self::Slow => (FaultCategory::Paused, texts::SLOW),
-            Self::Clock => (FaultCategory::Other, texts::CLOCK_WRONG),
-            Self::Lies => (FaultCategory::Other, texts::LIES),
+            Self::SlowDisk => (FaultCategory::Paused, texts::SLOW_DISK),
+            Self::Clock => (FaultCategory::Other, texts::CLOCK_SKEWED),
+            Self::Lies => (FaultCategory::Other, texts::BYZANTINE),
             Self::Loss => (FaultCategory::Other, texts::MESSAGES_LOST),
             Self::Duplicate => (FaultCategory::Other, texts::MESSAGES_DUPLICATED),
             Self::Reorder => (FaultCategory::Other, texts::MESSAGES_REORDERED),
@@ -86,14 +86,15 @@ pub struct StepMarker {
     pub text: String,
 }
 
-/// `idle` lists the steps that had no effect. The moves of one drag within a second share a marker.
-pub fn step_markers(scenario: &Scenario, about: &About, idle: &[usize]) -> Vec<StepMarker> {
-    let names = Names::of(scenario);
+/// `describe` gets each step with its index. The moves of one drag within a second share a marker.
+pub(crate) fn step_markers(
+    script: &[Step],
+    describe: &dyn Fn(usize, &StepAction) -> String,
+) -> Vec<StepMarker> {
     let mut marks: Vec<StepMarker> = Vec::new();
     let mut before: Option<&Step> = None;
-    for (index, step) in scenario.script.iter().enumerate() {
-        let phrasing = Phrasing::of_played(!idle.contains(&index));
-        let mark = StepMarker { at: step.at, text: describe::step(&names, about, &step.action, phrasing) };
+    for (index, step) in script.iter().enumerate() {
+        let mark = StepMarker { at: step.at, text: describe(index, &step.action) };
         let goes_on = |before: &Step| {
             step.at.since(before.at).0 < 1_000_000_000 && is_one_gesture(&before.action, &step.action)
         };
@@ -115,10 +116,12 @@ fn is_one_gesture(before: &StepAction, after: &StepAction) -> bool {
             StepAction::Do(Action::Site(b, Together::Move(_))),
         ) => a == b,
         (StepAction::Do(Action::SetPace(a, _)), StepAction::Do(Action::SetPace(b, _))) => a == b,
-        _ => before == after,
+        // A role may stand for another node each time.
+        _ => before == after && after.roles().is_empty(),
     }
 }
 
+/// Pass [`crate::Session::played_scenario`], so that the spans name real nodes wherever those are known.
 pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let names = Names::of(scenario);
     let endpoints = names.endpoints();
@@ -127,7 +130,8 @@ pub fn fault_spans(scenario: &Scenario) -> Vec<FaultSpan> {
     let mut began = Time::ZERO;
     for step in &scenario.script {
         let was_cut = !cut.is_empty();
-        let each = scenario.expand_sites(&step.action);
+        // Until the node is known, a repair of the old leader ends the fault of the leader.
+        let each = scenario.expand_sites(&step.action.with_roles(&|_| Some(Role::Leader.id())));
         each.iter().for_each(|action| update_cuts(&mut cut, &endpoints, action));
         match (was_cut, !cut.is_empty()) {
             (false, true) => began = step.at,
@@ -167,12 +171,13 @@ pub fn update_cuts(cuts: &mut Cuts, endpoints: &[Endpoint], action: &StepAction)
         Action::HealAll => cuts.clear(),
         Action::Partition(groups) => {
             let group = |endpoint: &Endpoint| groups.iter().position(|group| group.contains(endpoint));
-            for (place, a) in endpoints.iter().enumerate() {
-                for b in &endpoints[place + 1..] {
-                    match (group(a), group(b)) {
-                        (Some(of_a), Some(of_b)) if of_a == of_b => _ = cuts.remove(&pair(a, b)),
-                        (Some(_), Some(_)) => _ = cuts.insert(pair(a, b)),
-                        _ => {}
+            let members: Vec<_> = groups.iter().flatten().map(|member| (member, group(member))).collect();
+            for (place, (a, of_a)) in members.iter().enumerate() {
+                for (b, of_b) in &members[place + 1..] {
+                    if of_a == of_b {
+                        cuts.remove(&pair(a, b));
+                    } else {
+                        cuts.insert(pair(a, b));
                     }
                 }
             }
@@ -195,6 +200,7 @@ fn track_node(spans: &mut Vec<FaultSpan>, names: &Names, at: Time, action: &Step
         Action::Pause(node) => (node, Fault::Paused, true),
         Action::Resume(node) => (node, Fault::Paused, false),
         Action::Slow(node, times) => (node, Fault::Slow, *times > 1),
+        Action::SlowDisk(node, delay) => (node, Fault::SlowDisk, *delay > Span::ZERO),
         Action::SetClock(node, ahead_ns, drift_ppm) => {
             (node, Fault::Clock, *ahead_ns != 0 || *drift_ppm != 0)
         }
@@ -310,8 +316,8 @@ mod tests {
             [
                 ("n2 down", 9, 10),
                 ("n2 slow", 1, 7),
-                ("n2 clock wrong", 2, 8),
-                ("n2 lies", 3, for_ever),
+                ("n2 clock skewed", 2, 8),
+                ("n2 Byzantine", 3, for_ever),
                 ("messages lost", 4, 6)
             ]
         );
@@ -322,9 +328,8 @@ mod tests {
         let at = |x_km| Position { x_km, y_km: 0 };
         let moved = |x| StepAction::Do(Action::Move(NodeId(2).into(), at(x)));
         let scenario = scripted(vec![(0, moved(1)), (250_000_000, moved(2)), (500_000_000, moved(3))]);
-        let about = (netsplit_protocols::ALL[0].about)();
         assert_eq!(
-            step_markers(&scenario, &about, &[]),
+            crate::Session::new(scenario).expect("valid").marks(),
             [StepMarker { at: Time(500_000_000), text: "moved n3".to_owned() }]
         );
     }

@@ -8,6 +8,7 @@ pub(crate) mod texts;
 pub mod units;
 mod values;
 
+pub use netsplit_protocols::wording;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, Query, QueryId};
@@ -17,6 +18,7 @@ use netsplit_sim::trace::{DropCause, Event, EventKind, REQUEST, RESPONSE, Trace}
 
 pub use crate::model::names::Names;
 pub use step::{Phrasing, step};
+pub(crate) use step::{Skipped, skipped_step, with_leader};
 use values::list;
 pub use values::{key, stored_value, value, values};
 
@@ -25,19 +27,19 @@ pub fn clock(ahead_ns: i64, drift_ppm: i32) -> String {
     let mut words = Vec::new();
     if ahead_ns != 0 {
         let size = units::ms(ahead_ns.unsigned_abs() as f64 / 1e6);
-        words.push(if ahead_ns > 0 { texts::on_time(size) } else { texts::behind_time(size) });
+        words.push(if ahead_ns > 0 { texts::ahead(size) } else { texts::behind(size) });
     }
     if drift_ppm != 0 {
         let size = units::grouped(f64::from(drift_ppm.unsigned_abs()));
         words.push(if drift_ppm > 0 { texts::fast(size) } else { texts::slow(size) });
     }
-    if words.is_empty() { texts::RIGHT.to_owned() } else { list(words) }
+    if words.is_empty() { texts::CORRECT.to_owned() } else { list(words) }
 }
 
 pub fn message_kind(label: u8, about: &About) -> &'static str {
     match label {
         REQUEST => texts::REQUEST,
-        RESPONSE => texts::ANSWER,
+        RESPONSE => texts::RESPONSE,
         kind => about.messages.get(usize::from(kind)).map_or(texts::MESSAGE, |kind| kind.name),
     }
 }
@@ -90,8 +92,8 @@ pub fn outcome(operation: &Operation, history: &History, names: &Names) -> Strin
             texts::swapped(client, k, operation.call.writes().map_or_else(String::new, value), took)
         }
         Outcome::NotSwapped => texts::not_swapped(client, k, took),
-        Outcome::Refused(why) => texts::refused(client, why, took),
-        Outcome::Unknown(why) => texts::unknown(client, asked, why, took),
+        Outcome::Refused(why) => texts::refused(client, wording::reason(why), took),
+        Outcome::Unknown(why) => texts::unknown(client, asked, wording::reason(why), took),
     }
 }
 
@@ -127,7 +129,7 @@ pub fn event(id: EventId, cluster: &Cluster, about: &About, names: &Names) -> St
 pub fn with_reason(mut event: String, id: EventId, cluster: &Cluster) -> String {
     for reason in cluster.reasons(id) {
         event.push_str(": ");
-        event.push_str(reason);
+        event.push_str(wording::reason(reason));
     }
     event
 }
@@ -135,8 +137,8 @@ pub fn with_reason(mut event: String, id: EventId, cluster: &Cluster) -> String 
 /// The consistency that a contract guarantees, in a few words.
 pub fn consistency(contract: &Contract) -> &'static str {
     match contract.consistency {
-        Consistency::None if contract.promises.is_empty() => texts::NO_PROMISE,
-        Consistency::None => texts::SOME_PROMISES,
+        Consistency::None if contract.promises.is_empty() => texts::NO_GUARANTEES,
+        Consistency::None => texts::SOME_GUARANTEES,
         model => model.name(),
     }
 }
@@ -157,11 +159,11 @@ pub fn leaderless(why: Leaderless, names: &Names) -> String {
         Leaderless::Election => texts::ELECTION.to_owned(),
         Leaderless::Next(node) => texts::takes_over(name(node)),
         Leaderless::Yields(node, to) => texts::yields(name(node), name(to)),
-        Leaderless::ByHand => texts::BY_HAND.to_owned(),
+        Leaderless::ByHand => texts::MANUAL_FAILOVER.to_owned(),
         Leaderless::Waits { leader, reached, needed } => {
             let reached = if reached == 0 { texts::NONE.to_owned() } else { texts::only(reached) };
             let needed = if needed == 1 { texts::A_BACKUP.to_owned() } else { texts::backups(needed) };
-            texts::finishes_no_write(name(leader), needed, reached)
+            texts::cant_commit(name(leader), needed, reached)
         }
         Leaderless::InDoubt { node, other: None, coordinator } => {
             texts::in_doubt(name(node), name(coordinator))
@@ -194,7 +196,7 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
                 DropCause::Loss => texts::NETWORK_DROPPED_IT,
                 DropCause::NodeDown => texts::RECEIVER_IS_DOWN,
                 DropCause::Busy => texts::RECEIVER_IS_BUSY,
-                DropCause::Hand => texts::DROPPED_BY_HAND,
+                DropCause::Hand => texts::DROPPED_MANUALLY,
             };
             let what = match trace.get(event.cause.index()).map(|sent| sent.kind) {
                 Some(EventKind::Sent { label, .. }) => kind(label),
@@ -233,11 +235,11 @@ fn bare_event(event: &Event, trace: &Trace, history: &History, about: &About, na
             texts::shows(names.node(node), shown)
         }
         EventKind::Noted { node, note } => {
-            let note = about.notes.get(usize::from(note)).map_or(texts::SOMETHING_HAPPENED, |note| note.name);
-            texts::noted(names.node(node), note)
+            let note = about.notes.get(usize::from(note)).map_or(texts::UNKNOWN_NOTE, |note| note.name);
+            texts::noted(names.node(node), wording::note(note))
         }
         EventKind::Held { message: held } => texts::on_hold(message(trace, held, about, names)),
-        EventKind::Released { message: held } => texts::let_go(message(trace, held, about, names)),
+        EventKind::Released { message: held } => texts::released(message(trace, held, about, names)),
         EventKind::Started { node } => texts::started(names.node(node)),
         EventKind::Acted { .. } => texts::ACTED.to_owned(),
     }

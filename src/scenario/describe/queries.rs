@@ -1,5 +1,6 @@
 //! Describes queries over several keys: how complete the response is, and whether two writes were atomic.
 
+use netsplit_protocols::wording;
 use netsplit_sim::history::{History, Many, Operation, Outcome, Query};
 use netsplit_sim::ids::Key;
 use netsplit_sim::protocol::About;
@@ -44,12 +45,12 @@ fn parts<'a>(query: &Query, history: &'a History) -> &'a [Operation] {
 
 /// Describes a query's outcome, in one or two sentences without the last full stop.
 pub fn outcome(query: &Query, history: &History, about: &About) -> String {
-    let Some(returned) = query.returned else { return texts::NO_ANSWER_YET.to_owned() };
+    let Some(returned) = query.returned else { return texts::NO_RESPONSE_YET.to_owned() };
     let took = units::span(returned.since(query.invoked));
     if about.transactions {
         match (parts(query, history).first().map(|part| part.outcome), query.many) {
-            (Some(Outcome::Refused(why)), _) => return texts::nothing_done(took, why),
-            (Some(Outcome::Unknown(why)), _) => return texts::all_or_nothing(took, why),
+            (Some(Outcome::Refused(why)), _) => return texts::nothing_done(took, wording::reason(why)),
+            (Some(Outcome::Unknown(why)), _) => return texts::all_or_nothing(took, wording::reason(why)),
             (_, Many::Pair { .. }) => return texts::written_together(took),
             _ => {}
         }
@@ -170,23 +171,20 @@ mod tests {
     fn an_answer_says_whether_it_is_exact_or_partial() {
         assert_eq!(request(Many::All), "read every key");
         let exact = told(Many::All, &[Outcome::Read(None), Outcome::Read(None)]);
-        assert_eq!(exact, ("exact", "exact: all 2 keys from 2 shards, after 4.20 ms".to_owned()));
+        assert_eq!(exact, ("exact", "complete: all 2 keys from 2 shards, after 4.20 ms".to_owned()));
         let scan = Many::Scan { from: Key(0), count: 3 };
         assert_eq!(request(scan), "scan k1 to k3");
         let (state, came) = told(scan, &[Outcome::Read(None), LATE, LATE]);
         assert_eq!(state, "partial");
-        assert_eq!(
-            came,
-            "partial: 2 of 3 keys did not answer before the deadline (2 shards asked), after 4.20 ms"
-        );
+        assert_eq!(came, "partial: 2 of 3 keys missed the deadline (2 shards asked), after 4.20 ms");
     }
 
     #[test]
     fn two_writes_are_said_to_be_two() {
         let pair = Many::Pair { first: Key(0), second: Key(1) };
-        assert!(told(pair, &[Outcome::Written, Outcome::Written]).1.contains("not atomic"));
+        assert!(told(pair, &[Outcome::Written, Outcome::Written]).1.contains("not atomically"));
         let one = told(pair, &[Outcome::Written, LATE]).1;
-        assert!(one.starts_with("only k1 was acknowledged") && one.contains("not atomic"), "{one}");
+        assert!(one.starts_with("only k1 was acknowledged") && one.contains("aren’t atomic"), "{one}");
         assert!(told(pair, &[LATE, LATE]).1.starts_with("neither write was acknowledged"));
     }
 
@@ -195,9 +193,9 @@ mod tests {
         let pair = Many::Pair { first: Key(0), second: Key(1) };
         let of = |outcome| told_by("two-phase-commit", pair, &[outcome; 2]).1;
         assert_eq!(of(Outcome::Written), "both written after 4.20 ms, in one transaction");
-        assert_eq!(of(Outcome::Refused("no vote")), "nothing was done, after 4.20 ms: no vote");
-        assert!(of(LATE).starts_with("all or nothing was done, and the client can’t know which"));
+        assert_eq!(of(Outcome::Refused("no vote")), "the transaction had no effect, after 4.20 ms: no vote");
+        assert!(of(LATE).starts_with("the client doesn’t know whether the transaction committed or aborted"));
         let read = told_by("two-phase-commit", Many::All, &[Outcome::Read(None); 2]).1;
-        assert!(read.starts_with("exact: all 2 keys"), "{read}");
+        assert!(read.starts_with("complete: all 2 keys"), "{read}");
     }
 }

@@ -80,7 +80,7 @@ pub fn grouped(value: f64) -> String {
     text
 }
 
-/// Never rounds up to 100 %: 0.9999 is `99.99 %`.
+/// Never rounds up to 100%: 0.9999 is `99.99%`.
 pub fn percent(share: f64) -> String {
     let value = share * 100.0;
     let text = if value == 0.0 || value == 100.0 {
@@ -194,10 +194,10 @@ mod tests {
 
     #[test]
     fn a_percentage_never_hides_a_failure() {
-        assert_eq!(percent(1.0), "100 %");
-        assert_eq!(percent(0.999_99), "99.99 %");
-        assert_eq!(percent(0.5), "50.0 %");
-        assert_eq!(percent(0.0), "0 %");
+        assert_eq!(percent(1.0), "100%");
+        assert_eq!(percent(0.999_99), "99.99%");
+        assert_eq!(percent(0.5), "50.0%");
+        assert_eq!(percent(0.0), "0%");
     }
 
     #[test]

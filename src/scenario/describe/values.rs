@@ -12,7 +12,7 @@ pub fn key(key: Key) -> String {
 /// A written value, such as `v7`. A value that a Byzantine node forged is shown without its number.
 pub fn value(value: Value) -> String {
     match value.0 as i64 {
-        _ if value.is_forged() => texts::A_LIE.to_owned(),
+        _ if value.is_forged() => texts::FORGED_VALUE.to_owned(),
         // Only a counter can be negative.
         below @ ..0 => format!("−{}", below.unsigned_abs()),
         number => format!("v{number}"),
@@ -40,7 +40,7 @@ pub fn values(values: &[Value]) -> String {
 /// `a`, `a and b`, `a, b and c`.
 pub(super) fn list(mut words: Vec<String>) -> String {
     match words.pop() {
-        None => texts::NOTHING_NEW.to_owned(),
+        None => texts::NO_CHANGE.to_owned(),
         Some(last) if words.is_empty() => last,
         Some(last) => texts::and(words.join(", "), last),
     }

@@ -3,6 +3,7 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::About;
 
+use crate::model::role::has_leader;
 use crate::model::{Parameters, ProtocolChoice, Scenario, Step, StepAction};
 
 impl Scenario {
@@ -10,7 +11,7 @@ impl Scenario {
     ///
     /// The new protocol starts with its own defaults, because the old parameters were chosen for the old one. Dropped are
     /// commands that it doesn't have, changes of the old parameters, and steps about single messages, whose numbers would
-    /// refer to different messages. For a protocol that can't be sharded, the sharding is dropped too.
+    /// refer to different messages. So are steps that name the leader, if it has none. For a protocol that can't be sharded, the sharding is dropped too.
     pub fn with_protocol(&self, id: &str) -> (Self, Vec<Step>) {
         let mut other = self.clone();
         if self.protocol.name == id {
@@ -26,7 +27,11 @@ impl Scenario {
         let mut dropped = Vec::new();
         other.script.clear();
         for step in &self.script {
-            let (keep, drop) = keep_or_drop(step, &about, is_sharded);
+            let (keep, drop) = if has_leader(entry) || step.action.roles().is_empty() {
+                keep_or_drop(step, &about, is_sharded)
+            } else {
+                (None, Some(step.action.clone()))
+            };
             let with = |action| Step { at: step.at, action };
             other.script.extend(keep.map(with));
             dropped.extend(drop.map(with));

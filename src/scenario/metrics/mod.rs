@@ -5,6 +5,7 @@
 
 pub(crate) mod attribution;
 pub mod availability;
+pub(crate) mod catalogue;
 mod charts;
 pub mod csv;
 pub mod distribution;

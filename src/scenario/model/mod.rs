@@ -9,6 +9,7 @@ pub mod limits;
 mod lock;
 pub mod names;
 mod partitioning;
+pub(crate) mod role;
 pub mod settings;
 mod sites;
 mod step;
@@ -26,6 +27,7 @@ pub use netsplit_sim::revision::Revision;
 pub use netsplit_sim::setup::{ClientSetup as Client, Home, NodeSetup as Node};
 pub use netsplit_sim::sites::{Coordinates, Site};
 pub use partitioning::{Block, Partitioning};
+pub use role::Role;
 pub use step::{Step, StepAction};
 
 /// The format version of files and links. Later builds still read it.

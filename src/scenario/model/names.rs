@@ -2,7 +2,7 @@
 
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId, SiteId};
 
-use crate::model::Scenario;
+use crate::model::{Role, Scenario};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
@@ -13,7 +13,9 @@ pub struct Names {
 
 impl Names {
     pub fn node(&self, node: NodeId) -> &str {
-        self.nodes.get(node.index()).map_or("?", String::as_str)
+        self.nodes
+            .get(node.index())
+            .map_or_else(|| Role::of(node.into()).map_or("?", Role::name), String::as_str)
     }
 
     pub fn client(&self, client: ClientId) -> &str {
@@ -62,6 +64,12 @@ impl Names {
     pub fn find(&self, name: &str) -> Option<Endpoint> {
         let node = self.nodes.iter().position(|n| n == name).map(|n| NodeId(n as u16).into());
         node.or_else(|| self.clients.iter().position(|c| c == name).map(|c| ClientId(c as u16).into()))
+    }
+
+    /// The role with this name, unless a node, a client or a site has the name.
+    pub fn find_role(&self, name: &str) -> Option<Role> {
+        let is_free = self.find(name).is_none() && self.find_site(name).is_none();
+        Role::ALL.into_iter().find(|role| is_free && role.name() == name)
     }
 
     pub fn find_site(&self, name: &str) -> Option<SiteId> {

@@ -4,6 +4,8 @@ pub(crate) mod texts;
 
 use std::fmt;
 
+use netsplit_sim::sorting::InOrder;
+
 /// A mistake in a file, a link, a scenario or a user's action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
@@ -48,6 +50,19 @@ pub fn did_you_mean<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) ->
     let nearest = names.into_iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));
     let nearest = nearest.filter(|name| likeness(name) > 0.8);
     nearest.map(|name| texts::did_you_mean(format_args!("{name:?}"))).unwrap_or_default()
+}
+
+/// Like [`did_you_mean`], with up to three names, the most similar first.
+pub fn did_you_mean_any<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String {
+    let likeness = |name: &str| strsim::jaro(word, name).max(if name.contains(word) { 0.81 } else { 0.0 });
+    let mut near: Vec<&str> = names.into_iter().filter(|name| likeness(name) > 0.8).collect();
+    near.put_in_order_by(|a, b| likeness(b).total_cmp(&likeness(a)));
+    let quoted: Vec<String> = near.iter().take(3).map(|name| format!("{name:?}")).collect();
+    if quoted.is_empty() {
+        String::new()
+    } else {
+        texts::did_you_mean(one_of(quoted.iter().map(String::as_str)))
+    }
 }
 
 /// `a`, `a or b`, `a, b or c`.

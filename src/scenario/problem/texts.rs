@@ -6,15 +6,15 @@ use netsplit_texts::texts;
 // Errors in one field.
 texts! {
     NOTHING = "nothing";
-    expected(what, found) = "expected {what} and found {found}";
+    expected(what, found) = "expected {what}, but found {found}";
     only_expected(what) = "expected {what}";
     missing(what) = "missing; expected {what}";
     unknown_field(more) = "unknown field{more}";
     no_such(word, more) = "there is no {word}{more}";
     did_you_mean(name) = "; did you mean {name}?";
     or_expected(names) = "; expected {names}";
-    said_already(name) = ": {name} says it already";
-    needs_unit(name, value) = "needs its unit, as in {name} = \"{value}ms\"";
+    said_already(name) = ", because {name} already sets it";
+    needs_unit(name, value) = "needs a unit, as in {name} = \"{value}ms\"";
     EMPTY_FILE = "This file is empty";
     ONLY_COMMENTS = "This file is empty, apart from comments";
     TOO_DEEP = "lists or tables are nested too deeply";
@@ -23,8 +23,8 @@ texts! {
     given_twice(name) = "{name} is given twice";
     named_twice(name) = "{name} is named twice";
     given_under_both(id) = "given twice, as {id} and as {id}_ms";
-    write_brackets(name) = "; where there can be several, write [[{name}]], in double brackets, above each";
-    there_can_be_several(name) = "there can be several: write [[{name}]], in double brackets, above each";
+    write_brackets(name) = "; for a list, write [[{name}]], in double brackets, above each item";
+    is_a_list(name) = "this is a list, so write [[{name}]], in double brackets, above each item";
     no_site_number(site) = "there is no site {site} in this scenario";
     not_in_scenario(endpoint) = "there is no {endpoint} in this scenario";
 }
@@ -33,10 +33,10 @@ texts! {
 texts! {
     A_TABLE = "a table";
     A_LIST = "a list";
-    A_LONG_TEXT = "a long text";
+    A_LONG_TEXT = "a long string";
     TOO_MANY_DIGITS = "a number with too many digits";
     A_DATE = "a date";
-    ANY_VALUE = "a table, a list, a number or a text";
+    ANY_VALUE = "a table, a list, a number or a string";
     TEXT_IN_QUOTES = "text in quotes";
     A_NUMBER = "a number";
     TRUE_OR_FALSE = "true or false";
@@ -47,23 +47,23 @@ texts! {
     A_PARAMETER = "a whole number, text in quotes, or milliseconds if the name has _ms";
     HASH = "16 hexadecimal digits";
     a_revision(newest) = "1 to {newest} (a higher revision needs a newer version of Netsplit)";
-    only_version(version) = "{version}, the only version that this build knows,";
+    only_version(version) = "{version} (the only version that this build supports)";
     at_most(most) = "at most {most}";
     at_least(least) = "at least {least}";
     at_most_characters(most) = "at most {most} characters";
     at_most_bytes(most) = "at most {most} bytes of text";
-    at_most_a_day(most) = "at most {most} milliseconds, a day";
+    at_most_a_day(most) = "at most {most} milliseconds (one day)";
     ms_between(least, most) = "from {least} to {most} milliseconds";
     number_between(least, most) = "a number from {least} to {most}";
     whole_between(least, most) = "a whole number from {least} to {most}";
     whole_between_in_cluster(least, most, nodes) = "a whole number from {least} to {most} in a cluster of {nodes}";
     parameter_ms_between(least, most) = "a time from {least} to {most} milliseconds, with _ms at the end of its name";
-    above_zero(most) = "more than 0 and at most {most} milliseconds,";
+    above_zero(most) = "more than 0 and at most {most} milliseconds";
     a_key(keys) = "a key from 1 to {keys}";
-    name_of(what, names) = "the name of a {what}, {names},";
-    a_protocol(names) = "a protocol, {names},";
-    a_scheme(names) = "a scheme, {names},";
-    a_command(protocol, names) = "a command of {protocol}, {names},";
+    name_of(what, names) = "the name of a {what} ({names})";
+    a_protocol(names) = "a protocol ({names})";
+    a_scheme(names) = "a sharding scheme ({names})";
+    a_command(protocol, names) = "a command of {protocol} ({names})";
     parameters(count) = "{count} parameters";
     NODE = "node";
     CLIENT = "client";
@@ -84,18 +84,19 @@ texts! {
     PROTOCOL_NAME = "the name of a protocol";
     SCHEME_NAME = "the name of a scheme";
     COMMAND_NAME = "the name of a command";
-    CAPTION = "a caption that says what there is to see";
+    CAPTION = "a caption";
     FIRST_KEY = "the block's first key (1 or more)";
-    ZIPF_OR_KEYS = "either zipf or keys, not both,";
+    ZIPF_OR_KEYS = "either zipf or keys (not both)";
     A_KEY = "a key (1 or more)";
     A_MESSAGE = "the number of a message (0 or more)";
     SLOWNESS = "how many times slower the node gets (1 for normal speed)";
+    DISK_DELAY = "how many milliseconds longer each disk flush takes (0 for normal speed)";
     AMOUNT = "a whole number (negative to subtract)";
     ELEMENT = "the element to remove (a whole number)";
     KEY_COUNT = "how many keys (1 or more)";
     PACE_TABLE = "a table with a kind";
     PARAMETER_TABLE = "a table of parameters";
-    a_good_name(most) = "a name of at most {most} letters, digits and hyphens that starts with a letter,";
+    a_good_name(most) = "a name that starts with a letter and has at most {most} letters, digits and hyphens";
     A_BANDWIDTH = "0 for no limit, or from 0.001 to 1000000 megabits per second";
 }
 
@@ -113,18 +114,28 @@ texts! {
     BOOKMARK_ORDER = "earlier than the bookmark above it; put the bookmarks in order of time";
     a_weight(kinds) = "expected a weight above 0 for {kinds}";
     no_such_parameter(owner, names) = "{owner} has no such parameter; expected {names}";
-    no_commands(protocol, found) = "{protocol} has no commands, but found {found}";
+    no_commands(protocol, found) = "{protocol} has no commands, so {found} can't be used";
     no_command(protocol, number) = "{protocol} has no command {number}";
     needs_target(command) = "missing; {command} needs the name of a node";
-    no_target(command) = "unknown field; {command} involves no other node";
+    no_target(command) = "unknown field; {command} takes no target";
     in_two_groups(endpoint) = "{endpoint} is in two groups";
-    SAYS_EVERYTHING = "this action sets everything, but a step may set only what changes";
-    value_is_taken(other, value) = "script[{other}] already writes {value}; leave the value out, and the step gets one of its own";
+    SETS_EVERYTHING = "this action sets every value, but a step may contain only the values that change";
+    value_is_taken(other, value) = "script[{other}] already writes {value}; leave the value out to get a unique one";
+}
+
+// Roles.
+texts! {
+    has_no_leader(protocol) = "{protocol} has no leader, so this step has to name a node";
+    LEADER_PER_SHARD = "a sharded cluster has no single leader, so this step has to name a node";
+    MEANS_OLD_LEADER = "\"leader\" is the node that leads at the time of this step. For the node that an earlier step crashed or paused, write \"old-leader\"";
+    role_outside_script(role) = "only a script step can name \"{role}\"; expected the name of a node";
+    role_is_a_name(role) = "this step needs \"{role}\" as a role, so no node, client or site can have that name";
+    NOT_A_STEP = "a script can't contain this action";
 }
 
 // Sites.
 texts! {
-    everybody_has_a_site(names) = "missing; this scenario has sites, so every node and client needs one of them: {names}";
+    needs_a_site(names) = "missing; this scenario has sites, so every node and client needs one of them: {names}";
     NO_SITES = "this scenario has no sites: describe them in [[sites]], each with its name, latitude and longitude";
     SITE_IS_REGION = "the region of a node is its site, so leave this out";
 }
@@ -133,41 +144,41 @@ texts! {
 texts! {
     needs_sharding(what) = "{what} need sharded data: give the scenario a [partitioning]";
     QUERY_WEIGHTS = "scan, query_all and pair";
-    QUERIES = "operations over several keys";
+    QUERIES = "operations on several keys";
     RESHARDING = "changes to which nodes hold the data";
     PARAMETERS = "these parameters";
-    CANT_SHARD = "this protocol can't be sharded here";
-    SPLITS_ITSELF = "this protocol splits the keys by itself";
-    SPARE_NEEDS_SHARDING = "a node can stand by only where the data is sharded: give the scenario a [partitioning]";
-    FIRST_IS_NO_SPARE = "the first node keeps the shard map, so it can't be a standby";
-    keeps_shard_map(node) = "{node} keeps the shard map, so it can't leave";
+    CANT_SHARD = "this protocol doesn't support sharding";
+    SPLITS_ITSELF = "this protocol shards the keys itself";
+    SPARE_NEEDS_SHARDING = "a standby node needs sharded data: give the scenario a [partitioning]";
+    FIRST_IS_NO_SPARE = "the first node stores the shard map, so it can't be a standby";
+    keeps_shard_map(node) = "{node} stores the shard map, so it can't leave";
     no_blocks(scheme) = "{scheme} does not keep keys in order, so it has no blocks";
     FIRST_BLOCK = "the first block has to begin at key 1";
     BLOCK_ORDER = "expected a key that comes after that of the block above";
-    SPARE_HOLDS_NOTHING = "a node that is standing by holds no data";
+    SPARE_HOLDS_NOTHING = "a standby node can't hold data";
     TWO_KEYS = "a pair needs two different keys";
     AN_OWNER = "expected the name of at least one node";
-    SAME_FOR_ALL_NODES = "the sharding is the same for all nodes; don't name one";
+    SAME_FOR_ALL_NODES = "sharding settings apply to all nodes, so leave out the node";
     no_sharding_parameter(id) = "the sharding has no parameter {id}";
 }
 
 // Exceeded limits.
 texts! {
-    RECORD_IS_FULL = "the record of this run is full; go back or start over";
+    RECORD_IS_FULL = "this run has reached its event limit; rewind it or start again";
     script_is_full(most) = "the script is full: it has {most} steps";
-    too_many_faults(most, present, more) = "expected at most {most} steps; there are {present}, and the plan adds {more}: choose fewer kinds of faults, rarer ones or a shorter time";
+    too_many_faults(most, present, more) = "a script can have at most {most} steps, but it has {present} and these faults add {more}; choose fewer kinds of fault, a lower rate or a shorter time";
     long_caption(most, found) = "a caption can have at most {most} characters, and this one has {found}";
     too_many_bookmarks(most) = "a run can have at most {most} bookmarks";
 }
 
 // Links.
 texts! {
-    run_is_too_long(what) = "this run is too long for a link ({what}); share it as a file, or start the script anew from here";
+    run_is_too_long(what) = "this run is too long for a link ({what}); share it as a file, or shorten its script";
     MORE_THAN_1_MIB = "more than 1 MiB of text";
     MORE_THAN_64_KIB = "more than 65536 characters";
     link_is_too_long(most, found) = "this link is too long: it has {found} characters, and at most {most} are allowed";
-    NO_RUN = "no run in this link: it should end with a digit, a point and a string of letters";
-    newer_link(version) = "this link is version {version}, but this build only knows versions 1 to 3; a newer page may open it";
+    NO_RUN = "this link contains no run: it should end with a digit, a dot and a string of letters";
+    newer_link(version) = "this link is version {version}, but this build supports only versions 1 to 3; a newer Netsplit may open it";
     wrong_character(place, character) = "character {place} of this link is {character}, which a link can’t contain";
     CUT_SHORT = "this link is incomplete";
     DAMAGED = "this link is damaged: one or more characters differ, or its end is missing";
@@ -178,18 +189,18 @@ texts! {
 
 // Conditions and templates.
 texts! {
-    not_in_formula(text) = "{text} means nothing in a formula: expected numbers and x";
-    not_in_condition(text) = "{text} means nothing in a condition";
+    not_in_formula(text) = "{text} isn't allowed in a formula: expected numbers and x";
+    not_in_condition(text) = "{text} isn't allowed in a condition";
     no_number(text) = "{text} is not a number";
-    no_measure(text) = "{text} is not a measure: expected NAME, or NAME@BEAT for its value at a beat";
+    no_measure(text) = "{text} is not a metric: expected NAME, or NAME@BEAT for its value at a beat";
     ONE_BEHIND_NOT = "expected one comparison after “not”";
     at_the_end(what) = "expected {what} at the end";
     THE_END = "the end";
     A_BRACKET = "a )";
-    A_MEASURE = "a measure or a number";
+    A_MEASURE = "a metric or a number";
     A_TOLERANCE = "a number as the tolerance";
     ONLY_EQUAL = "a tolerance can only be used with =";
     OPEN_BRACE = "a { has no }";
     UNIT_OF_SUM = "a sum needs a unit: {a / b as times}";
-    A_UNIT = "ms, percent, count, times, km, plain or kept,";
+    A_UNIT = "ms, percent, count, times, km, plain or kept";
 }

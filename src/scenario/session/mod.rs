@@ -8,6 +8,7 @@ pub mod code_trace;
 mod excess_faults;
 mod guarantees;
 pub(crate) mod quiescence;
+mod roles;
 pub mod runner;
 mod saved;
 mod sharding;
@@ -34,6 +35,7 @@ use netsplit_sim::trace::{EventKind, Trace};
 
 use crate::build::{Built, build, build_with};
 use crate::edit::random_faults;
+use crate::metrics::catalogue::catalogue;
 use crate::metrics::load::Load;
 use crate::metrics::lost_writes::{LossGroup, LostWrites};
 use crate::metrics::meters::{self, Reading, Request, Window};
@@ -418,6 +420,11 @@ impl Session {
         &self.measured.metrics
     }
 
+    /// Every metric that this scenario can produce at any time, without values. It plays nothing.
+    pub fn possible_metrics(&self) -> Vec<Metric> {
+        catalogue(&self.runner.scenario, &self.runner.built, self.sharding())
+    }
+
     /// The requests that overlap a window. This is much cheaper than [`Session::metrics`].
     pub fn requests(&mut self, window: Window) -> Vec<Request> {
         self.measured.metrics.observe(&self.runner.cluster, &self.runner.built.script);
@@ -577,8 +584,13 @@ impl Session {
                 self.about = self.runner.cluster.about();
             }
             Affects::From(step, at) => {
-                // Up to that step the old and the new script are the same.
+                // Up to that step the old and the new script are the same, but only the old one has its roles resolved.
                 let applied = old.script.partition_point(|timed| timed.step < step);
+                let new = &mut self.runner.built.script;
+                new.splice(
+                    ..new.partition_point(|timed| timed.step < step),
+                    old.script.into_iter().take(applied),
+                );
                 if self.runner.applied > applied || self.now() > at {
                     self.rewind(at, applied);
                 }

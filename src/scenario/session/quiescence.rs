@@ -26,7 +26,7 @@ pub(crate) fn is_quiescent(about: &About, frame: &Frame, trace: &[Event]) -> boo
     });
     let members = || frame.nodes.iter().filter(|node| inside(node.id));
     let up = members().all(|node| node.status == Status::Up && node.queue == 0);
-    let honest = members().all(|node| node.lie.is_none() && node.slow == 1);
+    let honest = members().all(|node| node.lie.is_none() && node.slow == 1 && node.disk_delay == Span::ZERO);
     let idle = frame.clients.iter().all(|client| client.pending == 0);
     // A message on hold is a fault that has not ended.
     let quiet =

@@ -17,6 +17,7 @@ use crate::metrics::sharding::BeforeChange;
 use crate::model::limits;
 use crate::model::{Step, StepAction};
 use crate::problem::texts;
+use crate::session::roles::Resolved;
 use crate::{Problem, Scenario};
 
 pub struct Runner {
@@ -29,6 +30,8 @@ pub struct Runner {
     pub(crate) script_state: ScriptState,
     /// The state before each change of the sharding, and how many actions were applied by then.
     pub(crate) resharded: Vec<(usize, BeforeChange)>,
+    /// The applied steps that name a role, in order.
+    pub(crate) resolved: Vec<Resolved>,
 }
 
 /// A state of a [`Runner`] to go back to.
@@ -48,7 +51,15 @@ impl Runner {
     /// Begins a scenario that is already built.
     pub(crate) fn of(scenario: Scenario, built: Built) -> Self {
         let (cluster, script_state) = (built.new_cluster(), ScriptState::of(&scenario, &built));
-        Self { scenario, built, cluster, applied: 0, script_state, resharded: Vec::new() }
+        Self {
+            scenario,
+            built,
+            cluster,
+            applied: 0,
+            script_state,
+            resharded: Vec::new(),
+            resolved: Vec::new(),
+        }
     }
 
     pub(crate) fn restart(&mut self) {
@@ -56,6 +67,7 @@ impl Runner {
         self.applied = 0;
         self.script_state = ScriptState::of(&self.scenario, &self.built);
         self.resharded.clear();
+        self.resolved.clear();
     }
 
     /// The scenario, with all actions so far in its script.
@@ -104,6 +116,7 @@ impl Runner {
     }
 
     pub(crate) fn apply_next(&mut self) {
+        self.resolve_next();
         let Some(timed) = self.built.script.get(self.applied) else { return };
         if let Action::Reshape(change) = &timed.action {
             let mut frame = Frame::default();
@@ -172,5 +185,6 @@ impl Runner {
         self.applied = moment.applied;
         self.script_state.clone_from(&moment.script_state);
         self.resharded.retain(|(index, _)| *index < moment.applied);
+        self.resolved.retain(|resolved| resolved.applied < moment.applied);
     }
 }

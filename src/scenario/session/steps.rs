@@ -39,11 +39,27 @@ impl Session {
     /// Describes a step of the script, such as `cut n1–n2`.
     pub fn describe_step(&self, step: usize) -> String {
         let Some(done) = self.runner.scenario.script.get(step) else { return String::new() };
-        let phrasing = Phrasing::of_played(self.no_op_steps().all(|no_op| no_op != step));
-        describe::step(&self.runner.built.names, &self.about, &done.action, phrasing)
+        self.describe_played(step, &done.action, self.no_op_steps().all(|no_op| no_op != step))
+    }
+
+    fn describe_played(&self, step: usize, action: &StepAction, had_effect: bool) -> String {
+        let (names, phrasing) = (self.names(), Phrasing::of_played(had_effect));
+        let Some(resolved) = self.runner.resolved.iter().find(|resolved| resolved.step == step) else {
+            return describe::step(names, &self.about, action, phrasing);
+        };
+        match resolved.skipped {
+            Some(why) => describe::skipped_step(names, self.scenario(), &self.about, action, why),
+            None => {
+                let names = describe::with_leader(names, resolved.leader);
+                describe::step(&names, &self.about, &resolved.played(action), phrasing)
+            }
+        }
     }
 
     pub fn marks(&self) -> Vec<StepMarker> {
-        fault_spans::step_markers(&self.runner.scenario, &self.about, &self.no_op_steps().collect::<Vec<_>>())
+        let no_ops: Vec<usize> = self.no_op_steps().collect();
+        let describe =
+            |step, action: &StepAction| self.describe_played(step, action, !no_ops.contains(&step));
+        fault_spans::step_markers(&self.runner.scenario.script, &describe)
     }
 }

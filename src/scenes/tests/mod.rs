@@ -469,10 +469,10 @@ fn a_mistake_is_told_with_its_line() {
     };
     assert_eq!(told(good), Vec::<String>::new());
     for (from, to, expected) in [
-        ("at = \"london\"", "at = \"paris\"", "line 7: people[1].at: expected london and found \"paris\""),
+        ("at = \"london\"", "at = \"paris\"", "line 7: people[1].at: expected london, but found \"paris\""),
         ("ada.bought", "bo.bought", "line 9: beats[1].until: expected"),
         ("until", "untill", "line 9: beats[1].untill: unknown field; did you mean \"until\"?"),
-        ("\"quorum\"", "\"paxos\"", "line 3: run.protocol.name: expected a protocol, quorum, "),
+        ("\"quorum\"", "\"paxos\"", "line 3: run.protocol.name: expected a protocol (quorum, "),
     ] {
         let problems = told(&good.replace(from, to));
         assert!(problems.iter().any(|problem| problem.starts_with(expected)), "{problems:?}");

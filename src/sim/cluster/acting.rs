@@ -6,6 +6,7 @@ use super::Cluster;
 use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
+use crate::activity::What;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
 use crate::ledger::How;
 use crate::node::{Clock, Work};
@@ -59,6 +60,7 @@ impl Cluster {
             Action::Pause(node) => self.pause(*node),
             Action::Resume(node) => self.resume(*node),
             Action::Slow(node, times) => self.state.nodes[node.index()].slow = (*times).max(1),
+            Action::SlowDisk(node, delay) => self.slow_disk(*node, *delay),
             Action::SetClock(node, ahead_ns, drift_ppm) => {
                 let clock = Clock { since: self.state.now, ahead_ns: *ahead_ns, drift_ppm: *drift_ppm };
                 self.state.nodes[node.index()].clock = clock;
@@ -91,7 +93,7 @@ impl Cluster {
                     self.serve(*id);
                 } else {
                     self.idle.push(cause);
-                    self.reasons.push((cause, "the node is down and does nothing"));
+                    self.reasons.push((cause, "the node is down"));
                 }
             }
             Action::Move(endpoint, position) => self.state.network.move_to(*endpoint, *position),
@@ -123,6 +125,7 @@ impl Cluster {
                 self.schedule_first_tick(*id);
             }
             Action::Configure(node, parameters) => self.configure(*node, parameters, cause),
+            Action::Skip => {}
         }
     }
 
@@ -147,8 +150,18 @@ impl Cluster {
             Action::ReleaseMessage(message) => flying(message, |flight| flight.held.is_some()),
             Action::Site(_, Together::Move(_)) => true,
             Action::Site(site, what) => self.one_by_one(site, what).iter().any(|each| self.finds(each)),
+            Action::Skip => false,
             _ => true,
         }
+    }
+
+    fn slow_disk(&mut self, id: NodeId, delay: Span) {
+        let node = &mut self.state.nodes[id.index()];
+        // The record of its work may begin only now, and must include the messages that a pause has left waiting.
+        let waiting = node.line.iter().filter(|work| matches!(work, Work::Message { .. }));
+        let unrecorded = if node.takes_time() { 0 } else { waiting.count() };
+        node.disk_delay = Some(delay);
+        (0..unrecorded).for_each(|_| self.note(id, What::Came));
     }
 
     fn one_by_one(&self, site: SiteId, what: Together) -> Vec<Action> {

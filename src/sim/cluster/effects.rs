@@ -24,7 +24,7 @@ impl Cluster {
         }
         if take(&mut self.effects.synced) {
             let node = &mut self.state.nodes[id.index()];
-            if node.setup.fsync > Span::ZERO {
+            if node.fsync() > Span::ZERO {
                 node.held = Some((cause, Box::new(take(&mut self.effects))));
                 return self.flush(id);
             }

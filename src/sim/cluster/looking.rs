@@ -73,6 +73,7 @@ impl State {
                 clock_ahead_ns: node.clock.ahead(self.now),
                 clock_drift_ppm: node.clock.drift_ppm,
                 slow: node.slow,
+                disk_delay: node.disk_delay.unwrap_or_default(),
                 lie: node.lie,
                 queue: node.line.len(),
                 utilisation: if self.now == Time::ZERO {

@@ -20,8 +20,12 @@ fn ungraded_submissions_are_listed_and_survive_a_reload() {
         lab.open_file("class.csv", Ok(export.clone()));
     });
     let ungraded = lab.assignments.ungraded().to_vec();
-    let begins =
-        ["essay.txt: No answers", "scan.pdf is", "class.csv: line 3 has no token", "class.csv: Mina’s token"];
+    let begins = [
+        "essay.txt: No submissions",
+        "scan.pdf is",
+        "class.csv: line 3 has no token",
+        "class.csv: Mina’s token",
+    ];
     assert!(
         ungraded.len() == 4 && ungraded.iter().zip(begins).all(|(why, begin)| why.starts_with(begin)),
         "{ungraded:?}"

@@ -229,7 +229,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let (all, words) = ask(&mut lab, "query-all");
     assert_eq!(all, exact(60, 4), "{words}");
     assert!(
-        words.contains("read every key") && words.contains("exact: all 60 keys from 4 shards"),
+        words.contains("read every key") && words.contains("complete: all 60 keys from 4 shards"),
         "{words}"
     );
     let from = first.min(50);
@@ -240,7 +240,7 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     assert!(words.contains(&format!("scan k{} to k{}", from + 1, from + 10)), "{words}");
     let (pair, words) = ask(&mut lab, "pair");
     assert_eq!(pair, exact(2, 2), "{words}");
-    assert!(words.contains("both were written") && words.contains("not atomic"), "{words}");
+    assert!(words.contains("both were written") && words.contains("not atomically"), "{words}");
 
     lab.act_by_menu(Action::Crash(NodeId(1)));
     let partial = |done, parts| ("partial".to_owned(), done, parts);
@@ -248,13 +248,13 @@ fn queries_over_many_keys_are_exact_and_partial_while_a_node_is_down() {
     let on_n2 = |keys: &[String]| keys.iter().filter(|node| *node == "n2").count() as u32;
     let (all, words) = ask(&mut lab, "query-all");
     assert_eq!(came(all), partial(60 - on_n2(&held), 60), "{words}");
-    assert!(words.contains(&format!("{} of 60 keys did not answer", on_n2(&held))), "{words}");
+    assert!(words.contains(&format!("{} of 60 keys missed the deadline", on_n2(&held))), "{words}");
     let (scan, words) = ask(&mut lab, "scan");
     assert_eq!(came(scan), partial(10 - on_n2(scanned), 10), "{words}");
     let (pair, words) = ask(&mut lab, "pair");
     assert_eq!(came(pair), partial(1, 2), "{words}");
     assert!(
-        words.contains(&format!("only k{} was acknowledged", second + 1)) && words.contains("not atomic"),
+        words.contains(&format!("only k{} was acknowledged", second + 1)) && words.contains("aren’t atomic"),
         "{words}"
     );
 }
@@ -284,7 +284,7 @@ fn a_change_that_the_cluster_refuses_says_why() {
     });
     play_until(&mut lab, "it is refused", |lab| html(lab, "split").contains("data-refused="));
     let split = html(&mut lab, "split");
-    let refusal = "n1 refused this change: there would be fewer nodes than copies";
+    let refusal = "n1 refused this change: there would be fewer nodes than replicas";
     assert!(tags(&split, "data-refused=")[0].contains(refusal), "{split}");
     assert!(html(&mut lab, "notices").contains("n1 refused"));
     assert_eq!(zones(&split)[0].len(), 3);

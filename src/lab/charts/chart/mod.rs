@@ -142,7 +142,7 @@ impl Cell {
             Self::Number(None) => units::NO_SAMPLE.to_owned(),
             Self::Number(Some(value)) if unit == "share" => units::percent(*value),
             Self::Number(Some(value)) if matches!(unit, "per hour" | "per million") => units::price(*value),
-            Self::Number(Some(value)) if unit == "%" => units::percent(value / 100.0).replace(" %", ""),
+            Self::Number(Some(value)) if unit == "%" => units::percent(value / 100.0).replace('%', ""),
             Self::Number(Some(value)) if COUNTS.contains(&unit) && *value == libm::trunc(*value) => {
                 units::grouped(*value)
             }

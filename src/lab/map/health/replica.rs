@@ -150,8 +150,8 @@ impl<'a> Lag<'a> {
     pub(super) fn new(run: &'a Run, writes: &'a Writes, divergence: &'a Divergence) -> Self {
         let (now, protocol) = (run.session.now(), run.session.about().id);
         let is_leaderless = matches!(protocol, "quorum" | "gossip") && !run.session.is_sharded();
-        let cuts =
-            (is_leaderless && run.cut_links().next().is_some()).then(|| fault_spans(run.session.scenario()));
+        let cuts = (is_leaderless && run.cut_links().next().is_some())
+            .then(|| fault_spans(&run.session.played_scenario()));
         let cuts = cuts.iter().flatten().filter(|band| band.category == FaultCategory::Cut && now <= band.to);
         Self {
             run,

@@ -3,12 +3,16 @@
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::time::Span;
 
 use super::model::{Command, Item, Menu};
 use super::texts;
 use crate::map::Map;
 use crate::setup::controls::{self, AppliesFrom, Form, list};
 use crate::{describe, units};
+
+/// How much longer each flush takes when the menu slows a disk.
+const DISK_DELAY: Span = Span::from_ms(50);
 
 impl Map<'_> {
     pub(super) fn node_menu(&self, id: NodeId) -> Option<Menu> {
@@ -87,6 +91,13 @@ impl Map<'_> {
             speed.item("normal-speed", texts::NORMAL_SPEED, texts::NORMAL_SPEED_HINT, Action::Slow(id, 1));
         } else {
             speed.item("slow", texts::SLOW, texts::SLOW_HINT, Action::Slow(id, 10));
+        }
+        if node.disk_delay > Span::ZERO {
+            let hint = texts::restore_disk_hint(units::span(node.disk_delay));
+            speed.item("normal-disk", texts::RESTORE_DISK, hint, Action::SlowDisk(id, Span::ZERO));
+        } else {
+            let hint = texts::slow_disk_hint(units::span(DISK_DELAY));
+            speed.item("slow-disk", texts::SLOW_DISK, hint, Action::SlowDisk(id, DISK_DELAY));
         }
         let (ahead_ns, drift_ppm) = (node.clock_ahead_ns, node.clock_drift_ppm);
         let clock = now(&|form| controls::clock(&mut ahead_ns.clone(), &mut drift_ppm.clone(), form));

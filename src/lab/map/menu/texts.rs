@@ -149,3 +149,11 @@ texts! {
     not_atomic(first, second) = "{first} and {second}, not atomic";
     WRITE_TWO = "Write two keys";
 }
+
+// A slow disk.
+texts! {
+    SLOW_DISK = "Slow down the disk only";
+    slow_disk_hint(delay) = "adds {delay} to each flush";
+    RESTORE_DISK = "Restore disk speed";
+    restore_disk_hint(delay) = "each flush now takes {delay} longer";
+}

@@ -164,7 +164,7 @@ impl<'a> Marks<'a> {
         let traits = [
             if has_role { node.replica.role } else { "" },
             if node.lie.is_some() { texts::LIES } else { "" },
-            if node.slow > 1 { texts::SLOW } else { "" },
+            if node.slow > 1 || node.disk_delay.0 > 0 { texts::SLOW } else { "" },
         ];
         let badge = joined(&traits, " · ");
         // A crashed node may still have this on its disk, but it isn't leading.

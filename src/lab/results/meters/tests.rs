@@ -2,10 +2,13 @@
 
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::ParameterValue::Count as Setting;
+use netsplit_scenario::model::{Role, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::sites::Together;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
 
 use super::numbers::Number;
 use super::*;
@@ -237,6 +240,26 @@ fn many_clients_are_grouped_by_site_and_elections_are_flagged() {
     let names: Vec<&str> = view.meters[2].strip.labels.iter().map(|label| label.name.as_str()).collect();
     assert_eq!(names, ["Ashburn", "London", "Tokyo"]);
     assert!(view.flags.iter().any(|flag| flag.is_election && flag.title.starts_with("Election: ")));
+}
+
+#[test]
+fn a_step_that_names_the_leader_is_shown_with_its_node() {
+    let mut scenario = three_cities("primary-backup", &[]);
+    let action = StepAction::Do(Action::Crash(Role::Leader.id()));
+    scenario.script =
+        [6_000, 7_500].map(|ms| Step { at: Time(ms * 1_000_000), action: action.clone() }).into();
+    let mut lab = playing(scenario);
+    let titles: Vec<String> = lab.meters_view().flags.into_iter().map(|flag| flag.title).collect();
+    assert_eq!(titles, ["Skipped step", "Crash Ashburn"]);
+    lab.act_by_menu(Action::Pause(NodeId(1)));
+    lab.undo();
+    settle(&mut lab);
+    let run = lab.run(Side::A);
+    assert_eq!(run.bands().into_iter().map(|band| band.text).collect::<Vec<_>>(), ["n1 down"]);
+    let events = run.session.cluster().trace().numbered(0);
+    let mut steps = events.filter(|(_, event)| matches!(event.kind, EventKind::Acted { .. }));
+    let first = run.describe_event(steps.next().expect("it was applied").0);
+    assert!(first.contains("crashed leader n1"), "{first}");
 }
 
 #[test]

@@ -132,7 +132,8 @@ fn flag(axis: Window, at: Time, title: String, is_election: bool) -> Flag {
 }
 
 pub(super) fn gesture_flags(run: &Run, axis: Window) -> Vec<Flag> {
-    let (script, now) = (&run.session.scenario().script, run.session.now());
+    let played = run.session.played_scenario();
+    let (script, now) = (&played.script, run.session.now());
     let past = script[..script.partition_point(|step| step.at <= now)].iter().rev();
     let mut flags: Vec<Flag> = Vec::new();
     for step in past.take_while(|step| step.at >= axis.from).filter(|step| is_change(&step.action)) {

@@ -41,7 +41,7 @@ pub(crate) struct Faults<'a> {
 
 impl<'a> Faults<'a> {
     pub(crate) fn during(run: &'a Run, from: Time, to: Time) -> Self {
-        let mut bands = fault_spans(run.session.scenario());
+        let mut bands = fault_spans(&run.session.played_scenario());
         bands.retain(|band| band.from <= to && band.to > from);
         Self { run, from, to, bands }
     }
@@ -73,6 +73,7 @@ impl<'a> Faults<'a> {
             fault_spans::Fault::Down => texts::is_down(node),
             fault_spans::Fault::Paused => texts::is_paused(node),
             fault_spans::Fault::Slow => texts::is_slow(node),
+            fault_spans::Fault::SlowDisk => texts::has_slow_disk(node),
             fault_spans::Fault::Clock => texts::has_wrong_clock(node),
             fault_spans::Fault::Lies => texts::is_byzantine(node),
             fault_spans::Fault::Loss => texts::DROPS_MESSAGES.to_owned(),
@@ -84,7 +85,8 @@ impl<'a> Faults<'a> {
 
     fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let (mut since, mut until) = (None, Time::MAX);
-        for step in self.run.session.scenario().script.iter().filter(|_| a != b) {
+        let played = self.run.session.played_scenario();
+        for step in played.script.iter().filter(|_| a != b) {
             match (self.cuts(&step.action, a, b), since) {
                 (Some(true), None) if step.at <= self.to => since = Some(step),
                 (Some(false), Some(_)) if step.at <= self.from => since = None,

@@ -26,6 +26,7 @@ texts! {
     is_down(node) = "{node} is down";
     is_paused(node) = "{node} is paused";
     is_slow(node) = "{node} is slow";
+    has_slow_disk(node) = "{node}’s disk is slow";
     has_wrong_clock(node) = "{node}’s clock is wrong";
     is_byzantine(node) = "{node} is Byzantine";
     DROPS_MESSAGES = "Messages are being dropped";

@@ -157,6 +157,22 @@ fn a_node_loses_its_disk_and_comes_back_with_nothing() {
 }
 
 #[test]
+fn a_disk_is_slowed_and_restored_from_the_menu() {
+    let mut lab = lab();
+    let state = |lab: &Lab| {
+        let node = &lab.run(Side::A).frame.nodes[1];
+        (node.disk_delay.as_ms(), node.slow)
+    };
+    lab.open_menu(Target::Endpoint(n(2)));
+    press_item(&mut lab, "slow-disk", 0);
+    assert_eq!(state(&lab), (50.0, 1));
+    assert_eq!(lab.run(Side::A).bands()[0].text, "n2 slow disk");
+    lab.open_menu(Target::Endpoint(n(2)));
+    press_item(&mut lab, "normal-disk", 0);
+    assert_eq!(state(&lab), (0.0, 1));
+}
+
+#[test]
 fn a_nodes_clock_speed_and_byzantine_faults_are_set_from_its_menu() {
     let mut lab = lab();
     let mut set = |control: &str, value: f64| {

@@ -290,7 +290,7 @@ fn a_query_is_asked_and_told_in_words() {
     };
     let (state, parts, done, came) = last(&lab, "query-all");
     assert_eq!((state, parts, done), ("exact", 100, 100));
-    assert!(came.starts_with("exact: all 100 keys from 4 shards"), "{came}");
+    assert!(came.starts_with("complete: all 100 keys from 4 shards"), "{came}");
     lab.open_menu(Target::Endpoint(c(1)));
     press_item(&mut lab, "pair", 0);
     play(&mut lab, 900);

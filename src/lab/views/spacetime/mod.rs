@@ -50,7 +50,7 @@ pub struct SpaceTime {
     unfolded: bool,
     hidden: BTreeSet<u8>,
     faults: Vec<EndpointFault>,
-    faults_of: Option<usize>,
+    faults_of: Option<[usize; 2]>,
     /// The past and future of the selection: one for an event, two for an operation that has returned.
     causality: Vec<Causality>,
     revealed: Option<Selected>,
@@ -91,9 +91,10 @@ impl SpaceTime {
         if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
             self.causality.clear();
         }
-        if self.faults_of != Some(scenario.script.len()) {
-            self.faults = bands::faults(scenario);
-            self.faults_of = Some(scenario.script.len());
+        let steps = Some([scenario.script.len(), session.resolved_count()]);
+        if self.faults_of != steps {
+            self.faults = bands::faults(&session.played_scenario());
+            self.faults_of = steps;
         }
         self.follow_window(session, frame, selected);
 

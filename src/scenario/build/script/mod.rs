@@ -143,6 +143,7 @@ impl ScriptState {
         from: usize,
     ) -> Vec<TimedAction> {
         let mut script = Vec::new();
+        check.allows_roles = true;
         let mut last = from.checked_sub(1).map_or(Time::ZERO, |before| scenario.script[before].at);
         for (index, step) in scenario.script.iter().enumerate().skip(from) {
             let field = format!("script[{}]", index + 1);
@@ -154,10 +155,16 @@ impl ScriptState {
                 check.add(format!("{field}.at_ms"), texts::STEP_ORDER);
             }
             last = last.max(step.at);
-            let actions = self.actions(check, &field, about, scenario.keys, &step.action);
+            let mut actions = self.actions(check, &field, about, scenario.keys, &step.action);
+            if !step.action.roles().is_empty() {
+                self.check_roles(check, &field, about, &step.action);
+                // The runner converts the step again when it knows the node.
+                actions = vec![Action::Skip];
+            }
             self.apply(&actions);
             script.extend(actions.into_iter().map(|action| TimedAction { at: step.at, step: index, action }));
         }
+        check.allows_roles = false;
         script
     }
 

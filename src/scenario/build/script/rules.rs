@@ -11,8 +11,9 @@ use netsplit_sim::sites::Together;
 
 use crate::build::validate::Validator;
 use crate::model::limits;
+use crate::model::role::has_leader;
 use crate::model::settings;
-use crate::model::{ParameterValue, Scenario, Step, StepAction};
+use crate::model::{ParameterValue, Role, Scenario, Step, StepAction};
 use crate::problem::one_of;
 use crate::problem::texts;
 
@@ -52,6 +53,10 @@ impl ScriptState {
                 }
             }
             Action::Slow(_, times) => check.integer(&at("times"), (*times).into(), 1, limits::SLOW.into()),
+            Action::SlowDisk(_, delay) if *delay > limits::DELAY => {
+                let expected = texts::ms_between(0, limits::DELAY.as_ms());
+                check.add(at("delay_ms"), texts::expected(expected, delay.as_ms()));
+            }
             Action::SetClock(_, ahead_ns, drift_ppm) => {
                 check.clock(&at("ahead_ms"), *ahead_ns, &at("drift_ppm"), *drift_ppm);
             }
@@ -75,10 +80,31 @@ impl ScriptState {
                 check.settings(field, |each| _ = settings::pace(&mut pace.clone(), true, each));
             }
             Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {
-                check.add(at("action"), texts::SAYS_EVERYTHING);
+                check.add(at("action"), texts::SETS_EVERYTHING);
             }
+            Action::Skip => check.add(at("action"), texts::NOT_A_STEP),
             _ => {}
         }
+    }
+
+    /// Rejects a role that can never stand for a node in this step.
+    pub(super) fn check_roles(&self, check: &mut Validator, field: &str, about: &About, step: &StepAction) {
+        let roles = step.roles();
+        let taken = roles.iter().find(|role| check.names.find_role(role.name()).is_none());
+        let problem = match step {
+            _ if self.layout.is_some() => texts::LEADER_PER_SHARD.to_owned(),
+            _ if !netsplit_protocols::find(about.id).is_some_and(has_leader) => {
+                texts::has_no_leader(about.id)
+            }
+            StepAction::Do(Action::Restart(_) | Action::Resume(_)) if roles == [Role::Leader] => {
+                texts::MEANS_OLD_LEADER.to_owned()
+            }
+            _ => match taken {
+                Some(role) => texts::role_is_a_name(role.name()),
+                None => return,
+            },
+        };
+        check.add(field, problem);
     }
 }
 
@@ -229,7 +255,7 @@ mod tests {
         assert_eq!(
             wrong("promote", false),
             nothing(
-                "script[1].command: expected a command of primary-backup, compact or transfer, and found \"promote\""
+                "script[1].command: expected a command of primary-backup (compact or transfer), but found \"promote\""
             )
         );
         assert_eq!(
@@ -238,14 +264,14 @@ mod tests {
         );
         assert_eq!(
             wrong("compact", true),
-            nothing("script[1].target: unknown field; compact involves no other node")
+            nothing("script[1].target: unknown field; compact takes no target")
         );
     }
 
     #[test]
     fn a_protocol_without_commands_takes_none() {
         let found = judged(&about(Vec::new()), "promote", false);
-        let sentence = "script[1].command: primary-backup has no commands, but found \"promote\"";
+        let sentence = "script[1].command: primary-backup has no commands, so \"promote\" can't be used";
         assert_eq!(found, (None, sentence.to_owned()));
     }
 

@@ -139,9 +139,9 @@ impl<'a> Window<'a> {
         let broken = self.violated(checker);
         let verdict = self.check_result(checker)?;
         Some(match (kind, broken) {
-            ("verdict", Some(broken)) if broken > 0.0 => texts::BROKEN.to_owned(),
+            ("verdict", Some(broken)) if broken > 0.0 => texts::VIOLATED.to_owned(),
             ("verdict", Some(_)) => texts::HOLDS.to_owned(),
-            ("verdict", None) => texts::NOT_KNOWN.to_owned(),
+            ("verdict", None) => texts::UNKNOWN.to_owned(),
             (_, Some(broken)) if broken <= 0.0 => String::new(),
             _ => sentence(verdict.sentence()),
         })

@@ -10,9 +10,10 @@ use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::protocol::About;
 use netsplit_sim::setup::Pace;
 use netsplit_sim::sites::Together;
+use netsplit_sim::time::Span;
 
-use super::{Names, call, clock, key, list, queries};
-use crate::model::{Scenario, StepAction};
+use super::{Names, call, clock, key, list, queries, units};
+use crate::model::{Role, Scenario, StepAction};
 use texts::label;
 
 #[derive(Clone, Copy)]
@@ -35,6 +36,39 @@ impl Phrasing<'_> {
 /// Describes a step, such as `cut n1–n2`. `about` supplies the protocol's own phrases for its commands.
 pub fn step(names: &Names, about: &About, action: &StepAction, phrasing: Phrasing<'_>) -> String {
     Describer { names, phrasing }.step(about, action)
+}
+
+/// Why a step that names a role couldn't be applied.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Skipped {
+    NoNode(Role),
+    /// The role stood for a node that the step also names otherwise, such as the other end of a link.
+    NamedTwice(NodeId),
+}
+
+/// Such as `skipped “Crash the leader”, because there was no leader`.
+pub(crate) fn skipped_step(
+    names: &Names,
+    scenario: &Scenario,
+    about: &About,
+    action: &StepAction,
+    why: Skipped,
+) -> String {
+    let label = step(names, about, action, Phrasing::Label(scenario));
+    match why {
+        Skipped::NoNode(Role::Leader) => texts::no_leader(label),
+        Skipped::NoNode(Role::OldLeader) => texts::no_old_leader(label),
+        Skipped::NamedTwice(node) => texts::named_twice(label, names.node(node)),
+    }
+}
+
+/// The names for a step in which `leader` stood for this node, so that its description says `crashed leader n2`.
+pub(crate) fn with_leader(names: &Names, leader: Option<NodeId>) -> Names {
+    let mut names = names.clone();
+    if let Some(name) = leader.and_then(|leader| names.nodes.get_mut(leader.index())) {
+        *name = texts::leader_named(&name);
+    }
+    names
 }
 
 /// Evaluates only the text for the describer's phrasing: the past tense, the label, or the text for a step without effect.
@@ -110,9 +144,12 @@ impl Describer<'_> {
             Action::Resume(id) => phrase!(self, texts::resumed(node(id)), label::resume(node(id)), texts::not_paused(node(id))),
             Action::Slow(id, 1) => phrase!(self, texts::at_normal_speed(node(id)), label::restore(node(id))),
             Action::Slow(id, times) => phrase!(self, texts::slowed(node(id), times), label::slow(node(id))),
+            Action::SlowDisk(id, Span::ZERO) => phrase!(self, texts::restored_disk(node(id)), label::restore_disk(node(id))),
+            Action::SlowDisk(id, delay) => phrase!(self, texts::slowed_disk(node(id), units::span(delay)), label::slow_disk(node(id))),
+            Action::SetClock(id, 0, 0) => phrase!(self, texts::corrected_clock(node(id)), label::skew(node(id))),
             Action::SetClock(id, ahead, drift) => phrase!(self, texts::set_clock(node(id), clock(ahead, drift)), label::skew(node(id))),
             Action::Lie(id, None) => phrase!(self, texts::made_honest(node(id)), label::restore(node(id))),
-            Action::Lie(id, Some(lie)) => phrase!(self, texts::made_a_liar(node(id), lie.summary()), label::byzantine(node(id))),
+            Action::Lie(id, Some(lie)) => phrase!(self, texts::made_byzantine(node(id), lie.summary()), label::byzantine(node(id))),
 
             Action::Site(site, what) => self.site(site, what),
             Action::Reshape(ref change) => self.reshape(change),
@@ -128,8 +165,9 @@ impl Describer<'_> {
             Action::Ask(id, many) => phrase!(self, texts::asked(client(id), queries::request(many)), label::SETTINGS),
 
             // A script stores these as the other variants of `StepAction`, which say what changed.
-            Action::SetLink(..) | Action::SetNetwork(_) => phrase!(self, texts::CHANGED_SOMETHING, label::NETWORK),
-            Action::Command(..) | Action::Configure(..) => phrase!(self, texts::CHANGED_SOMETHING, label::SETTINGS),
+            Action::SetLink(..) | Action::SetNetwork(_) => phrase!(self, texts::CHANGED_A_SETTING, label::NETWORK),
+            Action::Command(..) | Action::Configure(..) => phrase!(self, texts::CHANGED_A_SETTING, label::SETTINGS),
+            Action::Skip => phrase!(self, texts::SKIPPED, label::SKIPPED, texts::SKIPPED),
         }
     }
 
@@ -187,9 +225,11 @@ impl Describer<'_> {
     }
 
     fn endpoint(&self, endpoint: Endpoint) -> &str {
-        match self.phrasing {
-            Phrasing::Label(scenario) => self.names.place(scenario, endpoint),
-            Phrasing::Past | Phrasing::NoEffect => self.names.endpoint(endpoint),
+        match (Role::of(endpoint), self.phrasing) {
+            (Some(Role::Leader), _) => texts::THE_LEADER,
+            (Some(Role::OldLeader), _) => texts::THE_OLD_LEADER,
+            (None, Phrasing::Label(scenario)) => self.names.place(scenario, endpoint),
+            (None, Phrasing::Past | Phrasing::NoEffect) => self.names.endpoint(endpoint),
         }
     }
 
@@ -202,7 +242,7 @@ impl Describer<'_> {
 fn requested(request: Call) -> String {
     match request {
         Call::Write { key: at, .. } | Call::Cas { key: at, .. } => texts::write_to(key(at)),
-        Call::Insert { key: at, .. } => texts::insert_something(key(at)),
+        Call::Insert { key: at, .. } => texts::insert_new(key(at)),
         Call::Read { .. } | Call::Add { .. } | Call::Remove { .. } => call(request),
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn parameters<'a>(given: impl Iterator<Item = (&'a String, &'a Parame
     list(words.collect())
 }
 
-/// The parts of a link's quality that are given, such as `loss to 5.0 %`.
+/// The parts of a link's quality that are given, such as `loss to 5.0%`.
 pub(super) fn overrides(given: &Overrides) -> String {
     let jitter = |jitter| match jitter {
         Jitter::Constant { ms } => texts::to(texts::JITTER, units::ms(ms)),

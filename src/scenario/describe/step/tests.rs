@@ -29,7 +29,7 @@ fn a_step_without_effect_says_why_if_that_is_known() {
     let wipe = ["wiped n2’s disk", "wiped n2’s disk, which changed nothing", "Wipe n2"];
     assert_eq!(of_action(Action::Wipe(N2)), wipe);
     let [_, no_effect, _] = of_action(Action::HoldMessage(MessageId(7)));
-    assert_eq!(no_effect, "tried to hold message 7, which wasn’t on its way");
+    assert_eq!(no_effect, "tried to hold message 7, which wasn’t in flight");
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_partition_into_one_group_is_a_heal() {
 fn changes_of_settings_list_their_values() {
     let quality = Overrides { loss: Some(0.05), stretch: Some(1.2), ..Overrides::default() };
     let [past, _, label] = phrasings(StepAction::SetNetwork { quality });
-    assert_eq!([past, label], ["set loss to 5.0 % and path length to 1.20 ×", "Network changed"]);
+    assert_eq!([past, label], ["set loss to 5.0% and path length to 1.20 ×", "Network changed"]);
     let parameters = [("acks".to_owned(), ParameterValue::Count(1))].into();
     let partitioning = [("chunk".to_owned(), ParameterValue::Count(4))].into();
     let [past, _, label] = phrasings(StepAction::Configure { node: None, parameters, partitioning });

@@ -5,15 +5,15 @@ use netsplit_texts::texts;
 // The past tense. These follow “you” or “the script”.
 texts! {
     cut(a, b) = "cut {a}–{b}";
-    cut_one_way(from, to) = "cut {from} to {to}, one way";
+    cut_one_way(from, to) = "cut the link from {from} to {to}, one way only";
     healed(a, b) = "healed {a}–{b}";
     HEALED_ALL = "healed every link";
     healed_among(names) = "healed the links between {names}";
     partitioned(groups) = "partitioned the network: {groups}";
     isolated(endpoint) = "isolated {endpoint}";
-    rejoined(site) = "reconnected {site} to the rest";
-    lost_site(site) = "lost {site}, with all its machines";
-    brought_back(site) = "brought {site} back";
+    rejoined(site) = "reconnected {site}";
+    lost_site(site) = "crashed every node in {site}";
+    brought_back(site) = "restarted every node in {site}";
     crashed(node) = "crashed {node}";
     crashed_unsynced(node) = "crashed {node}, losing its unsynced writes";
     wiped(node) = "wiped {node}’s disk";
@@ -22,9 +22,12 @@ texts! {
     resumed(node) = "resumed {node}";
     slowed(node, times) = "made {node} {times} times slower";
     at_normal_speed(node) = "put {node} back to normal speed";
+    slowed_disk(node, delay) = "slowed {node}’s disk by {delay} per flush";
+    restored_disk(node) = "put {node}’s disk back to normal speed";
     set_clock(node, clock) = "set {node}’s clock {clock}";
-    made_honest(node) = "made {node} honest";
-    made_a_liar(node, lie) = "made {node} a liar: it {lie}";
+    corrected_clock(node) = "corrected {node}’s clock";
+    made_honest(node) = "made {node} honest again";
+    made_byzantine(node, lie) = "made {node} Byzantine: it {lie}";
     dropped(message) = "dropped message {message}";
     duplicated(message) = "duplicated message {message}";
     held(message) = "held message {message}";
@@ -32,9 +35,9 @@ texts! {
     moved(endpoint) = "moved {endpoint}";
     asked(client, what) = "asked {client} to {what}";
     write_to(key) = "write to {key}";
-    insert_something(key) = "insert something into {key}";
+    insert_new(key) = "insert a new element into {key}";
     silenced(client) = "stopped {client}";
-    changed_pace(client) = "changed the pace of {client}";
+    changed_pace(client) = "changed {client}’s request rate";
     joined(node) = "added {node} to the cluster";
     left(node) = "asked {node} to leave the cluster";
     removed(node) = "removed {node}";
@@ -45,7 +48,7 @@ texts! {
     set(what) = "set {what}";
     set_on(what, place) = "set {what} on {place}";
     GAVE_A_COMMAND = "gave {node} a command";
-    CHANGED_SOMETHING = "changed something";
+    CHANGED_A_SETTING = "changed a setting";
 }
 
 // Steps that had no effect.
@@ -55,10 +58,21 @@ texts! {
     NOTHING_CUT = "tried to heal every link, but none was cut";
     already_down(node) = "tried to crash {node}, which was already down";
     already_running(node) = "tried to restart {node}, which was already running";
-    already_stopped(node) = "tried to pause {node}, which had already stopped";
+    already_stopped(node) = "tried to pause {node}, which was already paused or down";
     not_paused(node) = "tried to resume {node}, which wasn’t paused";
-    no_message(what, message) = "tried to {what} message {message}, which wasn’t on its way";
-    without_effect(deed) = "{deed}, which changed nothing";
+    no_message(what, message) = "tried to {what} message {message}, which wasn’t in flight";
+    without_effect(step) = "{step}, which changed nothing";
+}
+
+// Steps that name a role.
+texts! {
+    THE_LEADER = "the leader";
+    THE_OLD_LEADER = "the old leader";
+    leader_named(node) = "leader {node}";
+    SKIPPED = "skipped a step";
+    no_leader(step) = "skipped “{step}”, because there was no leader";
+    no_old_leader(step) = "skipped “{step}”, because no earlier step had found a leader";
+    named_twice(step, node) = "skipped “{step}”, because it would name {node} twice";
 }
 
 /// Labels on a time axis. Where there is little room, only the first word is shown.
@@ -75,6 +89,9 @@ pub(super) mod label {
         resume(name) = "Resume {name}";
         slow(name) = "Slow {name}";
         restore(name) = "Restore {name}";
+        slow_disk(name) = "Slow {name}’s disk";
+        restore_disk(name) = "Restore {name}’s disk";
+        SKIPPED = "Skipped step";
         skew(name) = "Clock of {name}";
         byzantine(name) = "Byzantine {name}";
         moved(name) = "Move {name}";

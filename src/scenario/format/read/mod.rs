@@ -14,7 +14,7 @@ use crate::model::names::Names;
 use crate::model::settings::{self, Choices, Inner, Number, Setting, Visitor};
 use crate::model::{
     Block, Bookmark, Client, Coordinates, Home, Link, Lock, Locks, Node, Overrides, ParameterValue,
-    Parameters, Partitioning, ProtocolChoice, Revision, Scenario, Site, VERSION,
+    Parameters, Partitioning, ProtocolChoice, Revision, Role, Scenario, Site, VERSION,
 };
 use crate::problem::texts;
 use crate::problem::{Problem, did_you_mean, one_of};
@@ -86,7 +86,8 @@ fn names_in(tree: &Tree) -> Names {
     }
 }
 
-/// Finds a node or client by name, as `pick` takes it. Reports an unknown name.
+/// Finds a node, a client or a role by name, as `pick` takes it. Reports an unknown name. Validation rejects a role
+/// outside the script.
 fn named<T>(
     reader: &Reader,
     path: &str,
@@ -95,7 +96,7 @@ fn named<T>(
     pick: fn(Endpoint) -> Option<T>,
 ) -> Option<T> {
     let name = reader.text(path, tree)?;
-    let found = names.find(&name).and_then(pick);
+    let found = names.find(&name).or_else(|| Some(names.find_role(&name)?.id().into())).and_then(pick);
     if found.is_none() {
         let takes = |endpoint: Endpoint| pick(endpoint).is_some();
         let (nodes, clients) = (takes(NodeId(0).into()), takes(ClientId(0).into()));
@@ -109,10 +110,17 @@ fn named<T>(
         // If no name can be read, that is reported already.
         if !known.is_empty() {
             let expected = texts::name_of(what, one_of(known));
-            reader.add(tree.line, path, texts::expected(expected, format_args!("{name:?}")));
+            let hint = if nodes { role_hint(&name, names) } else { String::new() };
+            reader.add(tree.line, path, texts::expected(expected, format_args!("{name:?}")) + &hint);
         }
     }
     found
+}
+
+/// Suggests the role that a word probably means, such as `leader` for `Primary`.
+fn role_hint(word: &str, names: &Names) -> String {
+    let word = word.to_lowercase().replace("primary", "leader").replace("master", "leader");
+    did_you_mean(&word, Role::ALL.map(Role::name).into_iter().filter(|role| names.find_role(role).is_some()))
 }
 
 /// Like [`named`], for a field that must be there.
@@ -166,7 +174,7 @@ fn list<T>(
     let Some(tree) = fields.get(name) else { return Vec::new() };
     let (reader, path) = (fields.reader(), fields.path(name));
     if let Value::Table(_) = tree.value {
-        reader.add(tree.line, &path, texts::there_can_be_several(&path));
+        reader.add(tree.line, &path, texts::is_a_list(&path));
         return Vec::new();
     }
     let item = |(path, tree): (String, &Tree)| {
@@ -352,7 +360,7 @@ fn own_site(fields: &mut Fields<'_>, names: &Names) -> Option<SiteId> {
         None if names.sites.is_empty() => None,
         None => {
             let known = one_of(names.sites.iter().map(String::as_str));
-            fields.missing("site", texts::everybody_has_a_site(known));
+            fields.missing("site", texts::needs_a_site(known));
             None
         }
     }

@@ -8,9 +8,9 @@ use netsplit_sim::sites::Together;
 
 use super::{
     SettingsReader, all_named, between, coordinates, named, named_site, overrides, owners, parameters,
-    position, require_named, unknown,
+    position, require_named, role_hint, unknown,
 };
-use crate::format::fields::{Fields, ms};
+use crate::format::fields::{Fields, ms, span};
 use crate::format::tree::Value as Written;
 use crate::model::limits;
 use crate::model::names::Names;
@@ -21,7 +21,7 @@ use crate::problem::texts;
 
 /// The names of all actions, with spaces between them.
 pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoin lose bring-back crash crash-unsynced wipe \
-    restart pause resume slow clock lie drop-message duplicate-message hold-message release-message command move set-link \
+    restart pause resume slow slow-disk clock lie drop-message duplicate-message hold-message release-message command move set-link \
     set-network read write cas add insert remove scan query-all pair join leave remove-node split merge \
     shift assign set-pace configure";
 
@@ -37,8 +37,9 @@ fn synonym(word: &str) -> Option<&'static str> {
         "freeze" => "pause",
         "continue" => "resume",
         "delay" => "set-link",
+        "disk" | "slow-fsync" => "slow-disk",
         "drop" => "drop-message",
-        "promote" | "force" => "command",
+        "promote" | "force" | "transfer" => "command",
         "get" => "read",
         "put" => "write",
         "increment" => "add",
@@ -118,6 +119,10 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
             let node = node(fields);
             let times = fields.require_integer("times", texts::SLOWNESS);
             node.map(|node| Action::Slow(node, times))
+        }
+        "slow-disk" => {
+            let (node, delay) = (node(fields), fields.require_value("delay_ms", texts::DISK_DELAY, span));
+            node.zip(delay).map(|(node, delay)| Action::SlowDisk(node, delay))
         }
         "clock" => {
             let node = node(fields);
@@ -227,10 +232,10 @@ fn target(fields: &mut Fields<'_>, names: &Names) -> Target {
     let name = if let Written::Text(name) = &tree.value { name } else { "" };
     match (names.find_site(name), names.find(name)) {
         (Some(site), _) => Target::Site(site),
-        (None, None) if !names.sites.is_empty() && !name.is_empty() => {
+        (None, None) if !names.sites.is_empty() && !name.is_empty() && names.find_role(name).is_none() => {
             let known = names.sites.iter().chain(&names.nodes).chain(&names.clients);
             let expected = texts::name_of(texts::SITE_NODE_OR_CLIENT, one_of(known.map(String::as_str)));
-            let message = texts::expected(expected, format_args!("{name:?}"));
+            let message = texts::expected(expected, format_args!("{name:?}")) + &role_hint(name, names);
             fields.reader().add(tree.line, &fields.path("site"), message);
             Target::Endpoint(None)
         }

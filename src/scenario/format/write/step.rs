@@ -73,6 +73,10 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
             node("slow", one);
             fields.put("times", integer(*times));
         }
+        Action::SlowDisk(one, delay) => {
+            node("slow-disk", one);
+            fields.put("delay_ms", ms(*delay));
+        }
         Action::SetClock(one, ahead_ns, drift_ppm) => {
             node("clock", one);
             fields.put_unless("ahead_ms", ahead_ns, &0, |ns| signed_ms(*ns));
@@ -175,6 +179,8 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
         }
         // A script never contains these, because its steps store only the changes.
         Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {}
+        // Only the runner makes this one.
+        Action::Skip => {}
     }
 }
 

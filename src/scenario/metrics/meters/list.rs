@@ -9,13 +9,13 @@ use crate::{Metric, Scenario};
 texts! {
     latency(kind) = "Mean {kind} latency, every client weighted equally";
     latency_of(kind, who) = "Mean {kind} latency, {who}";
-    LATENCY_MEANS = "The mean of the clients' mean latencies, for requests that were called and succeeded in the window";
-    unserved(kind) = "Clients whose {kind}s don't get through";
+    LATENCY_MEANS = "The mean of the clients' mean latencies, for requests that started and succeeded in the window";
+    unserved(kind) = "Clients with blocked {kind}s";
     UNSERVED_MEANS = "Clients with a failed or waiting request, and no success in the window or for a second";
-    FRESH = "Reads that are fresh";
-    FRESH_MEANS = "Successful reads that missed no write that was acknowledged before they began";
+    FRESH = "Fresh reads";
+    FRESH_MEANS = "Successful reads that saw every write acknowledged before they began";
     available(kind) = "{kind} that succeed within 1 s";
-    AVAILABLE_MEANS = "The mean over the clients of the fraction of requests that succeeded within a second";
+    AVAILABLE_MEANS = "The fraction of requests that succeeded within a second, averaged over the clients";
     REQUESTS = "Requests";
     WRITES = "Writes";
     READS = "Reads";

@@ -57,6 +57,7 @@ pub(crate) struct Tally {
 }
 
 /// The inputs that are known only for the current state or the whole run, and not for a window.
+#[derive(Default)]
 pub(crate) struct CurrentState {
     pub(crate) pending: usize,
     pub(crate) diverged: usize,
@@ -263,12 +264,12 @@ impl Tally {
                 &mut self.everywhere_after_acknowledgement,
                 texts::EVERYWHERE_AFTER_MEANS,
             );
-            list.pooled("visible_copies", texts::AT_A_COPY, &mut self.visible, texts::AT_A_COPY_MEANS);
+            list.pooled("visible_copies", texts::AT_A_REPLICA, &mut self.visible, texts::AT_A_REPLICA_MEANS);
             list.pooled(
                 "visible_copies_after_ack",
-                texts::AT_A_COPY_AFTER,
+                texts::AT_A_REPLICA_AFTER,
                 &mut self.after_acknowledgement,
-                texts::AT_A_COPY_AFTER_MEANS,
+                texts::AT_A_REPLICA_AFTER_MEANS,
             );
         }
         for (n, node) in nodes.iter().enumerate() {
@@ -302,7 +303,7 @@ impl Tally {
         for (name, title, value, meaning) in versions {
             list.add(format!("stale_reads.versions_{name}"), title, "versions", value, meaning);
         }
-        list.spread("stale_reads", texts::OUT_OF_DATE, &mut self.behind, texts::OUT_OF_DATE_MEANS);
+        list.spread("stale_reads", texts::STALENESS, &mut self.behind, texts::STALENESS_MEANS);
         let oldest = self.behind.max_ms().or((reads > 0.0).then_some(0.0));
         list.add("stale_reads.oldest_ms", texts::OLDEST, "ms", oldest, texts::OLDEST_MEANS);
     }
@@ -338,7 +339,7 @@ impl Tally {
             ("pending", texts::PENDING, instant.pending, texts::PENDING_MEANS),
             ("diverged_keys", texts::DIVERGED, instant.diverged, texts::DIVERGED_MEANS),
             ("siblings", texts::SIBLINGS, instant.siblings, texts::SIBLINGS_MEANS),
-            ("thrown_away_writes", texts::THROWN_AWAY, instant.thrown_away, texts::THROWN_AWAY_MEANS),
+            ("thrown_away_writes", texts::LOST, instant.thrown_away, texts::LOST_MEANS),
             ("overwritten_writes", texts::OVERWRITTEN, instant.overwritten, texts::OVERWRITTEN_MEANS),
             ("unseen_writes", texts::UNSEEN, instant.unseen, texts::UNSEEN_MEANS),
         ];

@@ -31,8 +31,8 @@ impl Tally {
             let Some(work) = work else { continue };
             let most = Some(f64::from(work.queue_max));
             let figures = [
-                ("queue.{}.mean", texts::line_mean(node), "count", work.queue_mean, texts::LINE_MEAN_MEANS),
-                ("queue.{}.max", texts::line_max(node), "count", most, texts::LINE_MAX_MEANS),
+                ("queue.{}.mean", texts::queue_mean(node), "count", work.queue_mean, texts::QUEUE_MEAN_MEANS),
+                ("queue.{}.max", texts::queue_max(node), "count", most, texts::QUEUE_MAX_MEANS),
                 ("waiting.{}.mean_ms", texts::wait(node), "ms", work.waited_ms, texts::WAIT_MEANS),
                 ("service.{}.mean_ms", texts::service(node), "ms", work.served_ms, texts::SERVICE_MEANS),
                 (

@@ -18,8 +18,8 @@ const PACES: [Kind<Pace>; 4] = [
 ];
 
 const PATTERNS: [Kind<KeyPick>; 5] = [
-    ("uniform", texts::ALIKE, KeyPick::Uniform),
-    ("zipf", texts::FAVOURITES, KeyPick::Zipf { exponent: 1.0 }),
+    ("uniform", texts::UNIFORM_KEYS, KeyPick::Uniform),
+    ("zipf", texts::HOT_KEYS, KeyPick::Zipf { exponent: 1.0 }),
     ("sequential", texts::SEQUENTIAL, KeyPick::Sequential),
     ("tenants", texts::BY_TENANT, KeyPick::Tenants { tenants: 6, exponent: 1.0 }),
     ("growing", texts::GROWING, KeyPick::Growing { tenants: 6, doubling: Span::from_s(1) }),
@@ -69,8 +69,8 @@ fn restraint(client: &mut Client, each: &mut dyn Visitor) {
     each.number(&breaker.zero(texts::NEVER), &mut client.breaker);
     let rest = Setting::new(
         "breaker_ms",
-        texts::BREAKER_REST,
-        texts::BREAKER_REST_HELP,
+        texts::BREAKER_COOLDOWN,
+        texts::BREAKER_COOLDOWN_HELP,
         ("ms", 1.0, SPAN, 1.0, 5_000.0),
     );
     each.number(&rest, &mut client.breaker_rest);
@@ -149,7 +149,7 @@ fn pattern(keys: &mut KeyPick, each: &mut dyn Visitor) {
             each.number(&Setting::plain("exponent", ("", 0.0, limits::SHAPE)).needed(), exponent);
         }
         KeyPick::Tenants { exponent, .. } => {
-            let (title, help) = (texts::FAVOURITE_TENANTS, texts::ZIPF_HELP);
+            let (title, help) = (texts::TENANT_SKEW, texts::ZIPF_HELP);
             each.number(&Setting::new("exponent", title, help, EXPONENT), exponent);
         }
         KeyPick::Growing { doubling, .. } => {

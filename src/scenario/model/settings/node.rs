@@ -34,7 +34,7 @@ pub fn node(node: &mut Node, each: &mut dyn Visitor) {
     let price = Setting::new("price", texts::PRICE, texts::PRICE_HELP, ("per hour", 0.0, 1e6, 0.01, 10.0));
     each.number(&price, &mut node.price);
     let scale = ("", 0.0, f64::from(limits::KEYS), 1.0, 50.0);
-    let holds = Setting::new("holds", texts::HOLDS, texts::HOLDS_HELP, scale).zero(texts::ANY_NUMBER);
+    let holds = Setting::new("holds", texts::HOLDS, texts::HOLDS_HELP, scale).zero(texts::NO_LIMIT);
     each.number(&holds, &mut node.holds);
     let workers = Setting::new("workers", texts::WORKERS, texts::WORKERS_HELP, ("", 1.0, 1_000.0, 1.0, 16.0));
     each.number(&workers, &mut node.workers);
@@ -42,7 +42,7 @@ pub fn node(node: &mut Node, each: &mut dyn Visitor) {
     let ms = ("ms", 0.0, most, 0.1, 20.0);
     each.number(&Setting::new("service_ms", texts::SERVICE, texts::SERVICE_HELP, ms), &mut node.service);
     let queue = Setting::new("queue", texts::QUEUE, texts::QUEUE_HELP, ("", 0.0, 1e6, 1.0, 200.0));
-    each.number(&queue.zero(texts::ANY_NUMBER), &mut node.queue);
+    each.number(&queue.zero(texts::NO_LIMIT), &mut node.queue);
     let shed = Setting::new("shed_ms", texts::SHED, texts::SHED_HELP, ("ms", 0.0, most, 1.0, 200.0));
     each.number(&shed.zero(texts::NEVER), &mut node.shed);
     each.truth(&Setting::choice("service_varies", "", ""), ["", ""], &mut node.service_varies);

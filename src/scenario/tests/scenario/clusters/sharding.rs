@@ -174,8 +174,8 @@ fn what_is_wrong_with_a_split_is_said() {
         (
             "\"directory\"",
             "\"rings\"",
-            "line 9: partitioning.scheme: expected a scheme, none, range, round-robin, modulo, ring, \
-             rendezvous, jump, bounded or directory, and found \"rings\"",
+            "line 9: partitioning.scheme: expected a sharding scheme (none, range, round-robin, modulo, ring, \
+             rendezvous, jump, bounded or directory), but found \"rings\"",
         ),
         (
             "replicas = 2",
@@ -201,67 +201,67 @@ fn what_is_wrong_with_a_split_is_said() {
         (
             "first = 9",
             "first = 13",
-            "line 23: partitioning.blocks[3].first: expected a key from 1 to 12 and found 13",
+            "line 23: partitioning.blocks[3].first: expected a key from 1 to 12, but found 13",
         ),
         (
             "first = 9",
             "first = 0",
-            "line 23: partitioning.blocks[3].first: expected a key from 1 to 12 and found 0",
+            "line 23: partitioning.blocks[3].first: expected a key from 1 to 12, but found 0",
         ),
         ("[\"n1\", \"n2\"]", "[\"n2\", \"n2\"]", "line 16: partitioning.blocks[1].owners: n2 is named twice"),
         (
             "[\"n1\", \"n2\"]",
             "[\"n4\"]",
-            "line 16: partitioning.blocks[1].owners: a node that is standing by holds no data",
+            "line 16: partitioning.blocks[1].owners: a standby node can't hold data",
         ),
-        ("spare = true", "spare = 1", "line 43: nodes[4].spare: expected true or false and found 1"),
+        ("spare = true", "spare = 1", "line 43: nodes[4].spare: expected true or false, but found 1"),
         (
             "x_km = 10\n",
             "x_km = 10\nspare = \"no\"\n",
-            "line 31: nodes[2].spare: expected true or false and found \"no\"",
+            "line 31: nodes[2].spare: expected true or false, but found \"no\"",
         ),
         (
             "hiccup_share = 0.01",
             "hiccup_share = 2",
-            "line 32: nodes[2].hiccup_share: expected a number from 0 to 1 and found 2",
+            "line 32: nodes[2].hiccup_share: expected a number from 0 to 1, but found 2",
         ),
         (
             "hiccup_times = 20",
             "hiccup_times = 0",
-            "line 33: nodes[2].hiccup_times: expected a whole number from 1 to 1000 and found 0",
+            "line 33: nodes[2].hiccup_times: expected a whole number from 1 to 1000, but found 0",
         ),
         (
             "accesses = 10",
             "accesses = 0",
-            "line 47: clients[1].pace.accesses: expected a whole number from 1 to 100000 and found 0",
+            "line 47: clients[1].pace.accesses: expected a whole number from 1 to 100000, but found 0",
         ),
         (
             "tenants = 4",
             "tenants = 0",
-            "line 48: clients[1].keys.tenants: expected a whole number from 1 to 1000 and found 0",
+            "line 48: clients[1].keys.tenants: expected a whole number from 1 to 1000, but found 0",
         ),
         (
             "batch = 4",
             "batch = 0",
-            "line 52: clients[1].batch: expected a whole number from 1 to 1000 and found 0",
+            "line 52: clients[1].batch: expected a whole number from 1 to 1000, but found 0",
         ),
         (
             "scan_keys = 3",
             "scan_keys = 0",
-            "line 50: clients[1].scan_keys: expected a whole number from 1 to 1000 and found 0",
+            "line 50: clients[1].scan_keys: expected a whole number from 1 to 1000, but found 0",
         ),
         (
             "batch = 4",
             "zipf = 1",
-            "line 48: clients[1].keys: expected either zipf or keys, not both, and found a table",
+            "line 48: clients[1].keys: expected either zipf or keys (not both), but found a table",
         ),
         (
             "kind = \"tenants\"",
             "kind = \"people\"",
-            "line 48: clients[1].keys.kind: expected uniform, zipf, sequential, tenants or growing and found \"people\"",
+            "line 48: clients[1].keys.kind: expected uniform, zipf, sequential, tenants or growing, but found \"people\"",
         ),
-        ("key = 3", "key = 0", "line 69: script[3].key: expected a key from 1 to 12 and found 0"),
-        ("to = 4", "to = 40", "line 75: script[4].to: expected a key from 1 to 12 and found 40"),
+        ("key = 3", "key = 0", "line 69: script[3].key: expected a key from 1 to 12, but found 0"),
+        ("to = 4", "to = 40", "line 75: script[4].to: expected a key from 1 to 12, but found 40"),
         (
             "owners = [\"n3\", \"n1\"]",
             "owners = []",
@@ -270,18 +270,18 @@ fn what_is_wrong_with_a_split_is_said() {
         (
             "owners = [\"n3\", \"n1\"]",
             "owners = [\"n9\"]",
-            "line 64: script[2].owners: expected the name of a node, n1, n2, n3 or n4, and found \"n9\"",
+            "line 64: script[2].owners: expected the name of a node (n1, n2, n3 or n4), but found \"n9\"",
         ),
         (
             "count = 5",
             "count = 0",
-            "line 87: script[6].count: expected a whole number from 1 to 1000 and found 0",
+            "line 87: script[6].count: expected a whole number from 1 to 1000, but found 0",
         ),
         ("second = 12", "second = 1", "line 99: script[8].second: a pair needs two different keys"),
         (
             "action = \"leave\"\nnode = \"n2\"",
             "action = \"leave\"\nnode = \"n1\"",
-            "line 104: script[9].node: n1 keeps the shard map, so it can't leave",
+            "line 104: script[9].node: n1 stores the shard map, so it can't leave",
         ),
         (
             "action = \"leave\"\nnode = \"n2\"",
@@ -296,7 +296,7 @@ fn what_is_wrong_with_a_split_is_said() {
         (
             "partitioning = { chunk",
             "node = \"n1\"\npartitioning = { chunk",
-            "line 115: script[11].partitioning: the sharding is the same for all nodes; don't name one",
+            "line 115: script[11].partitioning: sharding settings apply to all nodes, so leave out the node",
         ),
     ] {
         let found = wrong(old, new);
@@ -316,10 +316,10 @@ fn without_a_split_all_of_it_is_refused() {
         problems.iter().map(|problem| format!("{}: {}", problem.field, problem.message)).collect();
     let needs = "need sharded data: give the scenario a [partitioning]";
     let changes = |n: u32| format!("script[{n}].action: changes to which nodes hold the data {needs}");
-    let asks = |n: u32| format!("script[{n}].action: operations over several keys {needs}");
+    let asks = |n: u32| format!("script[{n}].action: operations on several keys {needs}");
     let mut expected = vec![
         format!("clients[1].mix: scan, query_all and pair {needs}"),
-        "nodes[4].spare: a node can stand by only where the data is sharded: give the scenario a [partitioning]".to_owned(),
+        "nodes[4].spare: a standby node needs sharded data: give the scenario a [partitioning]".to_owned(),
     ];
     expected.extend((1..=5).map(changes));
     expected.extend((6..=8).map(asks));
@@ -343,7 +343,7 @@ fn the_first_node_keeps_the_map() {
     let problems = build(&scenario).err().expect("it can't stand by");
     assert_eq!(
         problems[0].to_string(),
-        "nodes[1].spare: the first node keeps the shard map, so it can't be a standby"
+        "nodes[1].spare: the first node stores the shard map, so it can't be a standby"
     );
 }
 
@@ -607,7 +607,7 @@ fn gestures_on_the_split_become_steps() {
         StepAction::Do(Action::Ask(ClientId(0), Many::Pair { first: Key(3), second: Key(4) }))
     );
     let problem = session.act(Action::Reshape(Reshape::Split(Key(60)))).expect_err("no such key");
-    assert_eq!(problem.message, "expected a key from 1 to 60 and found 61");
+    assert_eq!(problem.message, "expected a key from 1 to 60, but found 61");
     session.act(Action::Reshape(Reshape::Leave(NodeId(0)))).expect_err("it keeps the map");
     // The parameters of the protocol and of the sharding change independently.
     let mut values = session.parameters(NodeId(0));

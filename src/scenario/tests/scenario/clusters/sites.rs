@@ -75,7 +75,7 @@ fn what_is_wrong_with_sites_is_said() {
     );
     assert_eq!(
         wrong("name = \"c1\"\nsite = \"london\"", "name = \"c1\"\nsite = \"paris\""),
-        "clients[1].site: expected the name of a site, tokyo or london, and found \"paris\""
+        "clients[1].site: expected the name of a site (tokyo or london), but found \"paris\""
     );
     assert_eq!(
         wrong("name = \"n1\"", "name = \"london\""),
@@ -83,7 +83,7 @@ fn what_is_wrong_with_sites_is_said() {
     );
     assert_eq!(
         wrong("latitude = 35.7", "latitude = 95"),
-        "sites[1].latitude: expected a number from -90 to 90 and found 95"
+        "sites[1].latitude: expected a number from -90 to 90, but found 95"
     );
     assert_eq!(
         wrong("latitude = 35.7\n", ""),
@@ -103,10 +103,10 @@ fn what_is_wrong_with_sites_is_said() {
         |action: &str| wrong("[[clients]]", &format!("[[script]]\nat = \"1s\"\n{action}\n[[clients]]"));
     assert!(
         step("action = \"lose\"\nsite = \"n1\"")
-            .ends_with("expected the name of a site, tokyo or london, and found \"n1\"")
+            .ends_with("expected the name of a site (tokyo or london), but found \"n1\"")
     );
     assert!(step("action = \"isolate\"\nsite = \"paris\"").ends_with(
-        "expected the name of a site, node or client, tokyo, london, n1, n2 or c1, and found \"paris\""
+        "expected the name of a site, node or client (tokyo, london, n1, n2 or c1), but found \"paris\""
     ));
 }
 
@@ -148,9 +148,9 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
     // Three machines and a client at one end, two and a client at the other; clients have no link with each other.
     let deeds = [
         (Together::CutOff, (3 * 3 + 2, 0), "isolated Tokyo"),
-        (Together::Rejoin, (0, 0), "reconnected Tokyo to the rest"),
-        (Together::Lose, (0, 3), "lost Tokyo, with all its machines"),
-        (Together::BringBack, (0, 0), "brought Tokyo back"),
+        (Together::Rejoin, (0, 0), "reconnected Tokyo"),
+        (Together::Lose, (0, 3), "crashed every node in Tokyo"),
+        (Together::BringBack, (0, 0), "restarted every node in Tokyo"),
     ];
     for (n, (what, seen, said)) in deeds.into_iter().enumerate() {
         session.advance(Time::ZERO + Span::from_ms(500 * (n as u64 + 1)), u64::MAX);
@@ -165,7 +165,7 @@ fn what_happens_to_a_site_is_one_step_and_one_undo() {
         session.resume(u64::MAX);
     }
     session.act(Action::Site(tokyo, Together::BringBack)).expect("possible");
-    assert_eq!(session.describe_step(4), "brought Tokyo back, which changed nothing");
+    assert_eq!(session.describe_step(4), "restarted every node in Tokyo, which changed nothing");
 }
 
 #[test]

@@ -93,22 +93,22 @@ fn a_plan_that_does_not_fit_says_so() {
     };
     let many = sentence(&FaultPlan { until: Time(80_000_000_000_000), ..plan(1, &Fault::ALL, 1_000.0) });
     assert!(
-        many.starts_with("script: expected at most 2000 steps; there are 10, and the plan adds "),
+        many.starts_with("script: a script can have at most 2000 steps, but it has 10 and these faults add "),
         "{many}"
     );
     let fine = plan(1, &[Fault::Crash], 6.0);
     let wrong: [(FaultPlan, &str); 5] = [
         (
             FaultPlan { until: Time(86_400_000_000_001), ..fine.clone() },
-            "until: expected at most 86400000 milliseconds, a day",
+            "until: expected at most 86400000 milliseconds (one day)",
         ),
         (FaultPlan { from: Time(1_300_000_000), ..fine.clone() }, "from: expected no later than until"),
         (
             FaultPlan { lasting: Span::ZERO, ..fine.clone() },
-            "lasting: expected more than 0 and at most 3600000 milliseconds, and found 0",
+            "lasting: expected more than 0 and at most 3600000 milliseconds, but found 0",
         ),
-        (plan(1, &[Fault::Crash], f64::NAN), "per_minute: expected a number from 0 to 60000 and found NaN"),
-        (plan(1, &[Fault::Crash], -1.0), "per_minute: expected a number from 0 to 60000 and found -1"),
+        (plan(1, &[Fault::Crash], f64::NAN), "per_minute: expected a number from 0 to 60000, but found NaN"),
+        (plan(1, &[Fault::Crash], -1.0), "per_minute: expected a number from 0 to 60000, but found -1"),
     ];
     for (plan, expected) in wrong {
         assert_eq!(sentence(&plan), expected);

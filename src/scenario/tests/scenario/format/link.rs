@@ -111,12 +111,12 @@ fn what_is_wrong_with_a_link_is_said() {
     let link = link();
     let damaged = "this link is damaged: one or more characters differ, or its end is missing";
     for nothing in ["", "https://example.org", "https://example.org/netsplit/#/lab/", "the lab."] {
-        let missing = "no run in this link: it should end with a digit, a point and a string of letters";
+        let missing = "this link contains no run: it should end with a digit, a dot and a string of letters";
         assert_eq!(sentence(nothing), missing, "{nothing}");
     }
     assert_eq!(
         sentence(&link.replacen("3.", "4.", 1)),
-        "this link is version \"4\", but this build only knows versions 1 to 3; a newer page may open it"
+        "this link is version \"4\", but this build supports only versions 1 to 3; a newer Netsplit may open it"
     );
     assert_eq!(
         sentence(&format!("{}!{}", &link[..10], &link[11..])),

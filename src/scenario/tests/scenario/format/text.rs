@@ -88,22 +88,22 @@ fn a_usual_mistake_is_told_with_what_was_meant() {
     for (body, expected) in [
         (
             "[[nodes]]\nname = \"n1\"\n[script]\nat_ms = 1\naction = \"heal-all\"",
-            "line 5: script: there can be several: write [[script]], in double brackets, above each",
+            "line 5: script: this is a list, so write [[script]], in double brackets, above each item",
         ),
         (
             "[nodes]\nname = \"n1\"",
-            "line 3: nodes: there can be several: write [[nodes]], in double brackets, above each",
+            "line 3: nodes: this is a list, so write [[nodes]], in double brackets, above each item",
         ),
         (
             "[nodes]\nname = \"n1\"\n[nodes]\nname = \"n2\"",
-            "line 5: nodes is given twice; where there can be several, write [[nodes]], in double brackets, above each",
+            "line 5: nodes is given twice; for a list, write [[nodes]], in double brackets, above each item",
         ),
         ("[[nodes]]\nname = \"n1\"\nname = \"n2\"", "line 5: name is given twice"),
         ("[[node]]\nname = \"n1\"", "line 3: node: unknown field; did you mean \"nodes\"?"),
         ("[[nodes]]\nname = \"n1\"\nx = 4", "line 5: nodes[1].x: unknown field; did you mean \"x_km\"?"),
         (
             "[[nodes]]\nname = \"n1\"\n[[script]]\nat = 100\naction = \"partitoin\"",
-            "line 6: script[1].at: needs its unit, as in at = \"100ms\"\n\
+            "line 6: script[1].at: needs a unit, as in at = \"100ms\"\n\
              line 7: script[1].action: there is no \"partitoin\"; did you mean \"partition\"?",
         ),
         (
@@ -171,11 +171,11 @@ fn a_time_may_have_its_unit_with_it() {
     let wrong = |with: &str, other: &str| problems(&written.replace(with, other));
     assert_eq!(
         wrong("at = \"1.5s\"", "at = \"soon\""),
-        "line 17: script[1].at: expected a time such as \"1s\" or \"250ms\" and found \"soon\""
+        "line 17: script[1].at: expected a time such as \"1s\" or \"250ms\", but found \"soon\""
     );
     assert_eq!(
         wrong("timeout = \"1s\"", "timeout = \"1s\"\ntimeout_ms = 3"),
-        "line 14: clients[1].timeout: unknown field: timeout_ms says it already"
+        "line 14: clients[1].timeout: unknown field, because timeout_ms already sets it"
     );
     assert_eq!(
         wrong("resend = \"0.3s\"", "resend = \"0.3s\"\nresend_ms = 3"),
@@ -193,71 +193,71 @@ fn problems_name_line_field_and_what_was_expected() {
     let head = "[protocol]\nname = \"primary-backup\"\n[[nodes]]\nname = \"n1\"\n[[nodes]]\nname = \"n2\"\n";
     let cases = [
         ("seed = 1 # and no protocol", "protocol: missing; expected a table with the name of a protocol"),
-        ("protocol = 3", "line 1: protocol: expected a table and found 3"),
+        ("protocol = 3", "line 1: protocol: expected a table, but found 3"),
         ("x = [1, 2", "line 1: a list is still open here, so a closing ] is missing on this line or above"),
         (
             "version = 2\nseeed = 4\n[protocol]\nname = \"quorum\"\n[[nodes]]\nname = \"n1\"",
-            "line 1: version: expected 1, the only version that this build knows, and found 2\n\
+            "line 1: version: expected 1 (the only version that this build supports), but found 2\n\
              line 2: seeed: unknown field; did you mean \"seed\"?",
         ),
         (
             "seed = \"x\"\nkeys = -1\n[protocol]\nname = \"quorum\"\n[[nodes]]\nname = 5\n[[nodes]]\nx_km = 1.5\n\
              [[clients]]\nname = \"c1\"\nhome = \"n1\"\npace = { kind = \"fast\" }",
-            "line 1: seed: expected a whole number from 0 to 9007199254740991 and found \"x\"\n\
-             line 2: keys: expected a whole number from 1 to 1000 and found -1\n\
-             line 6: nodes[1].name: expected text in quotes and found 5\n\
+            "line 1: seed: expected a whole number from 0 to 9007199254740991, but found \"x\"\n\
+             line 2: keys: expected a whole number from 1 to 1000, but found -1\n\
+             line 6: nodes[1].name: expected text in quotes, but found 5\n\
              line 7: nodes[2].name: missing; expected a name such as \"n1\"\n\
-             line 8: nodes[2].x_km: expected a whole number from -100000 to 100000 and found 1.5\n\
-             line 12: clients[1].pace.kind: expected closed, open, silent or job and found \"fast\"",
+             line 8: nodes[2].x_km: expected a whole number from -100000 to 100000, but found 1.5\n\
+             line 12: clients[1].pace.kind: expected closed, open, silent or job, but found \"fast\"",
         ),
         (
             "[protocol]\nname = \"primary-backup\"\nacks = 3\nresend = 50\n\
              [[nodes]]\nname = \"n1\"\n[[nodes]]\nname = \"n1\"\n[[nodes]]\nname = \"3N\"",
             "line 8: nodes[2].name: \"n1\" is already the name of nodes[1]\n\
-             line 10: nodes[3].name: expected a name of at most 40 letters, digits and hyphens \
-             that starts with a letter, and found \"3N\"\n\
+             line 10: nodes[3].name: expected a name that starts with a letter and has at most 40 letters, \
+             digits and hyphens, but found \"3N\"\n\
              line 3: protocol.acks: expected a whole number from 0 to 2 in a cluster of 3\n\
              line 4: protocol.resend: expected a time from 1 to 10000 milliseconds, with _ms at the end of its name",
         ),
         (
             "[network]\nloss = 1.5\njitter = { kind = \"exponential\", mean_ms = -1 }\nbase_ms = 0\n\
              stretch = nan\n[protocol]\nname = \"quorum\"\n[[nodes]]\nname = \"n1\"",
-            "line 5: network.stretch: expected a number from 1 to 100 and found NaN\n\
-             line 4: network.base_ms: expected from 0.001 to 60000 milliseconds and found 0\n\
-             line 3: network.jitter.mean_ms: expected from 0 to 60000 milliseconds and found -1\n\
-             line 2: network.loss: expected a number from 0 to 1 and found 1.5",
+            "line 5: network.stretch: expected a number from 1 to 100, but found NaN\n\
+             line 4: network.base_ms: expected from 0.001 to 60000 milliseconds, but found 0\n\
+             line 3: network.jitter.mean_ms: expected from 0 to 60000 milliseconds, but found -1\n\
+             line 2: network.loss: expected a number from 0 to 1, but found 1.5",
         ),
         (
             "[[clients]]\nname = \"c1\"\nhome = \"n9\"\n[[script]]\nat_ms = 10\naction = \"cut\"\n\
              between = [\"n1\", \"n7\"]\n[[script]]\nat_ms = 5\naction = \"crash\"\nnode = \"c1\"\n\
              [[script]]\nat_ms = 20\naction = \"read\"\nclient = \"c1\"\nkey = 2",
-            "line 9: clients[1].home: expected the name of a node, n1 or n2, and found \"n9\"\n\
-             line 13: script[1].between: expected the name of a node or client, n1, n2 or c1, and found \"n7\"\n\
-             line 17: script[2].node: expected the name of a node, n1 or n2, and found \"c1\"",
+            "line 9: clients[1].home: expected the name of a node (n1 or n2), but found \"n9\"\n\
+             line 13: script[1].between: expected the name of a node or client (n1, n2 or c1), but found \"n7\"\n\
+             line 17: script[2].node: expected the name of a node (n1 or n2), but found \"c1\"",
         ),
         // What the text says is checked when it can be read.
         (
             "[[clients]]\nname = \"c1\"\n[[script]]\nat_ms = 10\naction = \"heal-all\"\n\
              [[script]]\nat_ms = 5\naction = \"read\"\nclient = \"c1\"\nkey = 2",
             "line 13: script[2].at_ms: earlier than the step above it; write the steps in order of time\n\
-             line 16: script[2].key: expected a key from 1 to 1 and found 2",
+             line 16: script[2].key: expected a key from 1 to 1, but found 2",
         ),
         (
             "[[script]]\naction = \"explode\"\n[[script]]\nat_ms = -1\naction = \"heal-all\"\nnode = \"n1\"",
             "line 7: script[1].at_ms: missing; expected milliseconds since the start (0 or more)\n\
              line 8: script[1].action: expected cut, cut-one-way, heal, heal-all, partition, isolate, rejoin, lose, bring-back, crash, \
-             crash-unsynced, wipe, restart, pause, resume, slow, clock, lie, drop-message, duplicate-message, \
+             crash-unsynced, wipe, restart, pause, resume, slow, slow-disk, clock, lie, drop-message, duplicate-message, \
              hold-message, release-message, command, move, set-link, set-network, read, write, cas, add, \
-             insert, remove, scan, query-all, pair, join, leave, remove-node, split, merge, shift, assign, set-pace or configure and found \"explode\"\n\
-             line 10: script[2].at_ms: expected milliseconds since the start (0 or more) and found -1\n\
+             insert, remove, scan, query-all, pair, join, leave, remove-node, split, merge, shift, assign, set-pace or configure, but found \"explode\"\n\
+             line 10: script[2].at_ms: expected milliseconds since the start (0 or more), but found -1\n\
              line 12: script[2].node: unknown field; expected at_ms or action",
         ),
         (
             "[[clients]]\nname = \"c1\"\n[[script]]\nat_ms = 1\naction = \"write\"\nclient = \"c1\"\nvalue = 7\n\
              [[script]]\nat_ms = 2\naction = \"write\"\nclient = \"c1\"\nvalue = 2000000\n\
              [[script]]\nat_ms = 2\naction = \"write\"\nclient = \"c1\"\nvalue = 2000000",
-            "line 13: script[1].value: expected a whole number from 1000001 to 4503599627370495 and found 7\n\
-             line 23: script[3].value: script[2] already writes 2000000; leave the value out, and the step gets one of its own",
+            "line 13: script[1].value: expected a whole number from 1000001 to 4503599627370495, but found 7\n\
+             line 23: script[3].value: script[2] already writes 2000000; leave the value out to get a unique one",
         ),
     ];
     for (body, expected) in cases {
@@ -272,7 +272,7 @@ fn a_protocol_that_nobody_knows_is_told_all_that_there_are() {
     let found = problems("[protocol]\nname = \"paxos\"\n[[nodes]]\nname = \"n1\"");
     let ids: Vec<&str> = netsplit_protocols::ALL.iter().map(|entry| (entry.about)().id).collect();
     let ids = one_of(ids);
-    assert_eq!(found, format!("line 2: protocol.name: expected a protocol, {ids}, and found \"paxos\""));
+    assert_eq!(found, format!("line 2: protocol.name: expected a protocol ({ids}), but found \"paxos\""));
 }
 
 #[test]
@@ -441,7 +441,11 @@ fn faults_by_hand_are_read_and_complained_about() {
     let wrong = [
         (
             "action = \"slow\"; node = \"n1\"; times = 0",
-            "line 15: script[1].times: expected a whole number from 1 to 1000 and found 0",
+            "line 15: script[1].times: expected a whole number from 1 to 1000, but found 0",
+        ),
+        (
+            "action = \"slow-disk\"; node = \"n1\"; delay_ms = 60001",
+            "line 15: script[1].delay_ms: expected from 0 to 60000 milliseconds, but found 60001",
         ),
         (
             "action = \"slow\"; node = \"n1\"",
@@ -449,11 +453,11 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"slow\"; node = \"n1\"; times = -1",
-            "line 15: script[1].times: expected how many times slower the node gets (1 for normal speed) and found -1",
+            "line 15: script[1].times: expected how many times slower the node gets (1 for normal speed), but found -1",
         ),
         (
             "action = \"clock\"; node = \"n1\"; drift_ppm = 500001",
-            "line 15: script[1].drift_ppm: expected a whole number from -500000 to 500000 and found 500001",
+            "line 15: script[1].drift_ppm: expected a whole number from -500000 to 500000, but found 500001",
         ),
         (
             "action = \"clock\"; node = \"n1\"; ahead_ms = 3600001",
@@ -461,7 +465,7 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"lie\"; node = \"n1\"; how = \"often\"",
-            "line 15: script[1].how: expected wrong-values, two-faced, empty-promises or honest and found \"often\"",
+            "line 15: script[1].how: expected wrong-values, two-faced, empty-promises or honest, but found \"often\"",
         ),
         (
             "action = \"lie\"; node = \"n1\"",
@@ -469,15 +473,15 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"drop-message\"; message = \"m17\"",
-            "line 14: script[1].message: expected the number of a message (0 or more) and found \"m17\"",
+            "line 14: script[1].message: expected the number of a message (0 or more), but found \"m17\"",
         ),
         (
             "action = \"hold-message\"; message = 4294967296",
-            "line 14: script[1].message: expected the number of a message (0 or more) and found 4294967296",
+            "line 14: script[1].message: expected the number of a message (0 or more), but found 4294967296",
         ),
         (
             "action = \"add\"; client = \"c1\"; amount = 1000001",
-            "line 15: script[1].amount: expected a whole number from -1000000 to 1000000 and found 1000001",
+            "line 15: script[1].amount: expected a whole number from -1000000 to 1000000, but found 1000001",
         ),
         (
             "action = \"add\"; client = \"c1\"",
@@ -489,15 +493,15 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"remove\"; client = \"c1\"; value = 4503599627370496",
-            "line 15: script[1].value: expected a whole number from 1 to 4503599627370495 and found 4503599627370496",
+            "line 15: script[1].value: expected a whole number from 1 to 4503599627370495, but found 4503599627370496",
         ),
         (
             "action = \"insert\"; client = \"c1\"; value = 4503599627370496",
-            "line 15: script[1].value: expected a whole number from 1000001 to 4503599627370495 and found 4503599627370496",
+            "line 15: script[1].value: expected a whole number from 1000001 to 4503599627370495, but found 4503599627370496",
         ),
         (
             "action = \"wipe\"; node = \"c1\"",
-            "line 14: script[1].node: expected the name of a node, n1, and found \"c1\"",
+            "line 14: script[1].node: expected the name of a node (n1), but found \"c1\"",
         ),
     ];
     for (body, sentence) in wrong {
@@ -506,9 +510,9 @@ fn faults_by_hand_are_read_and_complained_about() {
     let whole = [
         (
             head.replace("-500000", "-500001"),
-            "line 7: nodes[1].clock_drift_ppm: expected a whole number from -500000 to 500000 and found -500001",
+            "line 7: nodes[1].clock_drift_ppm: expected a whole number from -500000 to 500000, but found -500001",
         ),
-        (head.replace("0.5", "1.5"), "line 4: network.reorder: expected a number from 0 to 1 and found 1.5"),
+        (head.replace("0.5", "1.5"), "line 4: network.reorder: expected a number from 0 to 1, but found 1.5"),
         (
             head.replace("add = 1, insert = 2, remove = 3", "add = 0"),
             "line 10: clients[1].mix: expected a weight above 0 for read, write, cas, add, insert or remove",
@@ -533,7 +537,7 @@ fn an_element_may_be_put_in_again() {
     assert_eq!(problems(&format!("{head}{}{}", insert(1), insert(1))), "nothing is wrong");
     assert_eq!(
         problems(&format!("{head}{}{}", insert(1), insert(2))),
-        "line 19: script[2].value: script[1] already writes 2000000; leave the value out, and the step gets one of its own"
+        "line 19: script[2].value: script[1] already writes 2000000; leave the value out to get a unique one"
     );
 }
 
@@ -574,11 +578,11 @@ fn locks_are_words_that_change_nothing_about_the_run() {
     for (wrong, sentence) in [
         (
             "locked = [\"moving\"]\n",
-            "line 1: locked[1]: expected move, faults, workload, protocol or time and found \"moving\"",
+            "line 1: locked[1]: expected move, faults, workload, protocol or time, but found \"moving\"",
         ),
         ("locked = [\"move\", \"move\"]\n", "line 1: locked[2]: \"move\" is named twice"),
-        ("locked = \"move\"\n", "line 1: locked: expected a list and found \"move\""),
-        ("locked = [7]\n", "line 1: locked[1]: expected text in quotes and found 7"),
+        ("locked = \"move\"\n", "line 1: locked: expected a list, but found \"move\""),
+        ("locked = [7]\n", "line 1: locked[1]: expected text in quotes, but found 7"),
     ] {
         assert_eq!(problems(&text(wrong)), sentence);
     }

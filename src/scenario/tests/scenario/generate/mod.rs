@@ -342,6 +342,9 @@ fn actions(
         node().prop_map(|node| StepAction::Do(Action::Wipe(node))).boxed(),
         node().prop_map(|node| StepAction::Do(Action::Restart(node))).boxed(),
         (node(), 1u32..=1_000).prop_map(|(node, times)| StepAction::Do(Action::Slow(node, times))).boxed(),
+        (node(), 0u64..=60_000)
+            .prop_map(|(node, ms)| StepAction::Do(Action::SlowDisk(node, Span::from_ms(ms))))
+            .boxed(),
         (node(), clock())
             .prop_map(|(node, (ahead_ns, drift_ppm))| {
                 StepAction::Do(Action::SetClock(node, ahead_ns, drift_ppm))

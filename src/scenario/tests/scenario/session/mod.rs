@@ -4,6 +4,7 @@ mod code_trace;
 mod inspection;
 mod live_steps;
 mod replay;
+mod roles;
 mod step_effects;
 mod stepping;
 mod storage;

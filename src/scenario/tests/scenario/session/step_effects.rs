@@ -72,9 +72,9 @@ fn what_a_protocol_ignores_is_said_and_forgotten_with_its_moment() {
         assert_eq!(
             session.marks()[0].text,
             if idle {
-                "told n1 to take over as primary, which changed nothing"
+                "asked n1 to take over as primary, which changed nothing"
             } else {
-                "told n2 to take over as primary"
+                "asked n2 to take over as primary"
             }
         );
         session.undo();

@@ -289,17 +289,17 @@ fn wear_becomes_ordinary_steps_in_one_undo() {
     let often = Breakdowns { mtbf: Span::from_ms(10), mttr: Span::from_ms(1) };
     let many = sentence(Wear { machines: often, ..wear });
     assert!(
-        many.starts_with("script: expected at most 2000 steps; there are 7, and the plan adds "),
+        many.starts_with("script: a script can have at most 2000 steps, but it has 7 and these faults add "),
         "{many}"
     );
     let at_once = Breakdowns { mttr: Span::ZERO, ..machines };
     assert_eq!(
         sentence(Wear { machines: at_once, ..wear }),
-        "mttr: expected more than 0 and at most 3600000 milliseconds, and found 0"
+        "mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
     );
     assert_eq!(
         sentence(Wear { regions: at_once, ..wear }),
-        "region_mttr: expected more than 0 and at most 3600000 milliseconds, and found 0"
+        "region_mttr: expected more than 0 and at most 3600000 milliseconds, but found 0"
     );
     let never = sentence(Wear { machines: Breakdowns::default(), ..wear });
     assert!(never.starts_with("mtbf: expected more than 0"), "{never}");
