@@ -67,7 +67,7 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
                 let (drawn, told) = if scene.below == Drawing::Strips {
-                    (strips[strips.len() - 1], format!("{:.0} %", open * 100.0))
+                    (strips[strips.len() - 1], format!("{:.0}%", open * 100.0))
                 } else {
                     (days / 365.0, format!("{:.1} days closed in all", (1.0 - open) * 365.0))
                 };

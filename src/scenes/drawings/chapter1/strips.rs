@@ -39,7 +39,7 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             if shown > 0.0 {
                 let share = share(&recording.snapshots, shown, is_so);
                 let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
-                shapes.push(text("ms", middle, format!("{:.0} %", share * 100.0)));
+                shapes.push(text("ms", middle, format!("{:.0}%", share * 100.0)));
             }
         };
     for machine in 0..machines {
