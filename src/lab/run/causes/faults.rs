@@ -41,7 +41,7 @@ pub(crate) struct Faults<'a> {
 
 impl<'a> Faults<'a> {
     pub(crate) fn during(run: &'a Run, from: Time, to: Time) -> Self {
-        let mut bands = fault_spans(run.session.scenario());
+        let mut bands = fault_spans(&run.session.played_scenario());
         bands.retain(|band| band.from <= to && band.to > from);
         Self { run, from, to, bands }
     }
@@ -79,6 +79,7 @@ impl<'a> Faults<'a> {
             fault_spans::Fault::Down => texts::is_down(node),
             fault_spans::Fault::Paused => texts::is_paused(node),
             fault_spans::Fault::Slow => texts::is_slow(node),
+            fault_spans::Fault::SlowDisk => texts::has_slow_disk(node),
             fault_spans::Fault::Clock => {
                 let at = self.to.min(Time(band.to.0.saturating_sub(1)));
                 let error =
@@ -95,7 +96,8 @@ impl<'a> Faults<'a> {
 
     pub(super) fn cut(&self, a: Endpoint, b: Endpoint) -> Option<Fault> {
         let (mut since, mut until) = (None, Time::MAX);
-        for step in self.run.session.scenario().script.iter().filter(|_| a != b) {
+        let played = self.run.session.played_scenario();
+        for step in played.script.iter().filter(|_| a != b) {
             match (self.cuts(&step.action, a, b), since) {
                 (Some(true), None) if step.at <= self.to => since = Some(step),
                 (Some(false), Some(_)) if step.at <= self.from => since = None,
