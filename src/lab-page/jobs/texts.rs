@@ -29,9 +29,9 @@ texts! {
     DIFFERS = "differs";
     AGREES = "Agreement";
 
-    from_to(least, most) = "From {least} to {most}, as a list (1, 2, 5) or a range (1..9)";
+    from_to(least, most) = "{least} to {most}, written as 1, 2 or 1..9";
     any_of(choices) = "Any of {choices}";
-    SWEEP_INTRO = "A parameter sweep repeats a run for each value of one parameter, and plots a metric. Choose a preset, or set up your own sweep.";
+    SWEEP_INTRO = "Choose a preset, or pick a parameter and run your own sweep.";
     PRESETS = "Presets";
     LEAVE_PRESET = "Back to the lab’s run";
     METRIC = "Metric";

@@ -30,7 +30,7 @@ texts! {
     BOOKMARKS_SAY = "A bookmark adds a caption to a moment of the run. Links to the run include its bookmarks.";
     at_moment(time) = "At {time}: ";
     CAPTION = "Caption";
-    ADD_BOOKMARK = "Add bookmark";
+    ADD_BOOKMARK = "Add";
     NONE_YET = "None yet.";
     PREVIOUS_BOOKMARK = "Previous (P)";
     NEXT_BOOKMARK = "Next (N)";

@@ -12,13 +12,13 @@ texts! {
     not_seconds(found) = "expected a duration above 0 and up to 86,400 seconds, but found “{found}”";
 
     LATENCY_BY_W = "Write latency by W";
-    LATENCY_BY_W_NOTE = "This sweep uses leaderless quorums, on your nodes and network, without faults.";
+    LATENCY_BY_W_NOTE = "Uses leaderless quorums on your nodes, without faults.";
     STALENESS_BY_R = "Stale reads by R";
-    STALENESS_BY_R_NOTE = "This sweep uses leaderless quorums with W = 1, on your nodes and network, without faults.";
+    STALENESS_BY_R_NOTE = "Uses leaderless quorums with W = 1 on your nodes, without faults.";
     LATENCY_BY_ACKS = "Write latency by acks";
-    LATENCY_BY_ACKS_NOTE = "This sweep uses primary/backup replication, on your nodes and network, without faults.";
+    LATENCY_BY_ACKS_NOTE = "Uses primary/backup replication on your nodes, without faults.";
     AVAILABILITY_BY_LOSS = "Availability by loss";
-    AVAILABILITY_BY_LOSS_NOTE = "This sweep uses your protocol, nodes and network, with message loss as the only fault.";
+    AVAILABILITY_BY_LOSS_NOTE = "Uses your protocol and nodes, with message loss as the only fault.";
     added_workload(rate) = " Each client sends {rate} requests per second, half reads and half writes.";
 
     group_measured(group, figures) = "{group}: {figures}";

@@ -175,7 +175,7 @@ test('write latency by W is two clicks from the first screen, and its chart need
   await control(page, 'open-runs').click();
   await control(page, 'sweep-preset-w').click();
   await page.locator('.runs[data-running="false"][data-done="30"]').waitFor();
-  assert.match(await control(page, 'sweep-note').innerText(), /uses leaderless quorums/);
+  assert.match(await control(page, 'sweep-note').innerText(), /Uses leaderless quorums/);
   assert.equal(await page.locator('.headline').innerText(), protocol, 'the run in the lab is unchanged');
   const isInView = await page.locator('[data-chart="runs"] > svg').evaluate((svg) => {
     const { left, top, bottom, width } = svg.getBoundingClientRect();

@@ -84,7 +84,7 @@ fn a_preset_draws_its_chart_and_names_its_protocol() {
     workers.all(&mut lab);
     let (lab, html) = picture(lab, "runs");
     assert!(html.contains("data-control=\"sweep-preset-w\" aria-pressed=\"true\""), "{html}");
-    assert!(html.contains("uses leaderless quorums") && html.contains("data-chart=\"runs\""));
+    assert!(html.contains("Uses leaderless quorums") && html.contains("data-chart=\"runs\""));
     let drawn = plot(&lab.sweep, lab.sweep.runs().expect("it ran")).expect("there is a chart");
     assert_eq!((drawn.taken, drawn.of), (3, 3));
 }
