@@ -163,7 +163,7 @@ test('whatever needs the worker is done when it comes at last', async () => {
   }, SMALL);
   await lose(drop);
   await tryAgain(page);
-  await page.locator('[data-notice="good"]', { hasText: 'dropped.toml is open' }).waitFor();
+  await page.locator('[data-notice="good"]', { hasText: 'Opened dropped.toml' }).waitFor();
 
   await page.evaluate(() => { location.hash = '#/history'; });
   await lose(() => control(page, 'history-example').click());

@@ -72,7 +72,7 @@ async function linkOf(page) {
 test('a scenario goes out as a file and comes in by choice and by drop', async () => {
   const page = await open();
   await give(page, 'two.toml', TWO);
-  await page.waitForSelector('[data-notice="good"]:has-text("two.toml is open")');
+  await page.waitForSelector('[data-notice="good"]:has-text("Opened two.toml")');
   assert.equal(await page.locator('[data-node]').count(), 2);
   await playUntil(page, 400);
   const before = await run(page);
