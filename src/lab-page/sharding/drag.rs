@@ -46,6 +46,10 @@ pub(super) fn down(held: &mut Option<Drag>, event: &PointerEvent, _: &Handle) {
         label.set_text_content(taken.get_attribute("data-shard").or_else(|| taken.text_content()).as_deref());
     }
     let (pointer, began) = (event.pointer_id(), place_of(event));
+    // A fast mouse can leave the panel before its first move. Capturing on the target keeps clicks where they were.
+    if let Some(target) = event.target_dyn_into::<Element>() {
+        let _ = target.set_pointer_capture(pointer);
+    }
     *held = thing.map(|thing| Drag { thing, pointer, began, moves: false });
 }
 

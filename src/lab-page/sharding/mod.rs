@@ -63,13 +63,13 @@ fn ShardingPanel(HandleProps { handle }: &HandleProps) -> Html {
                 { key_space::heat(view.load.most) }
                 { for view.sharding.shards.iter().filter(|shard| view.sharding.is_chosen(shard)).map(|shard| view.card(shard)) }
                 <CheckList handle={handle.clone()} brief=true />
-                { queries::list(lab, handle) }
             </div>
             <div>
                 if let Some(why) = lab.sharding.refusal(lab.shown_run(), lab.shown_side()) { <p class="refusal" role="alert" data-refused="true">{ why }</p> }
                 { view.nodes() }
                 { view.moves() }
                 { metrics::table(lab) }
+                { queries::list(lab, handle) }
             </div>
             <div class="ghost" aria-hidden="true" hidden=true></div>
         </div>
