@@ -156,6 +156,8 @@ export async function touchDrag(page, from, to, { steps = 6, sideways = 0 } = {}
     const part = step / steps;
     await send('touchMove', [{ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }]);
   }
+  // The finger rests before it lifts. Otherwise Chromium starts a fling, and the next tap only stops that.
+  await new Promise((done) => setTimeout(done, 150));
   await send('touchEnd', []);
 }
 
