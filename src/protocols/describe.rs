@@ -1,9 +1,9 @@
 //! Short ways to write down what a protocol or a scheme says of itself.
 
 use netsplit_sim::history::Call;
-use netsplit_sim::ids::{Key, Value};
+use netsplit_sim::ids::{Key, Value, Version};
 use netsplit_sim::protocol::{Choice, Fault, Kind, Parameter, Range, Survives, Tolerance};
-use netsplit_sim::time::Span;
+use netsplit_sim::time::{Span, Time};
 
 type Text = &'static str;
 
@@ -39,6 +39,11 @@ pub(crate) fn key_name(key: Key) -> String {
 
 pub(crate) fn value_name(value: Value) -> String {
     format!("v{}", value.0)
+}
+
+/// A version that was read from a clock.
+pub(crate) fn timestamp(version: Version) -> String {
+    format!("{:.1} ms", Time(version.counter).as_ms())
 }
 
 /// An operation as it stands in a log.

@@ -135,7 +135,7 @@ impl<F: Flaws> Protocol for SingleCopy<F> {
 
     fn view(&self, view: &mut ReplicaView) {
         view.leads = self.me == HOLDER;
-        view.role = if view.leads { "holder" } else { "proxy" };
+        view.role = if view.leads { "server" } else { "proxy" };
         // A proxy may hold what its group started with, but nobody reads that.
         if view.leads {
             self.disk.machine.view(view);
@@ -146,7 +146,7 @@ impl<F: Flaws> Protocol for SingleCopy<F> {
         if self.me == HOLDER {
             inspection.fields.push(("operations applied", self.disk.applied.get().to_string()));
         } else {
-            inspection.fields.push(("sends clients to", Endpoint::from(HOLDER).to_string()));
+            inspection.fields.push(("server", Endpoint::from(HOLDER).to_string()));
         }
     }
 

@@ -153,13 +153,83 @@ impl ReplicaView {
     }
 }
 
-/// What the inspector shows.
+/// A node's state for the Node state panel. The log, the versions and the columns are drawn for all nodes side by side. The
+/// fields and tables are listed for the selected node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inspection {
     pub fields: Vec<(&'static str, String)>,
     pub log: Option<LogView>,
+    /// The version of each stored value, such as its timestamp or dot. Each fact names the write of its value.
+    pub versions: Option<Column>,
+    /// The rest of the state that the protocol is about. A column is listed even while it is empty, so that it keeps its place.
+    pub columns: Vec<Column>,
     /// What else it keeps: hints that wait, version vectors, what differs from another replica.
     pub tables: Vec<TableView>,
+}
+
+/// One kind of state, such as locks or version vectors.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Column {
+    pub title: &'static str,
+    /// A sentence or two for the legend. Terms in brackets link to the glossary.
+    pub meaning: &'static str,
+    pub facts: Vec<Fact>,
+}
+
+impl Column {
+    pub fn new(title: &'static str, meaning: &'static str, facts: impl IntoIterator<Item = Fact>) -> Self {
+        Self { title, meaning, facts: facts.into_iter().collect() }
+    }
+}
+
+/// A few words, followed by a shape.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Fact {
+    /// If set, the fact is shown only with this key.
+    pub key: Option<Key>,
+    /// The write that it describes, in [`Inspection::versions`].
+    pub op: Option<OpId>,
+    pub text: String,
+    pub shape: Shape,
+}
+
+impl Fact {
+    pub fn new(text: impl Into<String>, shape: Shape) -> Self {
+        Self { key: None, op: None, text: text.into(), shape }
+    }
+
+    #[must_use]
+    pub fn of_key(self, key: Key) -> Self {
+        Self { key: Some(key), ..self }
+    }
+
+    #[must_use]
+    pub fn of_write(self, key: Key, op: OpId) -> Self {
+        Self { op: Some(op), ..self.of_key(key) }
+    }
+}
+
+/// Nodes are ids and not text, so that the page can use their names, and a shard can translate its members' numbers.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Shape {
+    #[default]
+    None,
+    Node(NodeId),
+    Lock(Key),
+    /// A counter for each node: a version vector, or a single dot.
+    Counters(Vec<Counter>),
+    /// The nodes that were asked, and whether each has replied.
+    Replies(Vec<(NodeId, bool)>),
+    /// How many replies have arrived, and how many are needed.
+    Tally(u32, u32),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Counter {
+    pub node: NodeId,
+    /// A node that lost its disk starts a new counter. This number tells the counters of one node apart.
+    pub life: usize,
+    pub count: u128,
 }
 
 /// The most entries of a log that a replica shows: the last ones. Few runs come to more.
@@ -177,6 +247,10 @@ pub struct LogView {
     pub applied: u64,
     /// Other marks at an index, such as what is to be sent to a node next: name and index.
     pub marks: Vec<(String, u64)>,
+    /// On a primary: the last entry that each backup has acknowledged.
+    pub acknowledged: Vec<(NodeId, u64)>,
+    /// A sentence that says when this protocol commits an entry.
+    pub commit_rule: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq)]

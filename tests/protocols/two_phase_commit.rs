@@ -93,7 +93,7 @@ fn both_shards_are_stuck_if_the_coordinator_is_lost_before_the_verdict() {
     let pair = "write k2 and k3";
     assert_eq!(rows(&machine, N2, "In doubt"), [[pair, "n1", "n3", "20.0 ms"]]);
     assert_eq!(rows(&machine, N3, "In doubt"), [[pair, "n1", "n2", "20.0 ms"]]);
-    assert_eq!(rows(&machine, N2, "Waits for a key"), [["read k2", "c2", pair, "110.0 ms"]]);
+    assert_eq!(rows(&machine, N2, "Blocked requests"), [["read k2", "c2", pair, "110.0 ms"]]);
     // Its log says nothing of a commit, so it was an abort.
     machine.act(&Action::Restart(N1));
     until(&mut machine, 5_300);
@@ -139,11 +139,11 @@ fn a_verdict_in_the_log_is_carried_out_after_a_crash() {
     until(&mut machine, 500);
     assert_eq!(why(&machine), Some(Leaderless::InDoubt { node: N2, other: Some(N3), coordinator: N1 }));
     let open = [["write k2 and k3", "acknowledgement", "n2, n3", "30.0 ms"]];
-    assert_eq!(rows(&machine, N1, "Coordinates"), open, "what its disk holds");
+    assert_eq!(rows(&machine, N1, "Coordinated transactions"), open, "what its disk holds");
     machine.act(&Action::HealAll);
     machine.act(&Action::Restart(N1));
     until(&mut machine, 600);
-    assert_eq!((rows(&machine, N1, "Coordinates").len(), written(&machine)), (0, [0, 1, 1]));
+    assert_eq!((rows(&machine, N1, "Coordinated transactions").len(), written(&machine)), (0, [0, 1, 1]));
 }
 
 /// More writes of another key pass meanwhile than a node remembers the answers to.

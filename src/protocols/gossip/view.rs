@@ -1,24 +1,26 @@
-//! What the inspector shows.
+//! The state that the Node state panel shows.
 
-use netsplit_sim::frame::{Inspection, TableView};
+use netsplit_sim::frame::{Column, Counter, Fact, Inspection, Shape, TableView};
 use netsplit_sim::ids::Endpoint;
 
-use super::data::{Data, Object};
+use super::data::{Data, Object, Slot};
 use super::disk::Disk;
 use super::rumor::Rumors;
-use crate::describe::{key_name, value_name};
+use crate::describe::{key_name, timestamp, value_name};
 use crate::parts::crdt::dots::{Actor, Dot, Vector};
+use crate::parts::store::Cell;
 
 pub(super) fn inspect(disk: &Disk, hot: &Rumors, data: Data, inspection: &mut Inspection) {
     let known = disk.known();
+    add_columns(disk, data, &known, inspection);
     let changes: u64 = known.iter().map(|dot| dot.counter).sum();
-    inspection.fields.push(("changes known", changes.to_string()));
-    inspection.fields.push(("changes known beyond a gap", disk.beyond_a_gap().to_string()));
-    inspection.fields.push(("rumours it spreads", hot.iter().count().to_string()));
+    inspection.fields.push(("updates seen", changes.to_string()));
+    inspection.fields.push(("updates seen out of order", disk.beyond_a_gap().to_string()));
+    inspection.fields.push(("active rumours", hot.iter().count().to_string()));
     inspection.tables.push(TableView {
         title: "Vector",
-        summary: "This copy has all changes of each node up to this number.",
-        columns: vec!["node", "changes"],
+        summary: "This replica has seen all of each node’s updates up to this number.",
+        columns: vec!["node", "updates"],
         rows: known.iter().map(|dot| vec![actor(dot.actor, &known), dot.counter.to_string()]).collect(),
     });
     inspection.tables.push(contents(disk, data, &known));
@@ -26,13 +28,77 @@ pub(super) fn inspect(disk: &Disk, hot: &Rumors, data: Data, inspection: &mut In
         let rows = hot.iter().zip(hot.wasted());
         inspection.tables.push(TableView {
             title: "Rumours",
-            summary: "The changes that it still spreads, and for how many rounds in a row nobody needed them.",
-            columns: vec!["change", "key", "in vain"],
+            summary: "The updates that this node is still spreading, and for how many rounds in a row its peers already had them.",
+            columns: vec!["update", "key", "redundant rounds"],
             rows: rows
                 .map(|((dot, slot), (_, wasted))| vec![name(dot, &known), key_name(slot.key), wasted.to_string()])
                 .collect(),
         });
     }
+}
+
+fn add_columns(disk: &Disk, data: Data, known: &Vector, inspection: &mut Inspection) {
+    let counter = |actor: Actor, count: u128| Counter { node: actor.node, life: life(actor, known), count };
+    let dots = |dots: &mut dyn Iterator<Item = Dot>| {
+        Fact::new("", Shape::Counters(dots.map(|dot| counter(dot.actor, dot.counter.into())).collect()))
+    };
+    let (mut versions, mut vectors, mut totals) = (Vec::new(), Vec::new(), [Vec::new(), Vec::new()]);
+    for (Slot { key, .. }, object) in disk.objects().filter(|(slot, _)| slot.data == data) {
+        let dotted = |(dot, cell): (Dot, Cell)| dots(&mut [dot].into_iter()).of_write(key, cell.op);
+        match object {
+            Object::Lww(register) => versions.extend(
+                register
+                    .get()
+                    .map(|(_, cell)| Fact::new(timestamp(cell.version), Shape::None).of_write(key, cell.op)),
+            ),
+            Object::Mv(register) => {
+                versions.extend(register.entries().map(dotted));
+                vectors.push(dots(&mut register.context().vector().iter()).of_key(key));
+            }
+            Object::Set(set) => {
+                versions.extend(set.insertions().map(dotted));
+                vectors.push(dots(&mut set.context().vector().iter()).of_key(key));
+            }
+            Object::Counter(of) => {
+                for (sign, facts) in totals.iter_mut().enumerate() {
+                    let each =
+                        of.contributions().map(|(actor, one)| counter(actor, [one.added, one.taken][sign]));
+                    let each: Vec<Counter> = each.filter(|counter| counter.count > 0).collect();
+                    facts
+                        .extend((!each.is_empty()).then(|| Fact::new("", Shape::Counters(each)).of_key(key)));
+                }
+            }
+        }
+    }
+    let (title, meaning) = match data {
+        Data::Lww => (
+            "timestamp",
+            "Each value has a timestamp from the clock of the node that wrote it, and the [highest timestamp wins](last-write-wins).",
+        ),
+        Data::Mv => (
+            "dot",
+            "Each value has a dot, such as n1:2 for n1’s second update. Concurrent values are all kept, as [siblings].",
+        ),
+        Data::Set => (
+            "dot",
+            "Each element of an [OR-Set] has a dot, such as n1:2 for n1’s second update. If the vector covers a dot that is no \
+             longer in the set, that insertion was removed or replaced.",
+        ),
+        Data::Counter => {
+            let [added, taken] = totals;
+            let meaning = "This [CRDT] counts each node’s increments and decrements separately, and a merge keeps the higher count.";
+            inspection.columns.push(Column::new("Increments", meaning, added));
+            inspection.columns.push(Column::new(
+                "Decrements",
+                "The value is all increments minus all decrements.",
+                taken,
+            ));
+            return;
+        }
+    };
+    inspection.versions = Some(Column { title, meaning, facts: versions });
+    let meaning = "The key’s [version vector] covers the updates to it that the replica has seen.";
+    inspection.columns.extend((data != Data::Lww).then(|| Column::new("Version vector", meaning, vectors)));
 }
 
 fn contents(disk: &Disk, data: Data, known: &Vector) -> TableView {
@@ -68,23 +134,23 @@ fn contents(disk: &Disk, data: Data, known: &Vector) -> TableView {
     let (title, summary, columns) = match data {
         Data::Lww => (
             "Registers",
-            "Each value, the change that wrote it, and its timestamp in nanoseconds.",
-            vec!["key", "change", "value", "timestamp"],
+            "Each value, the update that wrote it, and its timestamp in nanoseconds.",
+            vec!["key", "update", "value", "timestamp"],
         ),
         Data::Mv => (
             "Registers",
-            "Each sibling, the change that wrote it, and the changes of the key that this copy has seen.",
-            vec!["key", "change", "value", "seen"],
+            "Each sibling, the update that wrote it, and the updates to the key that this replica has seen.",
+            vec!["key", "update", "value", "seen"],
         ),
         Data::Counter => (
             "Counters",
-            "What each node has added and taken away. The value is the sum.",
-            vec!["key", "node", "added", "taken away"],
+            "Each node’s increments and decrements. The value is all increments minus all decrements.",
+            vec!["key", "node", "increments", "decrements"],
         ),
         Data::Set => (
             "Sets",
-            "Each element, the change that inserted it, and the changes of the key that this copy has seen. If an element was seen but is not listed, it was removed.",
-            vec!["key", "change", "element", "seen"],
+            "Each element, the update that inserted it, and the updates to the key that this replica has seen. If an element was seen but is not listed, it was removed.",
+            vec!["key", "update", "element", "seen"],
         ),
     };
     TableView { title, summary, columns, rows }
@@ -92,11 +158,12 @@ fn contents(disk: &Disk, data: Data, known: &Vector) -> TableView {
 
 /// A node's name, with a prime for each other life known. The primes tell them apart, but not their order.
 fn actor(actor: Actor, known: &Vector) -> String {
-    let mut name = Endpoint::from(actor.node).to_string();
+    format!("{}{}", Endpoint::from(actor.node), "'".repeat(life(actor, known)))
+}
+
+fn life(actor: Actor, known: &Vector) -> usize {
     let others = known.iter().map(|dot| dot.actor);
-    let others = others.filter(|other| other.node == actor.node && other.incarnation < actor.incarnation);
-    name.extend(others.map(|_| '\''));
-    name
+    others.filter(|other| other.node == actor.node && other.incarnation < actor.incarnation).count()
 }
 
 fn name(dot: Dot, known: &Vector) -> String {

@@ -1,16 +1,23 @@
-//! What the inspector shows.
+//! The state that the Node state panel shows.
 
-use netsplit_sim::frame::Inspection;
+use netsplit_sim::frame::{Column, Fact, Inspection, Shape};
 
 use super::{Flaws, Masking};
 
 impl<F: Flaws> Masking<F> {
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         let fields = [
-            ("nodes that may lie", self.rule.liars),
-            ("answers that clients wait for", self.rule.quorum),
-            ("votes that a value needs", self.rule.doubted + 1),
+            ("Byzantine nodes tolerated", self.rule.liars),
+            ("responses that a client waits for", self.rule.quorum),
+            ("matching responses needed", self.rule.doubted + 1),
         ];
         inspection.fields.extend(fields.map(|(name, count)| (name, count.to_string())));
+        // The lower half of a version only breaks ties.
+        let versions = self.disk.iter().map(|(key, cell)| {
+            Fact::new(format!("version {}", cell.version.counter >> 32), Shape::None).of_write(key, cell.op)
+        });
+        let meaning = "The writer numbers each value. A [Byzantine](byzantine-fault) node can report something other than what \
+                       it stores, so a reader compares the responses of a [quorum](masking-quorum).";
+        inspection.versions = Some(Column::new("version", meaning, versions));
     }
 }

@@ -140,7 +140,7 @@ impl Detector {
         TableView {
             title: "Failure detector",
             summary: "What this node concluded from the others’ heartbeats when it last checked them.",
-            columns: vec!["node", "last heartbeat", "level", "verdict"],
+            columns: vec!["node", "last heartbeat", "suspicion level", "status"],
             rows: rows.collect(),
         }
     }

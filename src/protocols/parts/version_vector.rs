@@ -11,6 +11,7 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::frame::Counter;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::ledger::Name;
 use netsplit_sim::ordered::OrderedSet;
@@ -166,6 +167,25 @@ impl Seen {
             (true, false) => beyond.join(" "),
             (false, false) => format!("{} and {}", vector.join(" "), beyond.join(" ")),
         }
+    }
+}
+
+impl Seen {
+    /// The entries of the vector.
+    pub fn counters(&self) -> Vec<Counter> {
+        self.vector.iter().map(|dot| self.counter(dot)).collect()
+    }
+
+    /// The dots that follow a gap.
+    pub fn counters_beyond(&self) -> Vec<Counter> {
+        self.beyond.iter().map(|&dot| self.counter(dot)).collect()
+    }
+
+    /// A dot for display. The lives of its node are numbered among those in the vector.
+    pub fn counter(&self, Dot { actor, counter }: Dot) -> Counter {
+        let earlier =
+            self.vector.iter().filter(|other| other.actor.node() == actor.node() && other.actor < actor);
+        Counter { node: actor.node(), life: earlier.count(), count: counter.into() }
     }
 }
 

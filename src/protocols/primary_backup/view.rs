@@ -1,4 +1,4 @@
-//! What the inspector shows.
+//! The state that the Node state panel shows.
 
 use netsplit_sim::frame::{EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
 use netsplit_sim::ids::Endpoint;
@@ -24,19 +24,19 @@ impl<F: Flaws> PrimaryBackup<F> {
         if self.settings.epochs {
             fields.push(("epoch", self.disk.epoch.get().number.to_string()));
         }
-        fields.push(("primary, as far as it knows", Endpoint::from(self.leader()).to_string()));
+        fields.push(("last known primary", Endpoint::from(self.leader()).to_string()));
         if self.disk.resigned.get() {
             fields.push(("demoted", "yes".to_owned()));
         }
-        fields.push(("log ends at", self.disk.end().to_string()));
-        fields.push(("committed", self.disk.committed.get().to_string()));
-        fields.push(("applied", self.applied.to_string()));
+        fields.push(("last log index", self.disk.end().to_string()));
+        fields.push(("commit index", self.disk.committed.get().to_string()));
+        fields.push(("last applied", self.applied.to_string()));
         match self.role {
             Role::Primary => fields.push(("clients waiting", self.leading.clients_waiting().to_string())),
             Role::Candidate => fields.push(("votes", self.takeover.votes.len().to_string())),
             Role::Backup => {
                 fields.push(("matches the primary up to", self.following.verified.to_string()));
-                fields.push(("entries that arrived early", self.following.early().to_string()));
+                fields.push(("entries received out of order", self.following.early().to_string()));
             }
         }
         inspection.log = Some(self.log_view());
@@ -59,13 +59,14 @@ impl<F: Flaws> PrimaryBackup<F> {
                 Some((_, call)) => described(call),
             },
         });
-        let mut marks = Vec::new();
+        let (mut marks, mut acknowledged) = (Vec::new(), Vec::new());
         if self.role == Role::Primary {
             for backup in self.others() {
                 let name = Endpoint::from(backup);
                 let peer = self.leading.peers.get(backup.index()).copied().unwrap_or_default();
                 marks.push((format!("sent to {name}"), peer.sent));
                 marks.extend(peer.matched.map(|matched| (format!("acknowledged by {name}"), matched)));
+                acknowledged.push((backup, peer.matched.unwrap_or(0)));
             }
         } else {
             marks.push(("matches the primary".to_owned(), self.following.verified));
@@ -76,6 +77,14 @@ impl<F: Flaws> PrimaryBackup<F> {
             committed: self.disk.committed.get(),
             applied: self.applied,
             marks,
+            acknowledged,
+            commit_rule: if self.settings.acks == 0 {
+                "With [asynchronous replication], the primary commits an entry without waiting for a backup, so a committed \
+                 entry can still be lost."
+            } else {
+                "With [synchronous replication], the primary commits an entry once the required number of backups have \
+                 acknowledged it."
+            },
         }
     }
 
@@ -83,14 +92,14 @@ impl<F: Flaws> PrimaryBackup<F> {
         let rows = self.others().map(|backup| {
             let peer = self.leading.peers.get(backup.index()).copied().unwrap_or_default();
             let matched =
-                peer.matched.map_or_else(|| "not heard yet".to_owned(), |matched| matched.to_string());
+                peer.matched.map_or_else(|| "no reply yet".to_owned(), |matched| matched.to_string());
             let lag = self.disk.end().saturating_sub(peer.matched.unwrap_or(0));
             vec![Endpoint::from(backup).to_string(), peer.sent.to_string(), matched, lag.to_string()]
         });
         TableView {
             title: "Backups",
             summary: "How much of the log was sent to each backup, and how much each backup has acknowledged.",
-            columns: vec!["node", "sent", "acknowledged", "behind by"],
+            columns: vec!["node", "sent", "acknowledged", "lag"],
             rows: rows.collect(),
         }
     }

@@ -3,6 +3,7 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value, Version};
 use netsplit_sim::protocol::{Answer, Context, Request, TimerId, Token};
 
@@ -390,5 +391,10 @@ impl Write {
 
     pub(super) fn key(&self) -> Key {
         self.request.call.key()
+    }
+
+    /// The client's call, until the client has its response.
+    pub(super) fn pending_call(&self) -> Option<Call> {
+        (!self.answered).then_some(self.request.call)
     }
 }

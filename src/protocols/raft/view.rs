@@ -1,4 +1,4 @@
-//! What the inspector shows.
+//! The state that the Node state panel shows.
 
 use netsplit_sim::frame::{Ballot, EntryView, Inspection, LOG_SHOWN, LogView, ReplicaView, TableView};
 use netsplit_sim::ids::NodeId;
@@ -18,10 +18,10 @@ impl<F: Flaws> Raft<F> {
         };
         view.leads = self.role == Role::Leader;
         view.term = Some(self.term());
-        let stands = matches!(self.role, Role::Candidate | Role::PreCandidate);
+        let is_candidate = matches!(self.role, Role::Candidate | Role::PreCandidate);
         view.ballot = Some(Ballot {
             voted_for: self.disk.voted_for(),
-            votes: stands.then(|| {
+            votes: is_candidate.then(|| {
                 let members = self.members();
                 let votes = members.iter().filter(|node| self.votes.contains(*node));
                 (votes.count() as u32, members.iter().count() as u32 / 2 + 1)
@@ -33,16 +33,15 @@ impl<F: Flaws> Raft<F> {
     }
 
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
-        let nobody = || "nobody".to_owned();
         let fields = &mut inspection.fields;
         fields.push(("term", self.term().to_string()));
-        fields.push(("voted for", self.disk.voted_for().map_or_else(nobody, name)));
-        fields.push(("leader", self.leader.map_or_else(nobody, name)));
+        fields.push(("voted for", self.disk.voted_for().map_or_else(|| "no node yet".to_owned(), name)));
+        fields.push(("leader", self.leader.map_or_else(|| "unknown".to_owned(), name)));
         fields.push(("members", names(self.members())));
         if !self.is_settled() {
-            fields.push(("members are", "not committed yet".to_owned()));
+            fields.push(("membership change", "not committed yet".to_owned()));
         }
-        fields.push(("snapshot up to", self.disk.snapshot.index.to_string()));
+        fields.push(("last index in snapshot", self.disk.snapshot.index.to_string()));
         if self.role == Role::Leader {
             fields.push(("clients waiting", self.waiting.len().to_string()));
             fields.push(("reads waiting", self.reads.waiting.len().to_string()));
@@ -51,16 +50,18 @@ impl<F: Flaws> Raft<F> {
             }
             if let Some(joining) = &self.joining {
                 let text = format!("{}, round {}", name(joining.node), joining.rounds);
-                fields.push(("joining", text));
+                fields.push(("joining node", text));
             }
             if let Some(transfer) = &self.transfer {
-                fields.push(("handing leadership to", name(transfer.target)));
+                fields.push(("transferring leadership to", name(transfer.target)));
             }
         } else {
             let waits = match (self.election_timer, self.heard) {
-                (None, _) => "off: it may not stand for election",
-                (Some(_), true) if self.settings.keeps_leader => "heard a leader, so it votes for nobody",
-                (Some(_), true) => "heard a leader",
+                (None, _) => "off: this node can’t become a candidate",
+                (Some(_), true) if self.settings.keeps_leader => {
+                    "reset recently, so it rejects vote requests"
+                }
+                (Some(_), true) => "reset recently",
                 (Some(_), false) => "running",
             };
             fields.push(("election timer", waits.to_owned()));
@@ -99,6 +100,9 @@ impl<F: Flaws> Raft<F> {
             committed: self.committed,
             applied: self.committed,
             marks,
+            acknowledged: Vec::new(),
+            commit_rule: "An entry from the leader’s current term is [committed] once a majority has stored it, and so is \
+                          everything before it.",
         }
     }
 
@@ -107,7 +111,7 @@ impl<F: Flaws> Raft<F> {
             let peer = &self.peers[node.index()];
             let counts = if self.members().contains(node) { "yes" } else { "no" };
             let heard = if peer.heard { "yes" } else { "no" };
-            let sending = if peer.probing { "one at a time" } else { "as they come" };
+            let sending = if peer.probing { "probing" } else { "pipelined" };
             vec![
                 name(node),
                 counts.to_owned(),
@@ -120,15 +124,15 @@ impl<F: Flaws> Raft<F> {
         });
         TableView {
             title: "Followers",
-            summary: "What the leader knows about the other nodes' logs, and which entry it sends them next.",
+            summary: "For each follower, the last entry known to match the leader’s log, and the next entry to send.",
             columns: vec![
                 "node",
                 "member",
-                "match",
-                "next",
-                "heard recently",
-                "last round answered",
-                "sends entries",
+                "match index",
+                "next index",
+                "replied recently",
+                "last round acknowledged",
+                "replication",
             ],
             rows: rows.collect(),
         }
@@ -141,7 +145,7 @@ impl<F: Flaws> Raft<F> {
         });
         TableView {
             title: "Votes",
-            summary: "Which members voted for this candidate. It needs a majority of them.",
+            summary: "The members that have voted for this candidate. It needs a majority to win.",
             columns: vec!["node", "vote"],
             rows: rows.collect(),
         }

@@ -1,9 +1,9 @@
-//! What the inspector shows.
+//! The state that the Node state panel shows.
 
 use std::rc::Rc;
 
-use netsplit_sim::frame::{Inspection, ReplicaView, TableView};
-use netsplit_sim::ids::Endpoint;
+use netsplit_sim::frame::{Column, Inspection, ReplicaView, Shape, TableView};
+use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::sharding::{ShardState, ShardView, ShardingView};
 use netsplit_sim::sorting::InOrder;
 
@@ -18,7 +18,7 @@ impl<F: Flaws> Sharded<F> {
         let map = &self.disk.records.map;
         view.role = match (self.me == KEEPER, map.nodes.contains(&self.me)) {
             (true, _) => "map keeper",
-            (false, true) => "holder",
+            (false, true) => "member",
             (false, false) => "standing by",
         };
         let mut copies = Vec::new();
@@ -53,14 +53,14 @@ impl<F: Flaws> Sharded<F> {
 
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         let map = &self.disk.records.map;
-        inspection.fields.push(("version of the shard map", map.version.to_string()));
+        inspection.fields.push(("shard map version", map.version.to_string()));
         inspection.fields.push(("requests waiting for a shard", self.held.len().to_string()));
         inspection.fields.push(("keys received", self.traffic.keys_in.to_string()));
         let mut shards = TableView {
             title: "Shards on this node",
-            summary: "Every copy that this node holds, and what it does. In the tables below n1, n2, … are the members of one shard, in \
-                      order.",
-            columns: vec!["shard", "keys", "members", "copy", "role", "served"],
+            summary: "The shard replicas on this node. In the log and the other tables, n1, n2, … stand for the members of one \
+                      shard, in this order.",
+            columns: vec!["shard", "keys", "members", "state", "role", "requests served"],
             rows: Vec::new(),
         };
         let mut tables = Vec::new();
@@ -72,25 +72,54 @@ impl<F: Flaws> Sharded<F> {
             }
             let members: Vec<String> =
                 copy.shard.members.iter().map(|&node| Endpoint::from(node).to_string()).collect();
-            let good_for = match state(copy) {
-                ShardState::Serving => "serves".to_owned(),
+            let progress = match state(copy) {
+                ShardState::Serving => "serving".to_owned(),
                 ShardState::Sealed => "sealed".to_owned(),
-                ShardState::Arriving { have, of } => format!("{have} of {of} keys are here"),
+                ShardState::Arriving { have, of } => format!("{have} of {of} keys received"),
             };
             shards.rows.push(vec![
                 format!("s{}", id.0),
                 copy.shard.keys.len().to_string(),
                 members.join(" "),
-                good_for,
+                progress,
                 inner.role.to_owned(),
                 self.served_in_all.get(id).copied().unwrap_or(0).to_string(),
             ]);
+            // A replica that is being replaced, or is still arriving, doesn't own its keys.
+            let adopt = |mut column: Column| {
+                let owned = |key| map.owner(key).is_some_and(|shard| shard.id == *id);
+                column.facts.retain(|fact| fact.key.is_none_or(owned));
+                column.facts.iter_mut().for_each(|fact| translate(&mut fact.shape, &copy.shard.members));
+                column
+            };
+            if let Some(column) = inside.versions.map(adopt) {
+                let all =
+                    inspection.versions.get_or_insert_with(|| Column::new(column.title, column.meaning, []));
+                all.facts.extend(column.facts);
+            }
+            for column in inside.columns.into_iter().map(adopt) {
+                match inspection.columns.iter_mut().find(|known| known.title == column.title) {
+                    Some(known) => known.facts.extend(column.facts),
+                    None => inspection.columns.push(column),
+                }
+            }
             inspection.fields.extend(inside.fields);
             inspection.log = inspection.log.take().or(inside.log);
             tables.extend(inside.tables);
         }
         inspection.tables.push(shards);
         inspection.tables.extend(tables);
+    }
+}
+
+/// Inside a shard, members are numbered by their position. This replaces those numbers with the cluster's.
+fn translate(shape: &mut Shape, members: &[NodeId]) {
+    let translate = |node: &mut NodeId| *node = members.get(node.index()).copied().unwrap_or(*node);
+    match shape {
+        Shape::Node(node) => translate(node),
+        Shape::Counters(counters) => counters.iter_mut().for_each(|counter| translate(&mut counter.node)),
+        Shape::Replies(replies) => replies.iter_mut().for_each(|(node, _)| translate(node)),
+        Shape::None | Shape::Lock(_) | Shape::Tally(..) => {}
     }
 }
 

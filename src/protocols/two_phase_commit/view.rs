@@ -1,6 +1,6 @@
-//! What the inspector shows: which node waits for which, and since when.
+//! The state that the Node state panel shows: locks, votes and decisions, and which node is waiting for which.
 
-use netsplit_sim::frame::{Inspection, Leaderless, Part, ReplicaView, TableView};
+use netsplit_sim::frame::{Column, Fact, Inspection, Leaderless, Part, ReplicaView, Shape, TableView};
 use netsplit_sim::history::Many;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
@@ -23,11 +23,50 @@ impl<F: Flaws> TwoPhaseCommit<F> {
     pub(super) fn fill_inspection(&self, inspection: &mut Inspection) {
         let first = u32::from(self.me.0) + 1;
         let keys = format!("k{first}, k{}, …", first + u32::from(self.nodes));
-        inspection.fields.push(("its keys", keys));
+        inspection.fields.push(("keys", keys));
         inspection.tables.extend([self.doubts(), self.blocked(), self.coordinated()]);
+        inspection.columns.extend([self.locks(), self.own_votes(), self.votes_received(), self.decisions()]);
     }
 
-    /// What it waits for others to decide.
+    fn locks(&self) -> Column {
+        let parts = self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
+        let facts = parts.map(|(part, _)| Fact::new(call(part.call), Shape::Lock(part.call.key())));
+        let meaning = "In [two-phase commit], a participant that votes yes keeps its keys locked until it learns the decision.";
+        Column::new("Locks", meaning, facts)
+    }
+
+    fn own_votes(&self) -> Column {
+        let facts = self.disk.prepared.as_map().values().map(|prepared| {
+            if prepared.coordinator == self.me {
+                Fact::new("yes", Shape::None)
+            } else {
+                Fact::new("yes, waiting for", Shape::Node(prepared.coordinator))
+            }
+        });
+        Column::new("Own vote", "", facts)
+    }
+
+    fn votes_received(&self) -> Column {
+        let facts = self.voting.values().map(|voting| {
+            let asked = self.participants(&voting.ask).into_iter();
+            Fact::new("", Shape::Replies(asked.map(|node| (node, voting.yes.contains(&node))).collect()))
+        });
+        Column::new("Votes received", "The [coordinator] commits only if every participant votes yes.", facts)
+    }
+
+    fn decisions(&self) -> Column {
+        let undecided = self.voting.values().map(|_| Fact::new("none yet", Shape::None));
+        let decided = self.disk.decided.as_map().values().map(|decided| {
+            Fact::new(
+                "commit, not acknowledged by",
+                Shape::Replies(decided.unheard.iter().map(|&node| (node, false)).collect()),
+            )
+        });
+        let meaning = "It keeps a commit on disk until every participant has acknowledged it. It doesn’t record an abort.";
+        Column::new("Decision", meaning, decided.chain(undecided))
+    }
+
+    /// The transactions that it voted for, and that another node has to decide.
     fn in_doubt(&self) -> impl Iterator<Item = &Prepared> {
         self.disk.prepared.as_map().values().filter(|prepared| prepared.coordinator != self.me)
     }
@@ -39,8 +78,8 @@ impl<F: Flaws> TwoPhaseCommit<F> {
         });
         TableView {
             title: "In doubt",
-            summary: "It has said yes, and holds the keys until it hears the verdict.",
-            columns: vec!["transaction", "waits for", "also asks", "since"],
+            summary: "This node voted yes, so it keeps the keys locked until it learns the decision.",
+            columns: vec!["transaction", "waiting for", "also asking", "since"],
             rows: rows.collect(),
         }
     }
@@ -56,8 +95,8 @@ impl<F: Flaws> TwoPhaseCommit<F> {
             vec![words(decided.many), "acknowledgement".to_owned(), unheard, when(decided.since)]
         });
         TableView {
-            title: "Coordinates",
-            summary: "The transactions that clients have asked it for, and what is missing before it can forget them.",
+            title: "Coordinated transactions",
+            summary: "The open transactions that this node coordinates, and the replies that each is waiting for.",
             columns: vec!["transaction", "missing", "from", "since"],
             rows: voting.chain(decided).collect(),
         }
@@ -70,16 +109,16 @@ impl<F: Flaws> TwoPhaseCommit<F> {
             vec![call(request.call), Endpoint::from(request.client).to_string(), holder, when(*since)]
         });
         TableView {
-            title: "Waits for a key",
-            summary: "Requests for a key that a transaction holds.",
-            columns: vec!["request", "client", "key held by", "since"],
+            title: "Blocked requests",
+            summary: "Requests that are waiting for a locked key.",
+            columns: vec!["request", "client", "locked by", "since"],
             rows: rows.collect(),
         }
     }
 }
 
-/// Who can't learn the verdict: no node that could tell it works and is within reach. No node can know this; it is for the
-/// person who sees them all.
+/// The participants that can't learn the decision, because every node that knows it is down or unreachable. No node can know
+/// this: it is only for display.
 pub(super) fn in_doubt<F: Flaws>(
     nodes: &[Option<&TwoPhaseCommit<F>>],
     carries: &dyn Fn(NodeId, NodeId) -> bool,
@@ -115,7 +154,7 @@ fn words(many: Many) -> String {
 
 fn names(nodes: impl IntoIterator<Item = NodeId>) -> String {
     let names: Vec<String> = nodes.into_iter().map(|node| Endpoint::from(node).to_string()).collect();
-    if names.is_empty() { "nobody".to_owned() } else { names.join(", ") }
+    if names.is_empty() { "none".to_owned() } else { names.join(", ") }
 }
 
 /// By the node's own clock.

@@ -40,7 +40,7 @@ fn a_key_that_nobody_reads_is_repaired() {
         until(&mut cluster, 11_600);
         assert_eq!((sent(&cluster, "Exchange"), sent(&cluster, "Leaves")), (exchanged, leaves));
         assert_eq!(sent(&cluster, "Trees") - trees, 60);
-        let last = table(&cluster, 2, "Merkle difference").expect("it has compared");
+        let last = table(&cluster, 2, "Merkle tree comparison").expect("it has compared");
         assert_eq!(last.rows[0][2], "none");
     }
 }

@@ -58,7 +58,7 @@ fn stand_ins_keep_a_write_and_hand_it_over_when_the_owner_is_back() {
     // A stand-in keeps it apart: its own copy does not show the key.
     let holds = |cluster: &Cluster, n: u16| copies(cluster, K)[usize::from(n)] == [7];
     assert!(holds(&cluster, first) && ![second, third, fourth, fifth].iter().any(|&n| holds(&cluster, n)));
-    let waiting = |cluster: &Cluster, n: u16| table(cluster, n, "hints waiting").map(|table| table.rows);
+    let waiting = |cluster: &Cluster, n: u16| table(cluster, n, "Hints").map(|table| table.rows);
     let hint = waiting(&cluster, fourth).expect("a hint waits there");
     assert_eq!(hint[0][..3], [format!("n{}", second + 1), "k1".to_owned(), "v7".to_owned()]);
     // Even a crash that loses what is not on the disk does not lose a hint.
@@ -128,6 +128,6 @@ fn a_stand_in_that_forgets_too_early_loses_the_write() {
     until(&mut cluster, 5_000);
     for n in [second, third, fourth, fifth] {
         assert!(copies(&cluster, K)[usize::from(n)].is_empty());
-        assert!(table(&cluster, n, "hints waiting").is_none());
+        assert!(table(&cluster, n, "Hints").is_none());
     }
 }

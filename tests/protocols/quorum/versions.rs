@@ -44,9 +44,8 @@ fn vectors_keep_both() {
     assert_eq!(values(&cluster, 2), [7, 8]);
     assert!(matches!(outcome(&cluster, 2), Outcome::Values(_)));
     assert_eq!(noted(&cluster, "siblings made"), 3);
-    let vectors = table(&cluster, 2, "version vectors").expect("it holds siblings");
-    let row = |value: &str, dot: &str| ["k1", value, dot, "n1:1 n2:1"].map(str::to_owned).to_vec();
-    assert_eq!(vectors.rows, [row("v7", "n1:1"), row("v8", "n2:1")]);
+    let vectors = table(&cluster, 2, "Version vectors").expect("it holds siblings");
+    assert_eq!(vectors.rows, [["k1", "v7 (n1:1), v8 (n2:1)", "n1:1 n2:1"]]);
 }
 
 #[test]
