@@ -40,7 +40,7 @@ CODE += static/examples.toml $(RUNS)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
-  views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
+  views/nodes views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
   fallbacks print)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.

@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::{document_element, window};
 use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::page::keystroke::Keystroke;
 use netsplit_lab::views::time_window::WindowIntent;
@@ -19,6 +20,7 @@ const DRAG_THRESHOLD: f64 = 4.0;
 const WHEEL: f64 = 0.002;
 /// Pixels per line, for wheels that report lines.
 const LINE: f64 = 16.0;
+const DEFAULT_FONT: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {
@@ -67,6 +69,20 @@ impl Pointers {
             _ => vec![WindowIntent::Dragged(to.x - before.x)],
         }
     }
+}
+
+/// How many CSS pixels make one unit of a diagram. Diagrams are laid out for the default font size, and grow with the page's.
+pub(crate) fn scale() -> f64 {
+    let style = window().get_computed_style(&document_element()).ok().flatten();
+    let size = style.and_then(|style| style.get_property_value("font-size").ok());
+    size.and_then(|size| size.trim_end_matches("px").parse().ok())
+        .map_or(1.0, |size: f64| size / DEFAULT_FONT)
+}
+
+/// In the diagram's units.
+fn place_in_diagram(ground: &Element, event: &MouseEvent) -> Point {
+    let (at, scale) = (place(ground, event), scale());
+    Point::new(at.x / scale, at.y / scale)
 }
 
 pub(crate) fn place(ground: &Element, event: &MouseEvent) -> Point {
@@ -122,7 +138,7 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             event.prevent_default();
             let by = scrolled(event);
             plot.on.emit(Gesture::Window(if event.ctrl_key() || event.meta_key() {
-                let at = Some(place(&plot.ground, event).x);
+                let at = Some(place_in_diagram(&plot.ground, event).x);
                 WindowIntent::Zoomed { factor: libm::exp(by.y * WHEEL), at }
             } else {
                 WindowIntent::Dragged(-(by.x + by.y))
@@ -130,7 +146,8 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
         }),
         listen(ground, "pointerdown", plot, |plot, event: &PointerEvent| {
             if event.button() == 0 {
-                let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+                let (at, pointers) =
+                    (place_in_diagram(&plot.ground, event), &mut *plot.pointers.borrow_mut());
                 if pointers.down.is_empty() {
                     (pointers.start, pointers.moved) = (at, false);
                 }
@@ -139,7 +156,7 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             }
         }),
         listen(ground, "pointermove", plot, |plot, event: &PointerEvent| {
-            let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+            let (at, pointers) = (place_in_diagram(&plot.ground, event), &mut *plot.pointers.borrow_mut());
             let was_moved = pointers.moved;
             let intents = pointers.moved(event.pointer_id(), at, event.pointer_type() == "touch");
             if !was_moved && pointers.moved {
@@ -149,7 +166,7 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             intents.into_iter().for_each(|intent| plot.on.emit(Gesture::Window(intent)));
         }),
         listen(ground, "pointerup", plot, |plot, event: &PointerEvent| {
-            let (at, pointers) = (place(&plot.ground, event), &mut *plot.pointers.borrow_mut());
+            let (at, pointers) = (place_in_diagram(&plot.ground, event), &mut *plot.pointers.borrow_mut());
             let was_down = pointers.release(event.pointer_id());
             if was_down
                 && !pointers.moved
@@ -173,7 +190,8 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
 }
 
 fn room(element: &Element) -> Size {
-    Size { width: element.client_width().into(), height: element.client_height().into() }
+    let length = |pixels: i32| (f64::from(pixels) / scale()).floor();
+    Size { width: length(element.client_width()), height: length(element.client_height()) }
 }
 
 /// Stops observing when it is dropped.

@@ -32,6 +32,12 @@ impl Painter {
         Some(brush)
     }
 
+    /// Until the next [`Self::read_colours`].
+    pub(crate) fn with_font_size(mut self, pixels: u8) -> Self {
+        self.font = format!("{pixels}px {}", self.font.split_once(' ').map_or("", |(_, family)| family));
+        self
+    }
+
     pub(crate) fn read_colours(&mut self) {
         // Browsers return a custom property as it was written, and resolve it for the theme only when it is an element's
         // `color`. The canvas doesn't otherwise use its `color`.

@@ -50,12 +50,7 @@ texts! {
     OUTCOME_HIDDEN = "The results are hidden.";
     GET_A_TICKET = "You’ll be asked for a prediction. Scan the code to vote with your phone, or use your fingers.";
     HOLD_IT_UP = "Hold up your phone, or your fingers.";
-    HOW_TO_READ_VOTES = "A pale timer belongs to a node that still hears from the leader. When a dark timer expires, its \
-        node starts an election.";
     HAS_NO_ELECTIONS = "This run has no votes to show.";
-    time_left(ms) = "{ms} ms";
-    LOG_INDEX = "log index";
-    how_to_read_logs(term) = "Each box is a log entry, with its {term}. A filled box is an entry that the node knows is committed.";
     HAS_NO_LOGS = "This run has no logs to show.";
     HAS_NO_SHARDS = "This run isn’t sharded, so no keys move.";
 
@@ -75,5 +70,3 @@ pub(crate) const VIEW_NAMES: [&str; 4] = ["Cluster", "Logs", "Keys", "Timers and
 pub(crate) const HIDDEN: [&str; 3] = ["The outcome", "The whole run", "Nothing"];
 
 pub(crate) const SHELVES: [&str; 3] = ["Scenes", "Scenes in the lab", "Glossary terms"];
-
-pub(crate) const ELECTION_COLUMNS: [&str; 3] = ["election timer", "voted for", "votes to win"];

@@ -18,9 +18,7 @@ const STAGES: usize = 8;
 #[component]
 pub(crate) fn Inspector(HandleProps { handle }: &HandleProps) -> Html {
     let lab = &*handle.read();
-    let Some(mut shown) = inspected(lab) else {
-        return html! { <p class="nothing inspector-empty">{ texts::SELECT_SOMETHING }</p> };
-    };
+    let Some(mut shown) = inspected(lab) else { return Html::default() };
     let target = match lab.shown_run().selected {
         Some(Selected::Target(target)) => Some(target),
         Some(Selected::Message(message)) => Some(Target::Message(message)),
@@ -34,7 +32,7 @@ pub(crate) fn Inspector(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <section class="inspector menu-like" aria-label={texts::SELECTED} data-inspector="true">
             <header>
-                <h2>{ shown.title }</h2>
+                <h3>{ shown.title }</h3>
                 { button(Icon::CLOSE, texts::SELECT_NOTHING, "select-nothing", false, away) }
             </header>
             { facts(shown.facts) }
@@ -92,17 +90,17 @@ fn operation(lab: &Lab, op: OpId) -> Option<Menu> {
     let call = describe::call(operation.call);
     let mut menu = Menu::new(format!("{}: {call}", names.client(operation.client)));
     let asked = units::playhead(operation.invoked);
-    menu.fact(texts::ASKED, asked.clone());
+    menu.fact(texts::INVOKED, asked.clone());
     let no_node = if operation.is_from_cache() { texts::OWN_CACHE } else { texts::NOT_SENT };
-    menu.fact(texts::ASKED_NODE, operation.node.map_or(no_node, |node| names.node(node)));
+    menu.fact(texts::CONTACTED_NODE, operation.node.map_or(no_node, |node| names.node(node)));
     menu.item("go-call", texts::GO_TO_CALL, asked, Command::GoTo(operation.invoked_event));
     if let Some(at) = operation.returned {
-        menu.fact(texts::ANSWERED, units::playhead(at));
-        menu.fact(texts::TOOK, units::span(at.since(operation.invoked)));
+        menu.fact(texts::COMPLETED, units::playhead(at));
+        menu.fact(texts::LATENCY, units::span(at.since(operation.invoked)));
         let there = Command::GoTo(operation.returned_event);
-        menu.item("go-return", texts::GO_TO_ANSWER, units::playhead(at), there);
+        menu.item("go-return", texts::GO_TO_RESPONSE, units::playhead(at), there);
     } else {
-        menu.fact(texts::ANSWERED, texts::NOT_YET);
+        menu.fact(texts::COMPLETED, texts::NOT_YET);
     }
     menu.fact(texts::OUTCOME, describe::outcome(operation, history, names));
     Some(menu)
@@ -148,14 +146,14 @@ mod tests {
             assert!(!shown.title.is_empty() && !shown.facts.is_empty());
             if let EventKind::Sent { message, .. } = event.kind {
                 lab.run_mut(Side::A).select(Some(Selected::Message(message)));
-                assert!(inspected(&lab).is_some(), "a message on its way, or long gone");
+                assert!(inspected(&lab).is_some(), "a message in flight, or long gone");
             }
         }
         let operations = lab.run(Side::A).session.cluster().history().operations.clone();
         let returned = operations.iter().find(|operation| operation.returned.is_some()).expect("one ended");
         lab.run_mut(Side::A).select(Some(Selected::Operation(returned.id)));
         let shown = inspected(&lab).expect("an operation");
-        assert!(shown.facts.iter().any(|(name, _)| name == "took"), "{shown:?}");
+        assert!(shown.facts.iter().any(|(name, _)| name == texts::LATENCY), "{shown:?}");
         let answer = shown.items.iter().find(|item| item.name == "go-return").expect("it can be gone to");
         lab.run_command(Side::A, &answer.command);
         assert_eq!(Some(lab.run(Side::A).session.now()), returned.returned);

@@ -18,12 +18,13 @@ use crate::widgets::handle::{Act, act};
 use crate::widgets::icons::closer;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
+use crate::widgets::terms::linked;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<Operations>(Panel::OPERATIONS, texts::OPERATIONS_TAB);
 
 const AXIS: f64 = 22.0;
 /// In pixels: one letter in a bar, and the space beside the text.
-const LETTER: (f64, f64) = (6.3, 8.0);
+const LETTER: (f64, f64) = (7.7, 8.0);
 const MAX_NARRATED: usize = 60;
 
 #[component]
@@ -68,8 +69,8 @@ fn Operations(HandleProps { handle }: &HandleProps) -> Html {
                 <p class="op-legend"><span class="op-key read">{ texts::READ }</span><span class="op-key write">{ texts::WRITE }</span>
                     <span class="op-key unknown">{ texts::OUTCOME_UNKNOWN }</span></p>
             </div>
-            <p class="op-words">{ texts::OPERATIONS_SAY }{ " " }
-                { notes(lab, drawn.left_out) }</p>
+            <p class="op-words">{ texts::OPERATIONS_LEGEND }{ " " }
+                { linked(&notes(lab, drawn.left_out)) }</p>
             <div class={if selected.is_some() { "op-body with-card" } else { "op-body" }}>
                 <div class="op-frame" ref={frame}>
                     <div class="op-ground" ref={ground} id="operations" tabindex="0" role="application"
@@ -262,12 +263,12 @@ fn card(lab: &Lab, operation: &Operation, handle: &Handle) -> Html {
                 { closer(Some("operation-close"), handle.press(|lab, side| lab.run_mut(side).select(None))) }
             </header>
             { for violations.map(|(title, witness)| html! {
-                <p class="op-broken"><b>{ texts::promise_broken(title) }</b>{ witness.sentence.clone() }</p>
+                <p class="op-broken"><b>{ texts::violated(title) }</b>{ witness.sentence.clone() }</p>
             }) }
             { for lines.into_iter().map(|line| html! { <p>{ line }</p> }) }
             <p class="op-ways">
                 { link("operation-call", texts::GO_TO_CALL, go(operation.invoked_event)) }
-                if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_ANSWER, go(operation.returned_event)) } }
+                if operation.returned.is_some() { { link("operation-answer", texts::GO_TO_RESPONSE, go(operation.returned_event)) } }
                 if let Some(&Operation { id, call, .. }) = source {
                     { link("operation-source", texts::show_that_write(describe::call(call)),
                         handle.press(move |lab, side| lab.run_mut(side).select(Some(Selected::Operation(id))))) }
@@ -295,14 +296,14 @@ mod tests {
         lab.act_by_menu(Action::Crash(NodeId(0)));
         play(&mut lab, 40);
         let (mut lab, html) = picture(lab, "operations");
-        assert!(html.contains("Not linearizable") && html.contains("op-band down"));
+        assert!(html.contains("no order of the operations") && html.contains("op-band down"));
         assert!(html.contains("data-witness=\"true\"") && !html.contains("op-card"));
         let witness = lab.views[Side::A].operations.broken()[0].1.operations[0];
         operations::select(&mut lab.workspace.runs[Side::A], witness, &mut lab.workspace.out);
         let said = lab.dispatch(To::A, &|_, _| ());
-        assert!(format!("{said:?}").contains("Called at"), "{said:?}");
+        assert!(format!("{said:?}").contains("sent the request"), "{said:?}");
         let (mut lab, html) = picture(lab, "operations");
-        assert!(html.contains("op-card") && html.contains(": broken. "), "{html}");
+        assert!(html.contains("op-card") && html.contains(": violated. "), "{html}");
         lab.run_mut(Side::A).select(None);
         let mut press = |sign| {
             key_action(sign, false, None).expect("a key of the timeline")(&mut lab, Side::A);

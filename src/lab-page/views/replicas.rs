@@ -52,7 +52,7 @@ fn ReplicasPanel(HandleProps { handle }: &HandleProps) -> Html {
     } else {
         ("keys", texts::KEYS_OF_NODES, key_part(lab, &nodes, &logs, handle))
     };
-    let whose = viewpoint.map(|viewpoint| texts::through_eyes(lab.shown_run().names.node(viewpoint)));
+    let whose = viewpoint.map(|viewpoint| texts::from_viewpoint(lab.shown_run().names.node(viewpoint)));
     html! {
         <div class="data" data-part={name}>
             <div class="data-controls">
@@ -77,7 +77,7 @@ fn head(lab: &Lab, nodes: &[&NodeFrame], corner: &'static str, below: &[String])
         html! {
             <th scope="col" data-column={name.clone()}>
                 <b>{ name }</b>{ " " }<span class="small">{ describe_state(node) }</span>
-                if node.status == Status::Down { <span class="data-disk">{ texts::WHAT_ITS_DISK_HOLDS }</span> }
+                if node.status == Status::Down { <span class="data-disk">{ texts::STATE_ON_DISK }</span> }
                 if let Some(words) = below.get(place) { <span class="data-disk">{ words.clone() }</span> }
             </th>
         }
@@ -213,7 +213,7 @@ fn key_cell(lab: &Lab, node: NodeId, (held, state): Cell<'_>, is_fresh: bool, ha
             if held.len() > VALUES { <span class="small">{ texts::and_more(held.len() - VALUES) }</span> }
             if let Some((sign, says)) = sign { <span class="data-word"><span aria-hidden="true">{ sign }{ " " }</span>{ says }</span> }
             if is_fresh { <span class="data-fresh"><span aria-hidden="true">{ "● " }</span>{ texts::NEW }</span> }
-            if !is_here { <span class="unseen">{ texts::NOT_ITS_KEY }</span> }
+            if !is_here { <span class="unseen">{ texts::NOT_STORED_HERE }</span> }
         </td>
     }
 }
@@ -223,7 +223,7 @@ fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, handle: &H
     let entries = |count: usize| units::count(count as u64, "entry");
     let says = match (logs.part(), doomed) {
         (None, _) => texts::NO_CONFLICTS.to_owned(),
-        (Some(index), 0) => texts::logs_part(index, entries(conflicts)),
+        (Some(index), 0) => texts::logs_diverge(index, entries(conflicts)),
         (Some(index), _) => texts::logs_doomed(index, entries(doomed), lab.shown_run().discard_label()),
     };
     let controls = html! {
@@ -254,7 +254,7 @@ fn log_part(lab: &Lab, nodes: &[&NodeFrame], logs: &Logs, page: Page, handle: &H
             <table>{ head(lab, nodes, texts::INDEX, &states.collect::<Vec<_>>()) }<tbody>{ for logs.rows(page).map(row) }</tbody></table>
         }
     };
-    let below = texts::LOGS_SAY;
+    let below = texts::LOGS_LEGEND;
     [controls, table, html! { <p class="small">{ below }</p> }]
 }
 

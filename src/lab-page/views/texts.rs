@@ -3,65 +3,100 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, KINDS, PAGES, SHOW, WHAT_TO_SHOW, and_more};
+pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, PAGES, WHAT_TO_SHOW, and_more, place_of};
 
 texts! {
     BEFORE = "before";
-    HIDE_HEARTBEATS_SAYS = "Hide timers with no effect, and their messages (H)";
+    HIDE_HEARTBEATS_HINT = "Hide heartbeats and other routine timers (H)";
     HIDE_HEARTBEATS = "Hide heartbeats";
-    SPACE_TIME_SAYS = "Time goes to the right. An arrow is a message, a cross a lost one. ";
-    SPACE_TIME_SHAPES = "▲ call ▼ answer ○ timer ■ a replica shows a value ◆ note";
-    SPACE_TIME_PRESS = ". Press any to see what led to it.";
+    SPACE_TIME_LEGEND = "Time runs from left to right. Arrows are messages, and a cross marks a lost one. ";
+    SPACE_TIME_SHAPES = "▲ request ▼ response ○ timer ■ write applied ◆ protocol event";
+    SPACE_TIME_HINT = ". Click an event to see what [happened before](happened-before) it.";
     AFTER = "after";
     DIAGRAM = "diagram";
     SPACE_TIME_DIAGRAM = "Space-time diagram";
-    SPACE_TIME_KEYS = "Arrow keys go from event to event, Enter takes the playhead there. Shift with an arrow key moves back or forward in time, + and − zoom, F follows the playhead, and H hides heartbeats.";
+    SPACE_TIME_KEYS = "Use the arrow keys to move between events. Enter moves the playhead to the selected event. Hold Shift with the arrow keys to scroll through time. Plus and minus zoom, F follows the playhead, and H hides heartbeats.";
     EVENTS_IN_VIEW = "Events in view";
     hidden(count) = " ({count} hidden)";
+    MESSAGE_TYPES = "Message types";
     MESSAGES_TO_SHOW = "Messages to show";
 
-    WHOLE_CLUSTER = "the whole cluster";
-    IS = " is ";
-    DISK_OF_DOWN = "It is down. This is what its disk holds.";
-    DATA_IS_BELOW = "Its data is in the table below the stage.";
-    ITS_DATA = "Its data";
-    NOTHING_WRITTEN = "Nothing written yet.";
+    STATE_OF_NODES = "State of each node";
+    NODE = "Node";
+    TERM = "[Term]";
+    EPOCH = "[Epoch]";
+    VOTED_FOR = "Voted for";
+    ELECTION_TIMER = "[Election timer](leader-election)";
+    time_left(ms) = "{ms} ms";
+    TIMER_LEGEND = "Each message from the leader resets the election timer. If it runs out, the node waits a random time (dark \
+        bar) and then starts an election.";
+    COMMIT_INDEX = "[Commit index](committed)";
+    LOG_BY_INDEX = "[Log], by index";
+    log_legend(term) = "Each box is a log entry, marked with the {term} in which it was created. It is filled once the node knows \
+        that it is committed.";
+    LOG_LEGEND_NO_TERMS = "Each box is a log entry. It is filled once the node knows that it is committed.";
+    ACKNOWLEDGED_LEGEND = " ✓\u{a0}means that the primary has this backup’s acknowledgement.";
+    doomed_legend(fate) = " An entry with ✕ {fate}.";
+    SNAPSHOT_LEGEND = " Hatched entries have been compacted into a snapshot.";
+    log_entry(index, command, term, state, more) = "Entry {index}: {command}, {term}{state}{more}";
+    COMMITTED = "committed";
+    NOT_COMMITTED = "not known to be committed";
+    AND_ACKNOWLEDGED = ", acknowledged";
+    LOG_IS_EMPTY = "empty";
+    log_ends_at(index) = "← ends at index {index}";
+    VALUE_OF = "Value of ";
+    with_version(version) = " and its {version}";
+    NO_VALUE_YET = "no value yet";
+    NOT_STORED_HERE = "not stored here";
+    stores_instead(key) = "stores {key}:";
+    SHARDS = "[Shards]";
+    LEADER_OF = "leader of ";
+    shard_legend(key, shard) = "{key} belongs to shard {shard}. If a shard has a leader, a crown marks it.";
+    REPLY_MISSING = ": no reply yet";
+    ROLES = "Nodes by role";
+    replicas_of(key) = "Replicas by value of {key}";
+
+    DETAILS = "Details";
+    CLOCK = "clock";
+    DATA = "Data";
+    WHOLE_CLUSTER = "Whole cluster";
+    DISK_OF_DOWN = "This node is down, so you are seeing what is on its disk.";
+    NOTHING_WRITTEN = "Nothing has been written yet.";
     more_keys(count) = "and {count} more keys";
-    SHOW_WRITE = "Show who wrote it";
-    ITS_LOG = "Its log";
+    SHOW_WRITE = "Show which client wrote this value";
+    LOG = "Log";
     in_snapshot(index) = "Entries up to {index} are in a snapshot. ";
     log_reaches(committed, applied) = "Committed up to {committed}, applied up to {applied}.";
-    earlier(entries) = "{entries} earlier";
-    LOG_SIGNS = "Filled: committed. Ticked: applied.";
+    earlier(entries) = "Show {entries} before these";
+    LOG_SIGNS = "A filled entry is committed, and ✓ means that the node has applied it.";
     COMMITTED_AND_APPLIED = ", committed and applied";
     AND_COMMITTED = ", committed";
     NONE_NOW = "None.";
-    ON_THEIR_WAY = "Messages on their way";
+    IN_FLIGHT = "Messages in flight";
     NO_MESSAGES = "None right now.";
-    WHAT_HAPPENED = "What happened";
-    NOTHING_HAPPENED = "Nothing yet. The protocol’s decisions, such as electing a new leader, will appear here.";
+    RECENT_EVENTS = "Recent protocol events";
+    NO_RECENT_EVENTS = "None yet. Events such as the election of a leader will appear here.";
 
-    SELECT_SOMETHING = "Select a node, a client, a message, an event or an operation to see it here.";
-    SELECTED = "Selected";
+    SELECTED = "Selection";
     SELECT_NOTHING = "Clear the selection";
-    A_MESSAGE = "A message";
+    A_MESSAGE = "Message";
     message_from_to(kind, from, to) = "{kind} from {from} to {to}";
     GO_TO_SENDING = "Go to when it was sent";
     GO_TO_ARRIVAL = "Go to when it arrived";
     GO_TO_LOSS = "Go to when it was lost";
-    GO_THERE = "Go there";
-    ASKED = "asked";
-    ASKED_NODE = "node";
-    NOT_SENT = "none: it wasn’t sent";
-    OWN_CACHE = "none: from its cache";
-    GO_TO_CALL = "Go to the call";
-    ANSWERED = "answered";
-    TOOK = "took";
-    GO_TO_ANSWER = "Go to the answer";
+    GO_THERE = "Go to this event";
+    INVOKED = "invoked";
+    CONTACTED_NODE = "node";
+    NOT_SENT = "none: the request wasn’t sent";
+    OWN_CACHE = "none: served from the client’s cache";
+    GO_TO_CALL = "Go to the request";
+    COMPLETED = "completed";
+    LATENCY = "latency";
+    GO_TO_RESPONSE = "Go to the response";
     NOT_YET = "not yet";
     OUTCOME = "outcome";
-    WHEN = "when";
-    NUMBER = "number";
+    WHEN = "time";
+    NUMBER = "event number";
     RIGHT_AFTER = "right after it happened";
     CAUSE = "cause";
     GO_TO_CAUSE = "Go to its cause";
@@ -71,43 +106,43 @@ texts! {
     SHOW_ALL = "Show all";
     TO_NEWEST = "Go to the newest";
     EVENTS_LIST = "Events, oldest first. Press Enter to jump to the selected event.";
-    NO_EVENTS = "Nothing yet. Play the run.";
-    NO_EVENT_MATCHES = "No event matches. Show more kinds, or search for something else.";
+    NO_EVENTS = "There are no events yet. Play the run to see some.";
+    NO_EVENT_MATCHES = "No events match. Turn on more event types, or change the search.";
     EVENTS_HINT = "Click an event to select it. Double-click or press Enter to jump to that point in the run.";
     ALL_ENDPOINTS = "All nodes and clients";
     SEARCH_EVENTS = "Search the events";
     SEARCH_SUCH_AS = "Search, for example Append or k1";
     NODE_OR_CLIENT = "Node or client";
-    KINDS_OF_EVENTS = "Kinds of events";
+    KINDS_OF_EVENTS = "Event types";
 
     READ = "read";
     WRITE = "write";
     OUTCOME_UNKNOWN = "outcome unknown";
-    OPERATIONS_SAY = "Each bar runs from call to answer. Press one to see why it got that answer.";
+    OPERATIONS_LEGEND = "Each bar spans an operation from request to response. Click one to see why it got its result.";
     TIMELINE = "timeline";
-    OPERATIONS_OF_CLIENTS = "Operations of the clients";
+    OPERATIONS_OF_CLIENTS = "Client operations";
     drawn(window, operations) = "{window}: {operations} drawn.";
     OPERATIONS_KEYS = "Use the arrow keys to move between operations and clients. Enter moves the playhead to the selected operation. Hold Shift with the arrow keys to scroll through time. Press plus or minus to zoom, and F to follow the playhead.";
     OPERATIONS_IN_VIEW = "Operations in view";
-    sees_no_operations(node) = "{node} does not see what clients see. To see their operations, look at the whole cluster.";
-    NO_REQUESTS = "No requests yet. Play the run.";
-    TOO_LONG_FOR_TICKS = "Linearizable so far. The history is too long to show the point at which each operation may have taken effect.";
-    LINEARIZABLE_TICKS = "Linearizable so far. Each dot is a moment at which an operation may have taken effect.";
-    NOT_LINEARIZABLE = "Not linearizable: no order of the operations explains these answers.";
+    sees_no_operations(node) = "{node} can’t see the clients’ operations. Switch back to the whole cluster to see them.";
+    NO_REQUESTS = "There are no requests yet. Play the run to see some.";
+    TOO_LONG_FOR_TICKS = "[Linearizable] so far. The history is too long to show the point at which each operation may have taken effect.";
+    LINEARIZABLE_TICKS = "[Linearizable] so far. Each tick marks a moment at which the operation may have taken effect.";
+    NOT_LINEARIZABLE = "Not [linearizable]: no order of the operations that respects real time explains these responses.";
     MORE_OPERATION = "more operation";
-    not_drawn(operations) = "{operations} not drawn: zoom in to see all.";
+    not_drawn(operations) = "{operations} not shown. Zoom in to see them all.";
     read_nothing(key) = "r {key}→nothing";
-    SELECTED_OPERATION = "The selected operation";
-    promise_broken(promise) = "{promise}: broken. ";
-    show_that_write(write) = "Show that write: {write}";
+    SELECTED_OPERATION = "Selected operation";
+    violated(guarantee) = "{guarantee}: violated. ";
+    show_that_write(write) = "Show the write that it returned: {write}";
 
     LOGS_OF_NODES = "Logs of every node";
     KEYS_OF_NODES = "Keys of every node";
-    through_eyes(node) = "through the eyes of {node}, ";
+    from_viewpoint(node) = "as seen by {node}, ";
     KEYS = "Keys";
     LOGS = "Logs";
     at(time) = "at {time}";
-    WHAT_ITS_DISK_HOLDS = "what its disk holds";
+    STATE_ON_DISK = "state on disk";
     in_the_last(time) = "in the last {time}";
     AT_LATEST_EVENT = "at the latest event";
     ONLY_DIFFERING = "Only keys that differ";
@@ -118,50 +153,49 @@ texts! {
     REPLICAS_AGREE = "All replicas agree.";
     ONE_KEY_DIFFERS = "1 key differs between replicas.";
     keys_differ(count) = "{count} keys differ between replicas.";
-    changed(moment) = " ● new: changed {moment}. Press a value to select its write.";
+    changed(moment) = " ● new: changed {moment}. Click a value to select its write.";
     FIRST_PAGE = "First page";
     PREVIOUS_PAGE = "Previous page";
     FROM = "from ";
     NEXT_PAGE = "Next page";
     LAST_PAGE = "Last page";
     NEW = "new";
-    NOT_ITS_KEY = "not its key";
     NO_CONFLICTS = "No entries conflict.";
-    logs_part(index, entries) = "The logs diverge at {index}: {entries} in conflict.";
-    logs_doomed(index, entries, doom) = "The logs diverge at {index}: {entries} {doom}.";
-    FOLLOW_THE_RUN = "Follow the run";
-    log_state(committed, applied) = "committed {committed}, applied {applied}";
+    logs_diverge(index, entries) = "The logs diverge at index {index}, with {entries} in conflict.";
+    logs_doomed(index, entries, doom) = "The logs diverge at index {index}: {entries} {doom}.";
+    FOLLOW_THE_RUN = "Follow the newest entries";
+    log_state(committed, applied) = "commit index {committed}, last applied {applied}";
     IN_A_SNAPSHOT = "in a snapshot";
     LOGS_EMPTY = "The logs are empty.";
     INDEX = "index";
-    LOGS_SAY = "Bar: committed. ✓ applied. ≠ other logs have a different entry here. ✕ discarded once the node hears from the new leader.";
+    LOGS_LEGEND = "A bar on the left marks a committed entry. ✓ applied. ≠ another log has a different entry at this index. ✕ discarded once the node hears from the new leader.";
     CONFLICTS = "conflicts";
     AND_APPLIED = ", applied";
 
     function_at(file, from, to) = " in protocols/{file}, lines {from} to {to}";
-    BECAUSE = "because: ";
+    HANDLING = "event: ";
     CAUSED_BY = "caused by: ";
     events_at(node) = "Events at {node}";
-    previous_at(node) = "◀ {node} before";
-    next_at(node) = "{node} next ▶";
+    previous_at(node) = "◀ Previous at {node}";
+    next_at(node) = "Next at {node} ▶";
     CAUSED_BY_BEGINNING = "Caused by: ";
-    FUNCTIONS = "Functions that ran, in the order of their first call";
+    FUNCTIONS = "Functions that ran, in call order";
     SOURCE = "Source code; lines that ran are marked";
     event_at(event, time) = "{event}, at {time}";
     PAUSE_FOR_CODE = "Pause the run to see the code of the latest event.";
-    NO_CODE_YET = "Nothing yet. Play the run, or step through it, and the code that handles each event appears here.";
+    NO_CODE_YET = "No code has run yet. Play the run, or step through it, to see the code that handles each event.";
     DID_RUN = "ran: ";
     DID_NOT_RUN = "did not run: ";
-    SAME_SOURCE = "This is exactly the code that runs here.";
-    OTHER_SOURCE = "Careful: this file differs from the code that runs here, so marks may be on the wrong lines.";
-    NO_SOURCE = "Could not load the source. Choose the function again to retry.";
-    LOADING_SOURCE = "Loading the source …";
+    SAME_SOURCE = "This is the exact code that the simulator runs.";
+    OTHER_SOURCE = "This file differs from the code that the simulator runs, so the wrong lines may be highlighted.";
+    NO_SOURCE = "The source code didn’t load. Select the function again to retry.";
+    LOADING_SOURCE = "Loading the source code…";
     BAR_MEANS = " ran for this event";
-    ONLY_FUNCTION = "Only the function";
-    WHOLE_FILE = "The whole file";
+    ONLY_FUNCTION = "Show only this function";
+    WHOLE_FILE = "Show the whole file";
 
     SHOW_WHOLE_RUN = "Show the whole run (0)";
-    ALL = "All";
+    ALL = "Fit";
     KEEP_PLAYHEAD = "Keep the playhead in view (F)";
     FOLLOW = "Follow";
 }
@@ -186,28 +220,28 @@ pub(crate) const WORDS_TAB: PanelTexts = ["Terms", "Short definitions of the ter
 /// full glossary.
 pub(crate) const WORDS: &[(&str, &str)] = &[
     ("k1, k2, …", "Keys: the names under which values are stored."),
-    ("[replica]", "A copy of the data on one node."),
-    ("[partition](network-partition)", "A cut in the network: some nodes can’t reach the others."),
+    ("[replica]", "A node that stores a copy of the data."),
+    ("[partition](network-partition)", "A network fault that keeps some nodes from reaching the others."),
     (
         "v5",
         "The value written by the run’s fifth request, counting reads too. A higher number isn’t always the newer value.",
     ),
-    ("acknowledged", "The client was told that its write is done."),
+    ("acknowledged", "A write is acknowledged when its client receives a response that says it succeeded."),
     (
         "[stale](stale-read)",
-        "An old answer: a newer write of that key was acknowledged before the read began.",
+        "A read is stale if it misses a newer write of its key that was acknowledged before the read began.",
     ),
     (
         "[linearizable]",
-        "Each operation takes effect at one instant, as if there were a single copy of the data.",
+        "Each operation appears to take effect at one instant between its request and its response, as if there were a single copy of the data.",
     ),
     (
         "by the clock",
-        "Judged by when requests began and ended, not only by the order in which each client made them.",
+        "In real-time order: one operation precedes another if it finished before the other began, even if they came from different clients.",
     ),
     ("[convergence]", "Once writes stop, all replicas end up with the same values."),
     (
         "[p50, p99](tail-latency)",
-        "Half of all requests finish within the p50 time, and 99 % within the p99 time.",
+        "Half of all requests finish within the p50 time, and 99% within the p99 time.",
     ),
 ];

@@ -2,8 +2,6 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::texts::CRASHED;
-
 texts! {
     MORE_PROBLEMS = " There are more problems like this.";
     list_incomplete(problem, more) = "Some entries of this list can’t be opened: {problem}.{more}";

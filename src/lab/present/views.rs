@@ -2,9 +2,8 @@
 
 use std::f64::consts::TAU;
 
-use netsplit_sim::frame::{NodeFrame, Status};
+use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::time::Span;
 
 use super::{Present, texts};
 use crate::geometry::Point;
@@ -13,49 +12,14 @@ use crate::run::selection::Pointed;
 use crate::run::side::Side;
 use crate::sharding::Shards;
 use crate::sharding::space::{points, turn};
-use crate::views::replicas::log::{Logs, Page, State};
+use crate::views::node_state::Overview;
+use crate::views::replicas::log::Logs;
 use crate::workspace::Workspace;
 use crate::workspace::runs::Runs;
 
 /// As many logs and entries as can be read from the back of a room.
 const LOGS: usize = 7;
-const ENTRIES: usize = 10;
-
-/// The heading of a node's row.
-pub struct Head {
-    pub node: String,
-    /// Empty without sites.
-    pub site: String,
-    pub role: &'static str,
-    /// Such as `term 2`.
-    pub term: Option<String>,
-    pub side: Option<u8>,
-}
-
-pub struct Voter {
-    pub head: Head,
-    pub is_down: bool,
-    pub leads: bool,
-    /// The time left on its election timer, the same as a fraction of the longest timeout, and whether it still hears from the
-    /// leader.
-    pub timer: Option<(Span, f64, bool)>,
-    pub voted_for: Option<(NodeId, String)>,
-    /// The votes that it has received, and the number needed to win.
-    pub votes: Option<(u32, u32)>,
-}
-
-pub struct Log {
-    pub head: Head,
-    /// `None` where it has no entry.
-    pub cells: Vec<Option<Cell>>,
-}
-
-pub struct Cell {
-    pub term: Option<u64>,
-    /// As far as this node knows.
-    pub is_committed: bool,
-    pub is_doomed: bool,
-}
+const ENTRIES: u64 = 10;
 
 /// Coordinates are between -1 and 1.
 pub struct Keys {
@@ -76,16 +40,6 @@ fn listed(run: &Run) -> Vec<&NodeFrame> {
     run.frame.nodes.iter().take(LOGS).collect()
 }
 
-fn head(run: &Run, node: &NodeFrame) -> Head {
-    Head {
-        node: run.names.node(node.id).to_owned(),
-        site: run.site_of(node.id.into()).map_or("", |site| run.names.site(site)).to_owned(),
-        role: if node.status == Status::Down { texts::CRASHED } else { node.replica.role },
-        term: node.replica.term.map(|term| run.describe_term(term)),
-        side: run.side_of(node.id.into()),
-    }
-}
-
 impl Present {
     /// Remembers each run's commit index and key owners at the start of an entry, to show what changes.
     pub(super) fn record_start(&mut self, workspace: &mut Workspace) {
@@ -100,25 +54,17 @@ impl Present {
         workspace.verify_link();
     }
 
-    /// The index of the first entry that is shown, and the logs from there. The index is fixed, so that viewers can watch
-    /// entries change.
-    pub fn logs(&self, runs: &Runs, side: Side) -> (usize, Vec<Log>) {
+    /// The logs, if the protocol has any. The first index is fixed, so that viewers can watch entries change.
+    pub fn logs(&self, runs: &Runs, side: Side) -> Overview {
         let (run, nodes) = (&runs[side], listed(&runs[side]));
-        let logs = Logs::of(run, &nodes);
-        let from = self.showing.committed[side as usize].saturating_sub(2) as usize;
-        let listed = from + ENTRIES / runs.sides().len();
-        let rows: Vec<_> = logs.rows(Page { from, listed, follows: false }).collect();
-        let all = nodes.iter().zip(logs.each()).enumerate().map(|(place, (node, log))| {
-            let cells = rows.iter().map(|(index, cells)| {
-                cells[place].map(|(entry, state)| Cell {
-                    term: entry.term,
-                    is_committed: *index <= log.committed,
-                    is_doomed: state == State::Doomed && !self.hides(),
-                })
-            });
-            Log { head: head(run, node), cells: cells.collect() }
-        });
-        (from + 1, all.collect())
+        let first = self.showing.committed[side as usize].saturating_sub(2) + 1;
+        let mut overview = Overview::of(run, &nodes);
+        overview.add_logs(
+            &Logs::of(run, &nodes),
+            first..first + ENTRIES / runs.sides().len() as u64,
+            !self.hides(),
+        );
+        overview
     }
 
     /// `None` if the data isn't sharded.
@@ -147,24 +93,7 @@ impl Present {
     }
 }
 
-/// Empty if the protocol has no elections.
-pub fn voters(run: &Run) -> Vec<Voter> {
-    let voter = |node: &NodeFrame| {
-        let (ballot, is_down) = (node.replica.ballot?, node.status == Status::Down);
-        let timer = ballot.timer.filter(|_| !is_down).and_then(|(timer, longest)| {
-            let due = run.session.cluster().timer_due_at(timer)?;
-            // The timer of a paused node is overdue.
-            let left = due.since(run.session.now().min(due));
-            Some((left, (left.as_ms() / longest.as_ms()).min(1.0), ballot.hears_leader))
-        });
-        Some(Voter {
-            head: head(run, node),
-            is_down,
-            leads: node.replica.leads && !is_down,
-            timer,
-            voted_for: ballot.voted_for.map(|node| (node, run.names.node(node).to_owned())),
-            votes: ballot.votes,
-        })
-    };
-    listed(run).into_iter().filter_map(voter).collect()
+/// The timers and votes, if the protocol has elections.
+pub fn elections(run: &Run) -> Overview {
+    Overview::of(run, &listed(run)).with_elections(run)
 }

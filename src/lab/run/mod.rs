@@ -58,8 +58,6 @@ pub struct Run {
     pub(crate) axis_span: Option<Span>,
     pub(crate) previous_protocol: Option<PreviousProtocol>,
     pub selected: Option<Selected>,
-    /// The node that the node state panel shows. `None` shows the whole cluster.
-    pub inspected: Option<NodeId>,
     /// The write that is highlighted in the replicas and in the messages that carry it.
     pub pointed_write: Option<OpId>,
     pub pointed: Pointed,
@@ -86,7 +84,6 @@ impl Run {
             owners: None,
             previous_protocol: None,
             selected: None,
-            inspected: None,
             pointed_write: None,
             pointed: Pointed::default(),
             viewpoint: None,
@@ -195,10 +192,13 @@ impl Run {
         partitioning::find(&chosen.scheme).map(|entry| (entry.about)())
     }
 
+    pub fn has_epochs(&self) -> bool {
+        self.frame.nodes.first().is_some_and(|node| node.replica.is_epoch)
+    }
+
     /// The protocol's word for a leader's period in office: term or epoch.
     pub fn term_word(&self) -> &'static str {
-        let has_epochs = self.frame.nodes.first().is_some_and(|node| node.replica.is_epoch);
-        if has_epochs { texts::EPOCH } else { texts::TERM }
+        if self.has_epochs() { texts::EPOCH } else { texts::TERM }
     }
 
     pub fn describe_term(&self, term: u64) -> String {
@@ -226,7 +226,7 @@ impl Run {
         if more == 0 {
             return (listed, None);
         }
-        let chosen = self.selected_endpoint().and_then(Endpoint::node);
+        let chosen = self.selected_node();
         if let Some(place) =
             listed.iter().position(|node| Some(*node) == chosen).filter(|place| *place >= IN_FULL)
         {

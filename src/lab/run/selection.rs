@@ -54,4 +54,8 @@ impl Run {
         let Some(Selected::Target(Target::Endpoint(endpoint))) = self.selected else { return None };
         Some(endpoint)
     }
+
+    pub fn selected_node(&self) -> Option<NodeId> {
+        self.selected_endpoint()?.node()
+    }
 }

@@ -10,7 +10,7 @@ use crate::page::effect::Effect;
 use crate::page::panels::Panel;
 use crate::results::meters::with_meters;
 use crate::run::replication_modes::ReplicationMode;
-use crate::run::selection::Target;
+use crate::run::selection::{Selected, Target};
 use crate::run::side::Side;
 use crate::setup::controls::Entry;
 use crate::setup::headline::Phrase;
@@ -62,7 +62,7 @@ impl Lab {
         }
     }
 
-    /// Shows a node, or the whole cluster, in the node state panel.
+    /// Selects a node, or nothing, and opens the Node state panel.
     pub fn inspect_node(&mut self, side: Side, node: Option<NodeId>) {
         let (map, workspace) = (&mut self.maps[side], &mut self.workspace);
         if map.menu().is_some() {
@@ -72,7 +72,7 @@ impl Lab {
         if !workspace.page.is_open(Panel::NODE_STATE) {
             workspace.page.open_panel(Panel::NODE_STATE, &mut workspace.out);
         }
-        workspace.runs[side].inspected = node;
+        workspace.runs[side].select(node.map(|node| Selected::Target(Target::Endpoint(node.into()))));
     }
 
     /// Sets a control in the menu of a node or a link.

@@ -3,6 +3,7 @@
 pub mod causality;
 pub mod code;
 pub mod events;
+pub mod node_state;
 pub mod operations;
 pub mod replicas;
 pub mod selected_write;
@@ -14,6 +15,7 @@ use crate::charts::Charts;
 use crate::run::Run;
 use code::Code;
 use events::EventLog;
+use node_state::Focus;
 use operations::Operations;
 use replicas::Replicas;
 use spacetime::SpaceTime;
@@ -21,6 +23,7 @@ use spacetime::SpaceTime;
 /// The views of one run. Their settings survive when the run is replaced.
 #[derive(Default)]
 pub struct Views {
+    pub focus: Focus,
     pub spacetime: SpaceTime,
     pub operations: Operations,
     pub events: EventLog,
@@ -46,6 +49,7 @@ impl Views {
 
     /// Drops anything that refers to the run's old past.
     pub(crate) fn invalidate(&mut self) {
+        self.focus = Focus::default();
         self.spacetime.invalidate();
         self.operations.invalidate();
         self.events.invalidate();

@@ -2,6 +2,7 @@
 
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::OpId;
+use netsplit_sim::sorting::InOrder;
 
 use super::texts;
 use crate::page::Page;
@@ -40,30 +41,31 @@ pub fn explain(run: &Run, page: &Page) -> Vec<String> {
     sentences
 }
 
-/// The other values of the key in the node that is shown, if they are siblings, left by writes that did not know of each other.
-/// Elements of a set are not siblings.
+/// The values that any node stores beside this one, while the Node state panel shows them. They are siblings, left by concurrent
+/// writes. Elements of a set are not siblings.
 fn siblings(run: &Run, page: &Page, op: OpId) -> Vec<OpId> {
-    let node = run.inspected.and_then(|node| run.frame.nodes.get(node.index()));
-    let Some(node) = node.filter(|_| page.is_open(Panel::NODE_STATE)) else { return Vec::new() };
-    let keys = &node.replica.keys;
-    let Some(mine) = keys.iter().find(|held| held.op == op) else { return Vec::new() };
     let is_write = |op: OpId| {
         let call = run.operation(op).map(|operation| operation.call);
         matches!(call, Some(Call::Write { .. } | Call::Cas { .. }))
     };
-    if !is_write(op) {
+    if !page.is_open(Panel::NODE_STATE) || !is_write(op) {
         return Vec::new();
     }
-    let beside = keys.iter().filter(|held| held.key == mine.key && held.op != op);
-    beside.map(|held| held.op).filter(|op| is_write(*op)).collect()
+    let nodes = run.frame.nodes.iter().filter(|node| !run.hides(node.id.into()));
+    let keys = nodes.flat_map(|node| node.replica.keys.chunk_by(|one, next| one.key == next.key));
+    let beside = keys.filter(|values| values.iter().any(|held| held.op == op)).flatten().map(|held| held.op);
+    let mut siblings: Vec<OpId> = beside.filter(|other| *other != op && is_write(*other)).collect();
+    siblings.put_in_order();
+    siblings.dedup();
+    siblings
 }
 
 fn written_by(run: &Run, operation: &Operation) -> String {
     let client = run.names.client(operation.client);
     let ended = match operation.returned {
         Some(at) if operation.outcome.is_success() => texts::acknowledged_at(units::playhead(at)),
-        Some(at) => texts::no_answer_by(units::playhead(at)),
-        None => texts::NOT_ANSWERED.to_owned(),
+        Some(at) => texts::failed_at(units::playhead(at)),
+        None => texts::STILL_WAITING.to_owned(),
     };
     texts::asked(
         client,

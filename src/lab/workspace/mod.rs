@@ -69,6 +69,8 @@ pub struct Workspace {
     pub out: Outbox,
     /// The key whose value the map shows.
     watched: Key,
+    /// Whether the user chose it for this run.
+    is_key_chosen: bool,
     /// The example that the run started from, until the run is changed into something else.
     pub(crate) example: Option<usize>,
     pub(crate) branches: Branches,
@@ -92,6 +94,7 @@ impl Workspace {
         };
         let mut workspace = Self {
             watched: run.first_key(),
+            is_key_chosen: false,
             runs: Runs::new(run),
             clock: Clock::new(!page.reduced_motion),
             page,
@@ -119,8 +122,13 @@ impl Workspace {
         self.watched
     }
 
+    /// The watched key, if the user chose it.
+    pub fn chosen_key(&self) -> Option<Key> {
+        self.is_key_chosen.then_some(self.watched)
+    }
+
     pub fn watch(&mut self, key: Key) {
-        self.watched = key;
+        (self.watched, self.is_key_chosen) = (key, true);
         self.refresh(Side::A);
     }
 
@@ -206,7 +214,7 @@ impl Workspace {
 
     fn install(&mut self, run: Run, branches: Branches) {
         self.drop_comparison(Side::A);
-        self.watched = run.first_key();
+        (self.watched, self.is_key_chosen) = (run.first_key(), false);
         self.runs[Side::A] = run;
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);
         self.events.push(Event::Replaced);

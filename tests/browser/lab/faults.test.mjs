@@ -245,10 +245,10 @@ test('raft loses its leader to a cut, and a new one rises', async () => {
   await play(page, false);
   assert.notEqual(old, risen);
   await openTool(page, 'inside');
-  await page.waitForSelector('.roles .icon');
+  await page.waitForSelector('.node-rows .role .icon');
   assert.ok(Number(await page.locator('[data-happened]').getAttribute('data-happened')) > 0, 'elections are noted');
   await control(page, 'inside-of').selectOption({ label: risen });
-  await page.waitForSelector('.inside > .log .cell');
+  await page.waitForSelector('.state-details section > .log .cell');
   assertClean(page);
   await closePage(page);
 });
@@ -277,7 +277,7 @@ test('siblings are seen on the stage, and pressing one tells who wrote both', as
   const told = await page.locator('.told').allTextContents();
   assert.equal(told.length, 2);
   assert.match(told[0], /^c[12] asked n[12] .* to write v\d+ to k1/);
-  assert.match(told[1], /^Concurrent with it: c[12] asked/);
+  assert.match(told[1], /^Concurrent write: c[12] asked/);
   assertClean(page);
   await closePage(page);
 });

@@ -152,7 +152,7 @@ test('copies that differ are found side by side, and a value selects its write e
   assert.ok((await page.locator('.data td[data-state="applied"]').count()) > 3);
   // A node that is down shows what its disk holds.
   await goTo(page, 1_700);
-  await page.locator('.data [data-column="n3"]', { hasText: 'what its disk holds' }).waitFor();
+  await page.locator('.data [data-column="n3"]', { hasText: 'state on disk' }).waitFor();
   assertClean(page);
   await closePage(page);
 });

@@ -92,7 +92,7 @@ test('an event is pressed, its past and future light up and are counted, and Ent
   const counts = [await told(page, 'before'), await told(page, 'after'), await told(page, 'concurrent')];
   assert.ok(counts[0] > 0, String(counts));
   const words = await page.locator('.st-causes').textContent();
-  assert.ok(words.includes('could have influenced it') && words.includes('neither could know of the other'), words);
+  assert.ok(words.includes('could have influenced it') && words.includes('concurrent with it'), words);
   // The same event by the mouse.
   await page.keyboard.press('Escape');
   await changes(page, '#spacetime', 'data-event', event);
@@ -135,7 +135,7 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   assert.ok((await told(page, 'bands')) >= 3, 'the crash and the cut are bands');
   await control(page, 'spacetime-kinds').locator('summary').click();
   const [drawn, left] = [await told(page, 'arrows'), await told(page, 'left-out')];
-  assert.ok(left > 0 && (await page.locator('.st-note').textContent()).includes('not drawn'), 'what is left out is told');
+  assert.ok(left > 0 && (await page.locator('.st-note').textContent()).includes('not shown'), 'what is left out is told');
   await page.locator('.st-list input').first().uncheck();
   await changes(page, '#spacetime', 'data-left-out', String(left));
   assert.ok((await told(page, 'arrows')) + (await told(page, 'left-out')) < drawn + left);
@@ -150,7 +150,7 @@ test('an operation explains itself, and what is selected is one thing in both vi
   await page.locator('.op-one.witness.read').last().click({ force: true });
   const card = page.locator('.op-card');
   await card.waitFor();
-  assert.match(await card.textContent(), /out of date|broken/);
+  assert.match(await card.textContent(), /is stale|violated/);
   assert.equal(await page.locator('.op-one.selected').count(), 1);
   await assertGood(page, '#panel');
   await page.locator('#operations').focus();
@@ -159,7 +159,7 @@ test('an operation explains itself, and what is selected is one thing in both vi
   await changes(page, '.op-card', 'data-op', op);
   await openTool(page, 'spacetime');
   await page.locator('.st-selected').waitFor();
-  assert.match(await page.locator('.st-words').textContent(), /followed from its call and led to its answer/);
+  assert.match(await page.locator('.st-words').textContent(), /led from the request to its response/);
   assertClean(page);
   await closePage(page);
 });

@@ -47,8 +47,8 @@ test('Raft over three continents, its logs and votes, and a reload that gives no
   const page = await prepare('Consensus');
   assert.match(await give(page), /Virginia and London/);
   await page.keyboard.press('PageDown');
-  await page.waitForSelector('.wall-logs');
-  const uncommitted = page.locator('.wall-logs td[class]:not(.committed)');
+  await page.waitForSelector('.wall-view .entries');
+  const uncommitted = page.locator('.wall-view .entry:not(.committed)');
   assert.equal(await uncommitted.count(), 6);
   assert.match(await give(page), /deleted/);
   assert.equal(await uncommitted.count(), 0);
@@ -60,8 +60,8 @@ test('Raft over three continents, its logs and votes, and a reload that gives no
   await uncommitted.nth(5).waitFor();
   await give(page);
   await page.keyboard.press('PageDown');
-  await page.waitForSelector('.wall-votes');
-  assert.equal(await page.locator('.wall-votes .timer rect').count(), 4);
+  await page.waitForSelector('.wall-view .timer');
+  assert.equal(await page.locator('.wall-view .timer rect').count(), 4);
   assert.match(await give(page), /Nobody/);
   await closePage(page);
 });

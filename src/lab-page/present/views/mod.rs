@@ -5,14 +5,15 @@ mod solutions;
 use netsplit_lab::compare;
 use netsplit_lab::present::Step;
 use netsplit_lab::present::list::{Kind, Slide, View};
-use netsplit_lab::present::views::{Cell, Head, Log, Voter, voters};
+use netsplit_lab::present::views::elections;
 use netsplit_lab::run::value_colours::HUES;
 use netsplit_lab::share::qr_code::code;
 
 use super::texts;
 use crate::compare::gist;
 use crate::share::squares;
-use crate::widgets::icons::{Icon, icon};
+use crate::views::node_state::table::{hue, log_legend, table};
+use crate::views::texts::TIMER_LEGEND;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
 
@@ -95,70 +96,20 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
     }
 }
 
-fn hue(number: u64) -> String {
-    format!("version-{}", number % u64::from(HUES))
-}
-
-fn heading(Head { node, site, role, term, side }: Head) -> Html {
-    html! {
-        <th scope="row" class={side.map(|side| hue(side.into()))}><b>{ node }</b>{ " " }{ site }<br />{ role }{ term.map(|term| format!(", {term}")) }</th>
-    }
-}
-
 fn votes(lab: &Lab, side: Side) -> Html {
-    let voters = voters(lab.run(side));
-    if voters.is_empty() {
+    let overview = elections(lab.run(side));
+    if !overview.has_elections() {
         return texts::HAS_NO_ELECTIONS.into();
     }
-    let row = |Voter { head, is_down, leads, timer, voted_for, votes }| {
-        html! {
-            <tr class={classes!(is_down.then_some("down"))}>{ heading(head) }
-                <td class="timer">
-                    if let Some((left, share, hears)) = timer {
-                        <svg aria-hidden="true" class={classes!(hears.then_some("hears"))}><rect height="100%" width={format!("{}%", px(100.0 * share))} /></svg>
-                        { texts::time_left(units::grouped(left.as_ms().ceil())) }
-                    }
-                </td>
-                if let Some((node, name)) = voted_for { <td class={classes!("vote", hue(node.0.into()))}>{ name }</td> } else { <td></td> }
-                <td class="votes">
-                    if leads { { icon(Icon::CROWN) } }
-                    if let Some((has, needs)) = votes {
-                        <span role="img" aria-label={texts::place_of(has, needs)}>{ for (0..needs).map(|vote| html! { <i class={classes!((vote < has).then_some("has"))}></i> }) }</span>
-                    }
-                </td>
-            </tr>
-        }
-    };
-    html! {
-        <>
-            <table class="wall-logs wall-votes">
-                <tr><td></td>{ for texts::ELECTION_COLUMNS.map(|column| html! { <th scope="col">{ column }</th> }) }</tr>
-                { for voters.into_iter().map(row) }
-            </table>
-            <p>{ texts::HOW_TO_READ_VOTES }</p>
-        </>
-    }
+    html! { <>{ table(lab.run(side), &overview, None) }<p>{ TIMER_LEGEND }</p></> }
 }
 
 fn logs(lab: &Lab, side: Side) -> Html {
-    let (first, logs) = lab.present.logs(&lab.workspace.runs, side);
-    let Some(count) = logs.first().map(|log| log.cells.len()) else { return texts::HAS_NO_LOGS.into() };
-    let cell = |cell: Option<Cell>| match cell {
-        Some(Cell { term, is_committed, is_doomed }) => html! {
-            <td class={classes!(term_hue(term), is_committed.then_some("committed"), is_doomed.then_some("doomed"))}>{ term }</td>
-        },
-        None => html! { <td></td> },
-    };
-    let row = |Log { head, cells }| html! { <tr>{ heading(head) }{ for cells.into_iter().map(cell) }</tr> };
-    html! {
-        <>
-            <table class="wall-logs">
-                <tr><th scope="col">{ texts::LOG_INDEX }</th>{ for (first..first + count).map(|index| html! { <th scope="col">{ index }</th> }) }</tr>
-                { for logs.into_iter().map(row) }
-            </table>
-            <p>{ texts::how_to_read_logs(lab.run(side).term_word()) }</p>
-        </>
+    let (run, overview) = (lab.run(side), lab.present.logs(&lab.workspace.runs, side));
+    if overview.log.is_none() {
+        return texts::HAS_NO_LOGS.into();
     }
+    html! { <>{ table(run, &overview, None) }<p>{ log_legend(run, &overview) }</p></> }
 }
 
 fn keys(lab: &Lab, side: Side) -> Html {
@@ -169,19 +120,14 @@ fn keys(lab: &Lab, side: Side) -> Html {
             <svg class="wall-keys" viewBox="-112 -112 224 224" role="img" aria-label={keys.says.clone()}>
                 if !keys.points.is_empty() { <circle class="round" r="100" /> }
                 { for keys.points.iter().map(|(at, node)| html! {
-                    <line class={hue(node.0.into())} x1={px(95.0 * at.x)} y1={px(95.0 * at.y)} x2={px(109.0 * at.x)} y2={px(109.0 * at.y)} />
+                    <line class={hue(node.0)} x1={px(95.0 * at.x)} y1={px(95.0 * at.y)} x2={px(109.0 * at.x)} y2={px(109.0 * at.y)} />
                 }) }
                 { for keys.keys.iter().map(|(at, node, has_moved)| html! {
-                    <circle class={classes!(hue(node.0.into()), has_moved.then_some("moved"))} cx={px(100.0 * at.x)} cy={px(100.0 * at.y)} r={px(size)} />
+                    <circle class={classes!(hue(node.0), has_moved.then_some("moved"))} cx={px(100.0 * at.x)} cy={px(100.0 * at.y)} r={px(size)} />
                 }) }
             </svg>
-            <p class="wall-nodes">{ for (0..).zip(&lab.run(side).names.nodes).take(HUES.into()).map(|(node, name)| html! { <span class={hue(node)}>{ name }</span> }) }</p>
+            <p class="wall-nodes">{ for (0_u16..).zip(&lab.run(side).names.nodes).take(HUES.into()).map(|(node, name)| html! { <span class={hue(node)}>{ name }</span> }) }</p>
             <p class="wall-moved">if !lab.present.hides() { { keys.says } }</p>
         </>
     }
-}
-
-/// The hues of the first terms avoid the colours of the tickets.
-fn term_hue(term: Option<u64>) -> String {
-    format!("version-{}", 2 * term.unwrap_or(0) % u64::from(HUES))
 }

@@ -80,7 +80,7 @@ fn Code(HandleProps { handle }: &HandleProps) -> Html {
                         </span></h2>
                 }
                 if let Some((id, _, ran)) = shown && let Some(because) = describe_event(lab, id) {
-                    <p class="code-because">{ texts::BECAUSE }<b>{ because }</b>
+                    <p class="code-because">{ texts::HANDLING }<b>{ because }</b>
                         { for ran.filter(|ran| ran.handled != id).and_then(|ran| link(lab, texts::CAUSED_BY, ran.handled, handle)) }
                     </p>
                 }

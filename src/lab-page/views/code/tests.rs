@@ -16,7 +16,7 @@ fn an_event_has_its_code_or_says_why_not() {
         assert!(html.contains(&format!("data-event=\"{index}\"")), "{html}");
         if lab.views[Side::A].code.function().is_some() {
             with += 1;
-            assert!(html.contains("data-function=") && html.contains("because: "), "{html}");
+            assert!(html.contains("data-function=") && html.contains(texts::HANDLING), "{html}");
         } else {
             without += 1;
             assert!(html.contains(netsplit_lab::views::code::event::why_none(event.kind)), "{html}");

@@ -9,17 +9,20 @@ use netsplit_sim::trace::{REQUEST, RESPONSE};
 use wasm_bindgen::JsCast;
 
 use super::texts;
-use crate::browser::diagram_input::{Gesture, use_gestures};
+use crate::browser::diagram_input::{Gesture, scale, use_gestures};
 use crate::map::canvas::Painter;
 use crate::views::time_window::{window_buttons, window_key};
 use crate::widgets::buttons::link;
 use crate::widgets::dom::{set_lengths, use_drawn};
 use crate::widgets::handle::act;
 use crate::widgets::prelude::*;
+use crate::widgets::terms::linked;
 
 pub(crate) const PANEL: PanelView = PanelView::new::<SpaceTime>(Panel::SPACE_TIME, texts::SPACE_TIME_TAB);
 
 const CANVAS: &str = "spacetime-canvas";
+/// In the diagram's units.
+const FONT_SIZE: u8 = 13;
 
 #[component]
 fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
@@ -36,8 +39,8 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
     });
     use_gestures(&frame, &ground, gesture);
     let picture = handle.look(|lab, side| lab.views[side].spacetime.picture(&lab.workspace.runs[side]));
-    use_drawn(&ground, picture.size.height as i64, |ground, height| {
-        set_lengths(ground, &[("height", *height as f64)]);
+    use_drawn(&ground, picture.size, |ground, size| {
+        set_lengths(ground, &[("height", size.height * scale())]);
     });
     let lab = &*handle.read();
     let (run, state) = (lab.shown_run(), &lab.shown_views().spacetime);
@@ -81,15 +84,15 @@ fn SpaceTime(HandleProps { handle }: &HandleProps) -> Html {
             <div class="st-bar">
                 { window_buttons(state.window().follow, &handle.on(|lab, side, intent| lab.views[side].spacetime.change_window(&lab.workspace.runs[side], intent))) }
                 <button type="button" data-control="spacetime-fold" aria-pressed={(!state.shows_routine()).to_string()}
-                    title={texts::HIDE_HEARTBEATS_SAYS}
+                    title={texts::HIDE_HEARTBEATS_HINT}
                     onclick={handle.press(|lab, side| lab.views[side].spacetime.toggle_routine())}>{ texts::HIDE_HEARTBEATS }</button>
                 { kinds(lab, handle) }
             </div>
             <div class="st-words">
                 if selected.is_empty() {
-                    <p class="st-legend">{ texts::SPACE_TIME_SAYS }
+                    <p class="st-legend">{ texts::SPACE_TIME_LEGEND }
                         <span class="st-shapes">{ texts::SPACE_TIME_SHAPES }</span>
-                        { texts::SPACE_TIME_PRESS }</p>
+                        { linked(texts::SPACE_TIME_HINT) }</p>
                 } else {
                     <p class="st-selected">{ selected }
                         if has_place { { link("spacetime-go", texts::GO_THERE, handle.press(|lab, side| lab.views[side].spacetime.go_to_selected(&mut lab.workspace, side))) } }
@@ -141,7 +144,7 @@ fn kinds(lab: &Lab, handle: &Handle) -> Html {
     let hidden = labels.clone().filter(|label| is_hidden(*label)).count();
     html! {
         <details class="st-kinds" data-control="spacetime-kinds">
-            <summary>{ texts::KINDS }if hidden > 0 { { texts::hidden(hidden) } }</summary>
+            <summary>{ texts::MESSAGE_TYPES }if hidden > 0 { { texts::hidden(hidden) } }</summary>
             <div class="st-list" role="group" aria-label={texts::MESSAGES_TO_SHOW}>
                 { for labels.map(|label| {
                     let toggle = handle.on(move |lab, side, _: Event| lab.views[side].spacetime.toggle_messages(label));
@@ -175,19 +178,23 @@ impl Diagram {
         }
         let canvas = document().get_element_by_id(CANVAS).and_then(|canvas| canvas.dyn_into().ok());
         if canvas.is_none() || self.brush.as_ref().map(|brush| &brush.canvas) != canvas.as_ref() {
-            *self = Self { brush: canvas.and_then(Painter::new), shown: None };
+            *self = Self {
+                brush: canvas.and_then(Painter::new).map(|brush| brush.with_font_size(FONT_SIZE)),
+                shown: None,
+            };
         }
         let Some(brush) = &mut self.brush else { return };
         let (side, lab) = (lab.shown_side(), &mut *lab);
         let picture = lab.views[side].spacetime.picture(&lab.workspace.runs[side]);
-        let shown = Some((picture, window().device_pixel_ratio().clamp(1.0, 3.0)));
+        let scale = scale();
+        let shown = Some((picture, scale * window().device_pixel_ratio().clamp(1.0, 3.0)));
         if self.shown == shown {
             return;
         }
         self.shown = shown;
         if let Some((picture, ratio)) = &self.shown {
             let size = picture.size;
-            set_lengths(&brush.canvas, &[("width", size.width), ("height", size.height)]);
+            set_lengths(&brush.canvas, &[("width", size.width * scale), ("height", size.height * scale)]);
             brush.begin(size, *ratio);
             draw(picture, brush);
         }

@@ -29,7 +29,7 @@ fn a_click_selects_the_event_and_shows_its_causal_relations() {
         .collect();
     assert!(roles.contains(&Role::Past) && roles.contains(&Role::Selected), "{roles:?}");
     let (_, html) = crate::shell::tests::picture(lab, "spacetime");
-    assert!(html.contains(&format!("{before} events could have influenced it")), "{html}");
+    assert!(html.contains(&format!("{before} events happened before this event")), "{html}");
     assert!(html.contains(&format!("data-before=\"{before}\"")), "{html}");
     assert!(html.contains(&format!("<li data-event=\"{}\" aria-current=\"true\">", dot.event.0)), "{html}");
 }

@@ -123,7 +123,7 @@ impl Map<'_> {
             }
             Target::Link(..) => shown_links(*self).iter().map(|link| Target::Link(link.a, link.b)).collect(),
             Target::Message(_) => {
-                let listed = self.run.messages_of(self.run.inspected).into_iter().take(LISTED);
+                let listed = self.run.messages_of(self.run.selected_node()).into_iter().take(LISTED);
                 listed.map(|flight| Target::Message(flight.message)).collect()
             }
         }

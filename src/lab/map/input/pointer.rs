@@ -146,9 +146,6 @@ impl MapState {
         // With sites or shops, only the node state panel has anything to show for a selection.
         let opens =
             page.has_tools() && !page.is_open(Panel::NODE_STATE) && (run.has_sites() || run.has_shops());
-        if page.is_open(Panel::NODE_STATE) {
-            run.inspected = endpoint.node().or(run.inspected);
-        }
         if opens || run.selected_endpoint() == Some(endpoint) {
             self.open_menu(workspace, Target::Endpoint(endpoint));
         } else {

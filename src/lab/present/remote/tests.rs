@@ -10,7 +10,7 @@ use crate::page::route::Route;
 use crate::present::STORED;
 use crate::present::list::Hidden;
 use crate::present::shelf::{Offer, Shelf, offers};
-use crate::present::views::voters;
+use crate::present::views::elections;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::page;
 use crate::shell::{Lab, To};
@@ -343,14 +343,17 @@ fn a_node_starts_an_election_when_its_displayed_timer_expires() {
     lab.apply(|lab| lab.present.start(&mut lab.workspace));
     let at = lab.present.list.iter().position(|slide| slide.view == View::Votes).expect("there");
     lab.apply(|lab| lab.present.show_entry(&mut lab.workspace, &mut lab.guided, at, Step::Hidden));
-    let timers = voters(lab.run(Side::A)).into_iter().enumerate();
+    let timers = elections(lab.run(Side::A)).rows.into_iter().enumerate();
     let (left, first) =
-        timers.filter_map(|(node, voter)| Some((voter.timer?.0, node))).min().expect("one runs");
+        timers.filter_map(|(node, row)| Some((row.election?.timer?.left, node))).min().expect("one runs");
     let due = lab.run(Side::A).session.now() + left;
     for (at, votes) in [(Time(due.0 - 1_000), None), (Time(due.0 + 1_000), Some((1, 3)))] {
         lab.run_mut(Side::A).session.seek(at, u64::MAX);
         lab.apply(|lab| lab.workspace.refresh(Side::A));
-        assert_eq!(voters(lab.run(Side::A))[first].votes, votes);
+        assert_eq!(
+            elections(lab.run(Side::A)).rows[first].election.and_then(|election| election.votes),
+            votes
+        );
     }
 }
 

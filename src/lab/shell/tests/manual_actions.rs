@@ -405,7 +405,7 @@ fn two_concurrent_writes_are_both_shown_and_explained() {
     });
     assert!(matches!(&said[..], [.., Effect::Announce(text)] if text.contains("write")), "{said:?}");
     let told = selected_write::explain(lab.run(Side::A), lab.page());
-    assert!(told.len() >= 2 && told[1].starts_with("Concurrent with it: c"), "{told:?}");
+    assert!(told.len() >= 2 && told[1].starts_with("Concurrent write: c"), "{told:?}");
     let lit = selected_write::highlighted(lab.run(Side::A), lab.page());
     assert!(ops.iter().all(|op| lit.contains(op)), "both operations are lit");
     selected_write::toggle(&mut lab.workspace.runs[Side::A], ops[0], &mut lab.workspace.out);

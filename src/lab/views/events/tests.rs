@@ -89,7 +89,7 @@ fn a_search_runs_in_slices_and_reports_its_progress() {
     assert!(lab.views[Side::A].events.count(length).contains("so far"));
     assert_eq!(lab.views[Side::A].events.known, BATCH);
     settle(&mut lab);
-    assert!(lab.views[Side::A].events.count(length).ends_with(" found"));
+    assert!(lab.views[Side::A].events.count(length).ends_with(" match"));
 }
 
 #[test]

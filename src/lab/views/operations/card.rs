@@ -59,8 +59,8 @@ fn describe_timing(run: &Run, operation: &Operation) -> String {
     });
     match answered_by {
         Some(_) if run.session.cluster().asks_all() => texts::had_enough(&called, &at, &took),
-        Some(endpoint) if endpoint == asked => texts::was_answered(&called, asked, &at, &took),
-        Some(endpoint) => texts::was_answered_by(&called, asked, endpoint, &at, &took),
+        Some(endpoint) if endpoint == asked => texts::got_response(&called, asked, &at, &took),
+        Some(endpoint) => texts::got_response_from(&called, asked, endpoint, &at, &took),
         None => texts::gave_up(&called, asked, &at, &took),
     }
 }
@@ -116,7 +116,7 @@ fn newer(run: &Run, read: &Operation, source: Option<&Operation>) -> Option<Stri
     let writer = run.names.client(write.client);
     let value = write.call.writes().map_or_else(String::new, describe::value);
     let at = units::playhead(write.returned?);
-    Some(texts::out_of_date(writer, &value, &at))
+    Some(texts::stale(writer, &value, &at))
 }
 
 fn describe_concurrent(run: &Run, operation: &Operation) -> String {

@@ -36,7 +36,7 @@ fn history(lab: &Lab) -> &[Operation] {
 }
 
 fn is_called_stale(lab: &Lab, read: &Operation) -> bool {
-    explained(lab.run(Side::A), read).0.iter().any(|line| line.contains("out of date"))
+    explained(lab.run(Side::A), read).0.iter().any(|line| line.contains("is stale"))
 }
 
 #[test]

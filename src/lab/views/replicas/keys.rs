@@ -120,7 +120,7 @@ fn newest_map<'a>(nodes: &[&'a NodeFrame]) -> Option<&'a ShardMap> {
 }
 
 /// `owns` says whether a node's replica counts, and `is_doomed` whether its value will be discarded.
-fn states(
+pub(crate) fn states(
     cells: &[&[KeyView]],
     owns: &dyn Fn(usize) -> bool,
     is_doomed: &dyn Fn(usize) -> bool,

@@ -43,11 +43,12 @@ pub struct Page {
 impl Logs {
     /// Empty if the protocol keeps no logs, or each shard has its own.
     pub fn of(run: &Run, nodes: &[&NodeFrame]) -> Self {
-        if nodes.iter().any(|node| node.replica.sharding.is_some()) {
-            return Self::default();
-        }
-        let logs: Vec<Option<LogView>> = nodes.iter().map(|node| run.session.inspect(node.id).log).collect();
-        if logs.iter().all(Option::is_none) {
+        Self::from_views(nodes, nodes.iter().map(|node| run.session.inspect(node.id).log).collect())
+    }
+
+    /// Like [`Self::of`], for nodes that have been inspected already.
+    pub(crate) fn from_views(nodes: &[&NodeFrame], logs: Vec<Option<LogView>>) -> Self {
+        if nodes.iter().any(|node| node.replica.sharding.is_some()) || logs.iter().all(Option::is_none) {
             return Self::default();
         }
         let ids = nodes.iter().map(|node| node.id);
@@ -120,8 +121,14 @@ impl Logs {
     pub fn rows(&self, page: Page) -> impl Iterator<Item = (u64, Vec<Cell<'_>>)> {
         (page.from..page.listed).take(PAGE).map(|place| {
             let index = place as u64 + 1;
-            (index, self.logs.iter().map(|log| Some((at(&log.1, index)?, state(log, index)))).collect())
+            (index, (0..self.logs.len()).map(|log| self.cell(log, index)).collect())
         })
+    }
+
+    /// An entry of the log at this position in the list.
+    pub(crate) fn cell(&self, log: usize, index: u64) -> Cell<'_> {
+        let log = &self.logs[log];
+        Some((at(&log.1, index)?, state(log, index)))
     }
 }
 

@@ -30,7 +30,7 @@ pub fn summary(state: &SpaceTime, picture: &Picture) -> String {
 pub fn note(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     if let Some(viewpoint) = run.viewpoint {
         let node = run.names.node(viewpoint);
-        return texts::through_the_eyes(node);
+        return texts::from_viewpoint(node);
     }
     if run.session.cluster().trace().is_empty() {
         return texts::PLAY_THE_RUN.to_owned();
@@ -81,7 +81,7 @@ fn event(run: &Run, id: EventId) -> String {
 pub fn causes(run: &Run, state: &SpaceTime, picture: &Picture) -> String {
     match state.causality.as_slice() {
         [] => String::new(),
-        [_] if matches!(run.selected, Some(Selected::Operation(_))) => texts::NO_ANSWER_YET.to_owned(),
+        [_] if matches!(run.selected, Some(Selected::Operation(_))) => texts::NO_RESPONSE_YET.to_owned(),
         [one] => texts::causes(
             count(one.before as u64, texts::EVENT),
             grouped(one.after as f64),

@@ -19,7 +19,7 @@ use crate::views::causality::{Causality, NOWHERE, Relation};
 use crate::views::time_window::Window;
 
 const AXIS: f64 = 22.0;
-const PITCH: (f64, f64) = (20.0, 44.0);
+const PITCH: (f64, f64) = (20.0, 120.0);
 const ARROWS: usize = 900;
 const MAX_VISITED: usize = 12_000;
 /// The maximum number of undelivered messages that are considered.

@@ -97,7 +97,7 @@ fn a_long_run_is_thinned_and_says_so() {
     let told = picture.left_out + picture.arrows.len();
     assert!(told.abs_diff(sent) < sent / 10 + 100, "{told} of {sent}");
     let note = narration::note(lab.run(Side::A), &lab.views[Side::A].spacetime, &picture);
-    assert!(note.contains("not drawn"), "{note}");
+    assert!(note.contains("not shown"), "{note}");
 }
 
 #[test]

@@ -1,0 +1,175 @@
+//! Everything that one node stores, as its protocol describes it: its fields, data, log and tables.
+
+use netsplit_lab::page::announcer::describe_state;
+use netsplit_lab::run::Run;
+use netsplit_lab::views::selected_write;
+use netsplit_sim::frame::{EntryView, KeyView, LogView, NodeFrame, Status, TableView};
+
+use crate::views::texts;
+use crate::widgets::prelude::*;
+
+const MOST: usize = 12;
+/// The maximum number of log entries shown here. The replicas view shows them all.
+const ENTRIES: usize = 48;
+
+pub(super) fn node(lab: &Lab, node: &NodeFrame, handle: &Handle) -> Html {
+    let run = lab.shown_run();
+    let inspection = run.session.inspect(node.id);
+    let clock = (node.clock_ahead_ns != 0 || node.clock_drift_ppm != 0)
+        .then(|| (texts::CLOCK, describe::clock(node.clock_ahead_ns, node.clock_drift_ppm)));
+    let fields = inspection.fields.into_iter().chain(clock);
+    html! {
+        <>
+            <section data-role={describe_state(node)}>
+                <h3>{ format!("{}: {}", run.names.node(node.id), describe_state(node)) }</h3>
+                if node.status == Status::Down { <p class="small">{ texts::DISK_OF_DOWN }</p> }
+                <dl class="fields">{ for fields.map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
+            </section>
+            { keys(run, node, handle) }
+            { for inspection.log.iter().map(|view| log(lab, view, handle)) }
+            { for inspection.tables.iter().map(table) }
+        </>
+    }
+}
+
+/// Who made the selected write, and which writes were concurrent with it.
+pub(super) fn selected_write(lab: &Lab) -> Html {
+    let sentences = selected_write::explain(lab.shown_run(), lab.page());
+    html! { <div role="status">{ for sentences.into_iter().map(|text| html! { <p class="told">{ text }</p> }) }</div> }
+}
+
+fn keys(run: &Run, node: &NodeFrame, handle: &Handle) -> Html {
+    let keys: Vec<&[KeyView]> = node.replica.keys.chunk_by(|one, next| one.key == next.key).collect();
+    html! {
+        <section>
+            <h3>{ texts::DATA }</h3>
+            if keys.is_empty() { <p class="nothing">{ texts::NOTHING_WRITTEN }</p> }
+            <dl class="copy-of">{ for keys.iter().take(MOST).map(|values| key(run, values, handle)) }</dl>
+            if keys.len() > MOST { <p class="small">{ texts::more_keys(keys.len() - MOST) }</p> }
+        </section>
+    }
+}
+
+fn key(run: &Run, values: &[KeyView], handle: &Handle) -> Html {
+    let name = describe::key(values[0].key);
+    let value = |held: &KeyView| {
+        chip(
+            run,
+            held.op,
+            describe::stored_value(run.session.cluster().history(), held.key, held.value),
+            handle,
+        )
+    };
+    html! {
+        <div data-key={name.clone()}>
+            <dt>{ name }</dt>
+            <dd>
+                { for values.iter().take(MOST).map(value) }
+                if values.len() > MOST { <span class="small">{ texts::and_more(values.len() - MOST) }</span> }
+            </dd>
+        </div>
+    }
+}
+
+/// A stored value. Clicking it selects its write.
+pub(super) fn chip(run: &Run, op: OpId, value: String, handle: &Handle) -> Html {
+    html! {
+        <button type="button" class={format!("chip version-{}", run.versions.hue(op))} data-value={value.clone()}
+            aria-pressed={(run.pointed_write == Some(op)).to_string()} title={texts::SHOW_WRITE} onclick={point(op, handle)}>{ value }</button>
+    }
+}
+
+fn point(op: OpId, handle: &Handle) -> Callback<MouseEvent> {
+    handle.press(move |lab, side| {
+        selected_write::toggle(&mut lab.workspace.runs[side], op, &mut lab.workspace.out);
+    })
+}
+
+fn log(lab: &Lab, view: &LogView, handle: &Handle) -> Html {
+    let lit = selected_write::highlighted(lab.shown_run(), lab.page());
+    let entries = &view.entries[view.entries.len().saturating_sub(ENTRIES)..];
+    let mut cells: Vec<Html> = entries.iter().map(|entry| cell(lab, view, entry, &lit, handle)).collect();
+    // The index after the last entry, in case a mark points there.
+    let next = view.entries.last().map_or(view.compacted, |entry| entry.index) + 1;
+    if view.marks.iter().any(|(_, index)| *index == next) {
+        let index = html! { <span class="index">{ next.to_string() }</span> };
+        cells.push(html! {
+            <li><span class="cell free">{ index }<span class="says"></span><span class="unseen"></span></span>{ marks(view, next) }</li>
+        });
+    }
+    let is_shown = |index: u64| index == next || entries.iter().any(|entry| entry.index == index);
+    let elsewhere = view.marks.iter().filter(|(_, index)| !is_shown(*index));
+    let elsewhere: Vec<String> = elsewhere.map(|(name, index)| format!("{name}: {index}")).collect();
+    let latest = cells.split_off(cells.len().saturating_sub(MOST));
+    let earlier = units::count(cells.len() as u64, "entry");
+    html! {
+        <section class="wide">
+            <h3>{ texts::LOG }</h3>
+            <p class="small">
+                if view.compacted > 0 { { texts::in_snapshot(view.compacted) } }
+                { texts::log_reaches(view.committed, view.applied) }
+            </p>
+            if !cells.is_empty() { <details><summary>{ texts::earlier(earlier) }</summary><ol class="log">{ for cells }</ol></details> }
+            <ol class="log">{ for latest.iter().cloned() }</ol>
+            if !elsewhere.is_empty() { <p class="small">{ elsewhere.join(" · ") }</p> }
+            if !latest.is_empty() { <p class="small">{ texts::LOG_SIGNS }</p> }
+        </section>
+    }
+}
+
+fn cell(lab: &Lab, view: &LogView, entry: &EntryView, lit: &[OpId], handle: &Handle) -> Html {
+    let (committed, applied) = (entry.index <= view.committed, entry.index <= view.applied);
+    let class = classes!(
+        "cell",
+        super::table::term_hue(entry.term),
+        committed.then_some("committed"),
+        entry.op.is_some_and(|op| lit.contains(&op)).then_some("lit"),
+        entry.text.is_empty().then_some("free"),
+    );
+    let state = match (applied, committed) {
+        (true, _) => texts::COMMITTED_AND_APPLIED,
+        (false, true) => texts::AND_COMMITTED,
+        (false, false) => "",
+    };
+    let words = html! {
+        <>
+            <span class="index">{ entry.index.to_string() }if applied { { " ✓" } }
+                if let Some(term) = entry.term { <i>{ lab.shown_run().describe_term(term) }</i> }</span>
+            <span class="says">{ entry.text.clone() }</span>
+            <span class="unseen">{ state }</span>
+        </>
+    };
+    html! {
+        <li>
+            if let Some(op) = entry.op {
+                <button type="button" {class} onclick={point(op, handle)}>{ words }</button>
+            } else {
+                <span {class}>{ words }</span>
+            }
+            { marks(view, entry.index) }
+        </li>
+    }
+}
+
+/// The marks that point at a log index, such as `next n2`.
+fn marks(view: &LogView, index: u64) -> Html {
+    let here = view.marks.iter().filter(|(_, at)| *at == index);
+    here.map(|(name, _)| html! { <span class="points">{ "↑ " }{ name.clone() }</span> }).collect()
+}
+
+fn table(table: &TableView) -> Html {
+    html! {
+        <div class="own-table wide" role="group" aria-label={table.title}>
+            <h3>{ table.title }</h3>
+            <p class="small">{ table.summary }</p>
+            if table.rows.is_empty() { <p class="nothing">{ texts::NONE_NOW }</p> } else {
+                <table>
+                    <thead><tr>{ for table.columns.iter().map(|column| html! { <th scope="col">{ *column }</th> }) }</tr></thead>
+                    <tbody>{ for table.rows.iter().map(|row| html! {
+                        <tr>{ for row.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }</tr>
+                    }) }</tbody>
+                </table>
+            }
+        </div>
+    }
+}
