@@ -80,7 +80,7 @@ fn resize(lab: &mut Lab, height: PanelHeight) {
 fn resizer(height: PanelHeight, handle: &Handle) -> Html {
     // Fails if the pointer is already gone.
     let onpointerdown = |event: PointerEvent| {
-        _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id())
+        _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
     };
     let onpointermove = handle.listen(|handle, event: PointerEvent| {
         let edge: Element = event.target_unchecked_into();

@@ -186,7 +186,7 @@ test('a link gets its own quality, and its floor follows', async () => {
   await base.press('Enter');
   await page.waitForFunction((before) => document.querySelector('[data-link="n1-n2"]').ariaLabel !== before, before);
   const floor = await page.locator('.menu dl').textContent();
-  assert.match(floor, /at least5\d\.\d ms one way/, floor);
+  assert.match(floor, /minimum delay5\d\.\d ms one way/, floor);
   assertClean(page);
   await closePage(page);
 });

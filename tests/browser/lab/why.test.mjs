@@ -99,6 +99,7 @@ test('the count of lost writes on the meter opens the loss, and playing closes t
 
 test('a violated guarantee goes to the moment of its witness, and closing the panel returns', async () => {
   const page = await open(STALE, { newcomer: false });
+  await control(page, 'open-clients').click();
   assert.equal((await askWhy(page, '[data-verdict="linearizable"]')).at(-1), 'stale');
   assert.ok((await run(page)).ns < 7_000_000_000n);
   await control(page, 'why-close').click();

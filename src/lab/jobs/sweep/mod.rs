@@ -159,7 +159,7 @@ impl ParameterSweep {
     /// Lists the scenario's parameters and metrics, and replaces any chosen ones that it doesn't have.
     fn list_choices(&mut self) {
         let Some(scenario) = self.scenario() else { return };
-        (self.knobs, self.measures) = (knob::knobs(scenario), sweep::measures(scenario, Time::ZERO));
+        (self.knobs, self.measures) = (knob::knobs(scenario), sweep::measures(scenario));
         if self.find(&self.knob).is_none() {
             self.choose_knob(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
         }

@@ -79,13 +79,17 @@ pub(super) fn of_node(run: &Run, node: &NodeFrame) -> Vec<(FaultKind, String)> {
     }
     faults.extend(lost_data(run, node).map(|text| (FaultKind::Disk, text.to_owned())));
     faults.extend((node.slow > 1).then(|| (FaultKind::Slow, texts::slower(node.slow))));
+    faults.extend(
+        (node.disk_delay.0 > 0).then(|| (FaultKind::Slow, texts::slow_disk(units::span(node.disk_delay)))),
+    );
     faults.extend(node.lie.map(|_| (FaultKind::Byzantine, texts::BYZANTINE.to_owned())));
     faults
 }
 
 /// What the node's latest crash destroyed, while the node is down and for a while afterwards.
 fn lost_data(run: &Run, node: &NodeFrame) -> Option<&'static str> {
-    let (script, since) = (&run.session.scenario().script, remembered_since(run));
+    let played = run.session.played_scenario();
+    let (script, since) = (&played.script, remembered_since(run));
     let mut is_down = node.status == Status::Down;
     for step in script[..script.partition_point(|step| step.at <= run.session.now())].iter().rev() {
         match step.action {

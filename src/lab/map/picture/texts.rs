@@ -47,6 +47,7 @@ texts! {
     drifting_clock(offset) = "clock drifting, {offset}";
     DISK_WIPED = "disk wiped";
     UNFLUSHED_LOST = "unflushed writes lost";
+    slow_disk(delay) = "disk +{delay}";
     slower(times) = "{times}× slower";
     BYZANTINE = "Byzantine";
     all_links(faults) = "all links: {faults}";

@@ -131,7 +131,8 @@ pub(super) fn explain_loss(run: &mut Run, op: OpId) -> Option<Explanation> {
 fn fault_behind(run: &Run, lost: &LostWrite) -> Option<Fault> {
     let (node, end) = (run.wiped_node(lost).unwrap_or(lost.node), run.time_of(lost.event));
     let begin = run.operation(lost.op)?.invoked;
-    let step = run.session.scenario().script.iter().rfind(|step| match step.action {
+    let played = run.session.played_scenario();
+    let step = played.script.iter().rfind(|step| match step.action {
         StepAction::Do(Action::Wipe(of) | Action::CrashUnsynced(of)) => {
             of == node && (begin..=end).contains(&step.at)
         }
@@ -143,14 +144,7 @@ fn fault_behind(run: &Run, lost: &LostWrite) -> Option<Fault> {
 
 /// Says whether these settings provide a guarantee.
 pub(super) fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
-    let name = GUARANTEES.iter().find(|(promise, ..)| *promise == guarantee).map_or("", |(.., name)| name);
-    let terms = run.session.guarantee_status();
-    let terms = match terms(guarantee.checker()) {
-        (true, _) => texts::is_a_bug(name),
-        // The contract has a particular reason, such as a wiped disk.
-        (false, why) if why != terms("").1 => why.to_owned(),
-        _ => texts::is_expected(name),
-    };
+    let terms = run.session.expectation(guarantee.checker());
     Explanation { terms, guarantee: Some(guarantee), ..Explanation::default() }
 }
 

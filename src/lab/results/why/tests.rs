@@ -159,7 +159,10 @@ fn a_stale_read_in_a_partition_shows_the_cut_the_write_and_the_read() {
         "{bars:?}"
     );
     assert!(why.bars[1].edges[1] < why.bars[2].edges[0], "the write ends before the read begins");
-    assert_eq!(why.terms, "R + W is not greater than N, so a read can miss the latest write.");
+    assert_eq!(
+        why.terms,
+        "This is expected: R + W is not greater than N, so a read can miss the latest write."
+    );
     assert_eq!(lab.badges(Side::A).len(), 3);
     assert!(lab.why.offer(&mut lab.workspace, Side::A).expect("Raft prevents it").label.contains("Raft"));
 }

@@ -65,8 +65,6 @@ texts! {
     CONVERGENCE = "that the replicas converge";
     READ_ATOMICITY_TITLE = "Read atomicity";
     READ_ATOMICITY = "read atomicity";
-    is_expected(guarantee) = "This is expected: these settings don’t guarantee {guarantee}.";
-    is_a_bug(guarantee) = "These settings should guarantee {guarantee}, so this is a bug in the protocol.";
     stale(client) = "{client} read a stale value";
     stale_and_violated(client) = "Linearizability is violated: {client} read a stale value";
     behind(writes) = "⟦, {writes} behind⟧";

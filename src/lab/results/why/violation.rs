@@ -54,7 +54,8 @@ struct Story {
 
 /// The faults in the bars so far were merely in the way. The replays show which ones the violation depends on.
 fn blame(run: &Run, explanation: &mut Explanation, necessity: &Necessity) {
-    let (bars, script) = (&mut explanation.bars, &run.session.scenario().script);
+    let played = run.session.played_scenario();
+    let (bars, script) = (&mut explanation.bars, &played.script);
     let is_scripted =
         |bar: &Bar| bar.from > Time::ZERO || script.first().is_some_and(|step| step.at == Time::ZERO);
     match necessity {

@@ -63,7 +63,12 @@ impl<'a> Faults<'a> {
 
     /// A fault that can make a write arrive late: a slow node, or lost or reordered messages.
     pub(crate) fn delay(&self) -> Option<Fault> {
-        let delays = [fault_spans::Fault::Slow, fault_spans::Fault::Loss, fault_spans::Fault::Reorder];
+        let delays = [
+            fault_spans::Fault::Slow,
+            fault_spans::Fault::SlowDisk,
+            fault_spans::Fault::Loss,
+            fault_spans::Fault::Reorder,
+        ];
         self.bands.iter().rfind(|band| delays.contains(&band.fault)).map(|band| self.of_band(band))
     }
 

@@ -50,7 +50,8 @@ pub(super) fn unreliability(quality: &Overrides) -> Option<(Kind, f64)> {
 impl Run {
     /// A node's clock at a moment: when it was last set, its offset then, and its drift.
     pub(crate) fn clock_setting(&self, node: NodeId, at: Time) -> (Time, i64, i32) {
-        let mut steps = self.session.scenario().script.iter().rev().filter(|step| step.at <= at);
+        let played = self.session.played_scenario();
+        let mut steps = played.script.iter().rev().filter(|step| step.at <= at);
         let set = steps.find_map(|step| match step.action {
             StepAction::Do(Action::SetClock(of, ahead_ns, drift_ppm)) if of == node => {
                 Some((step.at, ahead_ns, drift_ppm))

@@ -89,6 +89,9 @@ impl Run {
             Action::Slow(node, times @ 2..) => {
                 on_node(Kind::Slow, node, texts::is_slower(name(node.into()), times))
             }
+            Action::SlowDisk(node, delay) if delay.0 > 0 => {
+                on_node(Kind::SlowDisk, node, texts::has_slow_disk(name(node.into())))
+            }
             Action::SetClock(node, ahead_ns, drift_ppm) => on_node(
                 Kind::Clock,
                 node,
@@ -105,6 +108,8 @@ impl Run {
             | Action::Restart(_)
             | Action::Resume(_)
             | Action::Slow(..)
+            | Action::SlowDisk(..)
+            | Action::Skip(..)
             | Action::Lie(_, None)
             | Action::ReleaseMessage(_)
             | Action::Site(_, Together::Rejoin | Together::BringBack) => None,
@@ -148,7 +153,7 @@ impl Run {
 
     /// When the fault of this kind that is active at a moment is repaired.
     fn end_of(&self, kind: Kind, endpoint: Option<Endpoint>, at: Time) -> Time {
-        let mut spans = fault_spans(self.session.scenario()).into_iter();
+        let mut spans = fault_spans(&self.session.played_scenario()).into_iter();
         let active = spans.rfind(|span| (span.fault, span.endpoint) == (kind, endpoint) && span.from <= at);
         active.map_or(Time::MAX, |span| span.to.max(at))
     }
