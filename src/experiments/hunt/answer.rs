@@ -56,14 +56,7 @@ impl Hunt {
         }
         let scenario = Scenario { note: short(&says, limits::NOTE), bookmarks, ..catch.scenario() };
         let shared = link::SharedRun { scenario, until: catch.until, hash: Some(session.hash()) };
-        let mut details = vec![witness.sentence];
-        details.push(
-            match self.quarry.within_contract {
-                true => texts::A_BUG,
-                false => session.guarantee_status()(catch.promise).1,
-            }
-            .to_owned(),
-        );
+        let details = vec![witness.sentence, session.expectation(catch.promise)];
         let link = link::encode(&shared).unwrap_or_default();
         Answer {
             says,

@@ -16,7 +16,6 @@ texts! {
     duplicated(message) = "duplicated {message}";
     delayed(message) = "delayed {message}";
     released(message) = "released {message}";
-    A_BUG = "The protocol should tolerate these faults, so this is a bug.";
 
     RUN = "run";
     no_violation(runs) = "No violation found in {runs}.";

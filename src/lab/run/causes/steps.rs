@@ -109,7 +109,7 @@ impl Run {
             | Action::Resume(_)
             | Action::Slow(..)
             | Action::SlowDisk(..)
-            | Action::Skip(..)
+            | Action::Skip
             | Action::Lie(_, None)
             | Action::ReleaseMessage(_)
             | Action::Site(_, Together::Rejoin | Together::BringBack) => None,
