@@ -28,6 +28,6 @@ fn a_planted_bug_is_found_and_called_one() {
         let bug = bugs.find(|bug| bug.name == name).expect("it is planted");
         let answer = fault_search::catch(&bug.subject, clusters).expect(name);
         assert!(answer.found.is_some_and(|found| found.steps.len() <= 5), "{}", answer.says);
-        assert!(answer.details.iter().any(|detail| detail.contains("has a bug")));
+        assert!(answer.details.iter().any(|detail| detail.contains("so this is a bug")));
     }
 }

@@ -274,7 +274,7 @@ test('a swipe across links cuts them all, and one undo takes it back', async () 
   await page.keyboard.press('Control+z');
   await page.waitForFunction(() => document.querySelector('[data-link="n1-n2"]').ariaPressed === 'false');
   assert.equal((await run(page)).hash, before.hash);
-  assert.match(await link.getAttribute('aria-label'), /whole/);
+  assert.match(await link.getAttribute('aria-label'), /connected/);
   assertClean(page);
   await closePage(page);
 });
