@@ -84,7 +84,7 @@ texts! {
     job(communication, count) = "a job with {communication} communication, {count} nodes, in µs";
 
     // What a formula says, for the legend of a chart.
-    LIGHT_FLOOR = "round trip at the speed of light, plus the extra delay";
+    LIGHT_FLOOR = "the fastest round trip between a client and a node";
     UTILISATION = "operations/s × service time";
     LOSS = "(1 − loss)²";
     SLOW_SHARE = "1 − (1 − p)ⁿ";

@@ -41,5 +41,5 @@ texts! {
     CLOSE_ASSIGNMENT = "Close the assignment";
 }
 
-pub(crate) const TASK_TAB: PanelTexts =
+pub(crate) const ASSIGNMENT_TAB: PanelTexts =
     ["Assignment", "Set the goals, share the link, and grade the submissions."];

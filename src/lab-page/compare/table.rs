@@ -38,7 +38,7 @@ pub(crate) fn ComparePanel(HandleProps { handle }: &HandleProps) -> Html {
                 if !is_long { { differs(&table.differs) } }
             </div>
             <details data-control="compare-all">
-                <summary>{ texts::PROMISES_AND_FIGURES }</summary>
+                <summary>{ texts::GUARANTEES_AND_METRICS }</summary>
                 if is_long { { differs(&table.differs) } }
                 { check_rows(&table.results) }
                 { metric_rows(&table) }
@@ -134,7 +134,7 @@ fn check_rows(rows: &[ResultComparison]) -> Html {
         <>
             <h3>{ texts::PROMISES }</h3>
             <table class="compare-table">
-                { head(texts::PROMISE, &["A", "B", texts::B_IS]) }
+                { head(texts::GUARANTEE, &["A", "B", texts::B_IS]) }
                 <tbody>{ for rows.iter().map(row) }</tbody>
             </table>
         </>
@@ -159,18 +159,18 @@ fn metric_rows(table: &CompareTable) -> Html {
     let part = |first: bool| {
         html! {
             <table class="compare-table">
-                { head(texts::FIGURE, &["A", "B", "B − A"]) }
+                { head(texts::METRIC, &["A", "B", "B − A"]) }
                 <tbody>{ for table.metrics.iter().filter(|row| row.first == first).map(row) }</tbody>
             </table>
         }
     };
     html! {
         <>
-            <h3>{ texts::FIGURES }</h3>
+            <h3>{ texts::METRICS }</h3>
             <p class="small">{ texts::WHOLE_RUN_HINT }</p>
             { part(true) }
             <details data-control="compare-more">
-                <summary>{ texts::ALL_FIGURES }</summary>
+                <summary>{ texts::ALL_METRICS }</summary>
                 { part(false) }
             </details>
         </>

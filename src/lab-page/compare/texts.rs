@@ -3,12 +3,12 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{FIGURE, FIGURES, PROMISE};
+pub(crate) use crate::widgets::texts::{GUARANTEE, METRIC, METRICS};
 
 texts! {
     OVER_THE_WHOLE_RUN = "Over the whole run:";
     NO_SECOND_RUN = "There is no second run yet.";
-    PROMISES_AND_FIGURES = "Guarantees and metrics";
+    GUARANTEES_AND_METRICS = "Guarantees and metrics";
     SHOWN = "Show ";
     CHANGE_ONE_THING = "Change one thing in B";
     ONE_DIFFERENCE = "Each button makes B the same as A except for that one change. Or ";
@@ -20,7 +20,7 @@ texts! {
     PROMISES = "Guarantees";
     B_IS = "B is";
     WHOLE_RUN_HINT = "“Better” means better for the clients, over the whole run. One run proves little, so try other seeds too.";
-    ALL_FIGURES = "All metrics";
+    ALL_METRICS = "All metrics";
 
     COMPARISON = "Comparison";
     CONTROLS_CHANGE = "Apply settings to";

@@ -12,7 +12,8 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::terms::word;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::HUNT_TAB);
+pub(crate) const PANEL: PanelView =
+    PanelView::new::<FaultSearchPanel>(Panel::FAULT_SEARCH, texts::FAULT_SEARCH_TAB);
 
 /// The glossary entry of each guarantee.
 const TERMS: [(Promise, &str); 6] = [

@@ -17,5 +17,5 @@ texts! {
     earlier_run(title) = "This result is for an earlier run: {title}.";
 }
 
-pub(crate) const HUNT_TAB: PanelTexts =
+pub(crate) const FAULT_SEARCH_TAB: PanelTexts =
     ["Find a failure", "Search for the smallest fault that violates a guarantee."];

@@ -3,7 +3,7 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{HOW_DO_WE_KNOW, RUNS_DONE, STOP};
+pub(crate) use crate::widgets::texts::{RUNS_DONE, STOP, VALIDATION};
 
 texts! {
     OTHER_VERSION = "Netsplit was updated after this page loaded. Reload the page.";
@@ -29,11 +29,13 @@ texts! {
     DIFFERS = "differs";
     AGREES = "Agreement";
 
-    from_to(least, most) = "{least} to {most}, written as 1, 2 or 1..9";
+    from_to(least, most) = "From {least} to {most}. Separate values with commas, or write a range with two dots.";
     any_of(choices) = "Any of {choices}";
     SWEEP_INTRO = "Choose a preset, or pick a parameter and run your own sweep.";
+    skipped_a_step(settings, count, runs) = "With {settings}, {count} of {runs} runs skipped a step of the script, for example \
+        because there was no leader to crash.";
     PRESETS = "Presets";
-    LEAVE_PRESET = "Back to the lab’s run";
+    LEAVE_PRESET = "Sweep my own settings";
     METRIC = "Metric";
     SAVE_ALL_METRICS = "Save all metrics as CSV";
     PARAMETER = "Parameter";
@@ -58,5 +60,5 @@ texts! {
     VIOLATED = "Violated";
 }
 
-pub(crate) const RUNS_TAB: PanelTexts =
+pub(crate) const SWEEP_TAB: PanelTexts =
     ["Parameter sweep", "Repeat the run while one setting varies, and plot a metric."];

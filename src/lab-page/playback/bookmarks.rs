@@ -11,7 +11,7 @@ use crate::widgets::fields::typed;
 use crate::widgets::icons::{Icon, button};
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<BookmarksPanel>(Panel::BOOKMARKS, texts::STORY_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<BookmarksPanel>(Panel::BOOKMARKS, texts::BOOKMARKS_TAB);
 
 #[component]
 fn BookmarksPanel(HandleProps { handle }: &HandleProps) -> Html {

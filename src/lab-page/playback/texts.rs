@@ -45,5 +45,5 @@ texts! {
     DELETE_BRANCH = "Delete this branch";
 }
 
-pub(crate) const STORY_TAB: PanelTexts =
+pub(crate) const BOOKMARKS_TAB: PanelTexts =
     ["Bookmarks", "Bookmark a moment, or fork the run to try something else."];

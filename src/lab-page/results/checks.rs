@@ -13,7 +13,7 @@ use crate::widgets::icons::result_icon;
 use crate::widgets::prelude::*;
 use crate::widgets::terms::word;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::CLIENTS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<ResultsPanel>(Panel::RESULTS, texts::RESULTS_TAB);
 
 #[component]
 fn ResultsPanel(HandleProps { handle }: &HandleProps) -> Html {

@@ -41,14 +41,14 @@ fn figures(figures: &[MetricRow]) -> Html {
     let table = |first: bool| {
         let rows = figures.iter().filter(|figure| figure.first == first);
         let row = |figure: &MetricRow| html! { <MetricLine key={figure.metric.name.clone()} figure={figure.clone()} /> };
-        html! { <table>{ head(texts::FIGURE, &[texts::SINCE_LAST_CHANGE, texts::WHOLE_RUN]) }<tbody>{ for rows.map(row) }</tbody></table> }
+        html! { <table>{ head(texts::METRIC, &[texts::SINCE_LAST_CHANGE, texts::WHOLE_RUN]) }<tbody>{ for rows.map(row) }</tbody></table> }
     };
     html! {
         <div class="figures">
             { table(true) }
-            <p class="small">{ texts::FIGURES_SAY }</p>
+            <p class="small">{ texts::METRICS_HELP }</p>
             <details>
-                <summary>{ texts::MORE_FIGURES }</summary>
+                <summary>{ texts::MORE_METRICS }</summary>
                 { table(false) }
             </details>
         </div>

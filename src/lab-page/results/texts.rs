@@ -3,7 +3,7 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{FIGURE, TRY_AGAIN};
+pub(crate) use crate::widgets::texts::{METRIC, TRY_AGAIN};
 
 texts! {
     GUARANTEES = "Guarantees";
@@ -17,8 +17,8 @@ texts! {
 
     SINCE_LAST_CHANGE = "since the last change";
     WHOLE_RUN = "whole run";
-    FIGURES_SAY = "A dash means that nothing was measured. Select a metric to see its definition.";
-    MORE_FIGURES = "More metrics";
+    METRICS_HELP = "A dash means that nothing was measured. Select a metric to see its definition.";
+    MORE_METRICS = "More metrics";
 
     LINEARIZABLE_BOX = "Linearizable";
     SEQUENTIAL_BOX = "Sequential";
@@ -59,7 +59,7 @@ texts! {
     VIOLATING_HISTORY = "A history that violates this model";
 }
 
-pub(crate) const CLIENTS_TAB: PanelTexts =
+pub(crate) const RESULTS_TAB: PanelTexts =
     ["Results", "The guarantees, checked against what the clients saw."];
 
 pub(crate) const MODELS_TAB: PanelTexts =

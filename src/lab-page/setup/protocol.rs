@@ -73,7 +73,7 @@ pub(crate) fn contract(lab: &Lab, results: &[CheckResult]) -> Html {
                 <div><dt>{ texts::NODES_PER_WRITE }</dt><dd data-contract="writes">{ needs(contract.writes, nodes) }</dd></div>
             </dl>
             <table class="promises">
-                <thead><tr><th scope="col">{ texts::PROMISE }</th><th scope="col">{ texts::GUARANTEED }</th>
+                <thead><tr><th scope="col">{ texts::GUARANTEE }</th><th scope="col">{ texts::GUARANTEED }</th>
                     <th scope="col">{ texts::SO_FAR }</th></tr></thead>
                 <tbody>{ for results.iter().map(guarantee_row) }</tbody>
             </table>

@@ -3,7 +3,7 @@
 use netsplit_texts::texts;
 
 use crate::widgets::panel::PanelTexts;
-pub(crate) use crate::widgets::texts::{KINDS, PROMISE};
+pub(crate) use crate::widgets::texts::{GUARANTEE, KINDS};
 
 texts! {
     NOT_SPLIT = "Every node stores all the data. With sharding, each shard has its own replicas.";

@@ -21,7 +21,7 @@ use crate::widgets::prelude::*;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.shown_run().shows_shards(),
-    ..PanelView::new::<ShardingPanel>(Panel::SHARDING, texts::SPLIT_TAB)
+    ..PanelView::new::<ShardingPanel>(Panel::SHARDING, texts::SHARDS_TAB)
 };
 
 struct ShardingView<'a> {

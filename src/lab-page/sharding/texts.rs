@@ -80,5 +80,5 @@ texts! {
     NO_QUERIES = "No queries yet.";
 }
 
-pub(crate) const SPLIT_TAB: PanelTexts =
+pub(crate) const SHARDS_TAB: PanelTexts =
     ["Shards", "The nodes that store each shard. Drag a shard to move it."];

@@ -23,7 +23,7 @@ pub(crate) fn Header(HandleProps { handle }: &HandleProps) -> Html {
             <a href="#/lab" aria-current={current(route.is_lab())}>{ texts::LAB }</a>
             if has_menu { <a href="course.html">{ texts::LESSON_PLANS }</a> }
             <a href="#/history" aria-current={current(route.is_history())}>{ texts::HISTORIES }</a>
-            <a href="#/evidence" aria-current={current(route.is_evidence())}>{ texts::HOW_DO_WE_KNOW }</a>
+            <a href="#/evidence" aria-current={current(route.is_evidence())}>{ texts::VALIDATION }</a>
         </nav>
     };
     let share = html! {

@@ -2,7 +2,7 @@
 
 use netsplit_texts::texts;
 
-pub(crate) use crate::widgets::texts::{COMPARE, HOW_DO_WE_KNOW, PAGES, PRESENT, THIS_RUN, TRY_AGAIN};
+pub(crate) use crate::widgets::texts::{COMPARE, PAGES, PRESENT, THIS_RUN, TRY_AGAIN, VALIDATION};
 
 texts! {
     colours(now, next) = "Theme: {now}. Switch to {next}";

@@ -4,7 +4,7 @@ use super::texts;
 use crate::widgets::prelude::*;
 use crate::widgets::terms::linked;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<Glossary>(Panel::TERMS, texts::WORDS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<Glossary>(Panel::TERMS, texts::TERMS_TAB);
 
 #[component]
 fn Glossary(HandleProps { handle }: &HandleProps) -> Html {

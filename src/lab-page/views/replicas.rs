@@ -16,7 +16,7 @@ use crate::widgets::fields::typed;
 use crate::widgets::icons::sign;
 use crate::widgets::prelude::*;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<ReplicasPanel>(Panel::REPLICAS, texts::DATA_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<ReplicasPanel>(Panel::REPLICAS, texts::REPLICAS_TAB);
 
 const VALUES: usize = 4;
 /// While the run plays, changes of the last quarter of a second count as new.

@@ -200,7 +200,7 @@ texts! {
     FOLLOW = "Follow";
 }
 
-pub(crate) const INSIDE_TAB: PanelTexts = ["Nodes", "Each node’s state, and the messages in flight."];
+pub(crate) const NODES_TAB: PanelTexts = ["Nodes", "Each node’s state, and the messages in flight."];
 
 pub(crate) const SPACE_TIME_TAB: PanelTexts =
     ["Messages", "Each node is a line and each message is an arrow."];
@@ -210,11 +210,11 @@ pub(crate) const OPERATIONS_TAB: PanelTexts =
 
 pub(crate) const EVENTS_TAB: PanelTexts = ["Events", "Every event of the run. Click one to go to it."];
 
-pub(crate) const DATA_TAB: PanelTexts = ["Replicas", "The data on each replica, and where they differ."];
+pub(crate) const REPLICAS_TAB: PanelTexts = ["Replicas", "The data on each replica, and where they differ."];
 
 pub(crate) const CODE_TAB: PanelTexts = ["Code", "The lines of the protocol that handled an event."];
 
-pub(crate) const WORDS_TAB: PanelTexts = ["Terms", "Short definitions of the terms in these panels."];
+pub(crate) const TERMS_TAB: PanelTexts = ["Terms", "Short definitions of the terms in these panels."];
 
 /// The glossary terms of every run, with their definitions. A protocol's profile adds its own. Terms in brackets link to the
 /// full glossary.

@@ -4,7 +4,7 @@ use netsplit_texts::texts;
 
 texts! {
     PAGES = "Pages";
-    HOW_DO_WE_KNOW = "Validation";
+    VALIDATION = "Validation";
     PRESENT = "Present";
     THIS_RUN = "This run";
     CLOSE = "Close";
@@ -15,11 +15,11 @@ texts! {
     and_more(count) = "and {count} more";
     CUSTOM_RUN = "Custom run";
     KINDS = "Types";
-    PROMISE = "Guarantee";
+    GUARANTEE = "Guarantee";
     LOADING = "Loading…";
     COMPARE = "Compare";
-    FIGURE = "Metric";
-    FIGURES = "Metrics";
+    METRIC = "Metric";
+    METRICS = "Metrics";
     COPY = "Copy";
     too_large(file, megabytes) = "{file} is too large: the limit is {megabytes} MB";
     unreadable(file) = "{file}: the browser can’t read this file";

@@ -5,12 +5,12 @@ use netsplit_texts::texts;
 pub(crate) use crate::texts::STEP;
 
 texts! {
-    TRY_IT = "Or try it yourself: cut links, crash nodes or promote a backup. How few steps do you need?";
+    TRY_IT = "Or try it yourself: cut links or crash nodes on the map. How few steps do you need?";
     VIOLATED_WITHOUT_FAULTS = "Your run already violates this guarantee, without any fault.";
     holds_after(steps) = "In your run, the guarantee still holds after {steps}. Some violations only appear after a repair.";
     violated_in(steps) = "Your run violates this guarantee in {steps}.";
 
-    COMMON_AND_COMMANDS = "Common faults and commands";
+    COMMON_AND_COMMANDS = "Faults and operator actions";
     COMMON = "Common faults only";
     TOLERATED = "Faults that it should tolerate";
     PARTITIONS = "Network partitions";

@@ -17,7 +17,7 @@ texts! {
     STALENESS_BY_R_NOTE = "Uses leaderless quorums with W = 1 on your nodes, without faults.";
     LATENCY_BY_ACKS = "Write latency by acks";
     LATENCY_BY_ACKS_NOTE = "Uses primary/backup replication on your nodes, without faults.";
-    AVAILABILITY_BY_LOSS = "Availability by loss";
+    AVAILABILITY_BY_LOSS = "Availability by packet loss";
     AVAILABILITY_BY_LOSS_NOTE = "Uses your protocol and nodes, with message loss as the only fault.";
     added_workload(rate) = " Each client sends {rate} requests per second, half reads and half writes.";
 

@@ -16,6 +16,7 @@ pub(crate) mod queries;
 pub(crate) mod queueing;
 pub(crate) mod samples;
 pub mod sharding;
+pub mod staleness;
 pub(crate) mod tally;
 mod texts;
 mod values;
@@ -27,7 +28,7 @@ use netsplit_checkers::Replicas;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, QueryId};
-use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, Version};
+use netsplit_sim::ids::{ClientId, Key, NodeId, Version};
 use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
@@ -38,6 +39,7 @@ use crate::metrics::load::Load;
 use crate::metrics::lost_writes::LostWrites;
 use crate::metrics::queueing::{Batches, Queueing, Work};
 use crate::metrics::sharding::Sharding;
+use crate::metrics::staleness::{AcknowledgedWrites, Staleness};
 use crate::metrics::tally::{CurrentState, Tally};
 use crate::metrics::visibility::{Found, Visibility};
 use crate::model::Scenario;
@@ -51,15 +53,6 @@ pub use queries::QueryPoint;
 pub use values::{Metric, Point, PointOutcome};
 pub use visibility::WriteVisibility;
 
-/// How stale a read was when it began.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Staleness {
-    /// How many newer versions had been acknowledged by then; 0 is fresh.
-    versions: u32,
-    /// How long the value had been out of date.
-    behind: Span,
-}
-
 #[derive(Debug, Default)]
 pub struct Metrics {
     nodes: Vec<String>,
@@ -71,7 +64,7 @@ pub struct Metrics {
     /// By point: how long a stale read's value had been out of date.
     behind: Vec<Span>,
     visibility: Visibility,
-    acknowledged: BTreeMap<Key, Acknowledged>,
+    acknowledged: BTreeMap<Key, AcknowledgedWrites>,
     /// Keys that hold counters or sets.
     gathering: BTreeSet<Key>,
     tally: Tally,
@@ -88,35 +81,6 @@ pub struct Metrics {
     counted: (usize, usize),
     list: Vec<Metric>,
     found: Vec<Found>,
-}
-
-/// The acknowledged writes of a key, each with the event and the instant of its acknowledgement.
-#[derive(Debug, Default)]
-struct Acknowledged {
-    by_version: Vec<(Version, EventId, Time)>,
-    in_order: Vec<(EventId, Version)>,
-}
-
-impl Acknowledged {
-    fn add(&mut self, version: Version, event: EventId, at: Time) {
-        let place = self.by_version.partition_point(|write| write.0 < version);
-        self.by_version.insert(place, (version, event, at));
-        self.in_order.push((event, version));
-    }
-
-    /// How stale a read of `version` is that began with `event`.
-    fn staleness(&self, version: Option<Version>, event: EventId, began: Time) -> Staleness {
-        let newer = |other: Version| version.is_none_or(|version| other > version);
-        let first = self.by_version.partition_point(|write| !newer(write.0));
-        // Almost all were acknowledged before the read began; those that were not are the last ones.
-        let after = self.in_order.iter().rev().take_while(|write| write.0 > event);
-        let not_yet = after.filter(|write| newer(write.1)).count();
-        let oldest = self.by_version[first..].iter().find(|write| write.1 < event);
-        Staleness {
-            versions: u32::try_from(self.by_version.len() - first - not_yet).unwrap_or(u32::MAX),
-            behind: oldest.map_or(Span::ZERO, |write| began.since(write.2)),
-        }
-    }
 }
 
 impl Metrics {
@@ -362,7 +326,7 @@ impl Metrics {
         for part in history.operations.get(parts).unwrap_or_default() {
             if let (Outcome::Written, Some(version)) = (part.outcome, part.version) {
                 let writes = self.acknowledged.entry(part.call.key()).or_default();
-                writes.add(version, part.returned_event, at);
+                writes.add(part, version, at);
             }
         }
     }
@@ -373,7 +337,7 @@ impl Metrics {
         if self.gathering.contains(&key) || (read.version.is_none() && !found_nothing) {
             return None;
         }
-        let of = |writes: &Acknowledged| writes.staleness(read.version, read.invoked_event, read.invoked);
+        let of = |writes: &AcknowledgedWrites| writes.staleness(read);
         Some(self.acknowledged.get(&key).map(of).unwrap_or_default())
     }
 
@@ -394,11 +358,8 @@ impl Metrics {
             let known = newest.entry(view.key).or_insert(view.version);
             *known = (*known).max(view.version);
         }
-        let unseen = |(key, writes): (&Key, &Acknowledged)| {
-            let seen =
-                |write: &(Version, EventId, Time)| newest.get(key).is_some_and(|known| write.0 <= *known);
-            writes.by_version.len() - writes.by_version.partition_point(seen)
-        };
+        let unseen =
+            |(key, writes): (&Key, &AcknowledgedWrites)| writes.count_above(newest.get(key).copied());
         let registers = self.acknowledged.iter().filter(|(key, _)| !self.gathering.contains(key));
         registers.map(unseen).sum()
     }
@@ -419,7 +380,7 @@ impl Metrics {
             self.tally.acknowledged += 1;
             if let Some(version) = operation.version {
                 let writes = self.acknowledged.entry(operation.call.key()).or_default();
-                writes.add(version, operation.returned_event, at);
+                writes.add(operation, version, at);
             }
             self.visibility.acknowledged(write, at, operation.version, &mut self.found);
         }
@@ -451,30 +412,4 @@ fn diverged_keys(frame: &Frame) -> usize {
         first.is_some_and(|first| holders.any(|other| other.values_of(**key) != first.values_of(**key)))
     };
     keys.iter().filter(differ).count()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_read_is_behind_what_was_acknowledged_before_it_began() {
-        let version = |counter| Version { counter, node: NodeId(0) };
-        let mut writes = Acknowledged::default();
-        // Version 3 is acknowledged before version 2, and version 4 last.
-        for (counter, event) in [(1, 10), (3, 20), (2, 30), (4, 40)] {
-            writes.add(version(counter), EventId(event), Time(u64::from(event) * 100));
-        }
-        let of = |read: Option<Version>, event: u32| {
-            let staleness = writes.staleness(read, EventId(event), Time(u64::from(event) * 100));
-            (staleness.versions, staleness.behind.0)
-        };
-        assert_eq!(of(Some(version(1)), 15), (0, 0));
-        assert_eq!(of(Some(version(1)), 25), (1, 500));
-        assert_eq!(of(Some(version(1)), 35), (2, 500));
-        assert_eq!(of(Some(version(3)), 35), (0, 0));
-        assert_eq!(of(Some(version(3)), 45), (1, 500));
-        assert_eq!(of(None, 45), (4, 3_500));
-        assert_eq!(of(None, 5), (0, 0));
-    }
 }

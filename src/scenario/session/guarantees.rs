@@ -88,7 +88,7 @@ impl Session {
         let reason = match (self.guarantee_status_without_faults()(checker), fault) {
             ((true, _), None) => return texts::a_bug(self.about().title, guarantee_name(checker)),
             ((true, _), Some(reason)) | ((false, reason), None) => reason.to_owned(),
-            ((false, reason), Some(fault)) => texts::even_without(fault, mid_sentence(reason)),
+            ((false, reason), Some(fault)) => texts::two_reasons(fault, mid_sentence(reason)),
         };
         texts::expected(mid_sentence(&reason))
     }

@@ -6,7 +6,7 @@ use netsplit_texts::texts;
 
 texts! {
     expected(reason) = "This is expected: {reason}";
-    even_without(fault, reason) = "{fault} Even without that fault, {reason}";
+    two_reasons(fault, reason) = "{fault} A separate weakness is that {reason}";
     a_bug(protocol, guarantee) = "This is not expected: {protocol} should guarantee {guarantee} with these settings and faults, so this is a bug.";
 
     LINEARIZABILITY = "linearizability";

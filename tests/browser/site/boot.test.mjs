@@ -80,7 +80,7 @@ test('a browser that is too old, or has no WebAssembly, is told so', async () =>
   };
   for (const lacks of [() => delete globalThis.WebAssembly, refuse]) {
     const page = await openPage(site.browser, site.url, { prepare: (page) => page.addInitScript(lacks) });
-    assert.match(await page.innerText('[role=alert]'), /too old for Netsplit, or has WebAssembly switched off/);
+    assert.match(await page.innerText('[role=alert]'), /too old for Netsplit, or has WebAssembly turned off/);
     await closePage(page);
   }
 });

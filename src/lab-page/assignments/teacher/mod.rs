@@ -18,7 +18,7 @@ use crate::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
     is_there: |lab| lab.assignment().is_some(),
-    ..PanelView::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::TASK_TAB)
+    ..PanelView::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::ASSIGNMENT_TAB)
 };
 
 #[component]

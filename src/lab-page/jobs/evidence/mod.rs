@@ -16,7 +16,7 @@ pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
     let (count, agree) = (all.clone().count(), all.filter(|figure| figure.agrees()).count());
     html! {
         <main class="page evidence">
-            <h2>{ texts::HOW_DO_WE_KNOW }</h2>
+            <h2>{ texts::VALIDATION }</h2>
             <p>{ texts::EVIDENCE_SAYS }</p>
             <p class="buttons">
                 if evidence.queue().is_empty() {

@@ -13,7 +13,7 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 use crate::widgets::tables::head;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::RUNS_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<SweepPanel>(Panel::SWEEP, texts::SWEEP_TAB);
 
 /// Low enough to fit in the panel without scrolling.
 const CHART_HEIGHT: f64 = 170.0;
@@ -118,9 +118,17 @@ fn runs(handle: &Handle, form: &ParameterSweep, runs: &SweepRuns) -> Html {
                 <span class="small" data-control="sweep-status">{ status }</span>
                 if done > 0 && runs.busy == 0 { { link("sweep-csv", texts::SAVE_ALL_METRICS, handle.press(|lab, _| lab.sweep.save(&mut lab.workspace.out))) } }
             </p>
+            { for (0..runs.sweep.cells()).filter_map(|cell| skipped_steps(runs, cell)) }
             { violations(handle, runs) }
         </>
     }
+}
+
+/// A run that skipped a step, such as crashing the leader, would otherwise look like one that survived it.
+fn skipped_steps(runs: &SweepRuns, cell: usize) -> Option<Html> {
+    let count = runs.results.skipped(cell).len();
+    let warning = || texts::skipped_a_step(runs.sweep.words(cell), count, runs.sweep.plan().seeds);
+    (count > 0).then(|| html! { <p class="small" data-control="sweep-skipped">{ warning() }</p> })
 }
 
 /// For each value, the first run that lost a write or violated a guarantee.

@@ -14,7 +14,7 @@ use netsplit_sim::time::Time;
 
 use super::{plot, presets, start, start_preset};
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{TestWorkers, fresh, picture, settle};
+use crate::shell::tests::{TestWorkers, fresh, open_text, picture, settle};
 
 /// Fills in fields, given by their names without the `sweep-` prefix.
 fn fill(lab: &mut Lab, fields: &[(&str, &str)]) {
@@ -120,6 +120,23 @@ fn a_sweep_that_is_wrong_or_stopped_says_so() {
     let late = Report::Job { job: 99, outcome: Outcome::default() };
     lab.dispatch(To::A, &|lab, _| lab.on_report(JobQueue::Sweep(0), late.clone()));
     assert_eq!(done(&lab), before);
+}
+
+#[test]
+fn runs_that_found_no_leader_to_crash_are_reported() {
+    let mut workers = TestWorkers::default();
+    let mut lab = open_text(
+        r#"protocol = { name = "raft" }
+nodes = [{ name = "a" }, { name = "b" }, { name = "c" }]
+script = [{ at = "1s", action = "crash", node = "leader" }]"#,
+    );
+    lab = picture(lab, "runs").0;
+    fill(&mut lab, &[("knob", "timeout_ms"), ("values", "150, 5000"), ("seeds", "2"), ("seconds", "2")]);
+    workers.take(lab.dispatch(To::Shown, &start));
+    workers.all(&mut lab);
+    let html = picture(lab, "runs").1;
+    assert_eq!(html.matches("sweep-skipped").count(), 1, "{html}");
+    assert!(html.contains("5000, 2 of 2 runs skipped a step"), "{html}");
 }
 
 #[test]

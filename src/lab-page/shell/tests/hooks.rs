@@ -5,14 +5,11 @@ use netsplit_lab::run::side::Side;
 use netsplit_lab::setup::controls::Entry;
 use netsplit_lab::workspace::editing::Reach;
 use netsplit_lab::{Lab, examples};
-use netsplit_scenario::format::text;
-use netsplit_scenario::link;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
-use netsplit_sim::time::Time;
 
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{fresh, page, picture, play, values};
+use crate::shell::tests::{fresh, open_text, picture, play, values};
 
 /// A part of the page as HTML.
 fn html(lab: &mut Lab, of: &'static str) -> String {
@@ -41,14 +38,6 @@ fn open(title: &str) -> Lab {
     let mut lab = fresh();
     let example = examples::ALL.iter().position(|example| example.title == title);
     lab.open_example(example.expect("there is such an example"));
-    lab.choose_speed(15);
-    lab
-}
-
-fn open_text(scenario: &str) -> Lab {
-    let scenario = text::parse(scenario).expect("a scenario");
-    let shared = link::SharedRun { scenario, until: Time::ZERO, hash: None };
-    let mut lab = page(&format!("#/lab/{}", link::encode(&shared).expect("it is short")));
     lab.choose_speed(15);
     lab
 }

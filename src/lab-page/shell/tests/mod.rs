@@ -16,6 +16,8 @@ use netsplit_lab::shell::To;
 use netsplit_lab::views::selected_write;
 use netsplit_lab::workspace::locks::Lock;
 use netsplit_lab::{Effect, Lab, Preferences, Side, compare, examples, playback};
+use netsplit_scenario::format::text;
+use netsplit_scenario::link;
 use netsplit_scenes::Press;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::time::Time;
@@ -41,6 +43,14 @@ use crate::widgets::handle::Handle;
 
 pub(crate) fn fresh() -> Lab {
     page("#/lab")
+}
+
+pub(crate) fn open_text(scenario: &str) -> Lab {
+    let scenario = text::parse(scenario).expect("a scenario");
+    let shared = link::SharedRun { scenario, until: Time::ZERO, hash: None };
+    let mut lab = page(&format!("#/lab/{}", link::encode(&shared).expect("it is short")));
+    lab.choose_speed(15);
+    lab
 }
 
 pub(crate) fn page(hash: &str) -> Lab {

@@ -16,7 +16,7 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::all_or_one;
 use table::Interaction;
 
-pub(crate) const PANEL: PanelView = PanelView::new::<NodeState>(Panel::NODE_STATE, texts::INSIDE_TAB);
+pub(crate) const PANEL: PanelView = PanelView::new::<NodeState>(Panel::NODE_STATE, texts::NODES_TAB);
 
 /// The least width of a log entry with a term, and with an epoch, in pixels at the default font size.
 const ENTRY_WIDTHS: [f64; 2] = [56.0, 70.0];

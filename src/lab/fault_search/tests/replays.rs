@@ -204,6 +204,15 @@ fn a_skewed_clock_is_the_first_bar_and_the_later_write_is_discarded() {
     assert_eq!(plain(&why.bars[0].text), format!("{}’s {}", tag.on, tag.text.replace("clock", "clock is")));
     assert!(found.steps[0].1.ends_with(tag.text.trim_start_matches("clock")), "{found:?}");
 
+    // The Consistency meter counts the same read as stale, and leads to the same explanation.
+    let mut points = lab.run_mut(Side::A).session.metrics().points().iter();
+    let read = points.rfind(|read| read.versions_behind > Some(0)).expect("a stale read").op;
+    let of_meter = lab
+        .why
+        .explain(&mut lab.workspace.runs[Side::A], Side::A, Subject::StaleRead(read))
+        .expect("an explanation");
+    assert_eq!(of_meter.bars.iter().map(|bar| bar.look).collect::<Vec<_>>(), looks);
+
     // Closing the panel stays at the violation, and the status line leads back to the explanation.
     lab.apply(|lab| lab.why.close(&mut lab.workspace, Side::A));
     lab.tick(16.0, &mut || true);

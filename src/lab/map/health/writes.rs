@@ -1,8 +1,9 @@
 //! An index of the acknowledged writes, and of each client's latest requests. It follows the trace.
 
+use netsplit_scenario::metrics::staleness::AcknowledgedWrites;
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
-use netsplit_sim::ids::{EventId, Key, NodeId, OpId, Version};
+use netsplit_sim::ids::{Key, NodeId, OpId, Version};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 
@@ -12,7 +13,6 @@ pub(super) struct Acknowledged {
     pub(super) call: Call,
     pub(super) version: Version,
     pub(super) at: Time,
-    event: EventId,
 }
 
 #[derive(Clone, Default)]
@@ -22,6 +22,7 @@ pub(super) struct KeyWrites {
     /// Whether the key is a counter or a set, where a new write doesn't replace the old ones.
     pub(super) accumulates: bool,
     pub(super) is_set: bool,
+    for_staleness: AcknowledgedWrites,
 }
 
 impl KeyWrites {
@@ -117,17 +118,18 @@ impl Writes {
         *succeeded = Some(op).max(*succeeded);
         match (operation.outcome, operation.version) {
             (Outcome::Written | Outcome::Swapped, Some(version)) => {
-                let write =
-                    Acknowledged { op, call: operation.call, version, at, event: operation.returned_event };
+                let write = Acknowledged { op, call: operation.call, version, at };
+                key.for_staleness.add(operation, version, at);
                 let place = key.acknowledged.len() - key.newer_than(Some(version)).len();
                 key.acknowledged.insert(place, write);
                 self.acknowledged.push(write);
             }
-            (Outcome::Read(None), version) | (Outcome::Read(_) | Outcome::Values(_), version @ Some(_)) => {
+            (Outcome::Read(None), _) | (Outcome::Read(_) | Outcome::Values(_), Some(_)) => {
                 latest.read = Some(op);
-                // The same rule as `metrics::Point::versions_behind`, which is too slow to refresh in every frame.
-                let missed = |write: &Acknowledged| write.event < operation.invoked_event;
-                if !key.accumulates && operation.query.is_none() && key.newer_than(version).iter().any(missed)
+                // The metrics know this too, but they are too slow to refresh in every frame.
+                if !key.accumulates
+                    && operation.query.is_none()
+                    && key.for_staleness.staleness(operation).versions > 0
                 {
                     latest.stale = Some(op);
                 }

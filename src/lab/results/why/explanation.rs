@@ -11,7 +11,7 @@ use netsplit_sim::time::Time;
 use super::bars::{Bar, Look};
 use super::necessity::necessity;
 use super::timestamps::explain_inversion;
-use super::violation::explain_violation;
+use super::violation::{explain_violation, source_of};
 use super::{Why, texts, witness};
 use crate::run::Run;
 use crate::run::causes::Subject;
@@ -151,11 +151,14 @@ pub(super) fn violation_of(run: &Run, guarantee: Promise) -> Explanation {
 /// The newer writes of its key that were acknowledged before a read began, in the order of their calls.
 fn missed_writes<'a>(run: &'a Run, read: &Operation) -> Vec<&'a Operation> {
     let operations = &run.session.cluster().history().operations[..read.id.index()];
+    let source = source_of(run, read).filter(|source| is_acknowledged(source));
+    let is_later =
+        |write: &Operation| source.is_some_and(|source| source.returned_event < write.invoked_event);
     let is_missed = |write: &&Operation| {
         is_acknowledged(write)
             && write.call.key() == read.call.key()
             && write.returned_event < read.invoked_event
-            && write.version > read.version
+            && (write.version > read.version || is_later(write))
     };
     operations.iter().filter(|_| read.call.kind() == CallKind::Read).filter(is_missed).collect()
 }
@@ -180,11 +183,18 @@ fn explain_stale_read(run: &Run, op: OpId) -> Option<Explanation> {
     let write = *proof.or(missed.first())?;
     let mut stale = Bar::of_operation(run, read, Look::Stale);
     stale.text += &texts::behind(missed.len());
-    let bars = why_missed(run, write, read)
-        .into_iter()
-        .chain([Bar::of_operation(run, write, Look::Plain), stale])
-        .collect();
-    let says = texts::read_began_after(units::span(read.invoked.since(write.returned?)));
+    let (mut bars, says) = match source_of(run, read).and_then(|source| explain_inversion(run, source, write))
+    {
+        Some(inversion) => inversion,
+        None => (
+            why_missed(run, write, read)
+                .into_iter()
+                .chain([Bar::of_operation(run, write, Look::Plain)])
+                .collect(),
+            texts::read_began_after(units::span(read.invoked.since(write.returned?))),
+        ),
+    };
+    bars.push(stale);
     let violation = Explanation { bars, says, ..violation_of(run, Promise::Linearizable) };
     Some(match proof {
         Some(_) => Explanation { title: texts::stale_and_violated(client), ..violation },

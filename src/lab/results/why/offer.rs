@@ -36,6 +36,7 @@ impl Why {
         candidates.retain(|rule| {
             !replication_modes::current(&run.session).is_some_and(|own| std::ptr::eq(own, *rule))
         });
+        let already_waits = matches!(run.session.contract().writes, Needs::Any(2..));
         // Raft gives up the least, so it is tried first.
         let raft = candidates.iter().position(|rule| rule.protocol == "raft").unwrap_or(0);
         candidates.rotate_left(raft);
@@ -45,6 +46,7 @@ impl Why {
             let price = match (guarantee, contract.writes) {
                 (Some(guarantee), _) if !other.guarantee_status()(guarantee.checker()).0 => return None,
                 (Some(_), Needs::Any(1)) => texts::PRICE_STALE_READS,
+                (Some(_), Needs::Any(_)) if rule.protocol == "raft" && already_waits => texts::PRICE_LEADER,
                 (Some(_), Needs::Any(_)) => texts::PRICE_MAJORITY,
                 (Some(_), Needs::Primary(_)) => texts::PRICE_BACKUPS,
                 (None, _) if !would_serve(run, request?, &other) => return None,

@@ -32,7 +32,7 @@ texts! {
     reads_nothing(key) = "finds «{key} empty»";
     asks_to(call) = "asks to «{call}»";
     fails_to(call) = "fails to «{call}»";
-    writes_with_older_timestamp(key, value) = "writes «{key}\u{a0}=\u{a0}{value}»⟦ with an older timestamp⟧: discarded";
+    writes_but_is_discarded(key, value) = "writes «{key}\u{a0}=\u{a0}{value}», acknowledged but discarded";
     holds(key, value) = "holds «{key}\u{a0}=\u{a0}{value}»";
     holds_nothing(key) = "has «no value for {key}»";
     is_violated(guarantee, what) = "{guarantee} is violated{what}";
@@ -100,6 +100,7 @@ texts! {
 
     replay_with(protocol) = "Replay with {protocol}";
     PRICE_MAJORITY = "In return, every write waits for a majority.";
+    PRICE_LEADER = "In return, writes go through one leader.";
     PRICE_BACKUPS = "In return, writes wait for backups.";
     PRICE_STALE_READS = "Reads can still be stale.";
     PRICE_MINORITY = "It needs only a majority, but elections take time.";

@@ -36,7 +36,7 @@ pub(super) fn explain_inversion(
     );
     bars.push(Bar::of_operation(run, earlier, Look::Plain));
     bars.push(Bar {
-        text: texts::writes_with_older_timestamp(key, &new),
+        text: texts::writes_but_is_discarded(key, &new),
         ..Bar::of_operation(run, later, Look::Lost)
     });
     let gap = units::span(Span(kept.counter - discarded.counter));

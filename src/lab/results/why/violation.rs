@@ -106,7 +106,7 @@ fn as_witnessed(run: &Run, witness: &Witness) -> Story {
 }
 
 /// The write whose value a read returned.
-fn source_of<'a>(run: &'a Run, read: &Operation) -> Option<&'a Operation> {
+pub(super) fn source_of<'a>(run: &'a Run, read: &Operation) -> Option<&'a Operation> {
     let Outcome::Read(Some(value)) = read.outcome else { return None };
     let mut all = run.session.cluster().history().operations.iter().rev();
     all.find(|write| {

@@ -155,7 +155,7 @@ fn a_fault_is_named_even_if_the_settings_lack_the_guarantee() {
     let skew = r#"at = "2s", action = "clock", node = "b", ahead_ms = -500"#;
     let expectation = played(r#"name = "quorum""#, "", &[skew]).expectation("linearizable");
     assert!(expectation.starts_with("This is expected: a node’s clock was wrong"), "{expectation}");
-    assert!(expectation.contains("Even without that fault, overlapping quorums"), "{expectation}");
+    assert!(expectation.contains("A separate weakness is that overlapping quorums"), "{expectation}");
     let wipe = r#"at = "2s", action = "wipe", node = "a""#;
     let expectation = played(r#"name = "quorum", r = 1, w = 1"#, "", &[wipe]).expectation("no-lost-writes");
     assert!(expectation.starts_with("This is expected: a disk was wiped"), "{expectation}");

@@ -1,0 +1,136 @@
+//! Decides whether a read is stale: it is if it misses a newer write that was acknowledged before the read began.
+//!
+//! A write is newer than the value that was read if it has a higher version, or if it began after that value had been
+//! acknowledged. The second case is a write with a timestamp from a slow clock, or one at a primary that has been replaced.
+
+use netsplit_sim::history::Operation;
+use netsplit_sim::ids::{EventId, Version};
+use netsplit_sim::time::{Span, Time};
+
+/// How stale a read was when it began.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Staleness {
+    /// How many newer writes had been acknowledged by then; 0 is fresh.
+    pub versions: u32,
+    /// How long the value had been out of date.
+    pub behind: Span,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Write {
+    version: Version,
+    invoked: EventId,
+    acknowledged: EventId,
+    at: Time,
+}
+
+/// The acknowledged writes of one key.
+#[derive(Clone, Debug, Default)]
+pub struct AcknowledgedWrites {
+    by_version: Vec<Write>,
+    /// In the order of their acknowledgements.
+    in_order: Vec<(EventId, Version)>,
+    /// Those that were acknowledged after a higher version, in that order. Most runs have few, so a read can scan them.
+    overtaken: Vec<Write>,
+}
+
+impl AcknowledgedWrites {
+    /// Writes must be added in the order of their acknowledgements.
+    pub fn add(&mut self, write: &Operation, version: Version, at: Time) {
+        let write = Write { version, invoked: write.invoked_event, acknowledged: write.returned_event, at };
+        let place = self.by_version.partition_point(|other| other.version < version);
+        if place < self.by_version.len() {
+            self.overtaken.push(write);
+        }
+        self.by_version.insert(place, write);
+        self.in_order.push((write.acknowledged, version));
+    }
+
+    pub(super) fn count_above(&self, version: Option<Version>) -> usize {
+        self.by_version.len() - self.by_version.partition_point(|write| Some(write.version) <= version)
+    }
+
+    pub fn staleness(&self, read: &Operation) -> Staleness {
+        let is_higher = |version: Version| Some(version) > read.version;
+        let (lower, higher) =
+            self.by_version.split_at(self.by_version.partition_point(|write| !is_higher(write.version)));
+        // Almost all were acknowledged before the read began; those that were not are the last ones.
+        let after = self.in_order.iter().rev().take_while(|write| write.0 > read.invoked_event);
+        let mut missed = higher.len() - after.filter(|write| is_higher(write.1)).count();
+        let mut since =
+            higher.iter().find(|write| write.acknowledged < read.invoked_event).map(|write| write.at);
+        if let Some(source) = lower.last().filter(|write| Some(write.version) == read.version) {
+            let later =
+                self.overtaken.iter().rev().take_while(|write| write.acknowledged > source.acknowledged);
+            for write in later.filter(|write| write.version < source.version) {
+                if source.acknowledged < write.invoked && write.acknowledged < read.invoked_event {
+                    missed += 1;
+                    since = Some(since.map_or(write.at, |since| since.min(write.at)));
+                }
+            }
+        }
+        Staleness {
+            versions: u32::try_from(missed).unwrap_or(u32::MAX),
+            behind: since.map_or(Span::ZERO, |since| read.invoked.since(since)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::history::{Call, Outcome};
+    use netsplit_sim::ids::{ClientId, Key, NodeId, OpId};
+
+    use super::*;
+
+    /// Events are 100 ns apart. Only the times and the version of an operation matter here.
+    fn operation(counter: Option<u64>, invoked: u32, returned: u32) -> Operation {
+        Operation {
+            id: OpId(0),
+            client: ClientId(0),
+            call: Call::Read { key: Key(0) },
+            query: None,
+            node: None,
+            invoked: Time(u64::from(invoked) * 100),
+            invoked_event: EventId(invoked),
+            returned: Some(Time(u64::from(returned) * 100)),
+            returned_event: EventId(returned),
+            outcome: Outcome::Written,
+            version: counter.map(|counter| Version { counter, node: NodeId(0) }),
+        }
+    }
+
+    /// Takes each write's version and the events of its call and its acknowledgement. Returns the staleness of a read.
+    fn after(writes: &[(u64, u32, u32)]) -> impl Fn(Option<u64>, u32) -> (u32, u64) + use<> {
+        let mut all = AcknowledgedWrites::default();
+        for (counter, invoked, returned) in writes {
+            let write = operation(Some(*counter), *invoked, *returned);
+            all.add(&write, write.version.unwrap(), write.returned.unwrap());
+        }
+        move |counter, event| {
+            let staleness = all.staleness(&operation(counter, event, event + 1));
+            (staleness.versions, staleness.behind.0)
+        }
+    }
+
+    #[test]
+    fn a_read_is_behind_what_was_acknowledged_before_it_began() {
+        // Versions 2 and 3 are concurrent, and 3 is acknowledged first.
+        let read = after(&[(1, 1, 10), (3, 11, 20), (2, 12, 30), (4, 31, 40)]);
+        assert_eq!(read(Some(1), 15), (0, 0));
+        assert_eq!(read(Some(1), 25), (1, 500));
+        assert_eq!(read(Some(1), 35), (2, 500));
+        assert_eq!(read(Some(3), 35), (0, 0));
+        assert_eq!(read(Some(3), 45), (1, 500));
+        assert_eq!(read(None, 45), (4, 3_500));
+        assert_eq!(read(None, 5), (0, 0));
+    }
+
+    #[test]
+    fn a_read_that_misses_a_later_write_with_a_lower_version_is_stale() {
+        let read = after(&[(9, 1, 10), (2, 11, 20), (3, 21, 30)]);
+        assert_eq!(read(Some(9), 15), (0, 0));
+        assert_eq!(read(Some(9), 25), (1, 500));
+        assert_eq!(read(Some(9), 35), (2, 1_500));
+    }
+}
