@@ -201,17 +201,20 @@ test('while one holds a node, another presses pause', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
   await play(page, true);
   const node = page.locator('[data-node="n3"]');
-  const [from, pause] = [await centre(node), await centre(control(page, 'play'))];
+  const from = await centre(node);
   const touch = await fingers(page);
   const held = { x: from.x + 30, y: from.y + 20, id: 1 };
   await touch('touchStart', { ...from, id: 1 });
   await touch('touchMove', held);
+  // The first gesture replaces the hint under the map, which moves the time bar.
+  await page.locator('#stage', { hasText: 'estimate' }).waitFor();
+  const pause = await centre(control(page, 'play'));
   for (const playing of [false, true, false]) {
     await touch('touchStart', { ...pause, id: 2 });
     await touch('touchEnd', { ...pause, id: 2 });
     await page.waitForSelector(`[data-playing="${playing}"]`);
   }
-  const further = { x: from.x + 60, y: from.y + 40, id: 1 };
+  const further = { x: from.x + 60, y: from.y - 30, id: 1 };
   await touch('touchMove', further);
   await touch('touchEnd');
   await settled(page);

@@ -35,7 +35,9 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
     assert.deepEqual(await finished(page).locator('.keys-title, .keys-comparison').allTextContents(), ['6 of 24 keys moved', 'Modulo would move 19.']);
     assert.equal(await page.locator('.membership [role="status"]').textContent(), '6 of 24 keys moved. Modulo would move 19.');
     assert.equal(await dots(page, '.moved').count(), 6);
-    assert.equal(await page.locator('#stage').getByText('n4 · 6 keys').count(), 1);
+    assert.match(await page.getAttribute('[data-node="n4"]', 'aria-label'), /, 6 keys/);
+    // A phone has room for the dots only.
+    assert.equal(await page.locator('#stage').getByText('n4 · 6 keys').count(), options.touch ? 0 : 1);
     assert.ok((await page.locator('[data-ring] .ring-arc.marked').count()) > 0);
     assert.match(await page.locator('.headline h1').innerText(), /^4 nodes on three continents/);
     assert.deepEqual(await overlappingTexts(page), []);
