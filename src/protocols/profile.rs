@@ -129,6 +129,16 @@ pub enum Coordinator {
     Client,
 }
 
+impl Coordinator {
+    /// Whether the same node coordinates every request.
+    pub(crate) const fn is_one_node(&self) -> bool {
+        match self {
+            Self::ElectedLeader | Self::Primary | Self::OnlyReplica => true,
+            Self::AnyReplica | Self::KeyOwner | Self::Client => false,
+        }
+    }
+}
+
 /// The replicas that the coordinator of a write waits for. A coordinator that is a replica counts as one of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteQuorum {

@@ -8,7 +8,7 @@ use netsplit_sim::setup::Setup;
 
 use crate::portable::Portable;
 use crate::profile::Profile;
-use crate::{ALL, PROFILES, sharded};
+use crate::{ALL, HAVE_LEADERS, PROFILES, sharded};
 
 /// Everything that is needed to run a protocol without knowing its type.
 #[derive(Clone, Copy)]
@@ -49,6 +49,11 @@ impl Entry {
     pub fn profile(&self) -> &'static Profile {
         PROFILES[usize::from(self.index)]
     }
+
+    /// Whether the protocol has a leader, a primary or a single replica. Every page needs this, so it links no profiles.
+    pub fn has_leader(&self) -> bool {
+        HAVE_LEADERS.get(usize::from(self.index)) == Some(&true)
+    }
 }
 
 /// The protocol with this id, such as `primary-backup`.
@@ -78,6 +83,9 @@ macro_rules! register {
 
         /// By [`Entry::index`].
         static PROFILES: &[&profile::Profile] = &[$(&$module::profile::PROFILE),*];
+
+        /// By [`Entry::index`].
+        static HAVE_LEADERS: &[bool] = &[$($module::profile::PROFILE.coordinator.is_one_node()),*];
 
         /// By [`Entry::index`]; `None` for a protocol that can't be sharded.
         static FAMILIES: &[Option<sharded::Family>] =

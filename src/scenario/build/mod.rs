@@ -133,7 +133,8 @@ pub fn build_with(scenario: &Scenario, protocols: &'static [Entry]) -> Result<Bu
     for (index, value) in given_values(&mut check, "protocol", about.id, &about.parameters, group, given) {
         parameters[index] = value;
     }
-    let mut script_state = ScriptState::new(scenario, &setup, layout.as_ref(), &parameters);
+    let mut script_state =
+        ScriptState::new(scenario, &setup, layout.as_ref(), &parameters, entry.has_leader());
     let script = script_state.script(&mut check, &about, scenario, 0);
     check_values(&mut check, scenario);
     if check.problems.is_empty() {

@@ -3,7 +3,6 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::About;
 
-use crate::model::role::has_leader;
 use crate::model::{Parameters, ProtocolChoice, Scenario, Step, StepAction};
 
 impl Scenario {
@@ -27,7 +26,7 @@ impl Scenario {
         let mut dropped = Vec::new();
         other.script.clear();
         for step in &self.script {
-            let (keep, drop) = if has_leader(entry) || step.action.roles().is_empty() {
+            let (keep, drop) = if entry.has_leader() || step.action.roles().is_empty() {
                 keep_or_drop(step, &about, is_sharded)
             } else {
                 (None, Some(step.action.clone()))

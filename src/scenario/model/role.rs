@@ -3,8 +3,6 @@
 //! A step stores a role as a node id that no real node has. The runner replaces it when the step's time comes, so the
 //! simulator never sees one.
 
-use netsplit_protocols::Entry;
-use netsplit_protocols::profile::Coordinator;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 
@@ -37,14 +35,6 @@ impl Role {
     /// `None` for a real node or a client.
     pub fn of(endpoint: Endpoint) -> Option<Self> {
         Self::ALL.into_iter().find(|role| endpoint == role.id().into())
-    }
-}
-
-/// Whether the protocol has a leader, a primary or a single replica.
-pub(crate) fn has_leader(entry: &Entry) -> bool {
-    match entry.profile().coordinator {
-        Coordinator::ElectedLeader | Coordinator::Primary | Coordinator::OnlyReplica => true,
-        Coordinator::AnyReplica | Coordinator::KeyOwner | Coordinator::Client => false,
     }
 }
 

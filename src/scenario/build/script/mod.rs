@@ -40,6 +40,7 @@ pub struct ScriptState {
     /// The sharding with its current parameters. Membership and split points are the initial ones; only the cluster
     /// tracks later changes.
     layout: Option<Layout>,
+    has_leader: bool,
 }
 
 impl ScriptState {
@@ -48,15 +49,16 @@ impl ScriptState {
         setup: &Setup,
         layout: Option<&Layout>,
         parameters: &[u64],
+        has_leader: bool,
     ) -> Self {
         let links = gathered(setup.links.iter().map(|link| (ordered(link.a, link.b), link.quality)));
         let parameters = vec![parameters.to_vec(); scenario.nodes.len()];
         let regions = sharding::encoded_regions(scenario);
-        Self { network: scenario.network, links, parameters, regions, layout: layout.cloned() }
+        Self { network: scenario.network, links, parameters, regions, layout: layout.cloned(), has_leader }
     }
 
     pub(crate) fn of(scenario: &Scenario, built: &Built) -> Self {
-        Self::new(scenario, &built.setup, built.layout.as_ref(), &built.parameters)
+        Self::new(scenario, &built.setup, built.layout.as_ref(), &built.parameters, built.entry.has_leader())
     }
 
     pub(crate) fn apply<'a>(&mut self, actions: impl IntoIterator<Item = &'a Action>) {

@@ -11,7 +11,6 @@ use netsplit_sim::sites::Together;
 
 use crate::build::validate::Validator;
 use crate::model::limits;
-use crate::model::role::has_leader;
 use crate::model::settings;
 use crate::model::{ParameterValue, Role, Scenario, Step, StepAction};
 use crate::problem::one_of;
@@ -93,9 +92,7 @@ impl ScriptState {
         let taken = roles.iter().find(|role| check.names.find_role(role.name()).is_none());
         let problem = match step {
             _ if self.layout.is_some() => texts::LEADER_PER_SHARD.to_owned(),
-            _ if !netsplit_protocols::find(about.id).is_some_and(has_leader) => {
-                texts::has_no_leader(about.id)
-            }
+            _ if !self.has_leader => texts::has_no_leader(about.id),
             StepAction::Do(Action::Restart(_) | Action::Resume(_)) if roles == [Role::Leader] => {
                 texts::MEANS_OLD_LEADER.to_owned()
             }
