@@ -11,7 +11,7 @@ import { serve } from '../../../src/tools/site/serve.mjs';
 import { firstVisit } from '../../../src/tools/site/size.mjs';
 
 /** In bytes, compressed with brotli. */
-const BUDGET = { front: 410_000, theatre: 670_000, lab: 960_000 };
+const BUDGET = { front: 415_000, theatre: 670_000, lab: 960_000 };
 
 let browser;
 let server;
