@@ -22,30 +22,34 @@ OPTIMISED := target/optimised
 UNPACKED := target/unpacked
 PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
-SCENE_MODULES := netsplit-front netsplit-theatre
+SCENE_MODULES := netsplit-front netsplit-chapter1 netsplit-search
 MODULES := $(SCENE_MODULES) netsplit-lab-page netsplit-worker
-# A pack is a folder of content, checked and written as one file by the command line. Both sites copy them from here.
+# The glossary, checked and packed by the command line, because replaying its runs takes seconds. Both sites use it.
 PACKED := target/packs
-PACKS := $(addprefix $(PACKED)/,scenes.txt theatre.txt lessons.txt terms.txt course.html)
+TERMS := $(PACKED)/terms.txt
 
 # The content files below a folder, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
 content = $(shell find $(1) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
-SCENES := $(call content,static/scenes)
+SCENES := $(call content,static/chapters static/scenes)
 RUNS := $(call content,static/runs)
 
 # With the folders themselves, so that a deleted file counts as a change too.
-CODE := Cargo.toml Cargo.lock $(shell find src -path src/tools -prune -o -not -name '*.md' -print)
+CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools -o -path src/site \) -prune -o -not -name '*.md' -print)
 # The lab's examples are compiled in.
 CODE += static/examples.toml $(RUNS)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
   views/nodes views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
-  guarantees fallbacks print)
+  guarantees fallbacks print) static/styles/site/header.css
+SITE_STYLES := $(patsubst %,static/styles/site/%.css,fonts tokens header base chapters glossary teach)
+SCENE_STYLES := $(patsubst %,static/styles/scene/%.css,frame stage embed)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
 CLI := $(NATIVE)/debug/netsplit
+GENERATOR := $(NATIVE)/debug/netsplit-site
+NATIVE_TOOLS := -p netsplit-cli -p netsplit-site
 # The tests find these by their names.
 export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/debug/netsplit
 export NETSPLIT_PROBE_WASM := $(CURDIR)/$(PROBE)
@@ -86,9 +90,8 @@ serve: | have-rust have-node ## Build the site, serve it on this machine (PORT=8
 build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
 	@rm -rf $(UNPACKED)
 	@cp -R $(OPTIMISED) $(UNPACKED)
-	@$(MAKE) --no-print-directory assets INTO=$(UNPACKED)
-	@sed -e '/data-trunk/d' -e '/For Trunk/d' index.html > $(UNPACKED)/index.html
-	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
+	@$(MAKE) --no-print-directory assets INTO=$(UNPACKED) ADDRESS="$$SITE_URL"
+	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/drawings/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
 	@node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
 
@@ -186,7 +189,6 @@ clean: ## Delete what was built, but not the tools
 
 site: $(SITE)/netsplit-lab-page.js
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
-	@cp index.html $(SITE)/
 
 # The site without the lab, which `make serve` builds first. Cargo is still given both packages: with one, it would enable other
 # features of the shared dependencies, and compile them again for the lab.
@@ -194,7 +196,6 @@ start-page: | $(WASM32) $(BINDGEN)
 	$(STEP) 'the start page'
 	$(call modules,$(SCENE_MODULES),,debug,$(BINDGEN),$(SITE))
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
-	@cp index.html $(SITE)/
 
 # The modules, each with the JavaScript between it and the browser.
 # $(1): their names, $(2): cargo's options, $(3): its folder, $(4): the program that writes the JavaScript, $(5): the destination.
@@ -229,47 +230,43 @@ FOR_RELEASE := $(filter release,$(TRUNK_PROFILE))
 trunk-hook: $(if $(FOR_RELEASE),build,site) | have-node
 	@node src/tools/site/trunk.mjs $(if $(FOR_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
 
-# Everything of a site but its modules and index.html.
+# Everything of a site but its modules.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
-assets: $(PACKS)
+assets: $(TERMS) $(GENERATOR)
 	@mkdir -p $(OUT)/static $(OUT)/source
-	@cp -R static/fonts static/scripts/*.js static/images/*.svg $(OUT)/static
+	@$(GENERATOR) static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
+	@cp -R static/fonts static/scripts/*.js static/images/*.svg static/images/*.webp $(OUT)/static
+	@cat static/scripts/site/*.js > $(OUT)/static/site.js
 	@cp -R src/protocols/. $(OUT)/source
 	@cat $(STYLES) > $(OUT)/style.css
-	@cp static/pages/* static/styles/*.css static/images/*.png $(PACKS) $(OUT)/
+	@cat $(SITE_STYLES) > $(OUT)/site.css
+	@cat $(SCENE_STYLES) > $(OUT)/scene.css
+	@cp -R static/pages/* static/styles/*.css static/styles/drawings static/images/*.png $(TERMS) $(OUT)/
 
-$(PACKS): $(CLI) | $(PACKED)
 $(PACKED):
 	@mkdir -p $@
 
-$(PACKED)/scenes.txt: $(SCENES)
-	@$(CLI) scenes static/scenes --first > $@
-
-$(PACKED)/theatre.txt: $(SCENES)
-	@$(CLI) scenes static/scenes > $@
-
-$(PACKED)/lessons.txt: $(SCENES)
-	@$(CLI) lessons static/scenes > $@
-
-$(PACKED)/terms.txt: $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers
+$(TERMS): $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers $(CLI)
 	@$(CLI) terms static/terms > $@
 
-$(PACKED)/course.html: $(call content,static/course) $(RUNS) $(PACKED)/scene-headers
-	@$(CLI) course static/course > $@
-
-# The glossary and the course replay all their runs, but use only a scene's name and top-level fields, such as its title. This file
-# holds those, and keeps its date while they stay the same, so that editing a beat repacks neither.
+# The glossary uses only a scene's name and top-level fields, such as its title. This file
+# holds those, and keeps its date while they stay the same, so that editing a beat doesn't repack it.
 $(PACKED)/scene-headers: $(SCENES) | $(PACKED)
-	@awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' static/scenes/*.toml > $@.new
+	@awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' $(filter %.toml,$(SCENES)) > $@.new
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
 	$(STEP) 'the tools (about a minute, once)'
-	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(CLI)),,-p netsplit-cli)
+	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(CLI)),,$(NATIVE_TOOLS))
 	@touch "$@"
 
+# Both are always built together, so that they enable the same features and share their dependencies.
 $(CLI): $(BELOW_THE_PAGE) | have-rust
-	@cargo build $(LOCKED) -p netsplit-cli
+	@cargo build $(LOCKED) $(NATIVE_TOOLS)
+	@touch "$@"
+
+$(GENERATOR): $(CLI) index.html $(shell find src/site src/scenes-page) | have-rust
+	@cargo build $(LOCKED) $(NATIVE_TOOLS)
 	@touch "$@"
 
 # The simulator as a bare module, for the test that both compilations of it agree to the last bit, and for the benchmark.

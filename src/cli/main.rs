@@ -113,7 +113,7 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
         Command::Faults(options) => faults::faults(&options, read),
         Command::Lessons { folder } => scenes::pack(folder.as_ref(), Stage::Cluster),
         Command::Scenes { folder, first: true } => {
-            convert::packed(netsplit_scenes::scene::read::pack_first(folder.as_ref()))
+            convert::packed(netsplit_scenes::scene::pack::pack_first(folder.as_ref()))
         }
         Command::Scenes { folder, first: false } => scenes::pack(folder.as_ref(), Stage::Theatre),
         Command::Terms { folder } => convert::packed(netsplit_scenes::terms::pack(folder.as_ref())),

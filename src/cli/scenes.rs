@@ -2,17 +2,21 @@
 
 use std::path::Path;
 
-use netsplit_scenes::scene::Stage;
-use netsplit_scenes::scene::read;
+use netsplit_scenes::chapters::{headings_in_book, unknown_section};
+use netsplit_scenes::scene::{Stage, pack};
 
 use crate::convert::packed;
 use crate::reply::Reply;
 
 /// Warnings go to the standard error, and the command still succeeds.
 pub(crate) fn pack(folder: &Path, stage: Stage) -> Result<Reply, String> {
-    let reply = packed(read::pack(folder, stage))?;
-    let warnings = read::warnings(folder).unwrap_or_else(|problems| problems);
-    Ok(Reply { error: warnings.iter().map(|warning| format!("warning: {warning}\n")).collect(), ..reply })
+    let reply = packed(pack::pack(folder, stage))?;
+    // A chapter lists its scenes itself. Those of any other folder join the first chapter.
+    let is_chapter = folder.join(pack::CHAPTER_FILE).is_file();
+    let scenes = if is_chapter { Vec::new() } else { pack::read_scenes(folder).unwrap_or_default() };
+    let headings = headings_in_book(include_str!("../../static/chapters/1/chapter.toml"));
+    let warnings = scenes.iter().filter_map(|one| unknown_section(one, &headings));
+    Ok(Reply { error: warnings.map(|warning| format!("warning: {warning}\n")).collect(), ..reply })
 }
 
 #[cfg(test)]
@@ -47,7 +51,7 @@ mod tests {
 
     #[test]
     fn scenes_are_one_text_for_each_page() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/scenes");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/chapters");
         let reply = netsplit(&["lessons", folder]);
         assert!(reply.code == 0 && reply.out.contains("light-floor"), "{}", reply.error);
         let reply = netsplit(&["lessons", "nowhere"]);

@@ -1,34 +1,29 @@
-//! The page: one scene at a time, and the clock that moves it.
+//! Plays one scene: it passes presses and keys to the playthrough, and runs the clock.
 
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use netsplit_scenes::theatre::picture;
-use netsplit_scenes::{Button, Player, Press, Scene, scene};
+use netsplit_scenes::theatre::picture::picture;
+use netsplit_scenes::theatre::playthrough::Playthrough;
+use netsplit_scenes::{Bundle, Press, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use crate::Door;
 use crate::browser;
 use crate::stage::Stage;
-use crate::strip::Strip;
-use crate::texts;
-use crate::top::Top;
-use crate::why::Why;
+use crate::steps::Steps;
+use crate::strip::{Strip, people};
 
 /// The longest step of one frame, in seconds: a scene waits while its page is hidden.
 const FRAME_S: f64 = 0.1;
 
 #[derive(Properties)]
-pub(crate) struct Props {
-    door: &'static Door,
-    /// The theatre's, in their order; at least one. Those that this page can't play have no beats.
-    pub(crate) scenes: Vec<Rc<Scene>>,
-    /// Scenes that the lab plays, as a list shows them.
-    pub(crate) others: Vec<Rc<Scene>>,
+pub struct Props {
+    pub scene: Rc<Scene>,
+    pub bundle: &'static Bundle,
 }
 
 /// They never change.
@@ -38,27 +33,16 @@ impl PartialEq for Props {
     }
 }
 
-impl Props {
-    pub(crate) fn new(door: &'static Door, scenes: Vec<Rc<Scene>>) -> Self {
-        let (scenes, others) = scenes.into_iter().partition(|scene| scene.stage == scene::Stage::Theatre);
-        Self { door, scenes, others }
-    }
-}
-
 pub(crate) struct App {
-    player: Player,
-    /// Scenes that were played to their end.
-    played: Vec<String>,
-    explains: bool,
-    /// Whether the wall is black, so that a class looks at its teacher.
+    playthrough: Playthrough,
+    /// Whether the screen is black, so that a class looks at its teacher.
     is_black: bool,
     tall: bool,
-    /// What the page waits for.
     next: Option<Next>,
     last_ms: f64,
     /// Where a hand is drawing over the stage.
     hand: Option<(f64, f64)>,
-    _listeners: [EventListener; 3],
+    _listeners: [EventListener; 2],
 }
 
 /// What the page waits for; dropping it cancels it.
@@ -68,13 +52,7 @@ enum Next {
 }
 
 pub(crate) enum Msg {
-    /// The address changed.
-    Address,
-    /// Starts the scene in the address over.
-    Again,
-    /// The window was resized.
-    Size,
-    /// A key was pressed while nothing else takes keys.
+    Resized,
     Key(KeyboardEvent),
     /// Time for a picture.
     Frame(f64),
@@ -83,8 +61,8 @@ pub(crate) enum Msg {
     Press(Press),
     /// Where a pressed hand is; `None` when it lets go.
     Hand(Option<(f64, f64)>),
-    /// Opens or closes the explanation.
-    Why,
+    Back,
+    Restart,
 }
 
 impl Component for App {
@@ -92,65 +70,62 @@ impl Component for App {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let link = ctx.link();
         let window = web_sys::window().expect("a page has a window");
-        let listen = |event: &'static str, message: fn() -> Msg| {
-            let link = link.clone();
-            EventListener::new(&window, event, move |_| link.send_message(message()))
-        };
-        let keys = {
-            // A key that goes on must not scroll as well.
-            let options = EventListenerOptions::enable_prevent_default();
-            let link = link.clone();
-            EventListener::new_with_options(&window, "keydown", options, move |event| {
-                event
-                    .dyn_ref()
-                    .into_iter()
-                    .for_each(|key: &KeyboardEvent| link.send_message(Msg::Key(key.clone())));
-            })
-        };
-        let page = Self {
-            player: open(ctx.props()),
-            played: browser::played(),
-            explains: false,
+        let link = ctx.link().clone();
+        let resizes = EventListener::new(&window, "resize", move |_| link.send_message(Msg::Resized));
+        // A key that advances the scene must not scroll as well.
+        let (link, options) = (ctx.link().clone(), EventListenerOptions::enable_prevent_default());
+        let keys = EventListener::new_with_options(&window, "keydown", options, move |event| {
+            if let Some(key) = event.dyn_ref::<KeyboardEvent>().filter(|key| !browser::is_for_the_page(key)) {
+                link.send_message(Msg::Key(key.clone()));
+            }
+        });
+        let Props { scene, bundle } = ctx.props();
+        let mut playthrough =
+            Playthrough::resume(Rc::clone(scene), bundle, &browser::saved_presses(&scene.slug));
+        // A reader who opens a finished scene again wants to replay it.
+        if playthrough.player().is_over() && !browser::is_revisit() {
+            playthrough.restart();
+        }
+        browser::mark_visit();
+        if playthrough.player().cable_to_cut().is_some() && browser::was_cut() {
+            playthrough.press(Press::Go);
+        }
+        let mut app = Self {
+            playthrough,
             is_black: false,
             tall: browser::is_tall(),
             next: None,
             last_ms: 0.0,
             hand: None,
-            _listeners: [listen("hashchange", || Msg::Address), listen("resize", || Msg::Size), keys],
+            _listeners: [resizes, keys],
         };
-        if page.player.cable_to_cut().is_some() && browser::was_cut() {
-            link.send_message(Msg::Press(Press::Go));
-        }
-        link.send_message(Msg::Size);
-        page
+        app.sync(ctx);
+        app
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
         match message {
-            // Who looked up a word comes back to the end of the scene that they left.
-            Msg::Address if browser::is_marked() && self.player.is_over() && self.is_in_address() => {}
-            // Meanwhile the scene waits.
-            Msg::Address if browser::hash().starts_with(browser::INDEX) => {}
-            Msg::Address | Msg::Again => {
-                self.player = open(ctx.props());
-                self.explains = false;
+            Msg::Resized => {
+                self.tall = browser::is_tall();
+                return true;
             }
-            Msg::Size => self.tall = browser::is_tall(),
-            Msg::Why => self.explains = !self.explains,
             Msg::Key(key) => return self.key(ctx, &key),
             Msg::Hand(hand) => {
-                let cuts = self.player.cable_to_cut().is_some();
-                let crossed =
-                    cuts && self.hand.zip(hand).is_some_and(|(from, to)| browser::crosses_handle(from, to));
-                self.hand = hand;
-                if !crossed {
+                let stroke = std::mem::replace(&mut self.hand, hand).zip(hand);
+                let cuts = self.playthrough.player().cable_to_cut().is_some();
+                if !(cuts && stroke.is_some_and(|(from, to)| browser::crosses_handle(from, to))) {
                     return false;
                 }
-                self.press(ctx, Press::Go);
+                self.playthrough.press(Press::Go);
             }
-            Msg::Press(press) => self.press(ctx, press),
+            // The start page has no end card.
+            Msg::Press(Press::Next) if browser::element(browser::END_CARD).is_none() => {
+                browser::open_next_scene()
+            }
+            Msg::Press(press) => self.playthrough.press(press),
+            Msg::Back => self.playthrough.back(),
+            Msg::Restart => self.playthrough.restart(),
             Msg::Frame(now_ms) => {
                 let seconds = ((now_ms - self.last_ms) / 1000.0).clamp(0.0, FRAME_S);
                 self.last_ms = now_ms;
@@ -158,149 +133,81 @@ impl Component for App {
             }
             Msg::Later(seconds) => return self.pass(ctx, seconds),
         }
-        self.go_on(ctx);
+        self.sync(ctx);
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let link = ctx.link();
-        let player = &self.player;
-        let (scene, scenes) = (player.scene(), &ctx.props().scenes);
-        if let Some(view) = self.other_view(ctx) {
-            return html! { <><Top scenes={scenes.clone()} played={self.played.clone()} />{ view }</> };
-        }
+        let (link, playthrough) = (ctx.link(), &self.playthrough);
+        let player = playthrough.player();
+        let (step, steps) = playthrough.step();
+        let steps = html! {
+            <Steps {step} {steps} is_done={playthrough.is_at_end_card()} can_go_back={playthrough.can_go_back()}
+                back={link.callback(|()| Msg::Back)} restart={link.callback(|()| Msg::Restart)} />
+        };
         html! {
             <>
-                if browser::is_embed() {
-                    <a class="whole" href={format!("theatre.html{}", browser::hash())}>{ texts::OPEN_IN_NETSPLIT }</a>
-                } else {
-                    <Top scenes={scenes.clone()} played={self.played.clone()} scene={scene.slug.clone()} again={link.callback(|()| Msg::Again)} />
-                }
-                <Stage picture={picture::picture(player, self.tall)} press={link.callback(Msg::Press)} hand={link.callback(Msg::Hand)} />
+                <Stage picture={picture(player, self.tall)} press={link.callback(Msg::Press)} hand={link.callback(Msg::Hand)} />
                 <Strip
                     sentence={player.sentence()}
-                    people={scene.people.iter().map(|person| person.name.clone()).collect::<Vec<_>>()}
-                    buttons={self.buttons(scenes)}
-                    is_first={scene.slug == scenes[0].slug}
-                    card={if player.is_over() { scene.card.clone() } else { String::new() }}
+                    people={people(player.scene())}
+                    buttons={player.buttons()}
+                    card={if player.is_over() && browser::is_slide() { player.scene().card.clone() } else { String::new() }}
                     is_through={player.is_finished()}
                     press={link.callback(Msg::Press)}
-                    why={(player.is_over() && !scene.why.is_empty()).then(|| link.callback(|()| Msg::Why))}
-                    after={if player.is_over() { scene.after.clone() } else { String::new() }}
                     lab={if player.has_won() { self.lab() } else { None }}
                 />
+                { browser::element(browser::STEPS).map(|place| create_portal(steps, place)) }
                 if self.is_black { <div class="black"></div> }
-                if self.explains {
-                    <Why scene={Rc::clone(scene)} link={self.lab()} close={link.callback(|()| Msg::Why)} />
-                }
             </>
         }
     }
 }
 
-/// The scene in the address, or else the first.
-fn open(Props { door, scenes, .. }: &Props) -> Player {
-    let hash = browser::hash();
-    let name = hash.strip_prefix(browser::SCENE);
-    let named = scenes.iter().find(|scene| Some(scene.slug.as_str()) == name && !scene.beats.is_empty());
-    Player::new(Rc::clone(named.unwrap_or(&scenes[0])), door.bundle)
-}
-
 impl App {
-    fn is_in_address(&self) -> bool {
-        browser::hash().strip_prefix(browser::SCENE) == Some(&self.player.scene().slug)
-    }
-
     /// The address of the shown run in the lab.
     fn lab(&self) -> Option<String> {
-        self.player.link().map(|link| format!("lab.html#/lab/{link}"))
+        self.playthrough.player().link().map(|link| browser::lab_address(&link))
     }
 
-    /// What stands there if the address names no scene.
-    fn other_view(&self, ctx: &Context<Self>) -> Option<Html> {
-        (ctx.props().door.view)(&browser::hash(), ctx.props(), &self.played)
+    /// Updates the page around the scene, and remembers the reader's place.
+    fn sync(&mut self, ctx: &Context<Self>) {
+        let is_done = self.playthrough.is_at_end_card();
+        browser::show_end_card(is_done, is_done.then(|| self.lab()).flatten().as_deref());
+        browser::save_presses(&ctx.props().scene.slug, &self.playthrough.save());
+        self.go_on(ctx);
     }
 
-    fn press(&mut self, ctx: &Context<Self>, press: Press) {
-        if let (Press::Play, Some(play)) = (press, &self.player.scene().play) {
-            self.player = Player::new(Rc::clone(play), ctx.props().door.bundle);
-            return;
-        }
-        if press != Press::Next {
-            self.player.press(press);
-            return;
-        }
-        if browser::is_embed() {
-            return ctx.link().send_message(Msg::Again);
-        }
-        if let Some(lab) = self.lab().filter(|_| self.player.scene().next_scene == scene::LAB) {
-            return browser::go_to(lab.trim_start_matches("lab.html"));
-        }
-        // The last scene leads to the list of all scenes.
-        let next = self.next(&ctx.props().scenes).map(|next| format!("{}{}", browser::SCENE, next.slug));
-        browser::go_to(next.as_deref().unwrap_or(browser::CHAPTER));
-    }
-
-    /// The start page leads to the first scene that was not played yet.
-    fn next<'a>(&self, scenes: &'a [Rc<Scene>]) -> Option<&'a Rc<Scene>> {
-        let scene = self.player.scene();
-        if !scene.next_scene.is_empty() {
-            return scenes.iter().find(|other| other.slug == scene.next_scene);
-        }
-        let mut after = scenes.iter().skip_while(|other| other.slug != scene.slug).skip(1);
-        let is_start = scene.slug == scenes[0].slug;
-        after.find(|scene| !is_start || !self.played.contains(&scene.slug))
-    }
-
-    /// On the start page, people who come back can go on where they were.
-    fn buttons(&self, scenes: &[Rc<Scene>]) -> Vec<Button> {
-        let mut buttons = self.player.buttons();
-        // A frame shows the one scene that its page is about.
-        if browser::is_embed() {
-            let next = buttons.iter_mut().filter(|button| button.press == Press::Next);
-            next.for_each(|button| texts::START_OVER.clone_into(&mut button.label));
-            return buttons;
-        }
-        let comes_back = self.player.cable_to_cut().is_some() && self.played.len() > 1;
-        if let Some(next) = self.next(scenes).filter(|_| comes_back) {
-            buttons.push(Button {
-                label: texts::go_on(&next.title),
-                press: Press::Next,
-                is_primary: false,
-                knob: None,
-            });
-        }
-        buttons
-    }
-
-    /// One key goes forward and one back, as on a clicker; numbers choose.
+    /// One key goes forward and one back, as on a clicker. Digits choose a button.
     fn key(&mut self, ctx: &Context<Self>, key: &KeyboardEvent) -> bool {
-        let link = ctx.link();
         let name = key.key();
-        if self.other_view(ctx).is_some() {
-            return false;
-        }
         if matches!(name.as_str(), "." | "b" | "B") || self.is_black {
             self.is_black = !self.is_black;
             return true;
         }
-        if name == "Escape" && self.explains {
-            link.send_message(Msg::Why);
-        }
         if matches!(name.as_str(), "PageUp" | "ArrowLeft") {
-            link.send_message(Msg::Again);
+            key.prevent_default();
+            ctx.link().send_message(Msg::Back);
             return false;
         }
-        let buttons = self.buttons(&ctx.props().scenes);
+        let is_clicker = matches!(name.as_str(), "PageDown" | "ArrowRight");
+        if self.playthrough.is_at_end_card() {
+            if is_clicker && !browser::is_embed() {
+                browser::open_next_scene();
+            }
+            return false;
+        }
+        let player = self.playthrough.player();
+        let buttons = player.buttons();
         let number = name.parse().ok().and_then(|number: usize| buttons.get(number.checked_sub(1)?));
         // The focused element takes Enter for itself.
-        let is_free = browser::let_go_of_focus(matches!(name.as_str(), "PageDown" | "ArrowRight"));
-        let goes_on = matches!(name.as_str(), "PageDown" | "ArrowRight")
-            || is_free && matches!(name.as_str(), "Enter" | " ");
-        let main = self.player.next_press().filter(|_| goes_on);
-        if let Some(press) = number.map(|button| button.press).or(main) {
+        let is_free = browser::let_go_of_focus(is_clicker);
+        let advances = is_clicker || is_free && matches!(name.as_str(), "Enter" | " ");
+        if advances {
             key.prevent_default();
-            link.send_message(Msg::Press(press));
+        }
+        if let Some(press) = number.map(|button| button.press).or(player.next_press().filter(|_| advances)) {
+            ctx.link().send_message(Msg::Press(press));
         }
         false
     }
@@ -308,20 +215,15 @@ impl App {
     /// Lets time pass, and waits until something changes: while nothing moves, nothing is drawn.
     fn pass(&mut self, ctx: &Context<Self>, seconds: f64) -> bool {
         self.next = None;
-        let mut changes = self.player.tick(seconds);
-        if browser::is_still() {
-            self.player.skip();
-            changes = self.player.tick(0.0);
-        }
         let link = ctx.link().clone();
-        match changes {
+        match self.playthrough.tick(seconds, browser::is_still()) {
             Some(0.0) => self.go_on(ctx),
             Some(later) => {
                 let timer =
                     Timeout::new((later * 1000.0) as u32, move || link.send_message(Msg::Later(later)));
                 self.next = Some(Next::Timer(timer));
             }
-            None => self.remember(),
+            None => {}
         }
         true
     }
@@ -335,21 +237,6 @@ impl App {
             let link = ctx.link().clone();
             let frame = request_animation_frame(move |now_ms| link.send_message(Msg::Frame(now_ms)));
             self.next = Some(Next::Frame(frame));
-        }
-    }
-
-    /// Remembers that a scene was played.
-    fn remember(&mut self) {
-        if self.player.is_over() && self.is_in_address() {
-            browser::mark();
-        }
-        let slug = &self.player.scene().slug;
-        if self.player.is_over() && !self.played.contains(slug) {
-            // Other tabs may have kept more since.
-            let kept =
-                browser::played().into_iter().filter(|name| name != slug && !self.played.contains(name));
-            self.played.extend(kept.chain([slug.clone()]).collect::<Vec<_>>());
-            browser::keep_played(&self.played);
         }
     }
 }

@@ -1,109 +1,121 @@
-//! The browser: its address, its screen, its memory, and files beside the page.
+//! The browser's APIs, and the parts of the page that lie outside the app. `src/site/pages/scene.rs` writes those parts.
 
 use js_sys::futures::JsFuture;
-use netsplit_scenes::catalogue::progress;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, Response, Window};
+use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Storage, Window};
 
-/// The address of the list of all scenes.
-pub(crate) const CHAPTER: &str = "#/chapter/1";
-/// The address of the index of terms, and what those of its terms begin with.
-pub(crate) const INDEX: &str = "#/term/";
-/// What the addresses of scenes begin with.
-pub(crate) const SCENE: &str = "#/scene/";
-/// What the addresses of a scene's snippets begin with.
-pub(crate) const SNIPPETS: &str = "#/snippets/";
+pub(crate) const ROOT: &str = "#front";
+pub(crate) const STEPS: &str = "#steps";
+pub(crate) const END_CARD: &str = "#end-card";
+/// The link to the scene that follows.
+const ONWARD: &str = "[data-onward]:not([hidden])";
+const LAB_LINK: &str = "#open-in-lab";
+/// Below this, the scene has scrolled out of view.
+const SCROLLED_PX: f64 = 200.0;
 
 fn window() -> Window {
     web_sys::window().expect("a page has a window")
 }
 
-pub(crate) fn root() -> Option<Element> {
-    window().document()?.get_element_by_id("front")
+pub(crate) fn element(selector: &str) -> Option<Element> {
+    window().document()?.query_selector(selector).ok()?
 }
 
-/// Shows an error in place of the first picture's sentence.
+/// Shows an error in place of the first picture's caption.
 pub(crate) fn say(text: &str) {
-    let place = root().and_then(|root| root.query_selector(".say").ok().flatten());
-    if let Some(place) = place {
+    if let Some(place) = element(".say") {
         place.set_text_content(Some(text));
         // Fails only for invalid names.
         let _ = place.set_attribute("role", "alert");
     }
 }
 
-/// The address behind the page's own.
-pub(crate) fn hash() -> String {
-    window().location().hash().unwrap_or_default()
-}
-
-/// Whether somebody cut the cable in the first picture, before the program was there (`static/scripts/boot.js`).
+/// Whether the reader cut the cable in the first picture, before the program had loaded (`static/scripts/boot.js`).
 pub(crate) fn was_cut() -> bool {
-    page_has("data-cut")
+    element(":root[data-cut]").is_some()
 }
 
-/// Whether the scene stands alone, in the frame of another page.
+/// Whether the scene is in a frame of someone else's page.
 pub(crate) fn is_embed() -> bool {
-    page_has("data-embed")
+    element(":root[data-embed]").is_some()
 }
 
-fn page_has(mark: &str) -> bool {
-    let page = window().document().and_then(|document| document.document_element());
-    page.is_some_and(|page| page.has_attribute(mark))
+/// Whether the scene is a slide of a presentation.
+pub(crate) fn is_slide() -> bool {
+    element(":root[data-wall]").is_some()
 }
 
-/// Of the start page.
-pub(crate) fn address() -> String {
-    let location = window().location();
-    let path = location.pathname().unwrap_or_default();
-    let start = path.trim_end_matches("theatre.html").trim_end_matches("index.html");
-    format!("{}{start}", location.origin().unwrap_or_default())
+/// The address of a run in the lab.
+pub(crate) fn lab_address(link: &str) -> String {
+    let root = element(":root").and_then(|page| page.get_attribute("data-root")).unwrap_or_default();
+    format!("{root}lab/#/lab/{link}")
 }
 
-/// Copies a text, and says whether the browser allowed it. `static/scripts/boot.js` adds a clipboard where pages have none.
-pub(crate) fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
-    let taken = window().navigator().clipboard().write_text(text);
-    yew::platform::spawn_local(async move { done(JsFuture::from(taken).await.is_ok()) });
-}
-
-pub(crate) fn go_to(hash: &str) {
-    // Fails only in documents that have no address.
-    let _ = window().location().set_hash(hash);
-}
-
-pub(crate) fn print() {
-    // Fails only where pages may not print.
-    let _ = window().print();
-}
-
-/// Like [`go_to`], without a step back to the present address. What has the focus keeps it, which a real move would take away.
-pub(crate) fn replace(hash: &str) {
-    // Browsers refuse this when it happens too often; then the address is late.
-    let replaced =
-        window().history().and_then(|all| all.replace_state_with_url(&JsValue::NULL, "", Some(hash)));
-    if replaced.is_ok()
-        && let Ok(event) = web_sys::Event::new("hashchange")
+/// Shows or hides the end card. `static/scripts/site/progress.js` watches the attribute, and records the scene as done.
+pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
+    // These fail only for invalid names, or in documents that can't have the focus.
+    if let Some(page) = element(":root") {
+        let _ = page.toggle_attribute_with_force("data-end", is_shown);
+    }
+    if let Some((link, lab)) = element(LAB_LINK).zip(lab) {
+        let _ = link.set_attribute("href", lab);
+    }
+    if let Some(card) =
+        element(END_CARD).and_then(|card| card.dyn_into::<HtmlElement>().ok()).filter(|_| is_shown)
     {
-        // Nobody cancels it.
-        let _ = window().dispatch_event(&event);
+        let _ = card.focus();
     }
 }
 
-/// Marks this step of the browser's history, so that [`is_marked`] is true when somebody comes back to it.
-pub(crate) fn mark() {
-    // Browsers refuse this when it happens too often; then the scene starts over.
+pub(crate) fn open_next_scene() {
+    if let Some(link) = element(ONWARD).and_then(|link| link.dyn_into::<HtmlElement>().ok()) {
+        link.click();
+    }
+}
+
+/// Marks this entry of the browser's history, so that [`is_revisit`] is true after a reload or the Back button.
+pub(crate) fn mark_visit() {
+    // Browsers refuse this when it happens too often. The scene then starts over.
     let _ = window().history().and_then(|all| all.replace_state(&JsValue::TRUE, ""));
 }
 
-pub(crate) fn is_marked() -> bool {
+pub(crate) fn is_revisit() -> bool {
     window().history().and_then(|all| all.state()).is_ok_and(|state| state == JsValue::TRUE)
+}
+
+/// A scene in a frame always starts at its beginning.
+fn storage() -> Option<Storage> {
+    window().session_storage().ok().flatten().filter(|_| !is_embed() && !is_slide())
+}
+
+/// The reader's presses in a scene, as this tab remembers them.
+pub(crate) fn saved_presses(scene: &str) -> String {
+    storage()
+        .and_then(|storage| storage.get_item(&format!("netsplit.scene.{scene}")).ok()?)
+        .unwrap_or_default()
+}
+
+pub(crate) fn save_presses(scene: &str, presses: &str) {
+    if let Some(storage) = storage() {
+        // Storage may be full. The scene then starts over.
+        let _ = storage.set_item(&format!("netsplit.scene.{scene}"), presses);
+    }
+}
+
+/// Whether a key is meant for the browser, the search field, or another part of the page.
+pub(crate) fn is_for_the_page(key: &KeyboardEvent) -> bool {
+    key.alt_key()
+        || key.ctrl_key()
+        || key.meta_key()
+        || element("input:focus, :root[data-part]").is_some()
+        || window().scroll_y().is_ok_and(|top| top > SCROLLED_PX)
 }
 
 fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// Whether the stage is the tall one. `index.html` shows the first picture by the same rule, and so does the style sheet.
+/// Whether the stage is the tall one. The style sheet shows the first picture by the same rule.
 pub(crate) fn is_tall() -> bool {
     matches("(max-width: 640px), (max-height: 480px)")
 }
@@ -115,23 +127,6 @@ pub(crate) fn is_still() -> bool {
 
 pub(crate) fn now_ms() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
-}
-
-fn storage() -> Option<web_sys::Storage> {
-    window().local_storage().ok().flatten()
-}
-
-/// Scenes that were played to their end.
-pub(crate) fn played() -> Vec<String> {
-    let kept = |key| storage().and_then(|storage| storage.get_item(key).ok().flatten()).unwrap_or_default();
-    progress::read(&kept(progress::STORAGE_KEY), &kept(progress::LEGACY_STORAGE_KEY))
-}
-
-pub(crate) fn keep_played(names: &[String]) {
-    if let Some(storage) = storage() {
-        // Storage may be full or switched off; then nothing is remembered.
-        let _ = storage.set_item(progress::STORAGE_KEY, &names.join(" "));
-    }
 }
 
 /// Whether a hand that moved between two points of the screen crossed the cable that can be cut.

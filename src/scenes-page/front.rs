@@ -1,5 +1,5 @@
-//! The front door: what people see first.
+//! The program of the start page, and of the scenes that need no more than it does.
 
 fn main() {
-    netsplit_scenes_page::open(&netsplit_scenes_page::FRONT);
+    netsplit_scenes_page::start(&netsplit_scenes::theatre::bundle::START_PAGE);
 }

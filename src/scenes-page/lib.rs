@@ -1,70 +1,58 @@
-//! The two pages of the drawn theatre: the front door, which people see first, and the theatre, which has every scene and the list of
-//! them. They are one app; the front door's module carries only what its first scenes need.
+//! Plays a drawn scene in the browser.
 //!
-//! [`netsplit_scenes`] decides what is shown; these are ordinary components, one file each, that draw it and pass on
-//! presses. `browser` is all that they know of the browser.
+//! [`netsplit_scenes`] decides what is shown, and these components draw it and pass on presses. The page around them is
+//! written by the `site` crate, which also renders [`FirstPicture`], so that it is visible before the program has loaded.
 
 mod app;
 mod browser;
-mod cards;
-mod linked;
-mod snippets;
 mod stage;
+mod steps;
 mod strip;
-mod terms;
 mod texts;
-mod top;
-mod why;
-
-use std::rc::Rc;
-
-use netsplit_scenes::scene::read::unpack;
-use netsplit_scenes::theatre::bundle;
-use netsplit_scenes::{Bundle, Scene};
-use yew::Html;
 
 #[cfg(test)]
 mod tests;
 
-/// What one of the pages has and the other does not.
-pub struct Door {
-    /// The file beside the page with its scenes.
-    scenes: &'static str,
-    bundle: &'static Bundle,
-    /// What stands at addresses that name no scene.
-    view: fn(&str, &app::Props, &[String]) -> Option<Html>,
-}
+use std::rc::Rc;
 
-pub static FRONT: Door = Door { scenes: "scenes.txt", bundle: &bundle::START_PAGE, view: |_, _, _| None };
-pub static THEATRE: Door = Door { scenes: "theatre.txt", bundle: &bundle::ALL, view: list_or_index };
+use netsplit_scenes::scene::pack::unpack;
+use netsplit_scenes::theatre::picture::picture;
+use netsplit_scenes::{Bundle, Player, Scene};
+use yew::prelude::*;
 
-fn list_or_index(hash: &str, app: &app::Props, played: &[String]) -> Option<Html> {
-    cards::view(hash, app, played).or_else(|| terms::view(hash)).or_else(|| snippets::view(hash, app))
-}
+pub use stage::{Stage, shapes};
 
-/// Starts the app.
-pub fn open(door: &'static Door) {
+/// Fetches the scene that the page names, and plays it.
+pub fn start(bundle: &'static Bundle) {
     yew::platform::spawn_local(async move {
-        match scenes(door).await {
-            // The page itself holds the first picture, which the running scene replaces.
-            Ok(scenes) => {
-                if let Some(root) = browser::root() {
-                    yew::Renderer::<app::App>::with_root_and_props(root, app::Props::new(door, scenes))
-                        .render();
-                }
+        let Some(root) = browser::element(browser::ROOT) else { return };
+        match scene(&root.get_attribute("data-scene").unwrap_or_default(), bundle).await {
+            Ok(scene) => {
+                _ = yew::Renderer::<app::App>::with_root_and_props(root, app::Props { scene, bundle })
+                    .render()
             }
             Err(problem) => browser::say(&problem),
         }
     });
 }
 
-async fn scenes(door: &Door) -> Result<Vec<Rc<Scene>>, String> {
-    let text = browser::fetch(door.scenes).await.ok_or(texts::NOT_LOADED)?;
-    let scenes =
-        unpack(&text).map_err(|problems| problems.first().map(ToString::to_string).unwrap_or_default())?;
-    if scenes.is_empty() {
-        Err(texts::NO_SCENES.to_owned())
-    } else {
-        Ok(scenes.into_iter().map(Rc::new).collect())
+async fn scene(file: &str, bundle: &Bundle) -> Result<Rc<Scene>, String> {
+    let text = browser::fetch(file).await.ok_or(texts::NOT_LOADED)?;
+    let scenes = unpack(&text, bundle.drawings).map_err(|_| texts::NOT_LOADED)?;
+    Ok(Rc::new(scenes.into_iter().next().ok_or(texts::NOT_LOADED)?))
+}
+
+pub use app::Props;
+
+/// A scene before anything moves, in both of its layouts. The style sheet shows one of them.
+#[component]
+pub fn FirstPicture(Props { scene, bundle }: &Props) -> Html {
+    let player = Player::new(Rc::clone(scene), bundle);
+    html! {
+        <>
+            <Stage class="wide" picture={picture(&player, false)} />
+            <Stage class="tall" picture={picture(&player, true)} />
+            <strip::Strip sentence={player.sentence()} people={strip::people(scene)} />
+        </>
     }
 }

@@ -7,19 +7,19 @@ use netsplit_scenes::theatre::shape::{At, Shape};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) picture: Picture,
+pub struct Props {
+    pub picture: Picture,
     #[prop_or_default]
-    pub(crate) class: Classes,
+    pub class: Classes,
     #[prop_or_default]
-    pub(crate) press: Callback<Press>,
+    pub press: Callback<Press>,
     /// Where a pressed hand is on the screen; `None` when it lets go.
     #[prop_or_default]
-    pub(crate) hand: Callback<Option<(f64, f64)>>,
+    pub hand: Callback<Option<(f64, f64)>>,
 }
 
 #[component]
-pub(crate) fn Stage(props: &Props) -> Html {
+pub fn Stage(props: &Props) -> Html {
     let (width, height) = props.picture.size;
     let point = |event: &PointerEvent| Some((f64::from(event.client_x()), f64::from(event.client_y())));
     let (down, moves) = (props.hand.clone(), props.hand.clone());
@@ -28,7 +28,7 @@ pub(crate) fn Stage(props: &Props) -> Html {
         <svg
             class={classes!("stage", props.class.clone())}
             role="group"
-            aria-label={texts::STAGE}
+            aria-label={texts::PICTURE}
             viewBox={format!("0 0 {width} {height}")}
             onpointerdown={move |event: PointerEvent| down.emit(point(&event))}
             onpointermove={move |event: PointerEvent| if draws(&event) { moves.emit(point(&event)); }}
@@ -40,9 +40,14 @@ pub(crate) fn Stage(props: &Props) -> Html {
     }
 }
 
-/// In an embed a finger that moves is scrolling the other page; it cuts by a tap.
+/// In an embed, a moving finger scrolls the other page, so it cuts only by a tap.
 fn draws(event: &PointerEvent) -> bool {
     event.buttons() != 0 && !(browser::is_embed() && event.pointer_type() == "touch")
+}
+
+/// The shapes of a picture that doesn't respond to presses.
+pub fn shapes(picture: &Picture) -> Html {
+    picture.shapes.iter().map(|shape| paint(shape, &Callback::noop())).collect()
 }
 
 fn paint(shape: &Shape, press: &Callback<Press>) -> Html {

@@ -1,10 +1,9 @@
-//! The strip below the stage: one sentence, the buttons, and the card that is taken away.
+//! The strip below the stage: the caption and the buttons.
 
-use crate::linked::linked;
 use crate::texts;
 use netsplit_scenes::Button;
 use netsplit_scenes::Press;
-use netsplit_scenes::scene::display_name;
+use netsplit_scenes::scene::{Scene, display_name};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -14,9 +13,7 @@ pub(crate) struct Props {
     pub(crate) people: Vec<String>,
     #[prop_or_default]
     pub(crate) buttons: Vec<Button>,
-    /// On the start page this sentence is all there is to read.
-    #[prop_or_default]
-    pub(crate) is_first: bool,
+    /// The takeaway, which a presentation shows here because it has no end card.
     #[prop_or_default]
     pub(crate) card: String,
     /// Tells `static/scripts/wall.js` that a presentation can go on.
@@ -24,12 +21,6 @@ pub(crate) struct Props {
     pub(crate) is_through: bool,
     #[prop_or_default]
     pub(crate) press: Callback<Press>,
-    /// Opens the explanation, if there is one.
-    #[prop_or_default]
-    pub(crate) why: Option<Callback<()>>,
-    /// Other ways on, as a sentence with links.
-    #[prop_or_default]
-    pub(crate) after: String,
     /// Opens the run in the lab.
     #[prop_or_default]
     pub(crate) lab: Option<String>,
@@ -49,30 +40,26 @@ pub(crate) fn Strip(props: &Props) -> Html {
             </button>
         }
     };
-    let why = props
-        .why
-        .clone()
-        .map(|why| html! { <button onclick={move |_| why.emit(())}>{ texts::WHY }</button> });
     html! {
         <section class="strip" data-through={props.is_through.then_some("true")}>
             if !props.card.is_empty() {
-                <p class="card">{ props.card.clone() }</p>
+                <p class="takeaway">{ props.card.clone() }</p>
             }
             <div class="talk">
-                <p class={classes!("say", (props.is_first && props.sentence.len() < 40).then_some("large"))} aria-live="polite">{ words(props) }</p>
+                <p class="say" aria-live="polite">{ words(props) }</p>
                 <div class="row">
-                    { why }
                     { for props.buttons.iter().map(button) }
                     if let Some(lab) = &props.lab {
                         <a class="button" href={lab.clone()}>{ texts::OPEN_IN_LAB }</a>
                     }
                 </div>
-                if !props.after.is_empty() {
-                    <p class="after">{ linked(&props.after) }</p>
-                }
             </div>
         </section>
     }
+}
+
+pub(crate) fn people(scene: &Scene) -> Vec<String> {
+    scene.people.iter().map(|person| person.name.clone()).collect()
 }
 
 /// The sentence, with coloured names.

@@ -153,6 +153,14 @@ impl<'a> Dialogue<'a> {
         said.into_iter().find(|text| !text.is_empty() && !text.contains(BET)).map_or("", |text| text)
     }
 
+    /// Captions wait for the reader, so a drawn scene continues without a press only after a beat that has none.
+    pub(crate) fn continues_by_itself(&self) -> bool {
+        let next = self.scene.beats.get(self.beat + 1);
+        let is_silent =
+            self.scene.stage == Stage::Theatre && !self.waits && self.current_beat().say.is_empty();
+        is_silent && next.is_some_and(|next| next.cue == Cue::Last || !next.ask.is_empty())
+    }
+
     /// All buttons. `own` are the caller's buttons for knobs.
     pub fn buttons(&self, mut own: Vec<Button>) -> Vec<Button> {
         let beat = self.current_beat();
@@ -198,12 +206,14 @@ impl<'a> Dialogue<'a> {
             Some(Beat { cue: Cue::Press(say), ask, .. }) if ask.is_empty() => {
                 buttons.push(Button::new(say, Press::Go, is_first));
             }
-            // A drawn scene continues by itself, unless it has just revealed the result of a bet.
-            Some(_) if beat.reveals_bet() || self.scene.stage == Stage::Cluster => {
-                buttons.push(Button::new(texts::GO_ON, Press::Go, true));
+            Some(_) if !self.continues_by_itself() => {
+                buttons.push(Button::new(texts::NEXT_STEP, Press::Go, is_first))
             }
             None if next.is_none() && !self.scene.next.is_empty() => {
                 buttons.push(Button::new(&self.scene.next, Press::Next, is_first));
+            }
+            None if next.is_none() && self.scene.stage == Stage::Theatre => {
+                buttons.push(Button::new(texts::FINISH, Press::Next, is_first));
             }
             _ => {}
         }

@@ -1,6 +1,6 @@
 //! The teaching content without the web: scenes, the glossary and lesson plans.
 //!
-//! A scene is a file in `static/scenes` with a run and a list of **beats**. A beat waits for a cue, acts on the run, lets it
+//! A scene is a file in `static/chapters` with a run and a list of **beats**. A beat waits for a cue, acts on the run, lets it
 //! continue until a condition holds, and shows one sentence. A scene is either drawn, with shops and people, or played on the
 //! lab's cluster as a guided run. Both use the real simulator and protocols.
 //!
@@ -11,23 +11,25 @@
 //! | module | purpose |
 //! |---|---|
 //! | [`scene`] | a scene as plain data; reading, validating and packing scene files |
+//! | [`chapters`] | the chapters, their sections, and each scene's card and address |
 //! | [`dialogue`] | the current sentence and buttons, for both kinds of scenes |
 //! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
 //! | `drawings` | turn a snapshot into shapes, one file each |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
 //! | [`catalogue`] | thumbnails, progress, a presenter's slides and embedding snippets |
-//! | `runs` | the scenario files in `static/runs` that terms and lessons refer to |
+//! | [`runs`] | the scenario files in `static/runs` that terms and lessons refer to |
 //! | [`terms`] | the glossary |
 //! | [`course`] | the lesson plans |
 //! | [`markup`] | escapes text for XML and HTML |
 
 pub mod catalogue;
+pub mod chapters;
 pub mod cluster;
 pub mod course;
 pub mod dialogue;
 mod drawings;
 pub mod markup;
-mod runs;
+pub mod runs;
 pub mod scene;
 pub mod terms;
 mod texts;

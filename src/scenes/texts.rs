@@ -4,8 +4,9 @@ use netsplit_texts::texts;
 
 // Buttons.
 texts! {
-    GO_ON = "Go on";
-    AGAIN = "Again";
+    NEXT_STEP = "Next step";
+    FINISH = "Show the takeaway";
+    AGAIN = "Replay";
     PLAY = "Play with this";
     ANOTHER_WAY = "Show me another way";
 }
@@ -47,7 +48,6 @@ texts! {
 texts! {
     expected(what, found) = "expected {what}, but found {found}";
     only_expected(what) = "expected {what}";
-    FILE_NAME = "a file name such as 20-news.toml: a number and a word";
     TITLE = "the scene's question in a few words";
     RUN = "the run, as [run]";
     A_NAME = "a name";
@@ -60,8 +60,6 @@ texts! {
     A_SHOP = "the name of a shop";
     TWO_NAMES = "two names";
     KNOB = "the word on it";
-    NO_SECTION = "no section";
-    listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known}, but found {found}{near}";
     no_such_beat(measure) = "{measure}: no beat has that name";
 }
 
@@ -96,7 +94,7 @@ texts! {
     WHAT_TO_SEE = "what there is to see at that moment";
     CLAIMS = "what is true at that moment, such as [\"told.bo = 1\"]";
     NOT_KNOWN = "not known";
-    term_is_there(slug) = "there is already a term at #/term/{slug}";
+    term_is_there(slug) = "there is already a term at glossary/{slug}/";
     nothing_is_called(name, near) = "nothing is called {name}{near}";
     two_runs_have_the_id(one, other) = "{one} and {other} have the same id; rename one of them";
     claim_is_false(values) = "this is not true at that moment: {values}";

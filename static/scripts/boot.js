@@ -8,14 +8,13 @@
   const seen = location.hash.replace(/%(E2%80%8B|E2%80%8C|E2%80%8D|E2%81%A0|EF%BB%BF|C2%AD)/gi, '');
   if (seen !== location.hash) history.replaceState(history.state, '', seen);
 
-  // In the one file (single.js), a page's name stands behind the `?`.
-  const { single } = document.documentElement.dataset;
-  const needsServer = location.protocol === 'file:' && !single;
-  const go = (page, hash) => location.replace((single ? `?${page}` : page + location.search) + hash);
+  const page = document.documentElement;
+  page.dataset.script = 'true';
+  const needsServer = location.protocol === 'file:' && !page.dataset.single;
 
-  // In the frame of another page, a run, a scene or a guided run stands alone, and its links open beside that page.
+  // In a frame of another page, a run or a scene stands alone, and its links open beside that page.
   const isAlone = location.search === '?embed';
-  const markEmbed = () => document.documentElement.toggleAttribute('data-embed', isAlone || location.hash.startsWith('#/embed/'));
+  const markEmbed = () => page.toggleAttribute('data-embed', isAlone || location.hash.startsWith('#/embed/'));
   markEmbed();
   addEventListener('hashchange', markEmbed);
   addEventListener('click', ({ target }) => {
@@ -23,37 +22,17 @@
     if (link) Object.assign(link, { href: link.href.replace('?embed#', '#'), target: '_blank', rel: 'noopener' });
   }, true);
 
-  // All addresses were once the front door's, and people have them. It plays only its own scenes; the theatre has the others.
-  const { door, scenes = '' } = document.currentScript.dataset;
-  const isLab = /^#(\/|%2F)(lab|chapter(\/|%2F)\d+(\/|%2F)\w|compare|embed|present|task|evidence|history)/i;
-  const isOther = (hash) => /^#\/(scene|cards|chapter|term|snippets)/.test(hash) && !scenes.split(' ').includes(hash.slice(8));
-  const leave = () => {
-    const { hash } = location;
-    const isStart = door === 'theatre' && !needsServer && /^(#\/?)?$/.test(hash);
-    const to = isLab.test(hash) ? 'lab.html' : door === 'front' && isOther(hash) ? 'theatre.html' : isStart ? './' : '';
-    if (to) go(to, hash);
-    return Boolean(to);
-  };
-  if (door) {
-    addEventListener('hashchange', leave);
-    if (leave()) return;
-  }
-  if (door === 'front') {
-    // The first picture is that of the start page.
-    if (/^#\/scene/.test(location.hash)) document.documentElement.dataset.elsewhere = 'true';
-    // A cut in the first picture counts, even before the program has loaded.
-    const cut = () => { document.documentElement.dataset.cut = 'true'; };
-    addEventListener('click', ({ target }) => target instanceof Element && target.closest('.handle') && cut());
-    addEventListener('keydown', ({ key }) => /^(Enter| )$/.test(key) && cut());
-  } else if (!door && /^#\/(chapter\/\d+\/?$|term)/.test(location.hash)) {
-    // The theatre has the list of all guided runs, and the index.
-    go('theatre.html', /term/.test(location.hash) ? location.hash : '#/chapter/1');
-    return;
-  }
-  // People who play a scene may want the other pages next: they come while nothing else is asked for.
-  if (door && !single && !isAlone) {
-    addEventListener('click', () => setTimeout(() => fetchPages(door === 'front' ? ['theatre.html', 'lab.html'] : ['lab.html']), 15000), { once: true });
-  }
+  // A cut in the first picture counts, even before the program has loaded.
+  addEventListener('click', ({ target }) => {
+    if (target instanceof Element && target.closest('.handle')) page.dataset.cut = 'true';
+  });
+  addEventListener('keydown', ({ key, target }) => {
+    const isFree = target instanceof Element && target.matches('body, .handle');
+    if (isFree && /^(Enter| )$/.test(key)) page.dataset.cut = 'true';
+  });
+
+  // An old address of the start page is about to be forwarded (site/forward.js), so nothing of this page should flash by.
+  if (page.dataset.root === '' && /^#(\/|%2F)\w/i.test(location.hash)) page.dataset.leaving = 'true';
 
   const themeKey = 'netsplit.theme'; // 'light' or 'dark'; anything else follows the system
 
@@ -62,19 +41,6 @@
     if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
   } catch {
     // Storage may be switched off; the system's theme is a fine answer.
-  }
-
-  async function fetchPages(pages) {
-    if (navigator.connection && navigator.connection.saveData) return;
-    for (const name of pages) {
-      const page = new DOMParser().parseFromString(await (await fetch(name)).text(), 'text/html');
-      for (const needed of page.querySelectorAll('link[rel$=preload], link[rel=stylesheet]')) {
-        const link = document.createElement('link');
-        link.rel = 'prefetch';
-        link.href = needed.getAttribute('href');
-        document.head.append(link);
-      }
-    }
   }
 
   // Only pages on https have a clipboard, and Safari before 17 has no popovers: here is as much of both as Netsplit needs.
@@ -118,13 +84,14 @@
   }
 
   async function start() {
+    // The page's head names the two files, so that they are on their way before this runs.
+    const glue = document.querySelector('link[rel="modulepreload"]');
+    if (!glue || page.dataset.leaving) return;
     if (needsServer) {
       explain('Browsers don’t run Netsplit from a file. Type “python3 -m http.server” in its folder, and open http://localhost:8000.');
       return;
     }
-    // The page's head names the two files, so that they are on their way before this runs.
-    const glue = document.querySelector('link[rel="modulepreload"]');
-    const module = document.querySelector('link[rel="preload"][as="fetch"]');
+    const module = document.querySelector('link[type="application/wasm"]');
     try {
       const { default: init } = await import(glue.href);
       await init({ module_or_path: module.href });

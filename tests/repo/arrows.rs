@@ -11,7 +11,8 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("checkers", &["sim", "texts"]),
     ("scenario", &["sim", "texts", "protocols", "checkers"]),
     ("scenes", &["sim", "texts", "protocols", "scenario"]),
-    ("scenes-page", &["sim", "texts", "scenes"]),
+    ("scenes-page", &["texts", "scenes"]),
+    ("site", &["scenario", "scenes", "scenes-page"]),
     ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
     ("lab", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "experiments"]),
     ("lab-page", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "experiments", "lab"]),
@@ -45,7 +46,7 @@ fn no_arrow_points_up() {
 #[test]
 fn only_the_page_knows_the_web() {
     for (crate_name, _) in
-        ALLOWED.iter().filter(|(name, _)| !["scenes-page", "lab-page", "bindgen-tool"].contains(name))
+        ALLOWED.iter().filter(|(name, _)| !["site", "scenes-page", "lab-page", "bindgen-tool"].contains(name))
     {
         for web in ["yew", "gloo", "web-sys", "wasm-bindgen", "js-sys"] {
             let uses = manifest(crate_name).lines().any(|line| line.starts_with(web));

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_scenario::Scenario;
 use netsplit_scenes::catalogue::progress;
 use netsplit_scenes::cluster::{Guide, RunUpdate};
-use netsplit_scenes::scene::read;
+use netsplit_scenes::scene::pack;
 use netsplit_scenes::{Press, Scene};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
@@ -75,7 +75,7 @@ impl Guided {
     /// Stores the fetched scenes, and opens the one that the address names. `text` is `None` if fetching failed.
     pub fn receive_scenes(&mut self, workspace: &mut Workspace, text: Option<&str>) {
         self.is_fetching = false;
-        match text.map(read::unpack) {
+        match text.map(|text| pack::unpack(text, &[])) {
             Some(Ok(scenes)) => {
                 self.scenes =
                     scenes.into_iter().filter(|scene| !scene.beats.is_empty()).map(Rc::new).collect();
@@ -277,8 +277,8 @@ mod tests {
             Lab::new("https://example.org/", &format!("#/chapter/1/{slug}"), &Preferences::default());
         let effects = lab.tick(0.0, &mut || true);
         assert!(effects.contains(&Effect::Fetch(SCENES.to_owned())));
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
-        let text = read::pack(&folder, Stage::Cluster).unwrap_or_else(|problems| panic!("{problems:?}"));
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
+        let text = pack::pack(&folder, Stage::Cluster).unwrap_or_else(|problems| panic!("{problems:?}"));
         lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(&text)));
         lab
     }

@@ -1,7 +1,7 @@
 //! The built-in content that can be added to a presentation: scenes, guided scenes and glossary terms.
 
 use netsplit_scenes::scene::Stage;
-use netsplit_scenes::scene::read;
+use netsplit_scenes::scene::pack;
 use netsplit_scenes::terms::{self, See};
 use netsplit_sim::sorting::InOrder;
 
@@ -30,7 +30,7 @@ pub struct Offer {
 
 /// A file that failed to load contributes no offers.
 pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
-    let scenes = read::unpack(scenes).unwrap_or_default().into_iter().map(|scene| {
+    let scenes = pack::unpack(scenes, &[]).unwrap_or_default().into_iter().map(|scene| {
         let (shelf, path) = match scene.stage {
             Stage::Theatre => (Shelf::Scenes, "#/scene/"),
             Stage::Cluster => (Shelf::GuidedRuns, "#/chapter/1/"),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use netsplit_scenario::format::tree::{Value, field};
 
 use crate::scene::{Scene, Stage};
-use crate::theatre::bundle::ALL;
+use crate::theatre::bundle;
 use crate::theatre::picture::{Picture, picture};
 use crate::theatre::player::Player;
 use crate::theatre::shape::{Shape, circle, path};
@@ -18,8 +18,10 @@ const CABLES: usize = 8;
 
 /// The first picture of a drawn scene, or the map of a scene that plays in the lab.
 pub fn cover(scene: &Rc<Scene>) -> Picture {
-    if scene.stage == Stage::Theatre {
-        let mut first = picture(&Player::new(Rc::clone(scene), &ALL), false);
+    if scene.stage == Stage::Theatre
+        && let Ok(bundle) = bundle::for_scene(scene)
+    {
+        let mut first = picture(&Player::new(Rc::clone(scene), bundle), false);
         still(&mut first.shapes);
         return first;
     }

@@ -70,7 +70,7 @@ mod tests {
     fn the_manual_shows_every_snippet_as_it_is() {
         let manual = include_str!("../../../docs/use/embed.md");
         for host in Host::ALL {
-            let snippet = host.snippet("https://your.host/theatre.html?embed#/scene/news", "The news");
+            let snippet = host.snippet("https://your.host/book/1/latency/?embed", "Latency");
             for text in host.file().into_iter().chain([snippet]) {
                 assert!(manual.contains(&text), "{text}");
             }

@@ -1,5 +1,6 @@
-//! Ready lessons for a course, as one page of notes whose links put them on the wall. Every run is played, and what a lesson
-//! says at a stop is held to its claims.
+//! Reads the lesson plans in `static/course`. Every run is played, and the claims at each of its stops are checked.
+
+mod handout;
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -12,24 +13,67 @@ use netsplit_scenario::format::tree::Value;
 use netsplit_sim::time::Time;
 
 use crate::catalogue::slide::{ANSWERS, Slide, View, WORDS, write};
-use crate::markup::escaped;
 use crate::runs::Moment;
-use crate::scene::read::{items_of, texts as list_of_texts};
+use crate::scene::read::{id, items_of, texts as list_of_texts};
 use crate::terms::pack::Places;
+use crate::terms::{See, slug};
 use crate::texts;
 
-/// The page for a folder of lessons. Besides the usual [runs](crate::runs), they can use those in `terms/runs` next to it.
-pub fn page(folder: &Path) -> Result<String, Vec<FileProblem>> {
+pub use handout::page;
+
+#[derive(Clone, Debug)]
+pub struct Lesson {
+    /// Its file's name, without the number.
+    pub id: String,
+    pub title: String,
+    pub summary: String,
+    pub questions: Vec<Question>,
+    /// More to show in a whole lecture.
+    pub see: Vec<See>,
+    /// Each with its solution.
+    pub exercises: Vec<(String, String)>,
+}
+
+/// A slide, with the notes for it.
+#[derive(Clone, Debug)]
+pub struct Question {
+    pub slide: Slide,
+    pub answer: String,
+    /// The captions of its stops.
+    pub explanation: String,
+    pub common_mistake: String,
+}
+
+impl Lesson {
+    /// The presentations, as codes for `#/present/`: the first question, all questions, and those followed by `see`.
+    pub fn presentations(&self) -> [String; 3] {
+        let mut slides: Vec<Slide> = self.questions.iter().map(|question| question.slide.clone()).collect();
+        let (first, all) = (write(&slides[..slides.len().min(1)]), write(&slides));
+        slides.extend(self.see.iter().filter_map(Slide::of_place));
+        [first, all, write(&slides)]
+    }
+}
+
+/// Reads a folder of lessons. Besides the usual [runs](crate::runs), they can use those in `terms/runs` next to it.
+pub fn read(folder: &Path) -> Result<Vec<Lesson>, Vec<FileProblem>> {
     let mut places = Places::around(folder)?;
     places.runs.add_own(&folder.with_file_name("terms"))?;
-    let lessons = read_folder(folder, "toml", |_, text| {
+    read_folder(folder, "toml", |file, text| {
         let (tree, reader) = (toml_tree::read(text)?, Reader::default());
         let mut fields = reader.table("", &tree);
-        let html = lesson(&mut fields, &places);
+        let lesson = Lesson {
+            id: slug(id(file)),
+            title: words(&mut fields, "title"),
+            summary: words(&mut fields, "says"),
+            questions: tables(&mut fields, "questions", |fields| question(fields, &places)),
+            see: tables(&mut fields, "see", |fields| places.see(fields)),
+            exercises: tables(&mut fields, "exercises", |fields| {
+                Some((words(fields, "ask"), words(fields, "solution")))
+            }),
+        };
         fields.finish();
-        Some(reader.problems()).filter(|problems| !problems.is_empty()).map_or(Ok(html), Err)
-    })?;
-    Ok(include_str!("course.html").replace("{lessons}", &lessons.concat()))
+        Some(reader.problems()).filter(|problems| !problems.is_empty()).map_or(Ok(lesson), Err)
+    })
 }
 
 /// Reads each table of a list. One that gives nothing has reported why.
@@ -46,40 +90,10 @@ fn tables<T>(
 }
 
 fn words(fields: &mut Fields<'_>, name: &'static str) -> String {
-    escaped(&fields.require_text(name, texts::SOME_WORDS))
+    fields.require_text(name, texts::SOME_WORDS)
 }
 
-fn lesson(fields: &mut Fields<'_>, places: &Places) -> String {
-    let (title, says) = (words(fields, "title"), words(fields, "says"));
-    let (slides, notes): (Vec<Slide>, String) =
-        tables(fields, "questions", |fields| question(fields, places)).into_iter().unzip();
-    let seen = tables(fields, "see", |fields| places.see(fields));
-    let more = seen.iter().map(|see| {
-        let page = if see.address.starts_with('#') { "theatre.html" } else { "" };
-        format!("<li><a href=\"{page}{}\">{}</a></li>", see.address, escaped(&see.say))
-    });
-    let whole: Vec<Slide> = slides.iter().cloned().chain(seen.iter().filter_map(Slide::of_place)).collect();
-    let exercises = tables(fields, "exercises", |fields| {
-        let (ask, solution) = (words(fields, "ask"), words(fields, "solution"));
-        Some(format!("<li>{ask}<details><summary>{}</summary>{solution}</details></li>", texts::SOLUTION))
-    });
-    let start =
-        |slides: &[Slide], says: &str| format!("<a href=\"lab.html#/present/{}\">{says}</a>", write(slides));
-    format!(
-        "<section><h2>{title}</h2><p>{says}</p><p class=\"starts\">{}{}</p>\n<details><summary>{}</summary>{notes}\
-         <h3>{}</h3><ul>{}</ul><p>{}</p><ol>{}</ol></details></section>\n",
-        start(&slides[..slides.len().min(1)], texts::FIVE_MINUTES),
-        start(&slides, texts::TWENTY_MINUTES),
-        texts::NOTES_AND_EXERCISES,
-        texts::FOR_A_WHOLE_LECTURE,
-        more.collect::<String>(),
-        start(&whole, texts::WITH_SCENES),
-        exercises.concat(),
-    )
-}
-
-/// What goes on the wall, and the notes for it.
-fn question(fields: &mut Fields<'_>, places: &Places) -> Option<(Slide, String)> {
+fn question(fields: &mut Fields<'_>, places: &Places) -> Option<Question> {
     let short = |value: &Value| match value {
         Value::Text(text) if text.chars().count() <= WORDS => Some(text.clone()),
         _ => None,
@@ -114,21 +128,16 @@ fn question(fields: &mut Fields<'_>, places: &Places) -> Option<(Slide, String)>
         }
         stop.check(fields, &mut sessions, Time::ZERO);
         sessions[0].bookmark(stop.at, &stop.caption).ok()?;
-        Some(escaped(&stop.caption))
+        Some(stop.caption)
     });
     let link = |mut session: Session| {
         session.seek(begins, u64::MAX);
         session.link().map_err(|problem| fields.reader().add(line, &fields.path("run"), problem.message)).ok()
     };
     let code = sessions.into_inner().into_iter().map(link).collect::<Option<Vec<_>>>()?.join("!");
-    let (question, mistake) = (question?, words(fields, "mistake"));
-    let (asked, answer) = (escaped(&question), escaped(&answers[right]));
-    let notes = format!(
-        "<h3>{asked}</h3><p><b>{answer}.</b> {}</p><p><i>{}</i> {mistake}</p>",
-        said.join(" "),
-        texts::OFTEN_WRONG
-    );
+    let (question, common_mistake, answer) = (question?, words(fields, "mistake"), answers[right].clone());
     answers.resize(ANSWERS, String::new());
     let (title, answers) = (title?, answers.try_into().ok()?);
-    Some((Slide { code, title, question, answers, right: Some(right), view, ..Slide::default() }, notes))
+    let slide = Slide { code, title, question, answers, right: Some(right), view, ..Slide::default() };
+    Some(Question { slide, answer, explanation: said.join(" "), common_mistake })
 }

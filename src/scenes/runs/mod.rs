@@ -23,7 +23,7 @@ pub(crate) use moment::Moment;
 #[cfg(test)]
 mod tests;
 
-pub(crate) struct Runs {
+pub struct Runs {
     /// By id. These take precedence over the shared runs.
     own: Vec<(String, Scenario)>,
     /// By id. A file is parsed only when it is used, because a user's folder called `runs` may hold unrelated files.
@@ -32,7 +32,7 @@ pub(crate) struct Runs {
 
 impl Runs {
     /// The runs that the files in `folder` can use. Neither its own `runs` nor the shared store has to exist.
-    pub(crate) fn for_folder(folder: &Path) -> Result<Self, Vec<FileProblem>> {
+    pub fn for_folder(folder: &Path) -> Result<Self, Vec<FileProblem>> {
         let mut runs = Self { own: Vec::new(), shared: Vec::new() };
         runs.add_own(folder)?;
         runs.add_shared(&folder.with_file_name("runs"));
@@ -72,7 +72,8 @@ impl Runs {
         self.find(&reader.text(&path, tree)?).map_err(report).ok()
     }
 
-    pub(crate) fn find(&self, id: &str) -> Result<Scenario, Vec<String>> {
+    /// The run with this id, or the reasons why there is none.
+    pub fn find(&self, id: &str) -> Result<Scenario, Vec<String>> {
         if let Some((_, scenario)) = self.own.iter().find(|(own, _)| own == id) {
             return Ok(scenario.clone());
         }

@@ -1,5 +1,6 @@
-//! A scene as plain data, as read from its file in `static/scenes`. `docs/author/write-a-scene.md` describes the file.
+//! A scene as plain data, as read from its file. `docs/author/write-a-scene.md` describes the file.
 
+pub mod pack;
 pub mod read;
 pub(crate) mod validate;
 
@@ -15,15 +16,14 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::Span;
 
 use crate::cluster::curves::Curves;
+use crate::theatre::drawing::Drawing;
 
 /// One idea, played in a minute or two.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     pub stage: Stage,
-    /// Its name in URLs, such as `news`.
+    /// Its id in stored progress and presentations, such as `news`.
     pub slug: String,
-    /// The number that its file's name begins with.
-    pub order: u32,
     /// Its question in a few words.
     pub title: String,
     /// The run that it begins with; beats merge changes into it.
@@ -44,7 +44,7 @@ pub struct Scene {
     pub cables: Vec<(Endpoint, Endpoint)>,
     /// Whether the requests between shops are drawn.
     pub asks: bool,
-    pub below: Drawing,
+    pub below: &'static Drawing,
     /// The settings that the user can change before a run begins.
     pub knobs: Vec<Knob>,
     /// In order.
@@ -63,9 +63,9 @@ pub struct Scene {
     pub section: (String, String),
     /// The scene that shows the same with real machines; may be empty.
     pub cluster: String,
-    /// The label of the button to the next scene.
+    /// The label of its last button; may be empty.
     pub next: String,
-    /// The scene that this button opens. Empty means the next in order, and [`LAB`] means this scene's run in the lab.
+    /// The scene that follows it. Empty means the next in order, and [`LAB`] means this scene's run in the lab.
     pub next_scene: String,
     /// Further reading, as a sentence with links; may be empty.
     pub after: String,
@@ -83,17 +83,6 @@ pub struct Scene {
 
 /// The value of `next_scene` that opens the lab.
 pub const LAB: &str = "lab";
-
-/// The sections of the book's first chapter.
-pub const SECTIONS: [&str; 7] = [
-    "Distributed systems at a high level",
-    "Scalability",
-    "Performance (and latency)",
-    "Availability (and fault tolerance)",
-    "What prevents us from achieving good things?",
-    "Abstractions and models",
-    "Design techniques: partition and replicate",
-];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
@@ -121,99 +110,6 @@ pub struct Person {
     pub position: Option<Position>,
     /// The seat that they want, from 0; by default the first free one. With sharding, they go to a shop that has it.
     pub wants: Option<u32>,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Drawing {
-    /// Only shops and people.
-    #[default]
-    Nothing,
-    /// When each shop showed a sale, on a ruler.
-    Ruler,
-    /// How each setting of the knobs went, side by side.
-    Ways,
-    /// The parts of one request's latency.
-    Parts,
-    /// The latency of each request, on a ruler.
-    Waits,
-    /// Timelines of each machine's uptime and of the shop's availability.
-    Strips,
-    /// A year of availability, as a calendar.
-    Year,
-    /// A month on call, for each beat.
-    Nights,
-    /// A till and its queue, for each setting that was tried.
-    Till,
-    /// A bus that waits until it is full, for each setting that was tried.
-    Bus,
-    /// A healthy shop, and the blocked street in front of it.
-    Street,
-    /// Helpers around tables, who report every present to each other, for each beat.
-    Table,
-    /// A band that starts when every musician has arrived, and its evenings.
-    Band,
-    /// An evening in the hall, with a seat for the reader.
-    Evening,
-    /// The houses that hold the replicas, after a fire, for each setting that was tried.
-    Houses,
-    /// Shops that divide the seats, and people who carry seats between them, for each beat.
-    Moving,
-    /// Each shop's count of guests, and the chairs that the count provides.
-    Slates,
-    /// Two shops with their rows, and the people who want a seat in each row.
-    Lightning,
-    /// The hall, sharded by rows and by columns.
-    Pieces,
-    /// Shops on a map, and the distances that reads and purchases travel.
-    Copy,
-    /// A photo of a shop's window, and how often it was stale, for each setting that was tried.
-    Photo,
-    /// A curtain that hides which shop answers, for each beat.
-    Curtain,
-    /// Four businesses during a partition, and then the outcome of each of the theatre's plans.
-    Promises,
-    /// Machines with their seats, and a person who counts them all.
-    Seats,
-    /// Machines as libraries, and a person who fetches books from them, for each beat.
-    Town,
-}
-
-impl Drawing {
-    /// Whether it shows anonymous clients that send requests by themselves.
-    #[must_use]
-    pub fn is_crowd(self) -> bool {
-        matches!(self, Self::Till | Self::Bus | Self::Table | Self::Band | Self::Seats | Self::Town)
-    }
-
-    /// Whether the result of each beat stays visible, for comparison.
-    #[must_use]
-    pub fn compares_beats(self) -> bool {
-        self.is_crowd()
-            || matches!(self, Self::Nights | Self::Moving | Self::Pieces | Self::Curtain | Self::Promises)
-    }
-
-    /// Whether it fills the picture, instead of appearing below the shops.
-    #[must_use]
-    pub fn is_full_size(self) -> bool {
-        matches!(
-            self,
-            Self::Strips
-                | Self::Year
-                | Self::Street
-                | Self::Houses
-                | Self::Evening
-                | Self::Slates
-                | Self::Lightning
-                | Self::Copy
-                | Self::Photo
-        ) || self.compares_beats()
-    }
-
-    /// Whether it shows the responses to clients that send requests by themselves.
-    #[must_use]
-    pub fn shows_answers(self) -> bool {
-        matches!(self, Self::Photo | Self::Curtain)
-    }
 }
 
 /// A setting that the user can change before a run begins.
@@ -374,10 +270,6 @@ impl Cue {
 }
 
 impl Scene {
-    pub fn has_known_section(&self) -> bool {
-        SECTIONS.contains(&self.section.0.as_str())
-    }
-
     /// Whether a beat between the last bet and this one has revealed its result.
     pub(crate) fn has_revealed_bet(&self, beat: usize) -> bool {
         let since = self.beats[..beat].iter().rev().take_while(|beat| !matches!(beat.cue, Cue::Bet(_)));
@@ -385,7 +277,7 @@ impl Scene {
     }
 
     /// The texts that may contain links to the glossary and elsewhere.
-    pub(crate) fn linked(&self) -> impl Iterator<Item = &String> {
+    pub fn linked(&self) -> impl Iterator<Item = &String> {
         self.why.iter().chain([&self.terms, &self.after])
     }
 

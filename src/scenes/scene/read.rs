@@ -1,19 +1,14 @@
-//! Reads scene files, and packs a folder of them into one text for a page.
-//!
-//! Authors write TOML, but a page loads the packed text ([`pack`], [`unpack`]) and so needs no TOML parser. Packing
-//! validates the scenes, and reports each mistake with its line and field. `docs/author/write-a-scene.md` shows a small
+//! Reads a scene's file, and reports each mistake with its line and field. `docs/author/write-a-scene.md` shows a small
 //! complete scene.
 
 use std::cell::RefCell;
-use std::path::Path;
 use std::rc::Rc;
 
 use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::claims::template;
 use netsplit_scenario::format::fields::{Fields, Reader};
-use netsplit_scenario::format::files::{FileProblem, read_folder, with_file_name};
+use netsplit_scenario::format::read;
 use netsplit_scenario::format::tree::{Table, Tree, Value, field, text_field};
-use netsplit_scenario::format::{plain, read, toml_tree};
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::names::Names;
@@ -24,128 +19,29 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
 
 use crate::cluster::curves;
-use crate::scene::validate;
 use crate::scene::{
-    Act, Answer, Beat, Caption, Cue, Drawing, Goods, Knob, Pace, Person, Place, Scene, Setting, Stage,
+    Act, Answer, Beat, Caption, Cue, Goods, Knob, Pace, Person, Place, Scene, Setting, Stage,
 };
 use crate::texts;
-use crate::theatre::bundle::START_PAGE;
+use crate::theatre::drawing::Drawing;
 use crate::theatre::facts;
 use crate::theatre::recorder::DOORS_OPEN;
 
 /// The most items in any list of a scene.
 const MOST: usize = 50;
-/// The highest number of a scene that the start page includes. The scenes page plays the rest, so that a first visit
-/// stays small.
-const LAST_ON_START_PAGE: u32 = 80;
-/// In the order of [`crate::theatre::recording::LatencyParts::all`].
-const PARTS: [&str; 4] = ["work", "disk", "line", "light"];
-/// Each has one thing to give: a seat of the run.
-const TRADES: [&str; 4] = ["bank", "basket", "theatre", "feed"];
 
-/// Packs a folder of scenes for the page of one stage, as text for [`unpack`]. Scenes of the other stage keep only
-/// what a list shows.
-pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
-    packed(folder, |scene, tree| Some(if scene.stage == stage { tree } else { cover(&tree) }))
-}
-
-/// Packs the scenes that the start page can play. The other scenes keep only their menu entry.
-pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
-    packed(folder, |scene, tree| {
-        if scene.stage != Stage::Theatre {
-            return None;
-        }
-        Some(if scene.order <= LAST_ON_START_PAGE && START_PAGE.plays(scene) {
-            tree
-        } else {
-            named_only(&tree)
-        })
-    })
-}
-
-/// Mistakes that don't keep a folder from being packed: scenes that the list can't put in a section of the book.
-pub fn warnings(folder: &Path) -> Result<Vec<FileProblem>, Vec<FileProblem>> {
-    let warnings = read_folder(folder, "toml", |file, text| {
-        let tree = toml_tree::read(text)?;
-        let problem = validate::section(&scene(file, &tree)?, &tree);
-        Ok(problem.map(|problem| FileProblem { file: file.to_owned(), problem }))
-    })?;
-    Ok(warnings.into_iter().flatten().collect())
-}
-
-/// `keep` selects the part of a scene that the page needs.
-fn packed(folder: &Path, keep: impl Fn(&Scene, Tree) -> Option<Tree>) -> Result<String, Vec<FileProblem>> {
-    let scenes = read_folder(folder, "toml", |file, text| {
-        let tree = toml_tree::read(text)?;
-        let scene = scene(file, &tree)?;
-        validate::scene(&scene, &tree)?;
-        let file = ("file".to_owned(), Value::Text(file.to_owned()).into());
-        Ok(keep(&scene, tree).map(|tree| Value::Table(vec![file, ("scene".to_owned(), tree)]).into()))
-    })?;
-    let scenes = scenes.into_iter().flatten().collect();
-    Ok(plain::write(&vec![("scenes".to_owned(), Value::List(scenes).into())]))
-}
-
-fn only(tree: &Tree, fields: &[&str]) -> Tree {
-    let Value::Table(table) = &tree.value else { return tree.clone() };
-    Value::Table(table.iter().filter(|(name, _)| fields.contains(&name.as_str())).cloned().collect()).into()
-}
-
-/// The fields that a menu shows.
-fn named_only(tree: &Tree) -> Tree {
-    let mut named = only(tree, &["title", "card", "run"]);
-    if let Value::Table(fields) = &mut named.value {
-        fields.iter_mut().filter(|(name, _)| name == "run").for_each(|(_, run)| *run = only(run, &[]));
-    }
-    named
-}
-
-/// The fields that the list of scenes shows: no beats, and only the positions from the run.
-fn cover(tree: &Tree) -> Tree {
-    let mut cover = only(tree, &["stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
-    let Value::Table(fields) = &mut cover.value else { return cover };
-    for (_, run) in fields.iter_mut().filter(|(name, _)| name == "run") {
-        *run = only(run, &["nodes", "clients"]);
-        let Value::Table(lists) = &mut run.value else { continue };
-        for (_, list) in lists {
-            let Value::List(endpoints) = &mut list.value else { continue };
-            endpoints.iter_mut().for_each(|endpoint| *endpoint = only(endpoint, &["name", "x_km", "y_km"]));
-        }
-    }
-    cover
-}
-
-/// Reads what [`pack`] wrote.
-pub fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
-    let tree = with_file_name("scenes", plain::read(text))?;
-    let Value::Table(fields) = tree.value else { return Ok(Vec::new()) };
-    let mut scenes = Vec::new();
-    for (_, list) in fields {
-        let Value::List(list) = list.value else { continue };
-        for tree in list {
-            let file = text_field(&tree, "file").unwrap_or_default().to_owned();
-            let Value::Table(fields) = tree.value else { continue };
-            for (_, tree) in fields.into_iter().filter(|(name, _)| name == "scene") {
-                scenes.push(with_file_name(&file, scene(&file, &tree))?);
-            }
-        }
-    }
-    Ok(scenes)
-}
-
-/// Reads a scene from its file's name and content.
-pub fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
+/// Reads a scene from its file's name and content. `below` can name one of `drawings`.
+pub fn scene(file: &str, tree: &Tree, drawings: &[&'static Drawing]) -> Result<Scene, Vec<Problem>> {
     let reader = Reader::default();
-    let scene = read_scene(file_name(file)?, &reader, tree);
+    let scene = read_scene(id(file).to_owned(), &reader, tree, drawings);
     let problems = reader.problems();
     if problems.is_empty() { Ok(scene) } else { Err(problems) }
 }
 
-/// Such as `20-news.toml`.
-fn file_name(file: &str) -> Result<(u32, String), Vec<Problem>> {
-    let parts = file.strip_suffix(".toml").and_then(|stem| stem.split_once('-'));
-    let parts = parts.and_then(|(order, slug)| Some((order.parse().ok()?, slug.to_owned())));
-    parts.ok_or_else(|| vec![Problem::general(texts::only_expected(texts::FILE_NAME))])
+/// `news`, for both `news.toml` and `20-news.toml`.
+pub(crate) fn id(file: &str) -> &str {
+    let stem = file.trim_end_matches(".toml");
+    stem.split_once('-').filter(|(number, _)| number.parse::<u32>().is_ok()).map_or(stem, |(_, id)| id)
 }
 
 /// The names that a scene's file can use, and every measure so far.
@@ -156,7 +52,7 @@ struct SceneReader {
     measures: RefCell<Vec<Measure>>,
 }
 
-fn read_scene((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Scene {
+fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static Drawing]) -> Scene {
     let mut fields = reader.table("", tree);
     let title = fields.require_text("title", texts::TITLE);
     let run = fields.require("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
@@ -186,36 +82,8 @@ fn read_scene((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Sce
     let far = people.iter().enumerate().filter(|(_, person)| person.position.is_some());
     let far = far.map(|(index, person)| (ClientId(index as u16).into(), person.at.into()));
     let all: Vec<(Endpoint, Endpoint)> = shops.chain(far).collect();
-    let below = choice(
-        &mut fields,
-        "below",
-        &[
-            ("ruler", Drawing::Ruler),
-            ("ways", Drawing::Ways),
-            ("parts", Drawing::Parts),
-            ("waits", Drawing::Waits),
-            ("strips", Drawing::Strips),
-            ("year", Drawing::Year),
-            ("nights", Drawing::Nights),
-            ("till", Drawing::Till),
-            ("bus", Drawing::Bus),
-            ("table", Drawing::Table),
-            ("band", Drawing::Band),
-            ("street", Drawing::Street),
-            ("houses", Drawing::Houses),
-            ("evening", Drawing::Evening),
-            ("moving", Drawing::Moving),
-            ("slates", Drawing::Slates),
-            ("lightning", Drawing::Lightning),
-            ("pieces", Drawing::Pieces),
-            ("copy", Drawing::Copy),
-            ("photo", Drawing::Photo),
-            ("curtain", Drawing::Curtain),
-            ("promises", Drawing::Promises),
-            ("seats", Drawing::Seats),
-            ("town", Drawing::Town),
-        ],
-    );
+    let drawings: Vec<_> = drawings.iter().map(|drawing| (drawing.name, Some(*drawing))).collect();
+    let below = choice(&mut fields, "below", &drawings).unwrap_or(&Drawing::NONE);
     let knobs = names.knobs(&mut fields, below);
     let play = fields.get("play").map(|tree| {
         let mut fields = reader.table("play", tree);
@@ -225,7 +93,6 @@ fn read_scene((order, slug): (u32, String), reader: &Reader, tree: &Tree) -> Sce
     });
     let mut scene = Scene {
         slug,
-        order,
         title,
         cables: if cables.is_empty() { all } else { cables },
         wear: names.wear(&mut fields),
@@ -493,7 +360,7 @@ impl SceneReader {
         }
     }
 
-    fn knobs(&self, fields: &mut Fields<'_>, below: Drawing) -> Vec<Knob> {
+    fn knobs(&self, fields: &mut Fields<'_>, below: &Drawing) -> Vec<Knob> {
         items(fields, "knobs", |fields| Knob {
             at: self.place_of_knob(fields, below),
             options: items(fields, "options", |fields| Setting {
@@ -509,11 +376,10 @@ impl SceneReader {
     }
 
     /// The shop, or the part of an answer, that a knob is at; `None` makes it a button.
-    fn place_of_knob(&self, fields: &mut Fields<'_>, below: Drawing) -> Option<usize> {
-        let names = match below {
-            Drawing::Parts => PARTS.map(str::to_owned).to_vec(),
-            Drawing::Promises => TRADES.map(str::to_owned).to_vec(),
-            _ => self.names.nodes.clone(),
+    fn place_of_knob(&self, fields: &mut Fields<'_>, below: &Drawing) -> Option<usize> {
+        let names = match below.knob_places {
+            [] => self.names.nodes.clone(),
+            places => places.iter().map(|place| (*place).to_owned()).collect(),
         };
         let tree = fields.get("at")?;
         one(fields.reader(), &fields.path("at"), tree, &names)

@@ -4,19 +4,18 @@ use netsplit_scenario::build;
 use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::model::Step;
 use netsplit_scenario::model::limits;
-use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
+use netsplit_scenario::problem::Problem;
 
 use crate::cluster::Guide;
-use crate::scene::{Cue, SECTIONS, Scene, Stage};
+use crate::scene::{Cue, Scene, Stage};
 use crate::texts;
-use crate::theatre::bundle::ALL;
-use crate::theatre::recorder::Recorder;
+use crate::theatre::bundle;
 
 /// Starts every run of a scene, and reports all problems.
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     known_beats(scene)?;
     let began = match scene.stage {
-        Stage::Theatre => Recorder::new(scene, ALL.protocols, [], []).map(|_| ()),
+        Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
         Stage::Cluster => cluster(scene),
     };
     began.map_err(|mut problems| {
@@ -26,19 +25,6 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
         }
         problems
     })
-}
-
-/// Reports a missing or unknown section. A scene without a card, such as the start page, isn't listed and needs none.
-pub(crate) fn section(scene: &Scene, tree: &Tree) -> Option<Problem> {
-    if scene.card.is_empty() || scene.has_known_section() {
-        return None;
-    }
-    let (name, known) = (&scene.section.0, SECTIONS.map(|name| format!("{name:?}")));
-    let known = one_of(known.iter().map(String::as_str));
-    let found = if name.is_empty() { texts::NO_SECTION.to_owned() } else { format!("{name:?}") };
-    let message = texts::listed_under_other(known, found, did_you_mean(name, SECTIONS));
-    let line = tree.line_of("section").filter(|_| !name.is_empty());
-    Some(Problem { line, ..Problem::at("section", message) })
 }
 
 /// Checks that every beat that a measure names exists.

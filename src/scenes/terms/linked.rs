@@ -3,15 +3,16 @@
 
 use super::slug;
 
-/// What the addresses of terms begin with, from any page.
-const INDEX: &str = "theatre.html#/term/";
+/// With any name of a term after it, the glossary's page forwards to that term.
+pub const GLOSSARY: &str = "glossary/#/term/";
 
-/// Where the index explains a word.
+/// Where the glossary explains a word, relative to the site's root.
 pub fn address(word: &str) -> String {
-    format!("{INDEX}{}", slug(word))
+    format!("{GLOSSARY}{}", slug(word))
 }
 
-/// A text in pieces, each with the address that it leads to, if it is a link.
+/// A text in pieces, each with the address that it leads to, if it is a link. An address without a scheme is relative
+/// to the site's root.
 pub fn linked(text: &str) -> Vec<(&str, Option<String>)> {
     let (mut pieces, mut rest) = (Vec::new(), text);
     while let Some((before, (words, after))) =
@@ -19,7 +20,11 @@ pub fn linked(text: &str) -> Vec<(&str, Option<String>)> {
     {
         let named = after.strip_prefix('(').and_then(|after| after.split_once(')'));
         let (to, after) = named.unwrap_or((words, after));
-        let to = if to.contains([':', '#']) { to.to_owned() } else { address(to) };
+        let to = match to {
+            _ if to.starts_with('#') => format!("theatre.html{to}"),
+            _ if to.contains([':', '#']) || to.ends_with('/') => to.to_owned(),
+            _ => address(to),
+        };
         pieces.extend([(before, None), (words, Some(to))]);
         rest = after;
     }
@@ -35,7 +40,7 @@ pub fn plain(text: &str) -> String {
 /// The terms that a text leads to, as they stand in the addresses.
 pub(crate) fn terms_in(text: &str) -> Vec<String> {
     let addresses = linked(text).into_iter().filter_map(|(_, address)| address);
-    addresses.filter_map(|address| address.strip_prefix(INDEX).map(str::to_owned)).collect()
+    addresses.filter_map(|address| address.strip_prefix(GLOSSARY).map(str::to_owned)).collect()
 }
 
 #[cfg(test)]
@@ -51,8 +56,8 @@ mod tests {
         assert_eq!(
             links,
             [
-                ("quorum", "theatre.html#/term/quorum".to_owned()),
-                ("stays up", "theatre.html#/term/availability".to_owned()),
+                ("quorum", "glossary/#/term/quorum".to_owned()),
+                ("stays up", "glossary/#/term/availability".to_owned()),
                 ("read on", "https://example.org/2".to_owned()),
             ]
         );

@@ -17,14 +17,14 @@ use netsplit_scenario::format::tree::{Tree, Value};
 use crate::scene::read::{items, texts as list_of_texts};
 use crate::texts;
 
-pub use linked::{address, linked, plain};
+pub use linked::{GLOSSARY, address, linked, plain};
 pub use pack::pack;
 pub use search::Index;
 
 #[cfg(test)]
 mod tests;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Term {
     /// What its address ends with, such as `vector-clock`: made from its name.
     pub slug: String,
@@ -80,9 +80,14 @@ pub fn called<'a>(terms: &'a [Term], name: &str) -> Option<&'a Term> {
 }
 
 impl See {
-    /// Whether it is a run at its moment.
-    pub fn is_moment(&self) -> bool {
-        self.address.starts_with(pack::RUN)
+    /// The id of its scene, if it is one.
+    pub fn scene(&self) -> Option<&str> {
+        [pack::DRAWN, pack::GUIDED].iter().find_map(|start| self.address.strip_prefix(start))
+    }
+
+    /// The payload of its link, if it is a run at its moment.
+    pub fn run(&self) -> Option<&str> {
+        self.address.strip_prefix(pack::RUN)
     }
 }
 
@@ -136,25 +141,42 @@ fn topic(
 }
 
 /// Such as `r-w-n` for “R + W > N”.
-fn slug(name: &str) -> String {
+pub fn slug(name: &str) -> String {
     let name = name.to_lowercase();
     let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }
 
-/// Puts the places that were found where the file names runs and scenes.
-fn settle(tree: &mut Tree, terms: &[Term]) {
-    let Value::Table(topic) = &mut tree.value else { return };
-    for (_, list) in topic.iter_mut().filter(|(name, _)| name == "terms") {
-        let Value::List(list) = &mut list.value else { continue };
-        for (tree, term) in list.iter_mut().zip(terms) {
-            let Value::Table(fields) = &mut tree.value else { continue };
-            let text = |name: &str, text: &str| (name.to_owned(), Value::Text(text.to_owned()).into());
-            let see = |see: &See| {
-                Tree::from(Value::Table(vec![text("address", &see.address), text("say", &see.say)]))
-            };
-            fields.retain(|(name, _)| name != "see");
-            fields.push(("see".to_owned(), Value::List(term.see.iter().map(see).collect()).into()));
-        }
-    }
+/// The text for [`unpack`].
+pub fn write(terms: &[Term]) -> String {
+    let text = |text: &String| Tree::from(Value::Text(text.clone()));
+    let texts = |texts: &[String]| Tree::from(Value::List(texts.iter().map(text).collect()));
+    let table = |fields: Vec<(&str, Tree)>| {
+        let fields = fields
+            .into_iter()
+            .filter(|(_, tree)| !matches!(&tree.value, Value::List(list) if list.is_empty()));
+        Tree::from(Value::Table(fields.map(|(name, tree)| (name.to_owned(), tree)).collect()))
+    };
+    let question = |one: &Question| table(vec![("ask", text(&one.ask)), ("say", text(&one.say))]);
+    let see = |one: &See| table(vec![("address", text(&one.address)), ("say", text(&one.say))]);
+    let term = |term: &Term| {
+        table(vec![
+            ("name", text(&term.name)),
+            ("says", text(&term.says)),
+            ("also", texts(&term.also)),
+            ("related", texts(&term.related)),
+            ("unlike", text(&term.unlike)),
+            ("typed", texts(&term.typed)),
+            ("questions", Value::List(term.questions.iter().map(question).collect()).into()),
+            ("see", Value::List(term.see.iter().map(see).collect()).into()),
+        ])
+    };
+    let topic = |terms: &[Term]| {
+        table(vec![
+            ("topic", text(&terms[0].topic)),
+            ("terms", Value::List(terms.iter().map(term).collect()).into()),
+        ])
+    };
+    let topics = terms.chunk_by(|a, b| a.topic == b.topic).map(topic).collect();
+    plain::write(&vec![("topics".to_owned(), Value::List(topics).into())])
 }

@@ -6,26 +6,27 @@ use std::path::Path;
 use netsplit_scenario::Session;
 use netsplit_scenario::format::fields::{Fields, Reader};
 use netsplit_scenario::format::files::{FileProblem, read_folder};
-use netsplit_scenario::format::tree::Value;
-use netsplit_scenario::format::{plain, toml_tree};
+use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::problem::{Problem, did_you_mean};
 use netsplit_sim::time::Time;
 
 use super::linked::terms_in;
-use super::{See, Term, called, settle, topic};
+use super::{See, Term, called, topic, write};
 use crate::runs::{Moment, Runs};
-use crate::scene::{Scene, Stage, read};
+use crate::scene::{Scene, Stage, pack};
 use crate::texts;
 
-/// What the addresses of runs begin with.
+/// The beginnings of the addresses in a packed glossary. They predate the site's paths, and the site forwards them.
 pub(super) const RUN: &str = "lab.html#/lab/";
+pub(super) const DRAWN: &str = "#/scene/";
+pub(super) const GUIDED: &str = "lab.html#/chapter/1/";
 
-/// Packs a folder of terms, as text for [`super::unpack`]. The guided runs that they lead to are in `scenes` beside it.
+/// Packs a folder of terms, as text for [`super::unpack`]. The guided runs that they lead to are in `chapters` or `scenes` beside it.
 pub fn pack(folder: &Path) -> Result<String, Vec<FileProblem>> {
     let places = Places::around(folder)?;
     let known: RefCell<Vec<Term>> = RefCell::default();
-    let topics = read_folder(folder, "toml", |_, text| {
-        let mut tree = toml_tree::read(text)?;
+    read_folder(folder, "toml", |_, text| {
+        let tree = toml_tree::read(text)?;
         let reader = Reader::default();
         let terms = topic(&reader, "", &tree, |fields| places.see(fields));
         for (place, term) in terms.iter().enumerate() {
@@ -37,17 +38,13 @@ pub fn pack(folder: &Path) -> Result<String, Vec<FileProblem>> {
             known.push(term.clone());
         }
         let problems = reader.problems();
-        if !problems.is_empty() {
-            return Err(problems);
-        }
-        settle(&mut tree, &terms);
-        Ok(tree)
+        if problems.is_empty() { Ok(()) } else { Err(problems) }
     })?;
-    let problems = dead_links(&known.into_inner(), &places.scenes);
+    let problems = dead_links(&known.borrow(), &places.scenes);
     if !problems.is_empty() {
         return Err(problems);
     }
-    Ok(plain::write(&vec![("topics".to_owned(), Value::List(topics).into())]))
+    Ok(write(&known.into_inner()))
 }
 
 /// Links to terms that nobody explains, in the index itself and in the scenes.
@@ -75,12 +72,15 @@ pub(crate) struct Places {
 impl Places {
     /// The runs that a folder can use, and the scenes next to it.
     pub(crate) fn around(folder: &Path) -> Result<Self, Vec<FileProblem>> {
-        let scenes = folder.with_file_name("scenes");
-        let scene = |file: &str, text: &str| read::scene(file, &toml_tree::read(text)?);
-        Ok(Self {
-            scenes: if scenes.is_dir() { read_folder(&scenes, "toml", scene)? } else { Vec::new() },
-            runs: Runs::for_folder(folder)?,
-        })
+        let mut scenes = Vec::new();
+        for beside in ["chapters", "scenes"]
+            .map(|name| folder.with_file_name(name))
+            .iter()
+            .filter(|beside| beside.is_dir())
+        {
+            scenes.extend(pack::read_with_chapters(beside)?.into_iter().map(|one| one.scene));
+        }
+        Ok(Self { scenes, runs: Runs::for_folder(folder)? })
     }
 
     pub(crate) fn see(&self, fields: &mut Fields<'_>) -> Option<See> {
@@ -92,7 +92,7 @@ impl Places {
             reader.add(tree.line, &path, texts::nothing_is_called(format_args!("{slug:?}"), near));
             return None;
         };
-        let page = if scene.stage == Stage::Theatre { "#/scene/" } else { "lab.html#/chapter/1/" };
+        let page = if scene.stage == Stage::Theatre { DRAWN } else { GUIDED };
         Some(See { address: format!("{page}{slug}"), say: scene.title.clone() })
     }
 

@@ -15,7 +15,7 @@ use super::linked::terms_in;
 use super::pack::{Places, RUN};
 use super::{Index, Term, called, pack, topic, unpack};
 use crate::scene::Stage;
-use crate::scene::read;
+use crate::scene::pack;
 
 /// What students type, and the term that has to be among the first three. Written before the index was.
 const QUERIES: [(&str, &str); 60] = [
@@ -183,7 +183,7 @@ fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
         ("why does two-phase commit block", "two-phase-commit", "Bo waits for k2"),
     ];
     for (question, protocol, told) in answers {
-        let see = index.find(question)[0].see.first().filter(|see| see.is_moment()).expect(question);
+        let see = index.find(question)[0].see.first().filter(|see| see.run().is_some()).expect(question);
         let run = link::decode(&see.address[RUN.len()..]).expect("a link").scenario;
         assert_eq!(run.protocol.name, protocol, "{question}");
         assert!(format!("{} {}", see.say, run.note).contains(told), "{question}: {}", see.say);
@@ -194,7 +194,7 @@ fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
 #[test]
 fn every_scene_and_every_guided_run_leads_to_the_index() {
     for stage in [Stage::Theatre, Stage::Cluster] {
-        let scenes = read::unpack(&read::pack(&folder("scenes"), stage).expect("no mistakes"));
+        let scenes = read::unpack(&pack::pack(&folder("chapters"), stage).expect("no mistakes"));
         let scenes = scenes.expect("what was packed").into_iter();
         let mut counted = 0;
         // The start page has nothing to explain.
@@ -292,7 +292,7 @@ fn every_term_is_complete_and_its_runs_open_at_their_moments() {
     assert!(terms.len() >= 90, "{}", terms.len());
     for term in &terms {
         assert!(!term.questions.is_empty() && !term.typed.is_empty(), "{}", term.name);
-        for see in term.see.iter().filter(|see| see.is_moment()) {
+        for see in term.see.iter().filter(|see| see.run().is_some()) {
             let shared = link::decode(&see.address[RUN.len()..]).expect("a link");
             let caption = shared.scenario.bookmarks.iter().find(|bookmark| bookmark.at == shared.until);
             assert_eq!(caption.map(|bookmark| &bookmark.caption), Some(&see.say), "{}", term.name);
@@ -302,7 +302,7 @@ fn every_term_is_complete_and_its_runs_open_at_their_moments() {
     let shown: BTreeSet<String> = terms
         .iter()
         .flat_map(|term| &term.see)
-        .filter(|see| see.is_moment())
+        .filter(|see| see.run().is_some())
         .map(|see| link::decode(&see.address[RUN.len()..]).expect("a link").scenario.title)
         .collect();
     let files =

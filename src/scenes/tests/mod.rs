@@ -40,7 +40,7 @@ const WORDS: usize = 25;
 const LOOK_S: f64 = 0.1;
 
 fn scenes() -> Vec<Rc<Scene>> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
     let told = |problems: Vec<_>| {
         problems
             .iter()
@@ -389,7 +389,7 @@ fn the_lab_opens_the_very_run() {
 fn every_scene_leads_on() {
     let scenes = scenes();
     let slugs: Vec<&str> = scenes.iter().map(|scene| scene.slug.as_str()).collect();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
     let others = unpack(&pack(&folder, Stage::Cluster).expect("no mistakes")).expect("what was packed");
     for scene in &scenes {
         assert!(!scene.next.is_empty(), "{} has no words that lead on", scene.slug);
@@ -405,7 +405,7 @@ fn every_scene_leads_on() {
 
 #[test]
 fn the_front_door_has_the_first_scenes_and_the_titles_of_the_others() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
     let first = unpack(&pack_first(&folder).expect("no mistakes")).expect("what was packed");
     let played: Vec<&Scene> = first.iter().filter(|scene| !scene.beats.is_empty()).collect();
     assert!(played.len() > 5 && played.len() < first.len());

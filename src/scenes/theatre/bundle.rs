@@ -1,65 +1,47 @@
-//! The protocols and full-size drawings that a page links. The start page links only those of its first scenes, so that
-//! it loads quickly.
+//! The protocols and drawings that are compiled into one WebAssembly module. A scene's page loads only the first bundle that
+//! can play it, so a new chapter adds nothing to the pages of the others.
 
 use netsplit_protocols::{Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, SINGLE_COPY};
+use netsplit_scenario::Problem;
 
-use crate::drawings::chapter1::{
-    band, bus, copy, curtain, evening, houses, lightning, moving, nights, photo, pieces, promises, seats,
-    slates, street, strips, table, till, town, year,
-};
-use crate::scene::{Drawing, Scene};
-use crate::theatre::context::DrawContext;
+use crate::drawings::chapter1;
+use crate::scene::Scene;
+use crate::theatre::drawing::Drawing;
 use crate::theatre::recorder::Recorder;
-use crate::theatre::shape::Shape;
 
 pub struct Bundle {
+    /// The name of its program in `src/scenes-page/Cargo.toml`.
+    pub module: &'static str,
     pub(crate) protocols: &'static [Entry],
-    drawings: &'static [(Drawing, Draw)],
+    pub drawings: &'static [&'static Drawing],
 }
 
-pub(crate) type Draw = fn(&DrawContext<'_>) -> Vec<Shape>;
+pub static START_PAGE: Bundle =
+    Bundle { module: "netsplit-front", protocols: &[Entry { sharded: None, ..QUORUM }], drawings: &[] };
 
-/// The start page's bundle.
-pub static START_PAGE: Bundle = Bundle {
-    protocols: &[Entry { sharded: None, ..QUORUM }],
-    drawings: &[(Drawing::Strips, strips::draw), (Drawing::Year, year::draw)],
-};
-
-/// Everything that scenes may use.
-pub static ALL: Bundle = Bundle {
+pub static CHAPTER_1: Bundle = Bundle {
+    module: "netsplit-chapter1",
     protocols: &[QUORUM, GOSSIP, SINGLE_COPY, PRIMARY_BACKUP],
-    drawings: &[
-        (Drawing::Strips, strips::draw),
-        (Drawing::Year, year::draw),
-        (Drawing::Nights, nights::draw),
-        (Drawing::Till, till::draw),
-        (Drawing::Table, table::draw),
-        (Drawing::Band, band::draw),
-        (Drawing::Bus, bus::draw),
-        (Drawing::Street, street::draw),
-        (Drawing::Houses, houses::draw),
-        (Drawing::Evening, evening::draw),
-        (Drawing::Moving, moving::draw),
-        (Drawing::Slates, slates::draw),
-        (Drawing::Lightning, lightning::draw),
-        (Drawing::Pieces, pieces::draw),
-        (Drawing::Copy, copy::draw),
-        (Drawing::Photo, photo::draw),
-        (Drawing::Curtain, curtain::draw),
-        (Drawing::Promises, promises::draw),
-        (Drawing::Seats, seats::draw),
-        (Drawing::Town, town::draw),
-    ],
+    drawings: chapter1::DRAWINGS,
 };
 
-impl Bundle {
-    /// The function for a full-size drawing; `None` if the scene shows shops.
-    pub(crate) fn drawing(&self, below: Drawing) -> Option<Draw> {
-        self.drawings.iter().find(|(other, _)| *other == below).map(|(_, draw)| *draw)
-    }
+/// The smallest first. Only the command line and the site's generator may use this list, because it links everything.
+static ALL: [&Bundle; 2] = [&START_PAGE, &CHAPTER_1];
 
-    pub(crate) fn plays(&self, scene: &Scene) -> bool {
-        let draws = !scene.below.is_full_size() || self.drawing(scene.below).is_some();
-        draws && Recorder::new(scene, self.protocols, [], []).is_ok()
+pub fn all_drawings() -> Vec<&'static Drawing> {
+    ALL.iter().flat_map(|bundle| bundle.drawings).copied().collect()
+}
+
+/// The first bundle that can play a drawn scene, or the reasons why the last one can't.
+pub fn for_scene(scene: &Scene) -> Result<&'static Bundle, Vec<Problem>> {
+    let mut problems = Vec::new();
+    for bundle in
+        ALL.iter().filter(|bundle| scene.below.draw.is_none() || bundle.drawings.contains(&scene.below))
+    {
+        match Recorder::new(scene, bundle.protocols, [], []) {
+            Ok(_) => return Ok(bundle),
+            Err(found) => problems = found,
+        }
     }
+    Err(problems)
 }

@@ -1,6 +1,7 @@
 //! Computes the positions of shops, people and tickets, for a wide picture of 1280 by 500 or a tall one of 390 by 480.
 
-use crate::scene::{Drawing, Place, Scene};
+use crate::scene::{Place, Scene};
+use crate::theatre::drawing::Room;
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, at};
 
@@ -144,7 +145,7 @@ impl Layout {
 }
 
 fn wide_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
-    let low = scene.below == Drawing::Ways;
+    let low = scene.below.room == Room::Half;
     let (mut shops, person, ticket, next) = match scene.names.nodes.len() {
         // A caller far away.
         _ if scene.is_far() => (
@@ -189,19 +190,19 @@ fn wide_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
         tickets,
         fog: 750.0,
         seat: at(640.0, 342.0, 7.0),
-        below: match scene.below {
-            Drawing::Ways => [24.0, 284.0, 1256.0, 500.0],
-            Drawing::Parts | Drawing::Waits => [60.0, 312.0, 1220.0, 488.0],
+        below: match scene.below.room {
+            Room::Half => [24.0, 284.0, 1256.0, 500.0],
+            Room::Wide => [60.0, 312.0, 1220.0, 488.0],
             _ => [413.0, 438.0, 867.0, 490.0],
         },
     }
 }
 
 fn tall_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
-    let low = scene.below == Drawing::Ways;
+    let low = scene.below.room == Room::Half;
     let (mut shops, person, ticket) = match scene.names.nodes.len() {
         _ if scene.is_far() => {
-            let high = if scene.below == Drawing::Nothing { 190.0 } else { 92.0 };
+            let high = if scene.below.room == Room::None { 190.0 } else { 92.0 };
             (vec![at(300.0, high, 1.05)], at(230.0, 0.0, 1.0), at(230.0, 106.0, 0.9))
         }
         2 if low => {
@@ -247,9 +248,9 @@ fn tall_stage(scene: &Scene, snapshot: &Snapshot) -> StageLayout {
         tickets,
         fog: 176.0,
         seat: at(195.0, 312.0, 4.2),
-        below: match scene.below {
-            Drawing::Ways => [10.0, 270.0, 380.0, 480.0],
-            Drawing::Parts | Drawing::Waits => [20.0, 270.0, 370.0, 470.0],
+        below: match scene.below.room {
+            Room::Half => [10.0, 270.0, 380.0, 480.0],
+            Room::Wide => [20.0, 270.0, 370.0, 470.0],
             _ => [60.0, 428.0, 326.0, 474.0],
         },
     }

@@ -1,9 +1,9 @@
 //! Draws the current moment of a scene, with its full-size drawing or with the standard shops.
 
-use crate::drawings::insets::{parts, ruler, waits, ways};
 use crate::drawings::props::{bet, cable, flight, fog, ground, hall, person, shop, ticket};
-use crate::scene::{Drawing, Place};
+use crate::scene::Place;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::Room;
 use crate::theatre::layout::StageLayout;
 use crate::theatre::player::Player;
 use crate::theatre::recording::{Recording, Snapshot};
@@ -28,7 +28,7 @@ pub fn picture(player: &Player, tall: bool) -> Picture {
     let places = StageLayout::new(scene, snapshot, tall, player.places());
     let gap = if player.is_foggy() { 0.0 } else { places.gap * torn(recording, seconds) };
     let stage = DrawContext { player, scene, recording, snapshot, seconds, layout: places, gap };
-    let shapes = player.bundle.drawing(scene.below).unwrap_or(shops)(&stage);
+    let shapes = scene.below.draw.filter(|_| scene.below.room == Room::Whole).unwrap_or(shops)(&stage);
     Picture { size: stage.layout.size, shapes }
 }
 
@@ -37,16 +37,10 @@ fn shops(stage: &DrawContext<'_>) -> Vec<Shape> {
     let is_hall = stage.player.places().1 == Place::Hall;
     let mut shops = cable::draw(stage);
     shops.extend(shop::draw(stage));
-    if stage.scene.below == Drawing::Ways {
+    if stage.scene.below.has_signs {
         shops.extend(shop::signs(stage));
     }
-    let below = match stage.scene.below {
-        Drawing::Ruler => ruler::draw(stage),
-        Drawing::Ways => ways::draw(stage),
-        Drawing::Parts => parts::draw(stage),
-        Drawing::Waits => waits::draw(stage),
-        _ => Vec::new(),
-    };
+    let below = stage.scene.below.draw.map(|draw| draw(stage)).unwrap_or_default();
     let layer = |shapes| group("", At::default(), shapes);
     let unless_hall =
         |draw: fn(&DrawContext<'_>) -> Vec<Shape>| layer(if is_hall { Vec::new() } else { draw(stage) });

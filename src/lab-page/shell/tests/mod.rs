@@ -287,8 +287,8 @@ fn every_panel_draws_every_run() {
 
 fn chapter(hash: &str) -> Lab {
     let mut lab = page(hash);
-    let folder = format!("{}/../../static/scenes", env!("CARGO_MANIFEST_DIR"));
-    let scenes = netsplit_scenes::scene::read::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
+    let folder = format!("{}/../../static/chapters", env!("CARGO_MANIFEST_DIR"));
+    let scenes = netsplit_scenes::scene::pack::pack(folder.as_ref(), netsplit_scenes::scene::Stage::Cluster);
     lab.apply(|lab| lab.guided.receive_scenes(&mut lab.workspace, scenes.ok().as_deref()));
     lab
 }

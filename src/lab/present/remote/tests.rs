@@ -283,7 +283,7 @@ fn a_run_has_its_own_speed_and_hides_what_was_chosen() {
 fn shelves() -> (String, Vec<Offer>) {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
     let scenes =
-        netsplit_scenes::scene::read::pack(&folder.join("scenes"), Stage::Cluster).expect("they are right");
+        netsplit_scenes::scene::pack::pack(&folder.join("chapters"), Stage::Cluster).expect("they are right");
     let terms = netsplit_scenes::terms::pack(&folder.join("terms")).expect("they are right");
     let offers = offers(&scenes, &terms);
     (scenes, offers)

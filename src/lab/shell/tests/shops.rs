@@ -19,7 +19,7 @@ const SIZES: [Size; 2] = [Size { width: 880.0, height: 560.0 }, Size { width: 39
 
 /// Plays a scene to its end, and leaves it for the lab after every beat.
 fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
-    let mut player = Player::new(Rc::clone(scene), &bundle::ALL);
+    let mut player = Player::new(Rc::clone(scene), &bundle::CHAPTER_1);
     for _ in 0..100 {
         for _ in 0..3_000 {
             if player.tick(0.1).is_none() {
@@ -39,8 +39,9 @@ fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
 
 #[test]
 fn a_scene_keeps_its_shops_and_people_in_the_lab() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/scenes");
-    let scenes = read::unpack(&read::pack(&folder, Stage::Theatre).expect("no mistakes"));
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
+    let scenes =
+        pack::unpack(&pack::pack(&folder, Stage::Theatre).expect("no mistakes"), &bundle::all_drawings());
     let scenes = scenes.expect("what was packed").into_iter().filter(|scene| !scene.beats.is_empty());
     let mut opened = 0;
     for scene in scenes.map(Rc::new) {

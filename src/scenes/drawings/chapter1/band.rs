@@ -10,8 +10,19 @@ use crate::drawings::props::calendar::{self, Row};
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::Recording;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "band",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    styles: &["band"],
+    ..Drawing::NONE
+};
 
 const EVENINGS: usize = 100;
 const CHAIR: &str = "M-20 -34H20V6H-20ZM-24 6H24V14H-24ZM-20 14V40M20 14V40";
@@ -23,7 +34,7 @@ struct Evening {
     slow: Nodes,
 }
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let wide = stage.layout.wide;
     let evenings = evenings(stage.recording, stage.seconds);

@@ -5,8 +5,19 @@ use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::Crowd;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "bus",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    styles: &["bus"],
+    ..Drawing::NONE
+};
 
 /// How many milliseconds of the run are a minute of the scene.
 const MINUTE_MS: f64 = 10.0;
@@ -14,7 +25,7 @@ const MINUTE_MS: f64 = 10.0;
 const BEARD: f64 = 40.0;
 
 /// All of them.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];

@@ -8,8 +8,12 @@ use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::{Purchase, Reply, requests};
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "copy", draw: Some(draw), room: Room::Whole, styles: &["copy"], ..Drawing::NONE };
 
 /// From London to Tokyo, and how far light gets in a millisecond and back.
 const FAR_KM: f64 = 9_560.0;
@@ -25,7 +29,7 @@ struct Trip {
     time: At,
 }
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];

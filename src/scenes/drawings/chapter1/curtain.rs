@@ -11,8 +11,19 @@ use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::scene::Beat;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::{Answer, Recording, Shop, first_regression};
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "curtain",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Answers],
+    styles: &["curtain"],
+    ..Drawing::NONE
+};
 
 /// How long the curtain takes to open, in seconds.
 const OPENS_S: f64 = 0.7;
@@ -34,7 +45,7 @@ struct Evening {
     bar: [f64; 3],
 }
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let player = stage.player;
     let mut films: Vec<(&Recording, f64)> =
         player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();

@@ -10,8 +10,12 @@ use crate::drawings::props::shop::shop;
 use crate::drawings::props::ticket::{TICKET, ticket};
 use crate::scene::Place;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "evening", draw: Some(draw), room: Room::Whole, styles: &["evening"], ..Drawing::NONE };
 
 const VELVET: &str = "M-46 62V-2Q-46 -16 -32 -16H32Q46 -16 46 -2V62Z";
 const SEAM: &str = "M-36 62V2Q-36 -6 -28 -6H28Q36 -6 36 2V62";
@@ -26,7 +30,7 @@ const RESTING: &str = "M-26 40L-32 -22V-66a8 8 0 0 1 16 0V-80a8 8 0 0 1 16 0V-76
 const FINGERS: &str = "M-16 -66V-36M0 -74V-36M16 -64V-36";
 const KNEES: &str = "M520 520L532 452Q536 424 566 424H598Q626 426 628 454L632 520ZM648 520L652 454Q654 426 682 424H714Q744 424 748 452L760 520Z";
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let ground = ((left + right) / 2.0, (top + bottom) / 2.0);
     let size = (right - left, bottom - top);

@@ -8,8 +8,12 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::{Shop, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "houses", draw: Some(draw), room: Room::Whole, styles: &["houses"], ..Drawing::NONE };
 
 const HOUSES: [&str; 3] = [texts::LONDON, texts::CAIRO, texts::TOKYO];
 /// How far the cities are from the first, in km, and how near to one a machine has to be.
@@ -21,7 +25,7 @@ const FLAME: &str = "M0 0C-26 -2 -30 -30 -14 -46C-12 -34 -4 -36 -6 -50C-8 -66 4 
 const CORE: &str = "M2 0C-10 0 -14 -14 -4 -24C-2 -16 4 -20 6 -32C16 -22 18 0 2 0Z";
 
 /// Draws the attempts side by side.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut snapshots: Vec<&Snapshot> = stage.player.attempts().iter().map(|way| way.end()).collect();
     if stage.player.is_trying() || snapshots.is_empty() {
         snapshots.push(stage.snapshot);

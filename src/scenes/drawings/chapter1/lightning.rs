@@ -8,8 +8,17 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{ground, window};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "lightning",
+    draw: Some(draw),
+    room: Room::Whole,
+    styles: &["lightning"],
+    ..Drawing::NONE
+};
 
 /// Seats in a row.
 const ROW: usize = 4;
@@ -39,7 +48,7 @@ impl Layout {
     }
 }
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let layout = if stage.layout.wide {
         Layout { corner: (64.0, 18.0), width: 430.0, gap: 292.0, front: 60.0, row: 128.0, size: 1.3 }
     } else {

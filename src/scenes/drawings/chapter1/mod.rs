@@ -20,3 +20,33 @@ pub(crate) mod table;
 pub(crate) mod till;
 pub(crate) mod town;
 pub(crate) mod year;
+
+use crate::drawings::insets::{parts, ruler, waits, ways};
+use crate::theatre::drawing::Drawing;
+
+pub(crate) static DRAWINGS: &[&Drawing] = &[
+    &band::DRAWING,
+    &bus::DRAWING,
+    &copy::DRAWING,
+    &curtain::DRAWING,
+    &evening::DRAWING,
+    &houses::DRAWING,
+    &lightning::DRAWING,
+    &moving::DRAWING,
+    &nights::DRAWING,
+    &parts::DRAWING,
+    &photo::DRAWING,
+    &pieces::DRAWING,
+    &promises::DRAWING,
+    &ruler::DRAWING,
+    &seats::DRAWING,
+    &slates::DRAWING,
+    &street::DRAWING,
+    &strips::DRAWING,
+    &table::DRAWING,
+    &till::DRAWING,
+    &town::DRAWING,
+    &waits::DRAWING,
+    &ways::DRAWING,
+    &year::DRAWING,
+];

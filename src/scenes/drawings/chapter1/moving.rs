@@ -8,9 +8,19 @@ use crate::drawings::props::person::Mood;
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{bystander, shop, window};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::facts::moved;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "moving",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    styles: &["moving"],
+    ..Drawing::NONE
+};
 
 /// How many seats lie beside each other in a window, and how far apart.
 const ACROSS: usize = 2;
@@ -36,7 +46,7 @@ struct Journey {
 }
 
 /// The last two days, side by side.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, f64)> =
         stage.player.attempts().iter().map(|way| (&*way.recording, way.recording.ends)).collect();
     if stage.player.is_trying() || films.is_empty() || stage.scene.is_play {

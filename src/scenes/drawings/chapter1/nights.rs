@@ -10,13 +10,23 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::plate;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::recording::{NIGHTS, Recording, bad_nights};
 use crate::theatre::shape::{At, Shape, at, group, path, rect};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "nights",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    styles: &["nights"],
+    ..Drawing::NONE
+};
 
 const MOON: &str = "M3 -9.5A10 10 0 1 0 3 9.5A10.6 10.6 0 0 1 3 -9.5Z";
 const PHONE: &str = "M-5 -9H5V9H-5ZM-9 -6Q-12 0 -9 6M9 -6Q12 0 9 6";
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let wide = stage.layout.wide;
     let mut shapes =

@@ -9,9 +9,19 @@ use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::shop;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Room};
 use crate::theatre::recorder::DOORS_OPEN;
 use crate::theatre::recording::{Recording, Reply};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "photo",
+    draw: Some(draw),
+    room: Room::Whole,
+    facts: &[Facts::Answers],
+    styles: &["photo"],
+    ..Drawing::NONE
+};
 
 /// As long as an hour takes in the run.
 const HOUR_NS: f64 = 6e9;
@@ -21,7 +31,7 @@ const WALK_S: f64 = 0.8;
 const LOOKS: usize = 60;
 const CURL: &str = "M60 64V40Q57 58 34 64Z";
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let middle = ((left + right) / 2.0, (top + bottom) / 2.0);
     let mut shapes = vec![rect("ground", middle, (right - left, bottom - top), 8.0)];

@@ -9,8 +9,18 @@ use crate::drawings::props::seat::{self, seat};
 use crate::drawings::props::shop::COLOURS;
 use crate::drawings::props::{bystander, cable};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "pieces",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    styles: &["pieces"],
+    ..Drawing::NONE
+};
 
 /// Seats in a row.
 const ROW: usize = 4;
@@ -19,7 +29,7 @@ const SIZE: (f64, f64) = (606.0, 492.0);
 /// A person who waits this many times as long as the first one served is annoyed.
 const LATE: u64 = 5;
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, &Snapshot)> =
         stage.player.attempts().iter().map(|way| (&*way.recording, way.end())).collect();
     if stage.player.is_trying() {

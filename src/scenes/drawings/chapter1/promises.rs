@@ -10,7 +10,18 @@ use crate::drawings::props::seat::{seat, sitting};
 use crate::drawings::props::{bystander, cable, shop};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "promises",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    knob_places: &["bank", "basket", "theatre", "feed"],
+    styles: &["houses", "promises"],
+    ..Drawing::NONE
+};
 
 const NAMES: [&str; 4] = [texts::BANK, texts::BASKET, texts::THEATRE, texts::FEED];
 /// A shop's width and height, and how much of its top is awning.
@@ -26,7 +37,7 @@ enum State {
     Closed,
 }
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return plans::draw(stage);
     }

@@ -7,8 +7,18 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{counted, seat};
 use crate::drawings::props::{bystander, clock};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::{Recording, Reply, Shop};
 use crate::theatre::shape::{At, Shape, at, circle, grid, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "seats",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    ..Drawing::NONE
+};
 
 const ADA: ClientId = ClientId(0);
 const BO: ClientId = ClientId(1);
@@ -19,7 +29,7 @@ const STEP: (f64, f64) = (24.0, 22.0);
 const BUBBLE: &str =
     "M-34 -20H34Q42 -20 42 -12V10Q42 18 34 18H8L-4 30L-6 18H-34Q-42 18 -42 10V-12Q-42 -20 -34 -20Z";
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let wide = stage.layout.wide;
     // The last result stays visible until there is a new one.

@@ -10,15 +10,25 @@ use crate::drawings::props::person::Mood;
 use crate::drawings::props::{bystander, cable, ground, seat};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Room};
 use crate::theatre::recorder::DOORS_OPEN;
 use crate::theatre::recording::Shop;
 use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "slates",
+    draw: Some(draw),
+    room: Room::Whole,
+    facts: &[Facts::Counts],
+    styles: &["slates"],
+    ..Drawing::NONE
+};
 
 /// When the first guests come after the doors open, and how long a minute takes in the run.
 const FIRST_MS: f64 = 100.0;
 const MINUTE_MS: f64 = 20.0;
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let snapshot = stage.snapshot;
     let is_cut = snapshot.cut.contains(&true);
     let marks = |shop: &Shop, who: ClientId| shop.slate.iter().filter(|counted| **counted == who).count();

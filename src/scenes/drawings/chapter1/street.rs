@@ -9,13 +9,23 @@ use crate::drawings::props::shop::plate;
 use crate::drawings::props::{bystander, machine};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::shape::{At, Shape, Touch, at, ease, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "street",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Attempts,
+    styles: &["street"],
+    ..Drawing::NONE
+};
 
 /// How long stepping back takes, in seconds.
 const STEP_S: f64 = 0.8;
 
 /// The shop, and the street if somebody looks; after an evening, how it went for the machines and for the people.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     if stage.player.is_trying() || !stage.player.attempts().is_empty() {
         return strips::draw(stage);
     }

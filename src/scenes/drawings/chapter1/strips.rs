@@ -7,10 +7,13 @@ use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::shop::{front, plate};
 use crate::drawings::texts;
-use crate::scene::Drawing;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::recording::{Recording, Snapshot, gaps, share};
 use crate::theatre::shape::{Shape, at, circle, rect, text};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "strips", draw: Some(draw), room: Room::Whole, keeps: Keeps::Attempts, ..Drawing::NONE };
 
 /// How many rules fit.
 const ROWS: usize = 3;
@@ -94,7 +97,7 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mood = if is_open { Mood::Glad } else { Mood::Sad };
     shapes.push(figure(stage, ClientId(0), ada, mood, true));
     // A shop that nobody can reach is open all the same.
-    if stage.scene.below != Drawing::Street {
+    if stage.scene.below == &DRAWING {
         shapes.push(plate(sign, if is_open { texts::SIGN_OPEN } else { texts::SIGN_CLOSED }, is_open));
     }
     shapes

@@ -4,15 +4,26 @@
 use crate::drawings::props::bystander;
 use crate::drawings::props::person::Mood;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "table",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    styles: &["table"],
+    ..Drawing::NONE
+};
 
 /// The width and height of a picture in its own lengths, and how many presents lie beside each other.
 const SIZE: (f64, f64) = (300.0, 480.0);
 const ACROSS: usize = 18;
 
 /// Each number of helpers that was tried, side by side.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let ways = stage.player.attempts().iter().map(|way| (&way.recording.snapshots[0], way.end()));
     let mut shown: Vec<(&Snapshot, &Snapshot)> = ways.collect();

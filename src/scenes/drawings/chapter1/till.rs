@@ -6,9 +6,20 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::{bystander, clock};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::facts;
 use crate::theatre::recording::{Recording, Snapshot};
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "till",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    styles: &["till"],
+    ..Drawing::NONE
+};
 
 /// The most rows that find room.
 const ROWS: usize = 4;
@@ -16,7 +27,7 @@ const ROWS: usize = 4;
 const MOST: usize = 60;
 
 /// All tills.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];

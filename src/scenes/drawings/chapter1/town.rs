@@ -7,8 +7,19 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::{Call, Recording, Shop};
 use crate::theatre::shape::{At, Shape, at, grid, group, path, rect};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "town",
+    draw: Some(draw),
+    room: Room::Whole,
+    keeps: Keeps::Beats,
+    facts: &[Facts::Crowd],
+    styles: &["town"],
+    ..Drawing::NONE
+};
 
 const ADA: ClientId = ClientId(0);
 /// How many milliseconds of the run are an hour of the scene.
@@ -18,7 +29,7 @@ const STEP: (f64, f64) = (15.0, 38.0);
 const ROOF: f64 = 18.0;
 const STREET: f64 = 16.0;
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut films: Vec<(&Recording, f64)> =
         stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
     if stage.player.is_trying() || films.is_empty() {

@@ -9,8 +9,12 @@ use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::gaps;
 use crate::theatre::shape::{Shape, at, rect, text};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "year", draw: Some(draw), room: Room::Whole, styles: &["year"], ..Drawing::NONE };
 
 const MONTHS: [(&str, u32); 12] = [
     ("Jan", 31),
@@ -29,7 +33,7 @@ const MONTHS: [(&str, u32); 12] = [
 /// How many days may be lost: about a hundredth of a year.
 const BUDGET: u32 = 4;
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];

@@ -4,8 +4,19 @@ use crate::dialogue::Press;
 use crate::drawings::props::clock;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::LatencyParts;
 use crate::theatre::shape::{At, Shape, Touch, at, circle, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "parts",
+    draw: Some(draw),
+    room: Room::Wide,
+    // In the order of `LatencyParts::all`.
+    knob_places: &["work", "disk", "line", "light"],
+    styles: &["parts"],
+    ..Drawing::NONE
+};
 
 const NAMES: [&str; 4] = [texts::MACHINE, texts::DISK, texts::LINE, texts::DISTANCE];
 
@@ -20,7 +31,7 @@ const SIGNS: [&str; 4] = [
 /// An answer that is shorter than this looks short.
 const SHORT_MS: f64 = 150.0;
 
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let Some(parts) = stage.snapshot.parts else { return Vec::new() };
     let [left, top, right, bottom] = stage.layout.below;
     let row = (bottom - top) / 4.0;

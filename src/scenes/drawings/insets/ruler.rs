@@ -4,9 +4,13 @@ use netsplit_sim::ids::{ClientId, NodeId};
 
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::facts::Fact;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{Shape, at, circle, group, path, text};
+
+pub(crate) static DRAWING: Drawing =
+    Drawing { name: "ruler", draw: Some(draw), room: Room::Narrow, styles: &["ruler"], ..Drawing::NONE };
 
 /// From one mark to the next.
 const MARK_MS: f64 = 4.0;
@@ -15,7 +19,7 @@ const MARK_MS: f64 = 4.0;
 const ROOM: f64 = 96.0;
 
 /// Empty until there is something on it.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let last = &stage.recording.snapshots[stage.recording.snapshots.len() - 1];
     let buyer = last.people.iter().position(|person| matches!(person.told, Reply::Yours(_)));
     let Some(buyer) = buyer.map(|index| ClientId(index as u16)) else { return Vec::new() };

@@ -8,7 +8,17 @@ use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Facts, Room};
 use crate::theatre::shape::{Shape, at, group, path, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "waits",
+    draw: Some(draw),
+    room: Room::Wide,
+    facts: &[Facts::EveryResponse],
+    styles: &["waits"],
+    ..Drawing::NONE
+};
 
 /// The length of the ruler.
 const WHOLE_S: f64 = 6.0;
@@ -16,7 +26,7 @@ const COLUMNS: f64 = 30.0;
 const LETTER: &str = "M-14 -9H14V9H-14ZM-14 -9L0 2L14 -9";
 
 /// Empty until somebody was answered.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, _, right, bottom] = stage.layout.below;
     let y = bottom - 34.0;
     let place = |seconds: f64| left + (right - left) * (seconds / WHOLE_S).min(1.0);

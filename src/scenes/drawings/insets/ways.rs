@@ -7,15 +7,25 @@ use crate::drawings::props::seat::{promised_twice, seat};
 use crate::drawings::props::shop::plate;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::player::Attempt;
 use crate::theatre::recording::Reply;
 use crate::theatre::shape::{At, Shape, at, group, rect, text};
+
+pub(crate) static DRAWING: Drawing = Drawing {
+    name: "ways",
+    draw: Some(draw),
+    room: Room::Half,
+    styles: &["ways"],
+    has_signs: true,
+    ..Drawing::NONE
+};
 
 /// Width and height of a card.
 const CARD: (f64, f64) = (220.0, 188.0);
 
 /// A card for each setting that was tried, and a pale one for each that is left.
-pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let settings = stage.player.all_settings().enumerate();
     let cards = settings.filter_map(|(number, set)| {
         let way = stage.player.attempts().iter().find(|way| way.set == set);

@@ -1,7 +1,7 @@
 //! Draws fog over everything that a remote client can't see.
 
-use crate::scene::Drawing;
 use crate::theatre::context::DrawContext;
+use crate::theatre::drawing::Room;
 use crate::theatre::shape::{At, Shape, group, path, text};
 
 /// Waves of its edge, and banks behind each other.
@@ -27,9 +27,9 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     };
     let mut shapes: Vec<Shape> = (0..BANKS).map(bank).collect();
     // Below what the fog hides, so that no word lies on another.
-    let high = match (stage.layout.wide, stage.scene.below) {
+    let high = match (stage.layout.wide, stage.scene.below.room) {
         (true, _) => 210.0,
-        (_, Drawing::Nothing) => 360.0,
+        (_, Room::None) => 360.0,
         _ => 150.0,
     };
     shapes.push(text("", ((left + right) / 2.0, top + high), "?"));

@@ -12,16 +12,13 @@ use netsplit_sim::action::Action;
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
-use crate::scene::{Act, Beat, Cue, Drawing, Scene, Setting};
+use crate::scene::{Act, Beat, Cue, Scene, Setting};
 use crate::texts;
 use crate::theatre::bundle::Bundle;
+use crate::theatre::drawing::{Facts, Keeps};
 use crate::theatre::recorder::Recorder;
 use crate::theatre::recording::{Call, Recording, Reply, Snapshot};
 
-/// Seconds to read a word.
-const WORD_S: f64 = 0.32;
-/// Extra seconds for looking at the picture.
-const LOOK_S: f64 = 0.9;
 /// Seconds until the background starts over.
 const IDLE_S: f64 = 2.2;
 /// Seconds that people take to walk.
@@ -29,7 +26,7 @@ const WALK_S: f64 = 0.8;
 
 pub struct Player {
     scene: Rc<Scene>,
-    pub(crate) bundle: &'static Bundle,
+    bundle: &'static Bundle,
     recorder: Recorder,
     beat: usize,
     /// Whether that beat still waits for its cue.
@@ -118,8 +115,7 @@ impl Player {
     /// Whether this beat's result stays, to be compared with others.
     fn is_kept(&self) -> bool {
         let beat = self.beat();
-        let keeps = matches!(self.scene.below, Drawing::Strips | Drawing::Street)
-            || self.scene.below.compares_beats();
+        let keeps = self.scene.below.keeps != Keeps::Nothing;
         beat.cue.compares_attempts() || keeps && beat.act.lasts > Span::ZERO
     }
 
@@ -147,8 +143,8 @@ impl Player {
         !self.waits && self.seconds >= self.recording.ends
     }
 
-    /// A press that isn't possible now does nothing.
-    pub fn press(&mut self, press: Press) {
+    /// Returns false, and does nothing, if the press isn't possible now.
+    pub fn press(&mut self, press: Press) -> bool {
         match press {
             Press::Go if self.waits => self.play(),
             Press::Go if self.has_ended() && self.beat + 1 < self.scene.beats.len() => {
@@ -161,7 +157,11 @@ impl Player {
                 self.prepare(self.beat);
                 self.play();
             }
-            Press::Try(option) if self.beat().cue == Cue::Try && (self.waits || self.has_ended()) => {
+            Press::Try(option)
+                if self.beat().cue == Cue::Try
+                    && (self.waits || self.has_ended())
+                    && option < self.settings_to_try() =>
+            {
                 self.set = vec![option];
                 self.prepare(self.beat);
                 self.play();
@@ -179,7 +179,7 @@ impl Player {
             }
             Press::Knob(knob) if self.can_turn() => {
                 let options = self.scene.knobs.get(knob).map_or(1, |knob| knob.options.len());
-                let Some(set) = self.set.get_mut(knob) else { return };
+                let Some(set) = self.set.get_mut(knob) else { return false };
                 if let Cue::Spend(_) = self.scene.beats[self.beat].cue {
                     self.bounced = (*set + 1 >= options).then_some(knob);
                     self.bounces += u32::from(self.bounced.is_some());
@@ -198,12 +198,13 @@ impl Player {
                 let least =
                     knobs.filter(|(_, (knob, _))| knob.options.len() > 1).min_by_key(|(_, (_, set))| **set);
                 if let Some((knob, _)) = least {
-                    self.press(Press::Knob(knob));
+                    return self.press(Press::Knob(knob));
                 }
             }
             Press::Again if self.has_ended() => self.seconds = 0.0,
-            _ => {}
+            _ => return false,
         }
+        true
     }
 
     /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
@@ -230,22 +231,11 @@ impl Player {
             let last = *acts == self.beat().meanwhile.len();
             return Some(self.recording.ends + if last { IDLE_S } else { 0.0 });
         }
-        // The result of a bet stays until the user continues.
-        let next =
-            self.scene.beats.get(self.beat + 1).filter(|_| !self.waits && !self.beat().reveals_bet())?;
-        (next.cue == Cue::Last || !next.ask.is_empty()).then(|| self.read_by())
+        self.dialogue().continues_by_itself().then_some(self.recording.ends)
     }
 
-    /// When the beat has ended and its last sentence can have been read.
-    fn read_by(&self) -> f64 {
-        let words = self.sentence().split_whitespace().count() as f64;
-        let reading = LOOK_S + words * WORD_S;
-        match self.beat().say.as_slice() {
-            [] => self.recording.ends,
-            // It has been there since the beat began.
-            [only] if !only.is_result() => reading.max(self.recording.ends + LOOK_S),
-            _ => self.recording.ends + reading,
-        }
+    fn settings_to_try(&self) -> usize {
+        self.scene.knobs.first().map_or(0, |knob| knob.options.len())
     }
 
     /// Every combination of settings.
@@ -270,6 +260,17 @@ impl Player {
     pub fn skip(&mut self) {
         self.still = true;
         self.seconds = self.seconds.max(self.recording.ends);
+    }
+
+    /// Jumps to the next moment at which the scene waits for the reader.
+    pub(crate) fn settle(&mut self) {
+        while self.idle.is_none() {
+            self.seconds = self.seconds.max(self.recording.ends).max(WALK_S);
+            if self.continues_at().is_none() {
+                break;
+            }
+            self.prepare(self.beat + 1);
+        }
     }
 
     /// Goes on to a beat; without a cue it begins at once.
@@ -360,7 +361,7 @@ impl Player {
             act.seat = self.picked();
         }
         act.later = self.settings_now().map(|setting| setting.later).fold(act.later, Span::max);
-        if scene.below == Drawing::Waits {
+        if scene.below.needs(Facts::EveryResponse) {
             let waits = self
                 .run(beat, Some(&no_timeout(&scene)))
                 .and_then(|mut recorder| recorder.record(&act).map_err(|problem| vec![problem]));
@@ -369,7 +370,7 @@ impl Player {
         self.show(&act);
         if self.is_kept() {
             // Without knobs, each beat counts as its own attempt.
-            let is_beat = scene.below.compares_beats() && !beat.cue.compares_attempts();
+            let is_beat = scene.below.keeps == Keeps::Beats && !beat.cue.compares_attempts();
             let set = if is_beat { vec![self.beat] } else { self.set.clone() };
             self.ways.retain(|way| way.set != set);
             self.ways.push(Attempt { set, recording: Rc::new(self.recording.clone()) });

@@ -19,7 +19,8 @@ use netsplit_sim::setup::{self, Position};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 
-use crate::scene::{self, Act, Drawing, Pace, Scene};
+use crate::scene::{self, Act, Pace, Scene};
+use crate::theatre::drawing::Facts;
 use crate::theatre::facts;
 use crate::theatre::recording::{Call, LatencyParts, Recording, Reply, Snapshot};
 
@@ -148,13 +149,13 @@ impl Recorder {
             asks: scene.asks,
             cables: scene.cables.clone(),
             wants: scene.people.iter().map(|person| person.wants).collect(),
-            counts: scene.below == Drawing::Slates,
+            counts: scene.below.needs(Facts::Counts),
             crowd: None,
-            tells: scene.below.shows_answers(),
+            tells: scene.below.needs(Facts::Answers),
             photo: Vec::new(),
             wanted: None,
         };
-        if scene.below.is_crowd() {
+        if scene.below.needs(Facts::Crowd) {
             let Scenario { clients, nodes, .. } = recorder.play.scenario();
             let together = clients.iter().map(|client| client.batch).max().unwrap_or(1);
             recorder.crowd = Some(crowd::Counter::new(together.into(), nodes));

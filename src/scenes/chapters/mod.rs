@@ -1,0 +1,129 @@
+//! The book's chapters. A chapter is a numbered folder in `static/chapters`, with a `chapter.toml` and its scenes.
+//! `docs/author/add-a-chapter.md` describes it.
+
+mod read;
+mod texts;
+
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
+
+use crate::scene::pack::SceneFile;
+use crate::terms::slug;
+
+pub use read::{headings_in_book, unknown_section};
+
+#[derive(Debug)]
+pub struct Book {
+    /// The scene on the start page.
+    pub start: Rc<SceneFile>,
+    pub chapters: Vec<Chapter>,
+    /// Every scene, including the first one.
+    pub scenes: Vec<Rc<SceneFile>>,
+}
+
+#[derive(Debug)]
+pub struct Chapter {
+    pub number: u32,
+    pub title: String,
+    /// A few of its terms.
+    pub topics: String,
+    /// One sentence.
+    pub summary: String,
+    /// The URL of the chapter in the book.
+    pub book: String,
+    /// The scene whose cover stands for the chapter; may be empty.
+    pub cover: String,
+    pub is_in_preparation: bool,
+    /// The scenes for a reader with little time.
+    pub short_path: Vec<String>,
+    /// The ids of the lesson plans that cover it.
+    pub lessons: Vec<String>,
+    pub sections: Vec<Section>,
+}
+
+#[derive(Debug, Default)]
+pub struct Section {
+    pub name: String,
+    /// The value of `section` with which a scene that no chapter lists joins this one; may be empty.
+    pub heading_in_book: String,
+    /// The URL of the section in the book; may be empty.
+    pub book: String,
+    /// May have links to the glossary.
+    pub introduction: String,
+    pub cards: Vec<Card>,
+}
+
+/// One idea: a scene, and perhaps a second one that goes deeper.
+#[derive(Debug)]
+pub struct Card {
+    /// The idea's usual name.
+    pub term: String,
+    /// The last part of its path.
+    pub address: String,
+    pub main: Rc<SceneFile>,
+    pub deeper: Option<Rc<SceneFile>>,
+    /// The ids of retired scenes whose addresses lead here.
+    pub replaces: Vec<String>,
+}
+
+/// A card with its place in the book.
+#[derive(Clone, Copy, Debug)]
+pub struct Placed<'a> {
+    pub chapter: &'a Chapter,
+    pub section: &'a Section,
+    pub card: &'a Card,
+    /// Within the chapter, from 1.
+    pub number: usize,
+}
+
+impl Book {
+    pub fn cards(&self) -> impl Iterator<Item = Placed<'_>> {
+        self.chapters.iter().flat_map(Chapter::cards)
+    }
+
+    /// The path of the page that plays a scene, relative to the site's root.
+    pub fn path_of_scene(&self, id: &str) -> Option<String> {
+        let deeper =
+            || self.cards().find(|one| one.card.deeper.as_ref().is_some_and(|part| part.scene.slug == id));
+        let start = || (id == self.start.scene.slug).then(String::new);
+        self.card(id).map(|one| one.path()).or_else(|| Some(deeper()?.path() + "#deeper")).or_else(start)
+    }
+
+    /// The card whose main part is this scene, or replaces it.
+    pub fn card(&self, id: &str) -> Option<Placed<'_>> {
+        let replaced = || self.cards().find(|one| one.card.replaces.iter().any(|old| old == id));
+        self.cards().find(|one| one.id() == id).or_else(replaced)
+    }
+}
+
+impl Chapter {
+    pub fn path(&self) -> String {
+        format!("book/{}/", self.number)
+    }
+
+    pub fn cards(&self) -> impl Iterator<Item = Placed<'_>> {
+        let cards =
+            self.sections.iter().flat_map(|section| section.cards.iter().map(move |card| (section, card)));
+        cards.zip(1..).map(|((section, card), number)| Placed { chapter: self, section, card, number })
+    }
+}
+
+impl Section {
+    /// Its id on the chapter's page.
+    pub fn anchor(&self) -> String {
+        slug(&self.name)
+    }
+}
+
+impl<'a> Placed<'a> {
+    pub fn path(&self) -> String {
+        format!("{}{}/", self.chapter.path(), self.card.address)
+    }
+
+    /// The id of its main part.
+    pub fn id(&self) -> &'a str {
+        &self.card.main.scene.slug
+    }
+}

@@ -1,0 +1,200 @@
+//! Reads the chapters and their scenes, and gives each scene a card.
+
+use std::cell::RefCell;
+use std::path::Path;
+use std::rc::Rc;
+
+use netsplit_scenario::format::fields::{Fields, Reader};
+use netsplit_scenario::format::files::{FileProblem, with_file_name};
+use netsplit_scenario::format::toml_tree;
+use netsplit_scenario::format::tree::{Value, field, text_field};
+use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
+use netsplit_sim::sorting::InOrder;
+
+use super::{Book, Card, Chapter, Section, texts};
+use crate::scene::Stage;
+use crate::scene::pack::{CHAPTER_FILE, SceneFile, chapter_folders, read_scenes};
+use crate::scene::read::{items, texts as list_of_texts};
+use crate::terms::slug;
+
+type Problems = Vec<FileProblem>;
+
+fn problem(file: impl ToString, message: impl Into<String>) -> Problems {
+    vec![FileProblem { file: file.to_string(), problem: Problem::general(message.into()) }]
+}
+
+impl Book {
+    /// Reads `chapters` and `scenes` in a folder such as `static`. A scene that no `chapter.toml` lists gets a card at the
+    /// end of the section that it names. Those in `scenes` belong to the first chapter.
+    pub fn read(content: &Path) -> Result<Self, Problems> {
+        let (folder, own) = (content.join("chapters"), content.join("scenes"));
+        let mut numbered = Vec::new();
+        for chapter in chapter_folders(&folder) {
+            let number = chapter.file_name().and_then(|name| name.to_str()?.parse::<u32>().ok());
+            let number = number.ok_or_else(|| problem(chapter.display(), texts::NUMBERED_FOLDER))?;
+            numbered.push((number, shared(&chapter)?, chapter.join(CHAPTER_FILE)));
+        }
+        numbered.put_in_order_by_key(|(number, ..)| *number);
+        let (_, first, _) =
+            numbered.first_mut().ok_or_else(|| problem(folder.display(), texts::NO_CHAPTER))?;
+        if own.is_dir() {
+            first.extend(shared(&own)?);
+        }
+        let is_start = |one: &Rc<SceneFile>| one.scene.slug == "start" && one.scene.stage == Stage::Theatre;
+        let start = shared(&folder)?
+            .into_iter()
+            .find(is_start)
+            .ok_or_else(|| problem(folder.display(), texts::NO_START))?;
+        let mut scenes: Vec<Rc<SceneFile>> = Vec::new();
+        for one in [&start].into_iter().chain(numbered.iter().flat_map(|(_, scenes, _)| scenes)) {
+            if scenes.iter().any(|other| other.scene.slug == one.scene.slug) {
+                return Err(problem(&one.file, texts::id_is_taken(&one.scene.slug)));
+            } else if slug(&one.scene.slug).is_empty() {
+                return Err(problem(&one.file, texts::NO_ADDRESS));
+            } else if one.scene.beats.is_empty() {
+                return Err(problem(&one.file, texts::NO_BEATS));
+            }
+            scenes.push(Rc::clone(one));
+        }
+        let mut book = Self { start, chapters: Vec::new(), scenes };
+        for (number, _, file) in &numbered {
+            book.chapters
+                .push(with_file_name(&file.display().to_string(), chapter(*number, file, &book.scenes))?);
+        }
+        for (place, (_, scenes, _)) in numbered.iter().enumerate() {
+            scenes.iter().for_each(|one| book.list(place, one));
+        }
+        Ok(book)
+    }
+
+    /// Gives a scene a card, unless it is part of one.
+    fn list(&mut self, chapter: usize, one: &Rc<SceneFile>) {
+        let scene = &one.scene;
+        let is_part = |card: &Card| {
+            [Some(&card.main), card.deeper.as_ref()].iter().flatten().any(|part| Rc::ptr_eq(part, one))
+        };
+        if self.cards().any(|placed| is_part(placed.card)) {
+            return;
+        }
+        let deeper = self
+            .scenes
+            .iter()
+            .find(|other| other.scene.slug == scene.cluster && other.scene.stage == Stage::Cluster)
+            .cloned();
+        let chapter = &mut self.chapters[chapter];
+        // A scene of one's own may be named after a term that already has a card.
+        let mut address = slug(&scene.slug);
+        while chapter.cards().any(|other| other.card.address == address) {
+            address.push_str("-2");
+        }
+        let named = |section: &Section| {
+            !scene.section.0.is_empty()
+                && [&section.heading_in_book, &section.name].contains(&&scene.section.0)
+        };
+        let sections = &mut chapter.sections;
+        let other = || sections.iter().position(|section| section.name == texts::OTHER);
+        let place = sections.iter().position(named).or_else(other).unwrap_or_else(|| {
+            sections.push(Section { name: texts::OTHER.to_owned(), ..Section::default() });
+            sections.len() - 1
+        });
+        sections[place].cards.push(Card {
+            term: scene.title.clone(),
+            address,
+            main: Rc::clone(one),
+            deeper,
+            replaces: Vec::new(),
+        });
+    }
+}
+
+fn shared(folder: &Path) -> Result<Vec<Rc<SceneFile>>, Problems> {
+    Ok(read_scenes(folder)?.into_iter().map(Rc::new).collect())
+}
+
+fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter, Vec<Problem>> {
+    let text = std::fs::read_to_string(file).map_err(|error| vec![Problem::general(error.to_string())])?;
+    let (tree, reader) = (toml_tree::read(&text)?, Reader::default());
+    let mut fields = reader.table("", &tree);
+    let addresses = RefCell::default();
+    let chapter = Chapter {
+        number,
+        title: fields.require_text("title", texts::TITLE),
+        topics: fields.text("topics"),
+        summary: fields.text("summary"),
+        book: fields.text("book"),
+        cover: scene(&mut fields, "cover", scenes).map(|one| one.scene.slug.clone()).unwrap_or_default(),
+        is_in_preparation: fields.boolean("in_preparation").unwrap_or_default(),
+        short_path: list_of_texts(&mut fields, "short_path"),
+        lessons: list_of_texts(&mut fields, "lessons"),
+        sections: items(&mut fields, "sections", |fields| Section {
+            name: fields.require_text("name", texts::SECTION_NAME),
+            heading_in_book: fields.text("heading_in_book"),
+            book: fields.text("book"),
+            introduction: fields.text("introduction"),
+            cards: items(fields, "cards", |fields| card(fields, scenes, &addresses))
+                .into_iter()
+                .flatten()
+                .collect(),
+        }),
+    };
+    fields.finish();
+    for id in chapter.short_path.iter().filter(|id| chapter.cards().all(|one| one.id() != **id)) {
+        reader.add(tree.line_of("short_path"), "short_path", texts::not_a_card(id));
+    }
+    let problems = reader.problems();
+    if problems.is_empty() { Ok(chapter) } else { Err(problems) }
+}
+
+fn card(fields: &mut Fields<'_>, scenes: &[Rc<SceneFile>], addresses: &RefCell<Vec<String>>) -> Option<Card> {
+    let term = fields.require_text("term", texts::TERM);
+    let address = slug(&Some(fields.text("address")).filter(|own| !own.is_empty()).unwrap_or(term.clone()));
+    let (deeper, replaces) = (scene(fields, "deeper", scenes), list_of_texts(fields, "replaces"));
+    let line = fields.require("scene", texts::SCENE)?.line;
+    let main = scene(fields, "scene", scenes)?;
+    let report = |field, message: String| fields.reader().add(line, &fields.path(field), message);
+    if address.is_empty() {
+        report("term", texts::NO_ADDRESS.to_owned());
+    } else if addresses.borrow().contains(&address) {
+        report("term", texts::address_is_taken(&address));
+    }
+    if deeper.as_ref().is_some_and(|deeper| deeper.scene.stage != Stage::Cluster) {
+        report("deeper", texts::DEEPER_IS_DRAWN.to_owned());
+    }
+    addresses.borrow_mut().push(address.clone());
+    Some(Card { term, address, main, deeper, replaces })
+}
+
+/// The scene that a field names, if the field is there.
+fn scene(fields: &mut Fields<'_>, name: &'static str, scenes: &[Rc<SceneFile>]) -> Option<Rc<SceneFile>> {
+    let (tree, path) = (fields.get(name)?, fields.path(name));
+    let id = fields.reader().text(&path, tree)?;
+    let found = scenes.iter().find(|one| one.scene.slug == id).cloned();
+    if found.is_none() {
+        let near = did_you_mean(&id, scenes.iter().map(|one| one.scene.slug.as_str()));
+        fields.reader().add(tree.line, &path, texts::no_such_scene(&id, near));
+    }
+    found
+}
+
+/// The values of `heading_in_book` in the text of a `chapter.toml`.
+pub fn headings_in_book(chapter: &str) -> Vec<String> {
+    let tree = toml_tree::read(chapter).ok();
+    let Some(Value::List(sections)) = tree.as_ref().and_then(|tree| field(tree, "sections")) else {
+        return Vec::new();
+    };
+    sections.iter().filter_map(|section| text_field(section, "heading_in_book")).map(str::to_owned).collect()
+}
+
+/// Warns that a scene will be listed under “Other”. A scene without a takeaway, such as the start page's, needs no section.
+pub fn unknown_section(one: &SceneFile, headings: &[String]) -> Option<FileProblem> {
+    let name = &one.scene.section.0;
+    if one.scene.card.is_empty() || headings.contains(name) {
+        return None;
+    }
+    let quoted: Vec<String> = headings.iter().map(|heading| format!("{heading:?}")).collect();
+    let found = if name.is_empty() { texts::NO_SECTION.to_owned() } else { format!("{name:?}") };
+    let near = did_you_mean(name, headings.iter().map(String::as_str));
+    let message = texts::listed_under_other(one_of(quoted.iter().map(String::as_str)), found, near);
+    let line = one.tree.line_of("section").filter(|_| !name.is_empty());
+    Some(FileProblem { file: one.file.clone(), problem: Problem { line, ..Problem::at("section", message) } })
+}

@@ -1,0 +1,23 @@
+//! The errors in a chapter's files, and the heading for scenes without a section.
+
+use netsplit_texts::texts;
+
+texts! {
+    OTHER = "Other";
+    TITLE = "the chapter’s title";
+    SECTION_NAME = "the section’s heading";
+    TERM = "the usual name of the scene’s idea, such as \"Latency\"";
+    SCENE = "the name of a scene’s file, without .toml";
+    NUMBERED_FOLDER = "expected a folder whose name is the chapter’s number";
+    NO_CHAPTER = "expected at least one numbered folder with a chapter.toml";
+    NO_START = "expected start.toml, the drawn scene on the start page";
+    NO_ADDRESS = "expected a name with at least one letter from a to z, or a digit";
+    NO_BEATS = "expected at least one of [[beats]]";
+    DEEPER_IS_DRAWN = "expected a scene with stage = \"cluster\"";
+    NO_SECTION = "no section";
+    no_such_scene(id, near) = "no scene is called “{id}”{near}";
+    id_is_taken(id) = "another scene is already called “{id}”; rename one of the files";
+    address_is_taken(address) = "another card of this chapter already has the address “{address}”";
+    not_a_card(id) = "“{id}” isn’t the main part of a card in this chapter";
+    listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known}, but found {found}{near}";
+}

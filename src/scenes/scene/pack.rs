@@ -1,0 +1,137 @@
+//! Reads folders of scene files, and packs scenes into texts for the pages.
+//!
+//! Authors write TOML, but a page loads a packed text ([`unpack`]), so it needs no TOML parser and never validates a scene.
+
+use std::path::{Path, PathBuf};
+
+use netsplit_scenario::format::files::{FileProblem, read_folder, with_file_name};
+use netsplit_scenario::format::tree::{Tree, Value, text_field};
+use netsplit_scenario::format::{plain, toml_tree};
+use netsplit_sim::sorting::InOrder;
+
+use crate::scene::{Scene, Stage, read, validate};
+use crate::theatre::bundle::{self, START_PAGE};
+use crate::theatre::drawing::Drawing;
+
+/// The file that makes a folder a chapter. It isn't a scene.
+pub const CHAPTER_FILE: &str = "chapter.toml";
+
+/// A scene with its source.
+#[derive(Clone, Debug)]
+pub struct SceneFile {
+    pub file: String,
+    pub tree: Tree,
+    pub scene: Scene,
+}
+
+/// Reads and validates the scenes that are directly in a folder.
+pub fn read_scenes(folder: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
+    let drawings = bundle::all_drawings();
+    let files = read_folder(folder, "toml", |file, text| {
+        if file == CHAPTER_FILE {
+            return Ok(None);
+        }
+        let tree = toml_tree::read(text)?;
+        let scene = read::scene(file, &tree, &drawings)?;
+        validate::scene(&scene, &tree)?;
+        Ok(Some(SceneFile { file: file.to_owned(), tree, scene }))
+    })?;
+    Ok(files.into_iter().flatten().collect())
+}
+
+/// The subfolders that are chapters, by name.
+pub(crate) fn chapter_folders(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut folders: Vec<_> =
+        entries.map(|entry| entry.path()).filter(|path| path.join(CHAPTER_FILE).is_file()).collect();
+    folders.put_in_order();
+    folders
+}
+
+/// The scenes in a folder, and then those of the chapters in it.
+pub fn read_with_chapters(folder: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
+    let mut files = read_scenes(folder)?;
+    for chapter in chapter_folders(folder) {
+        files.extend(read_scenes(&chapter)?);
+    }
+    Ok(files)
+}
+
+/// Packs a folder for the page of one stage.
+pub fn pack(folder: &Path, stage: Stage) -> Result<String, Vec<FileProblem>> {
+    Ok(for_stage(&read_with_chapters(folder)?, stage))
+}
+
+/// Scenes of the other stage keep only what a list shows.
+pub fn for_stage<'a>(files: impl IntoIterator<Item = &'a SceneFile>, stage: Stage) -> String {
+    write(
+        files
+            .into_iter()
+            .map(|one| (one, if one.scene.stage == stage { one.tree.clone() } else { cover(&one.tree) })),
+    )
+}
+
+/// Packs the drawn scenes that the start page's module can play, and the titles of the others.
+pub fn pack_first(folder: &Path) -> Result<String, Vec<FileProblem>> {
+    let files = read_with_chapters(folder)?;
+    let is_first = |scene| bundle::for_scene(scene).is_ok_and(|bundle| bundle.module == START_PAGE.module);
+    let drawn = files.iter().filter(|one| one.scene.stage == Stage::Theatre);
+    Ok(write(
+        drawn.map(|one| (one, if is_first(&one.scene) { one.tree.clone() } else { named_only(&one.tree) })),
+    ))
+}
+
+fn write<'a>(scenes: impl Iterator<Item = (&'a SceneFile, Tree)>) -> String {
+    let entry = |(one, tree): (&SceneFile, Tree)| {
+        let file = ("file".to_owned(), Value::Text(one.file.clone()).into());
+        Value::Table(vec![file, ("scene".to_owned(), tree)]).into()
+    };
+    plain::write(&vec![("scenes".to_owned(), Value::List(scenes.map(entry).collect()).into())])
+}
+
+fn only(tree: &Tree, fields: &[&str]) -> Tree {
+    let Value::Table(table) = &tree.value else { return tree.clone() };
+    Value::Table(table.iter().filter(|(name, _)| fields.contains(&name.as_str())).cloned().collect()).into()
+}
+
+/// The fields that a menu shows.
+fn named_only(tree: &Tree) -> Tree {
+    let mut named = only(tree, &["title", "card", "run"]);
+    if let Value::Table(fields) = &mut named.value {
+        fields.iter_mut().filter(|(name, _)| name == "run").for_each(|(_, run)| *run = only(run, &[]));
+    }
+    named
+}
+
+/// The fields that the list of scenes shows: no beats, and only the positions from the run.
+fn cover(tree: &Tree) -> Tree {
+    let mut cover = only(tree, &["stage", "title", "card", "terms", "section", "link", "run", "cluster"]);
+    let Value::Table(fields) = &mut cover.value else { return cover };
+    for (_, run) in fields.iter_mut().filter(|(name, _)| name == "run") {
+        *run = only(run, &["nodes", "clients"]);
+        let Value::Table(lists) = &mut run.value else { continue };
+        for (_, list) in lists {
+            let Value::List(endpoints) = &mut list.value else { continue };
+            endpoints.iter_mut().for_each(|endpoint| *endpoint = only(endpoint, &["name", "x_km", "y_km"]));
+        }
+    }
+    cover
+}
+
+/// Reads a packed text. Its scenes can use these drawings.
+pub fn unpack(text: &str, drawings: &[&'static Drawing]) -> Result<Vec<Scene>, Vec<FileProblem>> {
+    let tree = with_file_name("scenes", plain::read(text))?;
+    let Value::Table(fields) = tree.value else { return Ok(Vec::new()) };
+    let mut scenes = Vec::new();
+    for (_, list) in fields {
+        let Value::List(list) = list.value else { continue };
+        for tree in list {
+            let file = text_field(&tree, "file").unwrap_or_default().to_owned();
+            let Value::Table(fields) = tree.value else { continue };
+            for (_, tree) in fields.into_iter().filter(|(name, _)| name == "scene") {
+                scenes.push(with_file_name(&file, read::scene(&file, &tree, drawings))?);
+            }
+        }
+    }
+    Ok(scenes)
+}

@@ -1,0 +1,109 @@
+//! Reads everything that the pages show: the chapters, the glossary, the lesson plans and the lab's examples.
+
+use std::path::{Path, PathBuf};
+
+use netsplit_scenario::format::files::FileProblem;
+use netsplit_scenario::format::toml_tree;
+use netsplit_scenario::format::tree::{Value, field, text_field};
+use netsplit_scenes::chapters::{Book, Chapter};
+use netsplit_scenes::course::{self, Lesson};
+use netsplit_scenes::runs::Runs;
+use netsplit_scenes::terms::{self, See, Term};
+
+pub(crate) struct Content {
+    pub(crate) folder: PathBuf,
+    pub(crate) book: Book,
+    pub(crate) terms: Vec<Term>,
+    pub(crate) lessons: Vec<Lesson>,
+    pub(crate) examples: Vec<Example>,
+}
+
+pub(crate) struct Example {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) note: String,
+}
+
+impl Content {
+    /// `terms` is the packed glossary. Packing it takes seconds, so the Makefile does that only after a change.
+    pub(crate) fn read(folder: &Path, terms: &str) -> Result<Self, String> {
+        let content = Self {
+            folder: folder.to_owned(),
+            book: Book::read(folder).map_err(lines)?,
+            terms: terms::unpack(terms).map_err(lines)?,
+            lessons: course::read(&folder.join("course")).map_err(lines)?,
+            examples: examples(folder)?,
+        };
+        content.book.chapters.iter().try_for_each(|chapter| content.check_links(chapter))?;
+        Ok(content)
+    }
+
+    fn check_links(&self, chapter: &Chapter) -> Result<(), String> {
+        let file = format!("chapters/{}/chapter.toml", chapter.number);
+        if let Some(id) =
+            chapter.lessons.iter().find(|id| self.lessons.iter().all(|lesson| lesson.id != **id))
+        {
+            return Err(format!("{file}: lessons: no lesson plan is called “{id}”"));
+        }
+        let mut links = chapter.sections.iter().flat_map(|section| terms::linked(&section.introduction));
+        match links.find(|(_, address)| {
+            address.as_ref().is_some_and(|address| self.resolve(address).starts_with(terms::GLOSSARY))
+        }) {
+            Some((words, _)) => Err(format!("{file}: introduction: the glossary has no term for [{words}]")),
+            None => Ok(()),
+        }
+    }
+
+    /// Replaces a link to any name of a term with the path of the term's page.
+    pub(crate) fn resolve(&self, address: &str) -> String {
+        let term = address.strip_prefix(terms::GLOSSARY).and_then(|name| terms::called(&self.terms, name));
+        term.map_or_else(|| address.to_owned(), term_path)
+    }
+
+    /// The path of a scene or a run that a term or a lesson refers to.
+    pub(crate) fn path_of(&self, see: &See) -> String {
+        let run = || see.run().map(|link| format!("lab/#/lab/{link}"));
+        see.scene().and_then(|id| self.book.path_of_scene(id)).or_else(run).unwrap_or_default()
+    }
+
+    pub(crate) fn lessons_of<'a>(&'a self, chapter: &'a Chapter) -> impl Iterator<Item = &'a Lesson> {
+        self.lessons.iter().filter(|lesson| chapter.lessons.contains(&lesson.id))
+    }
+}
+
+impl Example {
+    pub(crate) fn path(&self) -> String {
+        format!("lab/#/example/{}", self.id)
+    }
+}
+
+pub(crate) fn term_path(term: &Term) -> String {
+    format!("glossary/{}/", term.slug)
+}
+
+pub(crate) fn lesson_path(lesson: &Lesson) -> String {
+    format!("teach/{}/", lesson.id)
+}
+
+pub(crate) fn read_file(path: &Path) -> Result<String, String> {
+    std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+}
+
+fn lines(problems: Vec<FileProblem>) -> String {
+    problems.into_iter().map(|problem| format!("{problem}\n")).collect()
+}
+
+/// The lab's build checks this list, so only the ids are read here.
+fn examples(folder: &Path) -> Result<Vec<Example>, String> {
+    let file = folder.join("examples.toml");
+    let tree = toml_tree::read(&read_file(&file)?).map_err(|problems| {
+        problems.iter().map(|problem| format!("{}: {problem}\n", file.display())).collect::<String>()
+    })?;
+    let runs = Runs::for_folder(&file).map_err(lines)?;
+    let Some(Value::List(list)) = field(&tree, "examples") else { return Ok(Vec::new()) };
+    let example = |id: &str| {
+        let run = runs.find(id).map_err(|problems| format!("{}: {}", file.display(), problems.join("\n")))?;
+        Ok(Example { id: id.to_owned(), title: run.title, note: run.note })
+    };
+    list.iter().filter_map(|entry| text_field(entry, "run")).map(example).collect()
+}

@@ -1,0 +1,81 @@
+//! `netsplit-site CONTENT TERMS OUT [ADDRESS]` writes the site's pages, and the files that they load, into the folder `OUT`.
+//!
+//! `CONTENT` is the `static` folder, and `TERMS` is the output of `netsplit terms`. With the site's public `ADDRESS`, the pages
+//! also get canonical addresses, link previews and a sitemap. `docs/develop/site.md` lists what is written.
+
+mod content;
+mod covers;
+mod document;
+mod pages;
+mod search;
+mod sitemap;
+mod widgets;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::ExitCode;
+
+use netsplit_scenes::scene::{Stage, pack};
+
+use crate::content::Content;
+
+/// The text of each file, by its path in the site.
+type Files = BTreeMap<String, String>;
+
+/// The folders that hold nothing but generated files. They are replaced, so that a deleted scene leaves nothing behind.
+const FOLDERS: [&str; 5] = ["book", "covers", "glossary", "scenes", "teach"];
+
+fn main() -> ExitCode {
+    match run(&std::env::args().skip(1).collect::<Vec<_>>()) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(problems) => {
+            eprintln!("{}", problems.trim_end());
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run(arguments: &[String]) -> Result<(), String> {
+    let ([content, terms, out] | [content, terms, out, _]) = arguments else {
+        return Err("expected CONTENT TERMS OUT [ADDRESS]".to_owned());
+    };
+    let address = arguments.get(3).map(|address| sitemap::public_address(address)).transpose()?;
+    let content = Content::read(content.as_ref(), &content::read_file(terms.as_ref())?)?;
+    write(&files(&content, address.as_deref())?, out.as_ref())
+}
+
+fn files(content: &Content, address: Option<&str>) -> Result<Files, String> {
+    let pages = pages::all(content);
+    let mut files: Files = pages.iter().map(|page| (page.file(), document::render(page, address))).collect();
+    for one in &content.book.scenes {
+        files.insert(covers::path(&one.scene.slug), covers::draw(content, &one.scene)?);
+        if one.scene.stage == Stage::Theatre {
+            files.insert(pages::scene::file(&one.scene), pack::for_stage([&**one], Stage::Theatre));
+        }
+    }
+    files.insert(
+        "lessons.txt".to_owned(),
+        pack::for_stage(content.book.scenes.iter().map(|one| &**one), Stage::Cluster),
+    );
+    files.insert("search.txt".to_owned(), search::index(content));
+    files.extend(address.into_iter().flat_map(|address| sitemap::files(&pages, address)));
+    Ok(files)
+}
+
+fn write(files: &Files, out: &Path) -> Result<(), String> {
+    let failed = |path: &Path, error: std::io::Error| format!("{}: {error}", path.display());
+    for folder in FOLDERS.map(|folder| out.join(folder)).iter().filter(|folder| folder.is_dir()) {
+        std::fs::remove_dir_all(folder).map_err(|error| failed(folder, error))?;
+    }
+    for (file, text) in files {
+        let path = out.join(file);
+        let folder = path.parent().unwrap_or(out);
+        std::fs::create_dir_all(folder)
+            .and_then(|()| std::fs::write(&path, text))
+            .map_err(|error| failed(&path, error))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,126 @@
+//! A chapter's page: its short path, and its sections with a card for each scene.
+
+use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use yew::prelude::*;
+
+use super::contents::start_link;
+use crate::content::{Content, lesson_path};
+use crate::document::Page;
+use crate::widgets::header::{Area, footer};
+use crate::widgets::{Links, chapter_cover, count, external, ids, tally};
+
+pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
+    let name = format!("Chapter {}", chapter.number);
+    let description = [&chapter.summary, &chapter.topics].map(String::as_str).join(" ");
+    let page = Page::new(chapter.path(), format!("{name}: {}", chapter.title), description.trim());
+    let links = Links::new(content, &page);
+    let start = chapter.cards().next().map(|first| start_link(&links, first));
+    let entry = |section: &Section| {
+        html! { <li><a href={format!("#{}", section.anchor())}>{ section.name.clone() }{ tally(cards_of(chapter, section)) }</a></li> }
+    };
+    let lessons = content
+        .lessons_of(chapter)
+        .map(|lesson| (lesson_path(lesson), format!("{}: {}", lesson.title, lesson.summary)));
+    let next = content.book.chapters.iter().find(|other| other.number > chapter.number);
+    let body = html! {
+        <>
+            <div class="column with-sidebar">
+                <nav class="sidebar" aria-label="This chapter">
+                    <a class="up" href={links.to("book/")}>{ "← All chapters" }</a>
+                    <b>{ name.clone() }</b>
+                    <ol>{ for chapter.sections.iter().map(entry) }</ol>
+                </nav>
+                <main>
+                    <p class="eyebrow"><a href={links.to("book/")}>{ "Chapters" }</a>{ format!(" › {name}") }</p>
+                    <h1>{ chapter.title.clone() }</h1>
+                    <p class="intro">{ chapter.summary.clone() }{ " " }{ external(&chapter.book, "Read this chapter of the book") }</p>
+                    if chapter.is_in_preparation {
+                        <section class="panel-box" data-in-preparation="">
+                            <h2>{ "In preparation" }</h2>
+                            <p>
+                                { if start.is_some() { "Most of this chapter’s scenes aren’t built yet." } else { "This chapter’s scenes aren’t built yet." } }
+                                if !chapter.lessons.is_empty() { { " Until they are, you can step through its topics in these lessons." } }
+                            </p>
+                            { links.list(lessons) }
+                        </section>
+                    } else if let Some(start) = start {
+                        <p class="resume">{ start }{ tally(chapter.cards()) }</p>
+                    }
+                    { short_path(&links, chapter) }
+                    { for chapter.sections.iter().map(|one| section(&links, chapter, one)) }
+                    <p class="page-tools" data-if-script="" hidden=true>
+                        <button data-copy="link">{ "Copy link" }</button>
+                        if !chapter.sections.is_empty() { <button data-control="print">{ "Print the takeaways" }</button> }
+                    </p>
+                    if let Some(next) = next {
+                        <a class="onward" href={links.to(&next.path())}>
+                            { links.cover(chapter_cover(content, next)) }
+                            <span><small>{ "Next chapter" }</small><b>{ next.title.clone() }</b>{ next.topics.clone() }</span>
+                        </a>
+                    }
+                </main>
+            </div>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Chapters), cover: Some(chapter_cover(content, chapter).to_owned()), body, ..page }
+}
+
+pub(super) fn cards_of<'a>(chapter: &'a Chapter, section: &'a Section) -> impl Iterator<Item = Placed<'a>> {
+    chapter.cards().filter(move |one| std::ptr::eq(one.section, section))
+}
+
+pub(super) fn on_short_path(chapter: &Chapter) -> impl Iterator<Item = Placed<'_>> {
+    chapter.short_path.iter().filter_map(|id| chapter.cards().find(|one| one.id() == id))
+}
+
+fn short_path(links: &Links<'_>, chapter: &Chapter) -> Html {
+    let Some(first) = on_short_path(chapter).next() else { return Html::default() };
+    let stop = |one: Placed<'_>| {
+        html! { <li><a href={links.to(&one.path())} data-done={ids(&one)}><i>{ one.number }</i>{ one.card.term.clone() }</a></li> }
+    };
+    html! {
+        <section class="short-path" data-short-path="">
+            <div>
+                <h2>{ "The short path" }</h2>
+                <a href={links.to(&first.path())} data-first-unfinished="">{ format!("Play {} →", count(chapter.short_path.len(), "key scene")) }</a>
+            </div>
+            <ol>{ for on_short_path(chapter).map(stop) }</ol>
+        </section>
+    }
+}
+
+fn section(links: &Links<'_>, chapter: &Chapter, section: &Section) -> Html {
+    let label = if section.heading_in_book.is_empty() {
+        "In the book".to_owned()
+    } else {
+        format!("In the book: {}", section.heading_in_book)
+    };
+    html! {
+        <section class="part" id={section.anchor()}>
+            <div class="part-heading"><h2>{ section.name.clone() }</h2>{ external(&section.book, &label) }</div>
+            <p>{ links.text(&section.introduction) }</p>
+            <ol class="scene-cards">{ for cards_of(chapter, section).map(|one| card(links, one)) }</ol>
+        </section>
+    }
+}
+
+fn card(links: &Links<'_>, one: Placed<'_>) -> Html {
+    let scene = &one.card.main.scene;
+    html! {
+        <li><a href={links.to(&one.path())} data-card={ids(&one)} data-term={one.card.term.clone()}>
+            { links.cover(one.id()) }
+            <div>
+                <h3>{ format!("{}. {}", one.number, one.card.term) }</h3>
+                if scene.title != one.card.term { <p>{ scene.title.clone() }</p> }
+                <p class="learned">{ scene.card.clone() }</p>
+                <p class="note">
+                    { count(scene.beats.len(), "step") }
+                    if one.chapter.short_path.contains(&scene.slug) { { " · " }<em>{ "Short path" }</em> }
+                    if one.card.deeper.is_some() { { " · Has a “Go deeper” part" } }
+                </p>
+            </div>
+            <span class="tick"><span>{ "Done" }</span></span>
+        </a></li>
+    }
+}

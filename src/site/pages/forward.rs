@@ -1,0 +1,51 @@
+//! The pages at the site's earlier addresses. `static/scripts/site/forward.js` follows the link that matches the fragment.
+
+use netsplit_scenes::scene::Stage;
+use yew::prelude::*;
+
+use crate::content::Content;
+use crate::document::Page;
+use crate::widgets::Links;
+
+pub(super) fn pages(content: &Content) -> [Page; 3] {
+    let book = &content.book;
+    let mut scenes = vec![(format!("#/scene/{}", book.start.scene.slug), String::new())];
+    let mut guided = Vec::new();
+    for one in book.cards() {
+        // The last id is for presentations, which name a pasted address by it.
+        let ids = [one.id().to_owned(), format!("book-{}-{}", one.chapter.number, one.card.address)];
+        scenes.extend(ids.iter().chain(&one.card.replaces).map(|id| (format!("#/scene/{id}"), one.path())));
+    }
+    for scene in book.scenes.iter().map(|one| &one.scene).filter(|scene| scene.stage == Stage::Cluster) {
+        guided.extend(
+            book.path_of_scene(&scene.slug).map(|path| (format!("#/chapter/1/{}", scene.slug), path)),
+        );
+    }
+    scenes.extend(guided.clone());
+    [
+        page(content, "theatre.html", "The scenes have moved", "", &scenes),
+        page(content, "lab.html", "The lab has moved", "lab/", &guided),
+        page(content, "course.html", "The lesson plans have moved", "teach/", &[]),
+    ]
+}
+
+fn page(
+    content: &Content,
+    file: &str,
+    title: &'static str,
+    home: &str,
+    fragments: &[(String, String)],
+) -> Page {
+    let page = Page::new(file, title, "This address forwards to the page’s new one.");
+    let links = Links::new(content, &page);
+    let link =
+        |(old, path): &(String, String)| html! { <a href={links.to(path)} data-old={old.clone()}></a> };
+    let body = html! {
+        <main class="column narrow prose" data-forwards="">
+            <h1>{ title }</h1>
+            <p><a href={links.to(home)} data-home="">{ "Go to the new address" }</a></p>
+            <div hidden=true>{ for fragments.iter().map(link) }</div>
+        </main>
+    };
+    Page { body, ..page }
+}

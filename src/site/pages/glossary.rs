@@ -1,0 +1,131 @@
+//! The glossary's list of terms, and a page for each term.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenes::chapters::Placed;
+use netsplit_scenes::terms::{GLOSSARY, See, Term, called, linked, slug};
+use yew::prelude::*;
+
+use crate::content::{Content, lesson_path, term_path};
+use crate::document::Page;
+use crate::widgets::header::{Area, footer};
+use crate::widgets::{Links, capitalised};
+
+pub(super) fn index(content: &Content) -> Page {
+    let description = format!(
+        "{} terms of distributed systems, each with a short definition and a simulation that shows it.",
+        content.terms.len()
+    );
+    let page = Page::new("glossary/", "Glossary of distributed systems", description.clone());
+    let links = Links::new(content, &page);
+    let topics = || content.terms.chunk_by(|a, b| a.topic == b.topic);
+    let entry = |term: &Term| {
+        html! {
+            <li>
+                <a href={links.to(&term_path(term))} data-names={names(content, term)}>{ capitalised(&term.name) }</a>
+                { " " }<span>{ term.says.clone() }</span>
+            </li>
+        }
+    };
+    let topic = |terms: &[Term]| {
+        html! { <section class="part" id={slug(&terms[0].topic)}><h2>{ terms[0].topic.clone() }</h2><ul class="term-list">{ for terms.iter().map(entry) }</ul></section> }
+    };
+    let body = html! {
+        <>
+            <div class="column with-sidebar">
+                <nav class="sidebar" aria-label="Topics">
+                    <b>{ "Glossary" }</b>
+                    <ol>{ for topics().map(|terms| html! { <li><a href={format!("#{}", slug(&terms[0].topic))}>{ terms[0].topic.clone() }</a></li> }) }</ol>
+                </nav>
+                <main>
+                    <h1>{ "Glossary" }</h1>
+                    <p class="intro">{ description }{ " The search also understands questions." }</p>
+                    { for topics().map(topic) }
+                </main>
+            </div>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Glossary), body, ..page }
+}
+
+/// The names that lead to a term in `glossary/#/term/NAME`, without a plural's `s`.
+fn names(content: &Content, term: &Term) -> String {
+    let all = [&term.name].into_iter().chain(&term.also).chain(&term.typed).chain(&term.related);
+    let own = all.filter(|name| called(&content.terms, name).is_some_and(|found| found.slug == term.slug));
+    let slugs: BTreeSet<String> = own.map(|name| slug(name).trim_end_matches('s').to_owned()).collect();
+    Vec::from_iter(slugs).join(" ")
+}
+
+pub(super) fn term(content: &Content, term: &Term) -> Page {
+    let name = capitalised(&term.name);
+    let page = Page::new(term_path(term), format!("{name}: definition and example"), term.says.clone());
+    let links = Links::new(content, &page);
+    let cards: Vec<Placed<'_>> = content.book.cards().filter(|one| teaches(content, one, term)).collect();
+    let cover = cards.first().map(|one| one.id()).or_else(|| term.see.iter().find_map(See::scene));
+    let place = |see: &See| {
+        let label = if see.scene().is_some() { "Play the scene →" } else { "See it in the lab →" };
+        html! { <p class="example"><span>{ see.say.clone() }</span><a class="action filled" href={links.to(&content.path_of(see))}>{ label }</a></p> }
+    };
+    let is_card = |see: &&See| cards.first().is_some_and(|one| see.scene() == Some(one.id()));
+    let appearance = |path: &str, kind: String, name: &str| html! { <a href={links.to(path)}><small>{ kind }</small><b>{ name.to_owned() }</b></a> };
+    let mentions = |text: &str| format!("-{}-", slug(text)).contains(&format!("-{}-", term.slug));
+    let scenes = cards
+        .iter()
+        .map(|one| appearance(&one.path(), format!("Scene, chapter {}", one.chapter.number), &one.card.term));
+    let examples = content.examples.iter().filter(|example| mentions(&example.title));
+    let lessons =
+        content.lessons.iter().filter(|lesson| mentions(&lesson.title) || mentions(&lesson.summary));
+    let appearances: Vec<Html> = scenes
+        .chain(examples.map(|example| appearance(&example.path(), "Lab example".to_owned(), &example.title)))
+        .chain(
+            lessons.map(|lesson| appearance(&lesson_path(lesson), "Lesson plan".to_owned(), &lesson.title)),
+        )
+        .collect();
+    let related = |name: &String| match called(&content.terms, name).filter(|other| other.slug != term.slug) {
+        Some(other) => html! { <li><a href={links.to(&term_path(other))}>{ name.clone() }</a></li> },
+        None => html! { <li><span>{ name.clone() }</span></li> },
+    };
+    let body = html! {
+        <>
+            <div class="column term">
+                <main>
+                    <p class="eyebrow">
+                        <a href={links.to("glossary/")}>{ "Glossary" }</a>{ " › " }
+                        <a href={links.to(&format!("glossary/#{}", slug(&term.topic)))}>{ term.topic.clone() }</a>
+                    </p>
+                    <h1>{ name }</h1>
+                    if !term.also.is_empty() { <p class="note">{ format!("Also called: {}", term.also.join(", ")) }</p> }
+                    <p class="intro">{ term.says.clone() }</p>
+                    <div class="examples">
+                        { cover.map(|scene| links.cover(scene)) }
+                        if let Some(one) = cards.first() {
+                            <p class="example"><span>{ one.card.main.scene.title.clone() }</span><a class="action filled" href={links.to(&one.path())}>{ "Play the scene →" }</a></p>
+                        }
+                        { for term.see.iter().filter(|see| !is_card(see)).map(place) }
+                    </div>
+                    <div class="prose">
+                        if !term.unlike.is_empty() { <h2>{ "What is it confused with?" }</h2><p>{ links.text(&term.unlike) }</p> }
+                        { for term.questions.iter().map(|one| html! { <><h2>{ one.ask.clone() }</h2><p>{ links.text(&one.say) }</p></> }) }
+                    </div>
+                </main>
+                <aside aria-label="Related pages">
+                    if !appearances.is_empty() { <h2>{ "Where it appears" }</h2>{ appearances } }
+                    if !term.related.is_empty() { <h2>{ "Related terms" }</h2><ul class="chips">{ for term.related.iter().map(related) }</ul> }
+                    <p><a href={links.to("glossary/")}>{ format!("All {} terms", content.terms.len()) }</a></p>
+                </aside>
+            </div>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Glossary), cover: cover.map(str::to_owned), body, ..page }
+}
+
+/// Whether a card is named after a term, or names it among its own terms.
+fn teaches(content: &Content, one: &Placed<'_>, term: &Term) -> bool {
+    let links = linked(&one.card.main.scene.terms).into_iter().filter_map(|(_, address)| address);
+    let names = links.filter_map(|address| address.strip_prefix(GLOSSARY).map(str::to_owned));
+    names
+        .chain([one.card.term.clone()])
+        .any(|name| called(&content.terms, &name).is_some_and(|found| found.slug == term.slug))
+}

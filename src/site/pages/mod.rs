@@ -1,0 +1,27 @@
+//! The site's pages, one module for each kind.
+
+mod chapter;
+mod contents;
+mod forward;
+mod glossary;
+mod lab;
+mod lesson;
+mod offline;
+pub(crate) mod scene;
+mod start;
+mod teach;
+
+use crate::content::Content;
+use crate::document::Page;
+
+pub(crate) fn all(content: &Content) -> Vec<Page> {
+    let mut pages =
+        vec![start::page(content), contents::page(content), glossary::index(content), teach::page(content)];
+    pages.extend(content.book.chapters.iter().map(|chapter| chapter::page(content, chapter)));
+    pages.extend(content.book.cards().map(|one| scene::page(content, one)));
+    pages.extend(content.terms.iter().map(|term| glossary::term(content, term)));
+    pages.extend(content.lessons.iter().map(|lesson| lesson::page(content, lesson)));
+    pages.extend([lab::lab(content), lab::validation(), offline::page()]);
+    pages.extend(forward::pages(content));
+    pages
+}

@@ -1,0 +1,178 @@
+//! A scene's page: the frame around it, its end card, and the snippets that embed it.
+//!
+//! A drawn scene plays in `#front` (the `scenes-page` crate). A scene on the lab's cluster, which includes every “Go deeper”
+//! part, plays in a frame that `static/scripts/site/part.js` adds on demand.
+
+use std::rc::Rc;
+
+use netsplit_scenes::Scene;
+use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
+use netsplit_scenes::chapters::Placed;
+use netsplit_scenes::scene::Stage;
+use netsplit_scenes::terms::{plain, slug};
+use netsplit_scenes::theatre::bundle;
+use netsplit_scenes_page::FirstPicture;
+use yew::prelude::*;
+
+use super::chapter::{cards_of, on_short_path};
+use crate::content::Content;
+use crate::document::Page;
+use crate::widgets::header::{Area, footer};
+use crate::widgets::{Links, external, ids, tally};
+
+/// Stands for the page's address in a snippet, until a script fills it in.
+const ADDRESS: &str = "THIS-PAGE";
+
+/// The file that a drawn scene is packed into.
+pub(crate) fn file(scene: &Scene) -> String {
+    format!("scenes/{}.txt", slug(&scene.slug))
+}
+
+/// Adds the styles, the program and the file that a scene needs.
+pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
+    page.styles.push("scene.css".to_owned());
+    if scene.stage == Stage::Theatre {
+        page.styles.extend(scene.below.styles.iter().map(|name| format!("drawings/{name}.css")));
+        page.module = bundle::for_scene(scene).ok().map(|bundle| bundle.module);
+        page.head = html! {
+            <>
+                <link rel="preload" href={page.root() + &file(scene)} as="fetch" crossorigin="anonymous" />
+                <script src={page.root() + "static/wall.js"} defer=true></script>
+            </>
+        };
+    }
+    page
+}
+
+pub(super) fn player(scene: &Scene) -> Html {
+    let Some(bundle) = (scene.stage == Stage::Theatre).then(|| bundle::for_scene(scene).ok()).flatten()
+    else {
+        return Html::default();
+    };
+    html! { <div id="front" data-scene={file(scene)}><FirstPicture scene={Rc::new(scene.clone())} {bundle} /></div> }
+}
+
+pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
+    let Placed { chapter, section, card, number } = one;
+    let scene = &card.main.scene;
+    let title =
+        if scene.title == card.term { card.term.clone() } else { format!("{}: {}", card.term, scene.title) };
+    let description = format!("{} Make a prediction, and watch a simulation test it.", scene.title);
+    let page = with_player(Page::new(one.path(), title, description), scene);
+    let links = Links::new(content, &page);
+    let in_lab = |scene: &Scene| links.to(&format!("lab/#/chapter/{}/{}", chapter.number, scene.slug));
+    let neighbour = |number: usize| chapter.cards().find(|other| other.number == number);
+    let hop = |other: Placed<'_>, rel: &'static str, label: &'static str, arrow: &'static str| {
+        html! {
+            <a href={links.to(&other.path())} {rel} aria-label={format!("{label}: {}", other.card.term)}>
+                <small>{ label }</small><span>{ other.card.term.clone() }</span><i aria-hidden="true">{ arrow }</i>
+            </a>
+        }
+    };
+    let body = html! {
+        <>
+            <main class="scene-page" data-this-card={ids(&one)}>
+                <div class="frame">
+                    <div class="where">
+                        <div class="scene-name">
+                            <p>
+                                <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ format!("Chapter {} › {}", chapter.number, section.name) }</a>
+                                { format!(" · scene {number} of {}", chapter.cards().count()) }
+                            </p>
+                            <h1><b>{ card.term.clone() }</b>{ " " }if scene.title != card.term { <span>{ scene.title.clone() }</span> }</h1>
+                        </div>
+                        <div id="steps" class="steps"></div>
+                        <div id="part-steps" class="steps"></div>
+                        <nav class="hop" aria-label="Scenes">
+                            { neighbour(number - 1).map(|other| hop(other, "prev", "Previous scene", "←")) }
+                            { neighbour(number + 1).map(|other| hop(other, "next", "Next scene", "→")) }
+                        </nav>
+                        <a class="whole" href={links.to(&one.path())}>{ "Open in Netsplit" }</a>
+                    </div>
+                    { player(scene) }
+                    <div id="part" data-main={(scene.stage == Stage::Cluster).then(|| in_lab(scene))}
+                        data-deeper={card.deeper.as_ref().map(|deeper| in_lab(&deeper.scene))}></div>
+                    { end_card(&links, one) }
+                </div>
+                <div class="column below-scene">
+                    <noscript><p>{ "Turn on JavaScript to play this scene." }</p></noscript>
+                    <div class="page-tools" data-if-script="" hidden=true>
+                        <button data-copy="link">{ "Copy link" }</button>
+                        { snippets(&card.term) }
+                    </div>
+                </div>
+            </main>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Chapters), cover: Some(scene.slug.clone()), body, ..page }
+}
+
+fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
+    let Placed { chapter, section, card, .. } = one;
+    let scene = &card.main.scene;
+    let onward = |other: Placed<'_>, label: &'static str, is_short: bool| {
+        html! {
+            <a class="onward" href={links.to(&other.path())} data-onward={if is_short { "short-path" } else { "" }} data-done={ids(&other)} hidden={is_short}>
+                { links.cover(other.id()) }
+                <span><small>{ label }</small><b>{ other.card.term.clone() }</b>{ other.card.main.scene.title.clone() }</span>
+            </a>
+        }
+    };
+    let next = links.content.book.card(&scene.next_scene).or_else(|| chapter.cards().nth(one.number));
+    let is_short = chapter.short_path.contains(&scene.slug);
+    let short = on_short_path(chapter).filter(|other| is_short && other.id() != one.id());
+    let ends_section = cards_of(chapter, section).last().is_some_and(|last| last.number == one.number);
+    // Paragraphs with measured values need the run, so only the lab can show them.
+    let why: Vec<&String> = scene.why.iter().filter(|text| !text.contains('{')).collect();
+    html! {
+        <section id="end-card" tabindex="-1" aria-label="Takeaway">
+            <div>
+                if !scene.card.is_empty() { <h2>{ "Takeaway" }</h2><p class="lesson-learned">{ scene.card.clone() }</p> }
+                <p>
+                    if !plain(&scene.terms).is_empty() { { "In the glossary: " }{ links.text(&scene.terms) }{ ". " } }
+                    { external(&scene.section.1, "In the book") }
+                </p>
+                if !scene.after.is_empty() { <p>{ links.text(&scene.after) }</p> }
+                if ends_section {
+                    <p class="recap">
+                        { format!("{}: ", section.name) }{ tally(cards_of(chapter, section)) }{ ". " }
+                        <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ "See your takeaways" }</a>
+                    </p>
+                }
+            </div>
+            <div class="next-steps">
+                if let Some(next) = next {
+                    { onward(next, "Next scene", false) }
+                } else {
+                    <a class="onward" href={links.to(&chapter.path())} data-onward="">
+                        <span><small>{ "This was the last scene" }</small><b>{ format!("Back to chapter {}", chapter.number) }</b></span>
+                    </a>
+                }
+                { for short.map(|other| onward(other, "Next on the short path", true)) }
+                <p>
+                    if card.deeper.is_some() { <a href="#deeper"><b>{ "Go deeper" }</b>{ "The same idea on a simulated cluster" }</a> }
+                    <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a>
+                </p>
+            </div>
+            if !why.is_empty() {
+                <details class="why"><summary>{ "Why?" }</summary>{ for why.iter().map(|text| html! { <p>{ links.text(text) }</p> }) }</details>
+            }
+        </section>
+    }
+}
+
+fn snippets(title: &str) -> Html {
+    let snippet = |text: String| html! { <p class="snippet"><code data-address={ADDRESS}>{ text }</code><button data-copy="code">{ "Copy" }</button></p> };
+    let host = |host: Host| {
+        html! {
+            <details name="host" open={host == Host::Html}>
+                <summary>{ host.name() }</summary>
+                <p>{ host.instructions() }</p>
+                { snippet(host.snippet(&format!("{ADDRESS}{EMBED_QUERY}"), title)) }
+                { host.file().map(snippet) }
+            </details>
+        }
+    };
+    html! { <details id="embed"><summary>{ "Embed" }</summary>{ for Host::ALL.map(host) }</details> }
+}

@@ -1,0 +1,119 @@
+//! The page for teachers: lesson plans, their own lessons, assignments, grading, embedding and offline use.
+
+use netsplit_scenes::course::Lesson;
+use yew::prelude::*;
+
+use super::lesson::{chapters_of, present};
+use crate::content::{Content, lesson_path};
+use crate::document::Page;
+use crate::widgets::Links;
+use crate::widgets::header::{Area, footer};
+
+pub(super) fn page(content: &Content) -> Page {
+    let description = "Lesson plans for the projector, assignments that the simulator grades, and scenes to embed in slides. \
+        It needs no accounts, and works offline.";
+    let page = Page::new("teach/", "Teach distributed systems with Netsplit", description);
+    let links = Links::new(content, &page);
+    let action =
+        |path: &str, label: &'static str| html! { <a class="action" href={links.to(path)}>{ label }</a> };
+    let scene = content.book.cards().next().map(|one| one.path() + "#embed").unwrap_or_default();
+    let parts = [
+        (
+            "lessons",
+            "Lesson plans",
+            html! {
+                <>
+                    <p>{ "Advance with a clicker or Page Down. The notes have the answers, common mistakes, and exercises for a 90-minute class." }</p>
+                    <ol class="lesson-rows">{ for content.lessons.iter().map(|lesson| row(&links, lesson)) }</ol>
+                </>
+            },
+        ),
+        (
+            "my-lessons",
+            "My lessons",
+            html! {
+                <>
+                    <p>{ "Build your own lesson from scenes, glossary terms and lab runs, and add a question to each slide. Your lessons stay in this browser, and you can share each one as a link." }</p>
+                    { action("lab/#/open/lessons", "Open my lessons") }
+                </>
+            },
+        ),
+        (
+            "assignments",
+            "Assignments",
+            html! {
+                <>
+                    <p>{ "Students redesign a cluster until it meets your goals, and see their results as they work." }</p>
+                    <ol class="numbered">
+                        <li>{ "Set up the starting cluster in the lab." }</li>
+                        <li>{ "Choose the goals, and what students may change." }</li>
+                        <li>{ "Share the assignment’s link, and keep it for grading." }</li>
+                    </ol>
+                    { action("lab/#/open/assignment", "Create an assignment") }
+                </>
+            },
+        ),
+        (
+            "grading",
+            "Grading",
+            html! {
+                <>
+                    <p>{ "On the assignment’s page, a student types their name and copies a short token, which holds that name and their design. They submit it through your usual course site." }</p>
+                    <p>{ "Paste the tokens into the grading panel. Netsplit reruns each design, and lists the results by name. Nothing is uploaded." }</p>
+                    { action("lab/#/open/grading", "Grade submissions") }
+                </>
+            },
+        ),
+        (
+            "embedding",
+            "Embedding",
+            html! {
+                <>
+                    <p>{ "Any scene or lab run works inside your slides, course page or blog. Choose “Embed” below a scene, or “Share” in the lab." }</p>
+                    { action(&scene, "See an embed code") }
+                </>
+            },
+        ),
+        (
+            "offline",
+            "Offline",
+            html! {
+                <>
+                    <p>{ "You don’t have to depend on the lecture hall’s Wi-Fi. Download Netsplit as one file, save it in this browser, or install it as an app. Each includes every scene and the lab." }</p>
+                    { action("offline.html", "Use Netsplit offline") }
+                </>
+            },
+        ),
+    ];
+    let body = html! {
+        <>
+            <div class="column with-sidebar">
+                <nav class="sidebar" aria-label="On this page">
+                    <b>{ "Teach" }</b>
+                    <ol>{ for parts.iter().map(|(id, name, _)| html! { <li><a href={format!("#{id}")}>{ *name }</a></li> }) }</ol>
+                </nav>
+                <main>
+                    <h1>{ "Teach with Netsplit" }</h1>
+                    <p class="intro">{ "You ask, the class predicts, and a simulation gives the answer. All you need is a projector. Students need no account." }</p>
+                    { for parts.into_iter().map(|(id, name, text)| html! { <section class="part" {id}><h2>{ name }</h2>{ text }</section> }) }
+                </main>
+            </div>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Teach), body, ..page }
+}
+
+fn row(links: &Links<'_>, lesson: &Lesson) -> Html {
+    let [short, usual, _] = present(links, lesson);
+    html! {
+        <li>
+            <div><b>{ lesson.title.clone() }</b>{ " " }<small>{ chapters_of(links.content, lesson) }</small><p>{ lesson.summary.clone() }</p></div>
+            <p>
+                <a href={links.to(&lesson_path(lesson))} aria-label={format!("Notes for {}", lesson.title)}>{ "Notes" }</a>
+                <a href={short}>{ "One question" }</a>
+                <a class="action" href={usual}>{ "Present" }</a>
+            </p>
+        </li>
+    }
+}

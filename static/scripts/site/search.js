@@ -1,0 +1,93 @@
+// The search in the header. Its program (src/scenes-page/search.rs) and its index load when the field first gets the focus.
+(() => {
+  'use strict';
+
+  /** @typedef {{ find: (query: string) => string[] }} Index */
+
+  const { root, files } = document.documentElement.dataset;
+  const form = /** @type {HTMLFormElement} */ (document.querySelector('.site-search'));
+  const field = form.querySelector('input');
+  const results = /** @type {HTMLElement} */ (form.querySelector('.site-results'));
+  const [status, list] = [results.querySelector('p'), results.querySelector('ul')];
+  /** @type {Promise<Index> | undefined} */
+  let loading;
+
+  /**
+   * Goes through a link, because the single file (single.js) translates the addresses of links.
+   * @param {string} file
+   */
+  function addressOf(file) {
+    const link = document.createElement('a');
+    link.setAttribute('href', files + file);
+    return link.href;
+  }
+
+  /** @returns {Promise<Index>} */
+  async function load() {
+    const [program, response] = await Promise.all([import(addressOf('netsplit-search.js')), fetch(`${files}search.txt`)]);
+    await program.default({ module_or_path: addressOf('netsplit-search_bg.wasm') });
+    const index = response.ok && program.Search.read(await response.text());
+    if (!index) throw new Error('search.txt is missing or damaged');
+    return index;
+  }
+
+  /** @param {string[]} result its path, name, kind and description */
+  function item([path, ...texts]) {
+    const link = document.createElement('a');
+    link.setAttribute('href', root + path);
+    link.append(...['b', 'small', 'span'].map((tag, place) => Object.assign(document.createElement(tag), { textContent: texts[place] })));
+    const row = document.createElement('li');
+    row.append(link);
+    return row;
+  }
+
+  async function search() {
+    const isEmpty = !field.value.trim();
+    results.hidden = isEmpty;
+    if (!list.children.length) status.textContent = 'Searching…';
+    let index;
+    try {
+      index = await (loading ??= load());
+    } catch {
+      loading = undefined;
+      status.textContent = 'The search could not be loaded. Check your connection, and type again.';
+      return;
+    }
+    const found = index.find(field.value);
+    const rows = Array.from({ length: found.length / 4 }, (_, place) => item(found.slice(4 * place, 4 * place + 4)));
+    list.replaceChildren(...rows);
+    status.textContent = rows.length ? `${rows.length} result${rows.length > 1 ? 's' : ''}` : 'Nothing found. Try another word, or browse the glossary.';
+  }
+
+  field.addEventListener('input', search);
+  field.addEventListener('focus', search);
+  form.addEventListener('submit', async (event) => {
+    event.preventDefault();
+    await search();
+    if (!results.hidden) list.querySelector('a')?.click();
+  });
+  form.addEventListener('keydown', (event) => {
+    // Scenes and the lab have keys of their own.
+    event.stopPropagation();
+    const stops = [field, ...list.querySelectorAll('a')];
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step) {
+      event.preventDefault();
+      stops[stops.findIndex((stop) => stop === document.activeElement) + step]?.focus();
+    } else if (event.key === 'Escape') {
+      close();
+    }
+  });
+
+  function close() {
+    results.hidden = true;
+    if (form.contains(document.activeElement)) /** @type {HTMLElement} */ (document.activeElement).blur();
+  }
+
+  // Safari doesn't focus a link that is clicked, so losing the focus can't be what closes the results.
+  for (const name of ['click', 'focusin']) {
+    addEventListener(name, ({ target }) => {
+      if (target instanceof Element && (!form.contains(target) || (name === 'click' && list.contains(target)))) close();
+    });
+  }
+})();

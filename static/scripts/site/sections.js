@@ -1,0 +1,52 @@
+// Keeps the reader's place: the header's links return to the page that was last open in each area of the site, and the sidebar
+// marks the section that is in view.
+(() => {
+  'use strict';
+
+  const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('.site-header [data-area]')]);
+  const here = links.find((link) => link.hasAttribute('aria-current'));
+  /** @param {HTMLAnchorElement} link */
+  const keyOf = (link) => `netsplit.place.${link.dataset.area}`;
+
+  // The lab remembers its run itself.
+  const remembers = (/** @type {HTMLAnchorElement} */ link) => link.dataset.area !== 'lab/' && parent === window;
+
+  function restore() {
+    try {
+      for (const link of links.filter((other) => other !== here && remembers(other))) {
+        const place = sessionStorage.getItem(keyOf(link));
+        if (place) link.href = place;
+      }
+    } catch {
+      // Without storage, the links lead to each area's first page.
+    }
+  }
+
+  const entries = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('.sidebar li a')]);
+  /** @type {HTMLAnchorElement | undefined} */
+  let inView;
+
+  function markSection() {
+    const hasBegun = (/** @type {HTMLAnchorElement} */ entry) => document.getElementById(entry.hash.slice(1)).getBoundingClientRect().top < innerHeight / 3;
+    const current = entries.filter(hasBegun).pop();
+    if (current === inView) return;
+    inView?.removeAttribute('aria-current');
+    current?.setAttribute('aria-current', 'location');
+    // On a phone, the sections are a row that scrolls.
+    current?.closest('ol').scrollTo({ left: current.offsetLeft - 24 });
+    inView = current;
+  }
+
+  addEventListener('pagehide', () => {
+    if (!here || !remembers(here) || document.documentElement.dataset.leaving || location.hash === '#continue') return;
+    try {
+      sessionStorage.setItem(keyOf(here), inView?.href ?? location.href);
+    } catch {
+      // See above.
+    }
+  });
+  addEventListener('pageshow', restore);
+  addEventListener('scroll', markSection, { passive: true });
+  restore();
+  markSection();
+})();
