@@ -21,7 +21,7 @@ export function startServer(options) {
 }
 
 /** The site and a browser for all tests of a file; both are there once its first test runs. `url` is the lab's page, or another. */
-export function useSite({ page = 'lab.html' } = {}) {
+export function useSite({ page = 'lab/' } = {}) {
   const site = { url: '', server: null, browser: null };
   before(async () => {
     site.server = await startServer();
