@@ -25,7 +25,7 @@ mod widgets;
 
 fn main() {
     browser::platform::show_panics();
-    let root = gloo::utils::document().get_element_by_id("app").expect("lab.html has #app");
+    let root = gloo::utils::document().get_element_by_id("app").expect("the lab’s page has #app");
     // Remove the loading message.
     root.set_inner_html("");
     yew::Renderer::<shell::Shell>::with_root(root).render();

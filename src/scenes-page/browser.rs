@@ -53,6 +53,10 @@ pub(crate) fn lab_address(link: &str) -> String {
 
 /// Shows or hides the end card. `static/scripts/site/progress.js` watches the attribute, and records the scene as done.
 pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
+    // While “Go deeper” is open, the end card is that part's (`static/scripts/site/part.js`).
+    if element(":root[data-part]").is_some() {
+        return;
+    }
     // These fail only for invalid names, or in documents that can't have the focus.
     if let Some(page) = element(":root") {
         let _ = page.toggle_attribute_with_force("data-end", is_shown);

@@ -14,7 +14,9 @@
 
   // In a frame of another page, a run or a scene stands alone, and its links open beside that page.
   const isAlone = location.search === '?embed';
-  const markEmbed = () => page.toggleAttribute('data-embed', isAlone || location.hash.startsWith('#/embed/'));
+  // So does a part of a scene, in a frame of that scene's page (site/part.js).
+  page.toggleAttribute('data-in-scene', window.name === 'netsplit-part');
+  const markEmbed = () => page.toggleAttribute('data-embed', isAlone || page.hasAttribute('data-in-scene') || location.hash.startsWith('#/embed/'));
   markEmbed();
   addEventListener('hashchange', markEmbed);
   addEventListener('click', ({ target }) => {

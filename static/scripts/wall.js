@@ -1,4 +1,4 @@
-// The theatre as an entry of a presentation, in a frame of the lab (src/lab-page/present/scene.rs). The lab decides what the
+// A drawn scene as a slide of a presentation, in a frame of the lab (src/lab-page/present/scene.rs). The lab decides what the
 // clicker does, whichever of the two has the focus, and hears when the scene is through.
 (() => {
   'use strict';
@@ -9,13 +9,17 @@
   // To any origin, because the one file has none. Only names of keys are said.
   const tell = (word) => parent.postMessage(word, '*');
   let isThrough = false;
+  let hasBegun = false;
 
   new MutationObserver(() => {
-    const was = isThrough;
+    const was = { isThrough, hasBegun };
     // If the scene did not load, the lesson goes on without it.
     isThrough = Boolean(document.querySelector('[data-through], [role=alert]'));
-    if (isThrough !== was) tell(isThrough ? 'through' : 'playing');
-  }).observe(document.body, { subtree: true, attributeFilter: ['data-through', 'role'] });
+    if (isThrough !== was.isThrough) tell(isThrough ? 'through' : 'playing');
+    // Page Up goes back in the scene while it can, and then to the previous slide.
+    hasBegun = Boolean(document.querySelector('[data-control="previous-step"]:enabled'));
+    if (hasBegun !== was.hasBegun) tell(hasBegun ? 'begun' : 'at-start');
+  }).observe(document.body, { subtree: true, attributeFilter: ['data-through', 'role', 'disabled'] });
 
   // The last row reads letters of 24 pixels on a wall 1920 wide. A stage is 1280 wide, and its figures are scaled within it.
   const LEAST = 16;
@@ -33,8 +37,8 @@
 
   addEventListener('keydown', (event) => {
     const isOfLab = event.isTrusted && /^(PageDown|PageUp|Escape|F5|b|B|\.)$/.test(event.key);
-    // At its end, the theatre's own keys would lead to its next scene.
-    if (isOfLab || isThrough) event.stopImmediatePropagation();
+    // At its end, the scene's own keys would lead to the next scene.
+    if (isOfLab || (isThrough && event.key !== 'PageUp')) event.stopImmediatePropagation();
     if (!isOfLab) return;
     event.preventDefault();
     tell(event.key);

@@ -29,6 +29,8 @@ texts! {
         solve it yourself before you assign it.";
     LINK_FOR_STUDENTS = "Link for students (keep it for grading)";
     GRADING = "Grading";
+    PASTE_THE_LINK = "First paste the link that you gave your students, because it holds the assignment’s goals.";
+    OPEN_ASSIGNMENT = "Open the assignment";
     PASTE_SUBMISSIONS = "Paste all submissions here";
     OPEN_AN_EXPORT = "Open a file of submissions";
     NOT_GRADED = "Not graded";

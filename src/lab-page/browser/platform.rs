@@ -8,6 +8,7 @@ use js_sys::futures::spawn_local;
 use netsplit_lab::geometry::Size;
 use netsplit_lab::markup::escaped;
 use netsplit_lab::page::announcer::Verbosity;
+use netsplit_lab::page::lab_base;
 use netsplit_lab::page::panels::PanelHeight;
 use netsplit_lab::run::selection::Target;
 use netsplit_lab::workspace::saved_runs::{self, StoredRuns};
@@ -40,6 +41,8 @@ struct AddressState {
     hash: Option<String>,
     /// Whether `run` belongs to the run that is open.
     is_current: bool,
+    /// The number and fragment of the lab's latest run. Scenes and embeds don't count.
+    last: Option<String>,
 }
 
 pub(crate) fn value(event: &Event) -> String {
@@ -52,12 +55,13 @@ pub(crate) fn clock_ms() -> f64 {
 }
 
 pub(crate) fn base() -> String {
-    let href = window().location().href().unwrap_or_default();
-    href.split('#').next().unwrap_or_default().to_owned()
+    lab_base(&window().location().href().unwrap_or_default())
 }
 
+/// The address's fragment, or else the route that this page opens with.
 pub(crate) fn hash() -> String {
-    window().location().hash().unwrap_or_default()
+    let own = window().location().hash().ok().filter(|hash| !hash.is_empty());
+    own.or_else(|| document().get_element_by_id("app")?.get_attribute("data-route")).unwrap_or_default()
 }
 
 fn matches(query: &str) -> bool {
@@ -66,12 +70,14 @@ fn matches(query: &str) -> bool {
 
 /// Runs and students' answers are kept for this tab only, preferences for all tabs.
 fn storage(key: &str) -> Option<web_sys::Storage> {
-    let storage =
-        if matches!(key, saved_runs::STORED | present::STORED_SCREEN | netsplit_lab::assignments::ANSWERS) {
-            window().session_storage()
-        } else {
-            window().local_storage()
-        };
+    let storage = if matches!(
+        key,
+        saved_runs::STORED | saved_runs::LAST | present::STORED_SCREEN | netsplit_lab::assignments::ANSWERS
+    ) {
+        window().session_storage()
+    } else {
+        window().local_storage()
+    };
     storage.ok().flatten()
 }
 
@@ -100,6 +106,8 @@ pub(crate) fn preferences() -> Preferences {
         verbosity: stored("netsplit.telling").map_or_else(Verbosity::default, |name| Verbosity::find(&name)),
         reduced_motion: matches("(prefers-reduced-motion: reduce)"),
         cores: cores(),
+        // `static/scripts/site/part.js` gives the frame this name.
+        is_part: window().name().is_ok_and(|name| name == "netsplit-part"),
         stored_runs: StoredRuns {
             runs: stored(saved_runs::STORED).unwrap_or_default(),
             number: run_number(),
@@ -240,6 +248,10 @@ pub(crate) fn target_of(id: &str) -> Option<Target> {
     Some(Target::Link(endpoint(a)?, endpoint(b)?))
 }
 
+pub(crate) fn has_element(id: &str) -> bool {
+    document().get_element_by_id(id).is_some()
+}
+
 pub(crate) fn show(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
         // Scrolls as little as possible: a page that fills the window must not move at all.
@@ -267,8 +279,29 @@ pub(crate) fn focus(id: &str) {
     }
 }
 
-pub(crate) fn remember_run(address: String) {
+/// Stores which run the lab had open, for [`resume_run`]. Call it when the page is left.
+pub(crate) fn store_last_run() {
+    if let Some(last) = ADDRESS.with_borrow(|shown| shown.last.clone()) {
+        store(saved_runs::LAST, &last);
+    }
+}
+
+/// Gives the page the address and number of this tab's last run, which then opens as after a reload. Returns false if there
+/// is none.
+pub(crate) fn resume_run() -> bool {
+    let resume = |last: String| {
+        let (number, hash) = last.split_at(last.find('#')?);
+        let number = number.parse::<u64>().ok()? as f64;
+        window().history().ok()?.replace_state_with_url(&number.into(), "", Some(hash)).ok()
+    };
+    stored(saved_runs::LAST).and_then(resume).is_some()
+}
+
+pub(crate) fn remember_run(address: String, is_lab: bool) {
     ADDRESS.with_borrow_mut(|shown| {
+        if let Some((_, fragment)) = address.split_once('#').filter(|_| is_lab) {
+            shown.last = Some(format!("{}#{fragment}", shown.open));
+        }
         (shown.run, shown.number, shown.is_current) = (address, shown.open, true);
         shown.hash.get_or_insert_with(hash);
     });
@@ -280,9 +313,12 @@ pub(crate) fn keep_run() {
     ADDRESS.with_borrow_mut(|shown| {
         let here = hash();
         let address = match Route::parse(&here) {
-            Route::Lab | Route::Run(_) | Route::Compare(..) | Route::Assignment(..) => {
-                Some(shown.run.as_str())
-            }
+            Route::Lab
+            | Route::Run(_)
+            | Route::Compare(..)
+            | Route::Assignment(..)
+            | Route::Example(_)
+            | Route::Open(_) => Some(shown.run.as_str()),
             Route::Chapter { .. } | Route::Present(_) => None,
             _ => return,
         };
@@ -330,26 +366,27 @@ pub(crate) fn save(name: &str, text: &str) {
     }
 }
 
-fn blob(text: &str, kind: &str) -> Option<Blob> {
+pub(crate) fn blob(text: &str, kind: &str) -> Option<Blob> {
     let parts = js_sys::Array::of1(&JsValue::from_str(text));
     let options = web_sys::BlobPropertyBag::new();
     options.set_type(kind);
     Blob::new_with_str_sequence_and_options(&parts, &options).ok()
 }
 
-/// Saves the SVG as a bitmap, at twice its resolution on the page.
-pub(crate) fn save_pixels(name: String, svg: &str, (width, height): (f64, f64), refused: Callback<String>) {
-    let picture = blob(svg, "image/svg+xml");
+/// Saves the SVG as a bitmap.
+pub(crate) fn save_pixels(name: String, svg: String, size: Size, refused: Callback<String>) {
     spawn_local(async move {
-        match drawn(picture, width * 2.0, height * 2.0).await {
+        match async { png(&painted(&svg, size).await?).await }.await {
             Some(pixels) => save_blob(&name, &pixels),
             None => refused.emit(texts::NO_PNG.to_owned()),
         }
     });
 }
 
-async fn drawn(picture: Option<Blob>, width: f64, height: f64) -> Option<Blob> {
-    let address = Url::create_object_url_with_blob(&picture?).ok()?;
+/// Paints the SVG at twice its resolution on the page.
+pub(crate) async fn painted(svg: &str, size: Size) -> Option<HtmlCanvasElement> {
+    let (width, height) = (size.width * 2.0, size.height * 2.0);
+    let address = Url::create_object_url_with_blob(&blob(svg, "image/svg+xml")?).ok()?;
     let image = web_sys::HtmlImageElement::new().ok()?;
     let loaded = Promise::new(&mut |loaded, failed| {
         image.set_onload(Some(&loaded));
@@ -364,6 +401,10 @@ async fn drawn(picture: Option<Blob>, width: f64, height: f64) -> Option<Blob> {
     canvas.set_height(height as u32);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
+    Some(canvas)
+}
+
+pub(crate) async fn png(canvas: &HtmlCanvasElement) -> Option<Blob> {
     let pixels = Promise::new(&mut |given, failed| {
         if canvas.to_blob(&given).is_err() {
             let _ = failed.call0(&JsValue::NULL);

@@ -1,8 +1,10 @@
 //! The strip below the map in a guided scene: one sentence and its buttons.
 
+mod part;
 pub(crate) mod texts;
 
 use netsplit_lab::guided::player::open_in_lab;
+use netsplit_lab::page::site_address;
 use netsplit_scenes::Press;
 use netsplit_scenes::dialogue::{Button, Dialogue};
 use netsplit_scenes::scene::Cue;
@@ -26,21 +28,28 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
         Callback::from(move |_: MouseEvent| explains.set(open))
     };
     let (step, state) = step(&dialogue);
+    // A scene's page has the takeaway and the way to the next scene on its end card.
+    let is_part = lab.page().is_part;
+    let buttons = dialogue.buttons(Vec::new()).into_iter().filter(|one| !is_part || one.press != Press::Next);
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
             if let Some(plot) = lab.guided.plot(&lab.workspace) { <ChartView figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
             <div class="talk" data-step={step} data-state={state} data-id={dialogue.current_beat().name.clone()}>
-                if dialogue.is_over() { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
+                if dialogue.is_over() && !is_part { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
                 <p class="say">{ rich_text(&dialogue, dialogue.text()) }</p>
                 if let Some(answer) = dialogue.answer().filter(|_| !dialogue.is_bet_revealed()) {
                     <p class="bet">{ texts::YOUR_PREDICTION }<b>{ answer.say.clone() }</b></p>
                 }
                 <p class="row">
-                    { for dialogue.buttons(Vec::new()).into_iter().map(|one| button(one, handle)) }
+                    { for buttons.map(|one| button(one, handle)) }
                     if dialogue.is_over() {
                         <button type="button" data-control="why" aria-expanded={explains.to_string()} onclick={turn(!*explains)}>{ texts::WHY }</button>
+                    }
+                    if is_part {
+                        <part::Part handle={handle.clone()} />
+                    } else if dialogue.is_over() {
                         <button type="button" data-control="open-in-lab" onclick={handle.press(|lab, _| open_in_lab(&mut lab.workspace))}>{ texts::OPEN_IN_LAB }</button>
-                        <a class="button primary" href="theatre.html#/chapter/1">{ texts::MORE_SCENES }</a>
+                        <a class="button primary" href={site_address("book/")}>{ texts::MORE_SCENES }</a>
                     }
                 </p>
             </div>

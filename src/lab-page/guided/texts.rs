@@ -11,5 +11,6 @@ texts! {
     WHY = "Why?";
     OPEN_IN_LAB = "Open in the lab";
     MORE_SCENES = "More scenes";
+    SHOW_TAKEAWAY = "Show the takeaway";
     READ_MORE = "Read more: ";
 }

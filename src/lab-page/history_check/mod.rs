@@ -48,7 +48,7 @@ pub(crate) fn HistoryView(HandleProps { handle }: &HandleProps) -> Html {
     html! {
         <main class={if *over { "page judging over" } else { "page judging" }} ondrop={dropped}
             ondragover={dragged(true)} ondragleave={dragged(false)}>
-            <h2>{ texts::CHECK_A_HISTORY }</h2>
+            <h1>{ texts::CHECK_A_HISTORY }</h1>
             <p>{ linked(texts::HISTORY_IS) }</p>
             <p class="buttons">
                 { file("history-file", None, texts::CHOOSE_A_FILE, chosen) }
@@ -92,7 +92,7 @@ fn columns(unclear: &Unclear, handle: &Handle) -> Html {
     };
     html! {
         <section data-control="history-columns">
-            <h3>{ texts::which_columns(&unclear.name) }</h3>
+            <h2>{ texts::which_columns(&unclear.name) }</h2>
             { for unclear.sought.iter().enumerate().map(field) }
             <p><button type="button" data-control="history-judge" disabled={unclear.chosen().is_none()} onclick={handle.press(|lab, _| lab.history.check_table(&mut lab.workspace.out))}>{ texts::CHECK }</button></p>
         </section>
@@ -109,13 +109,13 @@ fn report(opened: &Opened, history: &History, handle: &Handle) -> Html {
     let key_count = units::count(u64::from(opened.keys), "key");
     html! {
         <>
-            <h3 data-control="history-name">{ opened.name.clone() }</h3>
+            <h2 data-control="history-name">{ opened.name.clone() }</h2>
             <p>{ texts::history_has(&opened.format, operations, sessions, key_count) }</p>
             { for opened.notes.iter().map(|note| html! { <p>{ format!("{note}.") }</p> }) }
             { results(texts::VIOLATED, opened, history, handle, VerdictKind::Broken) }
             { results(texts::UNDECIDED, opened, history, handle, VerdictKind::Unknown) }
             <div class="timeline-head">
-                <h3>{ texts::OPERATIONS }</h3>
+                <h2>{ texts::OPERATIONS }</h2>
                 if keys.len() > 1 {
                     <label>{ texts::KEY }<select data-control="history-key" onchange={choose}>
                         { options([(String::new(), texts::ALL_KEYS.to_owned())].into_iter().chain(keys.into_iter().map(|key| (key.clone(), key.clone()))), history.key()) }
@@ -142,7 +142,7 @@ fn results(
     }
     html! {
         <>
-            <h3>{ heading }</h3>
+            <h2>{ heading }</h2>
             <ul class="lamps" aria-label={heading}>{ for of.map(|verdict| self::verdict(verdict, history, handle)) }</ul>
         </>
     }

@@ -36,7 +36,7 @@ pub(super) fn Adding(HandleProps { handle }: &HandleProps) -> Html {
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
             let address = field.value().trim().to_owned();
             field.set_value("");
-            match offered.iter().find(|offer| address.ends_with(&offer.address)).and_then(Offer::slide) {
+            match offered.iter().find(|offer| offer.is_at(&address)).and_then(Offer::slide) {
                 Some(slide) => {
                     handle
                         .act(move |lab, _| lab.present.add_slide(&mut lab.workspace.out, Ok(slide.clone())));

@@ -8,6 +8,7 @@ pub(crate) mod texts;
 pub(crate) mod views;
 
 use netsplit_lab::page::keystroke::Keystroke;
+use netsplit_lab::page::site_address;
 use netsplit_lab::present::Step;
 use netsplit_lab::present::list::{self, ANSWERS, Hidden, Kind, Slide, View};
 use netsplit_lab::units::SPEEDS;
@@ -138,8 +139,8 @@ fn Preparation(HandleProps { handle }: &HandleProps) -> Html {
                 { press("present-run", texts::PRESENT_RUN, handle.press(|lab, _| lab.present.start(&mut lab.workspace))) }
                 <button type="button" data-control="present-list" disabled={list.is_empty()} onclick={handle.press(|lab, _| lab.present.start_list(&mut lab.workspace, &mut lab.guided))}>{ texts::PRESENT_LIST }</button>
             </p>
-            <p class="exports"><a href="course.html" data-control="course">{ texts::LESSON_PLANS }</a>
-                <a href="offline.html">{ texts::USE_OFFLINE }</a>
+            <p class="exports"><a href={site_address("teach/")} data-control="course">{ texts::LESSON_PLANS }</a>
+                <a href={site_address("offline.html")}>{ texts::USE_OFFLINE }</a>
                 { press("set-task", texts::CREATE_ASSIGNMENT, handle.press(|lab, _| lab.edit_assignment())) }
                 if lab.present.is_from_link() { { press("present-keep", texts::ADD_TO_MY_LIST, handle.press(|lab, _| lab.present.keep_linked_list(&mut lab.workspace.out))) } }</p>
             <h3>{ texts::THE_LIST }</h3>

@@ -1,4 +1,4 @@
-//! A scene in a presentation. The scenes page is a separate page, so it plays in an iframe to keep the presentation in full
+//! A scene in a presentation. A drawn scene has its own page, so it plays in an iframe to keep the presentation in full
 //! screen. `static/scripts/wall.js` is the other end of the message channel.
 
 use gloo::events::EventListener;
@@ -28,10 +28,12 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
             let listener = EventListener::new(&window(), "message", move |event| {
                 let message: &MessageEvent = event.unchecked_ref();
                 let is_own = message.source().map(JsCast::unchecked_into) == scene_window(&frame);
-                if let Some(what) =
-                    message.data().as_string().filter(|_| is_own).and_then(|word| action_for(&word))
-                {
-                    handle.act(what);
+                let Some(word) = message.data().as_string().filter(|_| is_own) else { return };
+                match action_for(&word) {
+                    Some(what) => handle.act(what),
+                    None => handle.act(move |lab, _| {
+                        lab.present.show_as_guided(&mut lab.workspace, &mut lab.guided, &word)
+                    }),
                 }
             });
             move || drop(listener)
@@ -61,6 +63,8 @@ fn action_for(word: &str) -> Option<fn(&mut Lab, Side)> {
     Some(match word {
         "through" => |lab, _| lab.present.set_scene_finished(true),
         "playing" => |lab, _| lab.present.set_scene_finished(false),
+        "begun" => |lab, _| lab.present.set_scene_begun(true),
+        "at-start" => |lab, _| lab.present.set_scene_begun(false),
         "PageDown" => |lab, _| lab.present.advance(&mut lab.workspace, &mut lab.guided),
         "PageUp" => |lab, _| lab.present.go_back(&mut lab.workspace, &mut lab.guided),
         "F5" => |lab, _| lab.present.restart_entry(&mut lab.workspace, &mut lab.guided),

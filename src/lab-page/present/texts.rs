@@ -18,7 +18,7 @@ texts! {
     UNBLANK = "The screen is blank. Show the presentation again";
     PRESENT_SAYS = "You ask a question, the class predicts, and the run shows the answer. Page Down continues, Page Up \
         goes back, B blanks the screen, and Escape exits.";
-    ADD_TO_MY_LIST = "Add these to my list";
+    ADD_TO_MY_LIST = "Add these to my lessons";
     USE_OFFLINE = "Use Netsplit offline";
     CONTINUE = "Continue";
     BACK_TO_THE_LESSON = "Back to the lesson";
@@ -33,7 +33,7 @@ texts! {
     STOPS_AT_BOOKMARKS = "The run starts at the moment when you added it, and pauses at each later bookmark.";
     PRESENT_RUN = "Present this run";
     PRESENT_LIST = "Present the list (F5)";
-    THE_LIST = "Your list";
+    THE_LIST = "My lessons";
     LIST_EMPTY = "The list is empty.";
     LIST_SAYS = "The list is saved only in this browser. To use it elsewhere, copy it as a link.";
     COPY_LIST = "Copy the list as a link";

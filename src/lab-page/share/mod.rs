@@ -1,5 +1,6 @@
 //! The share card: link, QR code, embed snippet, locks, files and pictures. It also handles files that are dropped on the page.
 
+mod clipboard;
 mod picture;
 #[cfg(test)]
 mod tests;
@@ -55,6 +56,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
                         <input ref={field} type="text" readonly=true data-control="link" aria-label={texts::LINK} value={card.address.clone()} />
                         { press("copy-link", texts::COPY, copy(handle, &card.address)) }
                     </div>
+                    <p>{ press("copy-picture", texts::COPY_PICTURE_AND_LINK, handle.listen(|handle, _| clipboard::copy_picture(handle))) }</p>
                 }
                 <p class="small">{ card.opens.clone() }{ for local_address_warning(&card.address).map(|warning| format!(" {warning}")) }</p>
             </section>

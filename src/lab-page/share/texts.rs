@@ -9,6 +9,7 @@ texts! {
 
     SHARE_THIS_RUN = "Share this run";
     LINK = "Link";
+    COPY_PICTURE_AND_LINK = "Copy picture and link";
     QR_CODE = "QR code";
     SHOW_FULL_SCREEN = "Show full screen";
     EMBED = "Embed";

@@ -178,7 +178,10 @@ pub(crate) fn listeners(callback: &Callback<BrowserEvent>, handle: &Handle) -> V
     let mut listeners = vec![
         keys,
         navigated,
-        EventListener::new(&window(), "pagehide", move |_| leaves()),
+        EventListener::new(&window(), "pagehide", move |_| {
+            leaves();
+            platform::store_last_run();
+        }),
         on_window("pointerdown", BrowserEvent::Pressed),
         on_window("click", BrowserEvent::Pressed),
         on_window("keydown", BrowserEvent::Pressed),

@@ -17,6 +17,7 @@ pub(crate) mod tools;
 
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use netsplit_lab::geometry::Size;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::outbox::Tone;
 use netsplit_lab::present::STORED_SCREEN;
@@ -81,15 +82,22 @@ impl Component for Shell {
 
     fn create(ctx: &Context<Self>) -> Self {
         tools::load_if_built_in();
+        let (asked, is_reload) = (platform::hash(), platform::run_number().is_some());
+        // A tool opens on the run that this tab had before, or else on the first screen's example.
+        let is_tool = matches!(Route::parse(&asked), Route::Open(_));
+        let is_resumed = (asked.is_empty() || is_tool) && !is_reload && platform::resume_run();
+        let hash = if is_tool && !is_resumed { String::new() } else { platform::hash() };
         let preferences = platform::preferences();
-        let mut lab = Lab::new(&platform::base(), &platform::hash(), &preferences);
+        let mut lab = Lab::new(&platform::base(), &hash, &preferences);
         if preferences.stored_runs.number.is_none() {
-            setup::examples::welcome(&mut lab.workspace, &platform::hash());
+            setup::examples::welcome(&mut lab.workspace, &hash);
         }
         let effects = lab.dispatch(To::A, &|lab, _| {
             lab.load_storage(platform::stored);
-            if let Some(stored) =
-                platform::stored(STORED_SCREEN).filter(|_| preferences.stored_runs.number.is_some())
+            if is_tool {
+                lab.open_address(&asked, None);
+            } else if let Some(stored) =
+                platform::stored(STORED_SCREEN).filter(|_| is_reload && !preferences.is_part)
             {
                 lab.present.resume_after_reload(&mut lab.workspace, &mut lab.guided, &stored);
             }
@@ -152,11 +160,13 @@ impl Component for Shell {
             has_panel.then_some("panel-open"),
             (has_panel && lab.page().panel_height.is_full()).then_some("panel-full")
         );
+        let heading =
+            lab.guided.shown(&lab.workspace).map_or(texts::LAB, |(scene, _)| &scene.title).to_owned();
         let time_bar = || html! { <TimeBar handle={handle.clone()} moving={self.moving.clone()} /> };
         let notices = || html! { <Notices handle={page.clone()} /> };
         html! {
             <>
-                if embedded.is_none() { <Header handle={page.clone()} /> }
+                if !lab.page().is_embedded() { <Header handle={page.clone()} /> }
                 if lab.present.is_on() || lab.present.is_preparing() { { lazy::show(|tools| tools.present, &page) } }
                 if route.is_page() { { notices() } }
                 if shares { { lazy::show(|tools| tools.share, &page) } }
@@ -164,6 +174,8 @@ impl Component for Shell {
                 if route.is_history() { { lazy::show(|tools| tools.history, handle) } }
                 // It stays in the document while another page is shown, because its elements are observed.
                 <main {class} hidden={route.is_page()}>
+                    // A presentation and the other pages have a heading of their own.
+                    if !lab.present.is_on() && !route.is_page() { <h1 class="unseen">{ heading }</h1> }
                     <div class="middle">
                         if has_tools && titles.is_none() { <Headline handle={handle.clone()} /> }
                         if titles.is_some() { { lazy::show(|tools| tools.compare_bar, handle) } }
@@ -217,7 +229,9 @@ impl Component for Shell {
         if let Some(id) = self.focus.take() {
             platform::focus(&id);
         }
-        if let Some(id) = self.show.take() {
+        // The element may belong to the tools.
+        let is_loading = matches!(lazy::state(), lazy::State::Coming);
+        if let Some(id) = self.show.take_if(|id| !is_loading || platform::has_element(id)) {
             platform::show(id);
         }
         self.moving.show(&self.handle.read());
@@ -307,7 +321,7 @@ impl Shell {
                 Effect::SavePixels { name, svg, width, height } => {
                     let refused =
                         self.handle.on(|lab, _, why: String| lab.workspace.out.notify(Tone::Bad, why));
-                    platform::save_pixels(name, &svg, (width, height), refused);
+                    platform::save_pixels(name, svg, Size { width, height }, refused);
                 }
                 Effect::Address(hash) => platform::push_address(&hash),
                 Effect::Projector(on) => {
@@ -393,7 +407,7 @@ impl Shell {
             let _ = link.set_attribute("href", address.as_deref().unwrap_or_default());
         }
         if let Some(address) = address {
-            platform::remember_run(address);
+            platform::remember_run(address, self.handle.read().page().route.is_lab());
         }
     }
 }

@@ -6,14 +6,12 @@ pub(crate) use crate::widgets::texts::{COMPARE, PAGES, PRESENT, THIS_RUN, TRY_AG
 
 texts! {
     colours(now, next) = "Theme: {now}. Switch to {next}";
-    CHAPTER_1 = "Chapter 1";
     LAB = "Lab";
-    LESSON_PLANS = "Lesson plans";
+    LAB_CONTROLS = "Lab controls";
     HISTORIES = "Check a history";
     SHARE = "Share";
     HELP_WITH_KEY = "Help (?)";
     HELP = "Help";
-    NETSPLIT = "Netsplit";
     MORE = "More";
     NAME_THIS_RUN = "Name this run";
     EXAMPLES = "Examples";

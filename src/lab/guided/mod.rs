@@ -1,6 +1,7 @@
 //! Guided scenes that play on the lab's cluster.
 
 pub mod player;
+pub mod steps;
 pub(crate) mod texts;
 
 use std::rc::Rc;

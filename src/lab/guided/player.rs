@@ -12,6 +12,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
+use super::steps::EarlierStep;
 use super::{Guided, Player, texts};
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
@@ -100,10 +101,16 @@ impl Guided {
             let slug = if scene.next_scene.is_empty() { &following?.slug } else { &scene.next_scene };
             return Some(Route::Chapter { number: 1, slug: Some(slug.clone()) });
         }
+        let before = EarlierStep::of(workspace);
         match workspace.scene.guide.press(&scene, press) {
             Ok(Some(update)) => apply(workspace, &scene, update),
             Ok(None) => {}
             Err(problems) => workspace.out.report(&problems),
+        }
+        let beat = |guide: &Guide| guide.dialogue(&scene).beat;
+        let has_begun = before.guide == Guide::default() && before.guide != workspace.scene.guide;
+        if has_begun || beat(&before.guide) != beat(&workspace.scene.guide) {
+            workspace.earlier_steps.push(before);
         }
         self.apply_viewpoint(workspace);
         let sentence = workspace.scene.guide.dialogue(&scene).sentence();
@@ -112,7 +119,7 @@ impl Guided {
     }
 
     /// Shows only what one node knows, if the beat names one.
-    fn apply_viewpoint(&self, workspace: &mut Workspace) {
+    pub(super) fn apply_viewpoint(&self, workspace: &mut Workspace) {
         let viewpoint = self.shown(workspace).and_then(|(scene, guide)| guide.viewpoint(scene));
         for &side in workspace.runs.sides() {
             let run = &mut workspace.runs[side];
@@ -150,7 +157,8 @@ impl Guided {
             clock.playing = false;
             workspace.out.announce(dialogue.sentence());
         }
-        if dialogue.is_over() && !self.played.contains(&scene.slug) {
+        // A scene's page records the progress itself, when it shows the takeaway.
+        if dialogue.is_over() && !workspace.page.is_part && !self.played.contains(&scene.slug) {
             self.played.push(scene.slug.clone());
             workspace.out.push(Effect::Store(progress::STORAGE_KEY, self.played.join(" ")));
         }
@@ -199,7 +207,7 @@ pub fn open_in_lab(workspace: &mut Workspace) {
 }
 
 /// Returns false if the first run is invalid.
-fn start_runs(workspace: &mut Workspace, runs: Vec<Scenario>) -> bool {
+pub(super) fn start_runs(workspace: &mut Workspace, runs: Vec<Scenario>) -> bool {
     workspace.example = None;
     let mut runs = runs.into_iter();
     if !runs.next().is_some_and(|run| workspace.replace(run)) {

@@ -18,9 +18,23 @@ use outbox::Outbox;
 use panels::{Panel, PanelHeight};
 use route::Route;
 
+/// The address of another page of the site, given relative to the site's root. The lab is one folder below that.
+pub fn site_address(path: &str) -> String {
+    if path.starts_with("http") { path.to_owned() } else { format!("../{path}") }
+}
+
+/// The lab's address without a fragment. `validation/` runs the same program, but its links should lead to `lab/`.
+pub fn lab_base(address: &str) -> String {
+    let page = address.split('#').next().unwrap_or_default();
+    let root = page.trim_end_matches("index.html").strip_suffix("validation/");
+    root.map_or_else(|| page.to_owned(), |root| format!("{root}lab/"))
+}
+
 pub struct Page {
-    /// The page's address without its fragment.
+    /// The lab's address without its fragment.
     pub base: String,
+    /// Whether the lab plays one part of a scene, in a frame of that scene's page.
+    pub is_part: bool,
     pub route: Route,
     pub theme: Theme,
     pub shortcuts: bool,
@@ -64,7 +78,13 @@ impl Page {
 
     /// Whether the page is embedded in another one.
     pub fn is_embedded(&self) -> bool {
-        self.route.is_embed() || self.base.ends_with(EMBED_QUERY)
+        self.is_part || self.route.is_embed() || self.base.ends_with(EMBED_QUERY)
+    }
+
+    /// The full address of another page of the site. `None` if no other device can open it, as in the single file.
+    pub fn public_address(&self, path: &str) -> Option<String> {
+        let (root, _) = self.base.split('?').next()?.rsplit_once("/lab/")?;
+        root.starts_with("http").then(|| format!("{root}/{path}"))
     }
 
     /// The full address of a route.
@@ -106,5 +126,27 @@ impl Page {
     pub fn resize_panel(&mut self, height: PanelHeight, out: &mut Outbox) {
         self.panel_height = height;
         height.store(out);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Lab, Preferences};
+
+    #[test]
+    fn links_made_on_the_validation_page_lead_to_the_lab() {
+        for page in ["lab/#/history", "validation/", "validation/index.html#/evidence"] {
+            assert_eq!(lab_base(&format!("https://host/validation/{page}")), "https://host/validation/lab/");
+        }
+    }
+
+    #[test]
+    fn only_a_hosted_site_has_public_addresses() {
+        let ticket = |base| Lab::new(base, "", &Preferences::default()).page().public_address("ticket.html");
+        for base in ["https://host/lab/lab/", "https://host/lab/lab/index.html?from=/lab/"] {
+            assert_eq!(ticket(base).as_deref(), Some("https://host/lab/ticket.html"));
+        }
+        assert_eq!(ticket("file:///lab/netsplit.html?lab/"), None);
     }
 }

@@ -14,6 +14,10 @@ pub enum Route {
     Present(String),
     /// An assignment and the student's run, both still encoded. Without a run, the assignment's own run is opened.
     Assignment(String, Option<String>),
+    /// A lab example, by its id. The run's own address replaces it.
+    Example(String),
+    /// A tool, opened on the lab's run. The run's own address replaces it.
+    Open(Tool),
     Evidence,
     History,
     /// A guided scene of a chapter. Without a slug, the first one.
@@ -21,6 +25,23 @@ pub enum Route {
         number: u8,
         slug: Option<String>,
     },
+}
+
+/// The tools that other pages link to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tool {
+    Lessons,
+    Assignment,
+    Grading,
+    FindFailure,
+}
+
+impl Tool {
+    const ALL: [Self; 4] = [Self::Lessons, Self::Assignment, Self::Grading, Self::FindFailure];
+
+    fn name(self) -> &'static str {
+        ["lessons", "assignment", "grading", "find-failure"][self as usize]
+    }
 }
 
 impl Route {
@@ -35,6 +56,10 @@ impl Route {
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
             (Some("task"), Some(assignment), run) => {
                 Self::Assignment(assignment.to_owned(), run.map(str::to_owned))
+            }
+            (Some("example"), id, _) => Self::Example(id.unwrap_or_default().to_owned()),
+            (Some("open"), Some(name), _) => {
+                Tool::ALL.into_iter().find(|tool| tool.name() == name).map_or(Self::Lab, Self::Open)
             }
             (Some("evidence"), ..) => Self::Evidence,
             (Some("history"), ..) => Self::History,
@@ -60,6 +85,8 @@ impl Route {
             Self::Present(codes) => format!("#/present/{codes}"),
             Self::Assignment(assignment, None) => format!("#/task/{assignment}"),
             Self::Assignment(assignment, Some(run)) => format!("#/task/{assignment}/{run}"),
+            Self::Example(id) => format!("#/example/{id}"),
+            Self::Open(tool) => format!("#/open/{}", tool.name()),
             Self::Evidence => "#/evidence".to_owned(),
             Self::History => "#/history".to_owned(),
             Self::Chapter { number, slug: None } => format!("#/chapter/{number}"),
@@ -105,12 +132,13 @@ mod tests {
             Route::Embed("1.abc-_".to_owned(), false),
             Route::Embed("3.abc-_".to_owned(), true),
             Route::Present("1.abc~Two words~1.de".to_owned()),
+            Route::Example("two-shops".to_owned()),
             Route::Evidence,
             Route::History,
             Route::Chapter { number: 1, slug: None },
             Route::Chapter { number: 1, slug: Some("time-to-visible".to_owned()) },
         ];
-        for route in routes {
+        for route in routes.into_iter().chain(Tool::ALL.map(Route::Open)) {
             assert_eq!(Route::parse(&route.print()), route);
         }
     }
@@ -124,8 +152,18 @@ mod tests {
 
     #[test]
     fn nonsense_opens_the_lab() {
-        for hash in ["", "#", "#/", "#/nowhere", "#/compare", "#/compare/1.abc", "#/chapter/x", "lab", "#lab"]
-        {
+        for hash in [
+            "",
+            "#",
+            "#/",
+            "#/nowhere",
+            "#/open/nothing",
+            "#/compare",
+            "#/compare/1.abc",
+            "#/chapter/x",
+            "lab",
+            "#lab",
+        ] {
             assert_eq!(Route::parse(hash), Route::Lab, "{hash}");
         }
     }

@@ -129,6 +129,11 @@ impl Present {
         workspace.clock.playing = false;
     }
 
+    /// Shows the user's own list, even if a list from a link was open.
+    pub(crate) fn open_own_list(&mut self) {
+        (self.list, self.is_from_link, self.preparing) = (list::read(&self.stored).0, false, true);
+    }
+
     pub(crate) fn set_preparing(&mut self, preparing: bool) {
         self.preparing = preparing;
     }

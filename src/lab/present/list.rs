@@ -5,6 +5,7 @@ use netsplit_sim::time::Span;
 
 use super::texts;
 use crate::page::route::Route;
+use crate::page::site_address;
 use crate::units::SPEEDS;
 
 pub use netsplit_scenes::catalogue::slide::{ANSWERS, Hidden, Kind, Slide, View, WORDS, write};
@@ -26,7 +27,7 @@ pub fn route(slide: &Slide) -> Route {
 /// The address that opens a slide outside the presentation.
 pub fn address(slide: &Slide) -> String {
     match slide.kind() {
-        Kind::Scene(name) => format!("theatre.html#/scene/{name}"),
+        Kind::Scene(name) => site_address(&format!("theatre.html#/scene/{name}")),
         _ => route(slide).print(),
     }
 }

@@ -71,6 +71,8 @@ pub struct Showing {
     /// The keys that were forwarded to the scenes page, where a scene plays. That page reports when the scene has finished.
     pub scene_keys: Vec<&'static str>,
     pub(crate) is_scene_finished: bool,
+    /// Whether that scene has a step to go back to.
+    pub(crate) can_scene_go_back: bool,
 }
 
 impl Present {

@@ -49,6 +49,12 @@ pub fn offers(scenes: &str, terms: &str) -> Vec<Offer> {
 }
 
 impl Offer {
+    /// Whether a chosen or pasted address names this offer, by its fragment or by the page of its term.
+    pub fn is_at(&self, address: &str) -> bool {
+        let page = self.address.strip_prefix("#/term/").map(|slug| format!("glossary/{slug}/"));
+        address.ends_with(&self.address) || page.is_some_and(|page| address.ends_with(&page))
+    }
+
     /// A term's slide shows its definition next to the first place that demonstrates it.
     pub fn slide(&self) -> Option<Slide> {
         let (title, question) = (shortened(&self.title), shortened(&self.says));

@@ -3,31 +3,52 @@
 use super::texts;
 use crate::examples;
 use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::side::Side;
 use crate::workspace::Workspace;
 
 pub fn open(workspace: &mut Workspace, number: usize) {
-    let Some(example) = examples::ALL.get(number) else { return };
-    if workspace.load(example.scenario()) {
-        workspace.example = Some(number);
-        workspace.warm_up();
-        // The browser's Back button returns to the previous run.
-        if workspace.page.route.is_lab() {
-            workspace.push_address();
-        }
-        if workspace.page.has_tools() {
-            workspace.out.push(Effect::Show("stage"));
-        }
-        workspace.out.announce(texts::opened(example.title));
+    // The browser's Back button returns to the previous run.
+    if load(workspace, number) && workspace.page.route.is_lab() {
+        workspace.push_address();
     }
+}
+
+/// Opens the example that an address names. The browser already has a history entry for it.
+pub(crate) fn open_by_id(workspace: &mut Workspace, id: &str) {
+    match examples::ALL.iter().position(|example| example.id == id) {
+        Some(number) => {
+            workspace.page.mode.assignment = None;
+            load(workspace, number);
+        }
+        None => {
+            workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()))
+        }
+    }
+}
+
+fn load(workspace: &mut Workspace, number: usize) -> bool {
+    let Some(example) = examples::ALL.get(number).filter(|example| workspace.load(example.scenario())) else {
+        return false;
+    };
+    workspace.example = Some(number);
+    workspace.warm_up();
+    if workspace.page.has_tools() {
+        workspace.out.push(Effect::Show("stage"));
+    }
+    workspace.out.announce(texts::opened(example.title));
+    true
 }
 
 /// Opens the first screen's example, if nothing else is open. The link from the scenes opens the ticket shops instead.
 pub fn welcome(workspace: &mut Workspace, hash: &str) {
     let welcome =
         examples::place_of(if hash == "#/shops" { examples::BEGINNINGS[0] } else { examples::WELCOME });
-    if workspace.page.has_tools()
+    // An address may have asked for the first example.
+    let is_chosen = matches!(Route::parse(hash), Route::Example(id) if id == examples::ALL[0].id);
+    if !is_chosen
+        && workspace.page.has_tools()
         && workspace.example == Some(0)
         && workspace.runs[Side::A].is_at_start()
         && workspace.page.route == Route::Lab

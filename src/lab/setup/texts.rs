@@ -13,6 +13,7 @@ texts! {
         removed: {steps}. Undo restores them.";
 
     opened(title) = "Opened: {title}";
+    no_such_example(id) = "There is no example called “{id}”. Choose one under “Examples”.";
 
     NOT_SHARDED_NOW = "Sharding is off, so every node stores all keys";
     sharded_now(scheme) = "Now sharded: {scheme}. The change applies from the start of the run.";

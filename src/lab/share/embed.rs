@@ -42,11 +42,12 @@ impl Share {
     }
 }
 
-/// The address of the whole page, if this is an embed.
+/// The address of the whole page, if this is an embed. A scene's page has its own link.
 pub fn whole_page(page: &Page) -> Option<String> {
     let route = match &page.route {
         Route::Embed(code, _) => &Route::Run(code.clone()),
         route => route,
     };
-    page.is_embedded().then(|| format!("{}{}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
+    (page.is_embedded() && !page.is_part)
+        .then(|| format!("{}{}", page.base.trim_end_matches(EMBED_QUERY), route.print()))
 }

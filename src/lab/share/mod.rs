@@ -86,6 +86,14 @@ pub fn local_address_warning(address: &str) -> Option<&'static str> {
         .then_some(texts::ONLY_HERE)
 }
 
+/// What the browser accepted when the user copied the picture and the link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Copied {
+    Both,
+    OnlyLink,
+    Nothing,
+}
+
 #[derive(Default)]
 pub struct Share {
     card: Option<Card>,
@@ -127,6 +135,18 @@ impl Share {
             card.said = said;
         } else if workspace.page.assignment().is_some() {
             return workspace.out.notify(Tone::Plain, if has_copied { texts::COPIED } else { said });
+        }
+        workspace.out.announce(said);
+    }
+
+    pub fn report_picture(&mut self, workspace: &mut Workspace, copied: Copied) {
+        let said = match copied {
+            Copied::Both => texts::PICTURE_COPIED,
+            Copied::OnlyLink => texts::PICTURE_DOWNLOADED,
+            Copied::Nothing => texts::NOTHING_COPIED,
+        };
+        if let Some(card) = &mut self.card {
+            card.said = said;
         }
         workspace.out.announce(said);
     }

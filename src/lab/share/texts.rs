@@ -16,6 +16,9 @@ texts! {
     COPIED = "Copied.";
     LINK_COPIED = "The link is on your clipboard.";
     SNIPPET_COPIED = "The snippet is on your clipboard.";
+    PICTURE_COPIED = "The picture and the link are on your clipboard. If an app pastes only the picture, copy the link separately.";
+    PICTURE_DOWNLOADED = "Your browser can’t copy the picture, so it’s in your downloads instead. The link is on your clipboard.";
+    NOTHING_COPIED = "Your browser blocked access to the clipboard, so the picture is in your downloads. Select the link and copy it yourself.";
     COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the text and copy it yourself.";
     ONLY_HERE = "This link works only on this computer. To share it, host Netsplit on a web server (see its README) and create the link there.";
 

@@ -160,6 +160,12 @@ impl Lab {
 
     /// Saves the map with its meters. `format` is `svg` or `png`.
     pub fn save_map(&mut self, side: Side, format: &str, draw: DrawMap) {
+        let picture = self.map_picture(side, draw);
+        self.workspace.out.push(picture.save(&format!(".{format}")));
+    }
+
+    /// The map with its meters.
+    pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
         let (picture, mut flights) = (self.picture(side), Vec::new());
         self.map(side).flights(&mut flights);
         let map = draw(&picture, &flights);
@@ -168,7 +174,7 @@ impl Lab {
         } else {
             (map, picture.size)
         };
-        pictures::save(&mut self.workspace, side, &format!(".{format}"), &svg, size);
+        pictures::Picture::new(&self.workspace, side, &svg, size)
     }
 
     /// `key` has each mark on the map, and its meaning.

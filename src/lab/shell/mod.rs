@@ -79,6 +79,8 @@ pub struct Preferences {
     /// Whether the system asks for less motion. Then nothing plays by itself.
     pub reduced_motion: bool,
     pub cores: u8,
+    /// See [`Page::is_part`].
+    pub is_part: bool,
     pub stored_runs: StoredRuns,
 }
 
@@ -114,6 +116,7 @@ impl Lab {
     pub fn new(base: &str, hash: &str, preferences: &Preferences) -> Self {
         let page = Page {
             base: base.to_owned(),
+            is_part: preferences.is_part,
             route: Route::Lab,
             theme: preferences.theme,
             shortcuts: !preferences.no_shortcuts,

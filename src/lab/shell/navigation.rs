@@ -1,19 +1,53 @@
 //! Opens an address, which may involve a run, an assignment, a presentation and a guided scene.
 
+use netsplit_experiments::assignment::Assignment;
 use netsplit_scenes::Press;
 
-use super::Lab;
+use super::{Lab, texts};
 use crate::page::effect::Effect;
+use crate::page::outbox::Tone;
 use crate::page::panels::Panel;
-use crate::page::route::Route;
+use crate::page::route::{Route, Tool};
 use crate::run::side::Side;
 use crate::share::files;
-use crate::{assignments, present};
+use crate::{assignments, present, setup};
 
 impl Lab {
     /// `run_id` is the id that the browser stored with the address. If that run is still saved, it comes back as it was.
     pub fn open_address(&mut self, hash: &str, run_id: Option<u64>) {
-        let (route, workspace) = (Route::parse(hash), &mut self.workspace);
+        match Route::parse(hash) {
+            Route::Example(id) => {
+                self.return_to_lab();
+                setup::examples::open_by_id(&mut self.workspace, &id);
+            }
+            Route::Open(tool) => {
+                self.return_to_lab();
+                self.open_tool(tool);
+            }
+            route => self.open_route(route, run_id),
+        }
+    }
+
+    /// Leaves a presentation, a scene or another page.
+    fn return_to_lab(&mut self) {
+        self.present.stop_presenting(&mut self.workspace);
+        self.present.set_preparing(false);
+        self.share.dismiss();
+        self.open_route(Route::Lab, None);
+    }
+
+    /// Adds nothing to the browser's history, or the Back button would lead to the tool's address and open it again.
+    fn open_tool(&mut self, tool: Tool) {
+        match tool {
+            Tool::Lessons => self.present.open_own_list(),
+            Tool::Assignment => self.open_teacher_panel(|lab, route| lab.open_route(route, None)),
+            Tool::Grading => self.show_grading(),
+            Tool::FindFailure => self.workspace.page.open_panel(Panel::FAULT_SEARCH, &mut self.workspace.out),
+        }
+    }
+
+    fn open_route(&mut self, route: Route, run_id: Option<u64>) {
+        let workspace = &mut self.workspace;
         let is_restored = run_id.is_some_and(|id| workspace.restore(id, &route));
         match &route {
             Route::Assignment(code, run) => {
@@ -52,14 +86,38 @@ impl Lab {
 
     /// Opens the teacher's panel, for a new assignment unless one is open.
     pub fn edit_assignment(&mut self) {
+        self.open_teacher_panel(|lab, route| lab.go_to(&route));
+    }
+
+    fn open_teacher_panel(&mut self, open_new: fn(&mut Self, Route)) {
         if self.workspace.page.assignment().is_none() {
             match assignments::create(self.run(Side::A)) {
-                Ok(route) => self.go_to(&route),
+                Ok(route) => open_new(self, route),
                 Err(problem) => return self.workspace.out.report(&[problem]),
             }
         }
         self.present.set_preparing(false);
         self.workspace.page.open_panel(Panel::ASSIGNMENT, &mut self.workspace.out);
+    }
+
+    /// Opens the assignment of a pasted link, ready for its submissions.
+    pub fn grade_assignment(&mut self, link: &str) {
+        match link.find('#').map(|start| Route::parse(link[start..].trim())) {
+            Some(Route::Assignment(code, _)) => match Assignment::read(&code) {
+                Ok(_) => {
+                    self.go_to(&Route::Assignment(code, None));
+                    self.show_grading();
+                }
+                Err(why) => self.workspace.out.notify(Tone::Bad, assignments::texts::link_unreadable(why)),
+            },
+            _ => self.workspace.out.notify(Tone::Bad, texts::NOT_AN_ASSIGNMENT),
+        }
+    }
+
+    /// Without an open assignment, the panel asks for its link.
+    fn show_grading(&mut self) {
+        self.workspace.page.panel = Some(Panel::ASSIGNMENT);
+        self.workspace.out.push(Effect::Show("grading"));
     }
 
     /// Plays a student's run.

@@ -55,6 +55,7 @@ impl Workspace {
     fn save_open_run(&mut self) {
         let compared = self.save_b();
         let progress = std::mem::take(&mut self.scene);
+        self.earlier_steps.clear();
         // A run that stays open is no longer guided: it hides nothing, and doesn't stop by itself.
         for side in self.runs.sides() {
             (self.runs[*side].viewpoint, self.runs[*side].is_guided) = (None, false);

@@ -43,7 +43,7 @@ impl Workspace {
             Route::Compare(a, b) => self.open_pair([a, b], is_restored),
             // The map is hidden, or a guided scene takes it over.
             Route::Evidence | Route::History | Route::Chapter { .. } => self.clock.playing = false,
-            Route::Lab | Route::Assignment(..) | Route::Present(_) => {}
+            Route::Lab | Route::Assignment(..) | Route::Present(_) | Route::Example(_) | Route::Open(_) => {}
         }
         if matches!(route, Route::Run(_) | Route::Compare(..) | Route::Present(_)) {
             self.page.mode.assignment = None;

@@ -22,6 +22,7 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
 use crate::examples;
+use crate::guided::steps::EarlierStep;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
@@ -76,6 +77,8 @@ pub struct Workspace {
     pub(crate) branches: Branches,
     /// The guided scene that the run belongs to. It is saved and restored with the run.
     pub(crate) scene: SceneProgress,
+    /// The steps of that scene that the user can go back to. They aren't saved.
+    pub(crate) earlier_steps: Vec<EarlierStep>,
     saved: SavedRuns,
     /// A scene's run that continues in the lab, with its edit revision. It becomes the lab's own run once it is changed.
     borrowed: Option<(u64, u64)>,
@@ -102,6 +105,7 @@ impl Workspace {
             example: Some(0),
             branches: Branches::default(),
             scene: SceneProgress::default(),
+            earlier_steps: Vec::new(),
             saved: SavedRuns::new(stored),
             borrowed: None,
             opening: None,

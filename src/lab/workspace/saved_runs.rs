@@ -14,6 +14,8 @@ use crate::workspace::branches::{Branches, NOTHING};
 pub const STORED: &str = "netsplit.runs";
 /// The key of the open run's number, which the browser stores with the page's address.
 pub const OPEN: &str = "netsplit.run";
+/// The key of the number and fragment of the run that the lab had open when its page was left.
+pub const LAST: &str = "netsplit.last-run";
 /// The most runs besides the open one: enough for every guided scene of a chapter and the lab's own run.
 const MOST: usize = 16;
 const MOST_BYTES: usize = 200_000;

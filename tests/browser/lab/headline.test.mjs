@@ -15,7 +15,7 @@ async function open(options = {}) {
   return page;
 }
 
-const sentence = (page) => page.locator('.headline h1');
+const sentence = (page) => page.locator('.headline h2');
 const menu = (page) => page.locator('.headline ul');
 const focused = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 

@@ -39,7 +39,7 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
     // A phone has room for the dots only.
     assert.equal(await page.locator('#stage').getByText('n4 · 6 keys').count(), options.touch ? 0 : 1);
     assert.ok((await page.locator('[data-ring] .ring-arc.marked').count()) > 0);
-    assert.match(await page.locator('.headline h1').innerText(), /^4 nodes on three continents/);
+    assert.match(await page.locator('.headline h2').innerText(), /^4 nodes on three continents/);
     assert.deepEqual(await overlappingTexts(page), []);
     assert.deepEqual(await accessibilityProblems(page, '.stage-frame'), []);
     assertClean(page);
@@ -58,7 +58,7 @@ test('under modulo most keys move when a node leaves, and undo takes that back',
   await control(page, 'remove-node').click();
   await page.locator('[data-notice]', { hasText: 'needs at least 2 nodes' }).waitFor();
   await page.keyboard.press('Control+z');
-  await page.locator('.headline h1', { hasText: '3 nodes' }).waitFor();
+  await page.locator('.headline h2', { hasText: '3 nodes' }).waitFor();
   await finished(page).waitFor({ state: 'detached' });
   assertClean(page);
   await closePage(page);

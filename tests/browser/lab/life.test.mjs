@@ -92,7 +92,7 @@ test('two tabs keep one list of runs', async () => {
 });
 
 test('a scene that is played is kept beside those that another tab has kept', async () => {
-  const page = await openPage(site.browser, site.url.replace('lab.html', 'index.html'));
+  const page = await openPage(site.browser, site.server.url);
   await page.waitForSelector('.stage:not(.wide, .tall) .handle');
   await page.evaluate(() => localStorage.setItem('netsplit.played', 'elsewhere'));
   await page.keyboard.press('Enter');
@@ -230,17 +230,12 @@ test('what a person did is there after a reload, another example, and a look at 
   await isAnother(hash);
   await page.goBack();
   await isThere(hash);
-  // The list of guided runs is another page.
-  await control(page, 'more').click();
-  await page.getByRole('link', { name: 'Chapter 1' }).click();
-  await page.locator('.cards .card').first().waitFor();
+  await page.getByRole('link', { name: 'Chapters' }).click();
+  await page.waitForURL('**/book/');
   await page.goBack();
   await isThere(hash);
-  await control(page, 'more').click();
-  await page.getByRole('link', { name: 'Chapter 1' }).click();
-  await page.locator('.card[href$="light-floor"]').click();
-  await page.locator('[data-lesson]').waitFor();
-  await control(page, 'more').click();
+  await page.goto(`${site.server.url}book/1/minimum-latency/#deeper`);
+  await page.frameLocator('#part iframe').locator('[data-lesson]').waitFor();
   await page.getByRole('link', { name: 'Lab', exact: true }).click();
   await isThere(hash);
   // The address follows here, too.

@@ -13,7 +13,7 @@ const site = useSite();
 test('the app starts without an error, a warning or a foreign request', async () => {
   const page = await openPage(site.browser, site.url);
   await waitForApp(page);
-  assert.match(await page.innerText('#app'), /Netsplit/);
+  assert.match(await page.innerText('#app'), /Examples/);
   assertClean(page);
   await closePage(page);
 });
@@ -21,7 +21,7 @@ test('the app starts without an error, a warning or a foreign request', async ()
 test('the app starts under a path', async (t) => {
   const nested = await startServer({ prefix: '/some/where/' });
   t.after(nested.close);
-  const page = await openPage(site.browser, `${nested.url}lab.html`);
+  const page = await openPage(site.browser, `${nested.url}lab/`);
   await waitForApp(page);
   assertClean(page);
   await closePage(page);
@@ -86,7 +86,7 @@ test('a browser that is too old, or has no WebAssembly, is told so', async () =>
 });
 
 test('opened as a file, each page says that it needs a server', async () => {
-  for (const name of ['index.html', 'theatre.html', 'lab.html']) {
+  for (const name of ['index.html', 'book/1/latency/index.html', 'lab/index.html']) {
     const page = await openPage(site.browser, String(pathToFileURL(join(dist, name))), { prepare: () => {} });
     assert.match(await page.innerText('[role=alert] >> visible=true'), /from a file.*http:\/\/localhost/);
     await closePage(page);
@@ -99,7 +99,7 @@ test('links that a mail or a chat has bent lead to their run, under a path too',
   const link = linkOf(randomScenario(7), 100);
   const { hash } = JSON.parse(netsplit('run', link, '--json'));
   const [start, end] = [link.slice(0, 50), link.slice(50)];
-  for (const bent of [`%23/lab/${link}`, `lab.html%23/lab/${link}`, `%2523/lab/${link}`, `#/\u200Blab/\u200B${start}\u200B${end}`, `lab.\u200Bhtml#/lab/${link}`]) {
+  for (const bent of [`%23/lab/${link}`, `lab.html%23/lab/${link}`, `lab/%23/lab/${link}`, `%2523/lab/${link}`, `#/\u200Blab/\u200B${start}\u200B${end}`, `lab.\u200Bhtml#/lab/${link}`]) {
     const page = await openPage(site.browser, nested.url + bent);
     await page.waitForFunction((hash) => document.querySelector('[data-run-hash]')?.dataset.runHash === hash, hash);
     await closePage(page);

@@ -120,7 +120,12 @@ export async function closePage(page) {
   const { again } = records.get(page);
   if (!again) return page.context().close();
   await page.mouse.move(0, 0);
-  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
+  await page.evaluate(() => {
+    const clear = () => [localStorage, sessionStorage].forEach((storage) => storage.clear());
+    clear();
+    // A page stores the reader's place when it is left.
+    addEventListener('pagehide', clear);
+  });
   await page.goto('about:blank');
   again.push(page);
 }

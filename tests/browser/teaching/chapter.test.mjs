@@ -1,4 +1,4 @@
-// Guided runs: the stage of the lab, one sentence, and what can be pressed; and the list of all of them.
+// Guided runs: the stage of the lab, one sentence, and what can be pressed.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
@@ -76,28 +76,6 @@ test('through the eyes of a node the others are out of sight', async () => {
   }
   assert.equal(await page.locator('.node.down, .node.paused, .link.cut').count(), 0);
   assertClean(page);
-  await closePage(page);
-});
-
-test('the chapter lists every guided run, and the address of an old lesson leads to what took its place', async () => {
-  const page = await openPage(site.browser, `${site.url}#/chapter/1`);
-  await page.getByText('what do you want to know?').waitFor();
-  assert.ok((await page.locator('.cards .card').count()) >= 20);
-  assert.deepEqual(await accessibilityProblems(page), []);
-  await page.getByText('What do two stores do when the cable is cut?').click();
-  await page.locator('[data-lesson="strong-against-eventual"]').waitFor();
-  await page.getByRole('link', { name: 'Chapter 1' }).click();
-  await page.getByText('what do you want to know?').waitFor();
-  await closePage(page);
-});
-
-test('what somebody had finished before stays finished', async () => {
-  const page = await openPage(site.browser, `${site.url}#/chapter/1`, {
-    prepare: (page) =>
-      page.addInitScript(() => localStorage.setItem('netsplit.progress', 'strong-against-eventual old done;batching one begun')),
-  });
-  await page.locator('.card.played').waitFor();
-  assert.equal(await page.locator('.card.played').count(), 1);
   await closePage(page);
 });
 

@@ -336,3 +336,35 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   assertClean(dark);
   await closePage(dark);
 });
+
+test('“Copy picture and link” puts a picture, a linked picture and the link on the clipboard', async () => {
+  const page = await open();
+  await shareCard(page);
+  const link = await control(page, 'link').inputValue();
+  await control(page, 'copy-picture').click();
+  await page.locator('.share [role=status]', { hasText: 'The picture and the link are on your clipboard' }).waitFor();
+  const { text, html, width } = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    const [text, html, png] = await Promise.all(['text/plain', 'text/html', 'image/png'].map((type) => item.getType(type)));
+    return { text: await text.text(), html: await html.text(), width: (await createImageBitmap(png)).width };
+  });
+  assert.equal(text, link);
+  assert.ok(html.includes(`<a href="${link}"><img src="data:image/png;base64,`), html.slice(0, 300));
+  assert.ok(width > 1000, `${width} pixels wide`);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a browser that can’t copy a picture downloads it, and copies the link', async () => {
+  const refuse = () => { navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError')); };
+  for (const lacks of [() => delete globalThis.ClipboardItem, refuse]) {
+    const page = await open('lab', { prepare: (page) => page.addInitScript(lacks) });
+    await shareCard(page);
+    await page.evaluate(() => navigator.clipboard.writeText(''));
+    const [file] = await Promise.all([page.waitForEvent('download'), control(page, 'copy-picture').click()]);
+    assert.match(file.suggestedFilename(), /\.png$/);
+    await page.locator('.share [role=status]', { hasText: 'in your downloads instead' }).waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await control(page, 'link').inputValue());
+    await closePage(page);
+  }
+});

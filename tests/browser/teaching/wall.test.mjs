@@ -12,7 +12,7 @@ async function prepare(week) {
   const page = await openPage(site.browser, site.url, { newcomer: true, viewport: { width: 1920, height: 1080 } });
   await waitForApp(page);
   for (const name of ['more', 'present', 'course']) await control(page, name).click();
-  await page.locator(`section:has(h2:text-is("${week}"))`).getByText('20 minutes').click();
+  await page.locator(`.lesson-rows li:has(b:text-is("${week}"))`).getByRole('link', { name: 'Present' }).click();
   await control(page, 'present-list').click();
   return page;
 }
@@ -148,8 +148,46 @@ test('the smallest drawings of the theatre have large letters on the wall, and a
   await closePage(page);
 });
 
+/** Presents pasted addresses. */
+async function presentPasted(...paths) {
+  const page = await openPage(site.browser, site.url, { viewport: { width: 1280, height: 720 } });
+  await openPresent(page);
+  for (const [place, path] of paths.entries()) {
+    await control(page, 'present-paste').fill(site.server.url + path);
+    await control(page, 'present-paste-add').click();
+    await page.waitForSelector(`[data-entry="${place + 1}"]`);
+  }
+  await control(page, 'present-list').click();
+  return page;
+}
+
+test('the pasted address of a scene presents, and Page Up goes back one step and then one slide', async () => {
+  const page = await presentPasted('book/4/leader-election/', 'book/1/latency/');
+  const talk = page.locator('[data-lesson="leader"] .talk');
+  await talk.waitFor();
+  await hurry(page, 20);
+  while (!(await page.locator('.present-place').innerText()).startsWith('2')) {
+    await page.keyboard.press('PageDown');
+    await settled(page);
+  }
+  const scene = page.frameLocator('.wall-scene iframe');
+  const back = scene.locator('[data-control="previous-step"]');
+  await back.waitFor({ state: 'attached' });
+  assert.equal(await scene.locator('.site-header').isVisible(), false);
+  await hurry(page.frame('netsplit-wall'), 30);
+  const step = async () => Number(await scene.locator('#steps [data-step]').getAttribute('data-step'));
+  while ((await step()) < 3) await page.keyboard.press('PageDown').then(() => settled(page));
+  const reached = await step();
+  await page.keyboard.press('PageUp');
+  await scene.locator(`#steps [data-step="${reached - 1}"]`).waitFor({ state: 'attached' });
+  while (!(await talk.count())) await page.keyboard.press('PageUp').then(() => settled(page));
+  assert.match(await page.locator('.present-place').innerText(), /^1/);
+  assertClean(page);
+  await closePage(page);
+});
+
 test('a ticket fills the phone', async () => {
-  const page = await openPage(site.browser, new URL('ticket.html', site.url).href, { viewport: { width: 390, height: 844 }, touch: true });
+  const page = await openPage(site.browser, `${site.server.url}ticket.html`, { viewport: { width: 390, height: 844 }, touch: true });
   await page.getByRole('link', { name: '2' }).tap();
   await page.waitForSelector('#two');
   assert.deepEqual(await page.locator('#two').boundingBox(), { x: 0, y: 0, width: 390, height: 844 });

@@ -7,6 +7,7 @@ use netsplit_lab::assignments::{self, Assignments, Marks};
 use netsplit_lab::page::job_queue::Batch;
 use netsplit_lab::share::local_address_warning;
 use netsplit_scenario::model::limits;
+use web_sys::HtmlInputElement;
 
 use super::texts;
 use crate::assignments::student::{goals, to_copy};
@@ -17,7 +18,7 @@ use crate::widgets::prelude::*;
 use crate::widgets::select::options;
 
 pub(crate) const PANEL: PanelView = PanelView {
-    is_there: |lab| lab.assignment().is_some(),
+    is_there: |lab| lab.assignment().is_some() || lab.page().is_open(Panel::ASSIGNMENT),
     ..PanelView::new::<TeacherPanel>(Panel::ASSIGNMENT, texts::ASSIGNMENT_TAB)
 };
 
@@ -25,7 +26,7 @@ pub(crate) const PANEL: PanelView = PanelView {
 fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
     let (lab, handle) = (&*handle.read(), &handle.to(To::A));
     let Some(Terms { words, free, goals: wanted }) = lab.assignment().map(|task| &task.terms) else {
-        return Html::default();
+        return html! { <AskForLink handle={handle.clone()} /> };
     };
     let part = |part: Part| {
         let turn = move |terms: &mut Terms| {
@@ -60,7 +61,7 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
                 { to_copy("task-link", texts::LINK_FOR_STUDENTS, lab.page().address(&lab.assignments.route(None)), handle) }
                 if let Some(warning) = local_address_warning(&lab.page().base) { <p class="small">{ warning }</p> }
                 <h3>{ texts::GRADING }</h3>
-                <textarea rows="2" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
+                <textarea rows="2" id="grading" data-control="answers" aria-label={texts::PASTE_SUBMISSIONS} placeholder={texts::PASTE_SUBMISSIONS} value=""
                     oninput={handle.enter(|lab, _, text| lab.assignments.read_answers(&mut lab.workspace, "", &text))} />
                 <p class="exports">{ file("answers-file", None, texts::OPEN_AN_EXPORT, chosen) }</p>
                 // Above the marks, because a long list of them would push it out of sight.
@@ -69,6 +70,30 @@ fn TeacherPanel(HandleProps { handle }: &HandleProps) -> Html {
                 <p>{ link("task-leave", texts::CLOSE_ASSIGNMENT, handle.press(|lab, _| assignments::leave(&mut lab.workspace))) }</p>
             </div>
         </div>
+    }
+}
+
+/// A token doesn't contain the goals, so grading begins with the assignment's link.
+#[component]
+fn AskForLink(HandleProps { handle }: &HandleProps) -> Html {
+    let field = use_node_ref();
+    let open = handle.listen({
+        let field = field.clone();
+        move |handle, event: SubmitEvent| {
+            event.prevent_default();
+            let link = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+            handle.act(move |lab, _| lab.grade_assignment(&link));
+        }
+    });
+    html! {
+        <form class="task" onsubmit={open}>
+            <h3>{ texts::GRADING }</h3>
+            <p><label for="grading">{ texts::PASTE_THE_LINK }</label></p>
+            <p class="row">
+                <input ref={field} type="text" id="grading" data-control="grading-link" autocomplete="off" />
+                <button type="submit" data-control="grading-open">{ texts::OPEN_ASSIGNMENT }</button>
+            </p>
+        </form>
     }
 }
 

@@ -16,7 +16,7 @@ pub(crate) fn EvidenceView(HandleProps { handle }: &HandleProps) -> Html {
     let (count, agree) = (all.clone().count(), all.filter(|figure| figure.agrees()).count());
     html! {
         <main class="page evidence">
-            <h2>{ texts::VALIDATION }</h2>
+            <h1>{ texts::VALIDATION }</h1>
             <p>{ texts::EVIDENCE_SAYS }</p>
             <p class="buttons">
                 if evidence.queue().is_empty() {
@@ -50,7 +50,7 @@ fn group(evidence: &Evidence, heading: Heading, handle: &Handle) -> Html {
     html! {
         <section class="evidence-group" key={heading.id} data-group={heading.id} data-state={state}>
             <header>
-                <h3>{ heading.title }</h3>
+                <h2>{ heading.title }</h2>
                 <button type="button" disabled={place.is_some()}
                     onclick={handle.press(move |lab, _| lab.evidence.measure(&mut lab.workspace.out, [heading]))}>{ words }</button>
             </header>

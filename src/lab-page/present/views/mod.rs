@@ -24,7 +24,7 @@ pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <div class="present-talk" data-hidden={present.hides().then_some("outcome")} role="status">
             if present.step() == Step::Hidden {
-                if bet.is_some() { <TicketCode base={lab.page().base.clone()} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
+                if bet.is_some() { <TicketCode address={lab.page().public_address("ticket.html")} /> } else if present.hides() && present.kind() == Kind::Runs { <p>{ texts::OUTCOME_HIDDEN }</p> }
             } else if !present.showing().is_live {
                 <p class="present-question">{ lab.present.caption(&lab.workspace).unwrap_or(present.question()) }</p>
                 { for bet.map(|slide| tickets(lab, slide, handle)) }
@@ -36,14 +36,13 @@ pub(crate) fn question_card(lab: &Lab, handle: &Handle) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct CodeProps {
-    base: String,
+    address: Option<String>,
 }
 
 /// Shown before every prediction, so that latecomers see it too.
 #[component]
-fn TicketCode(CodeProps { base }: &CodeProps) -> Html {
-    let folder = base.rsplit_once('/').filter(|_| base.starts_with("http"));
-    let code = folder.and_then(|(folder, _)| code(&format!("{folder}/ticket.html")).ok());
+fn TicketCode(CodeProps { address }: &CodeProps) -> Html {
+    let code = address.as_ref().and_then(|address| code(address).ok());
     html! { <>{ for code.as_ref().map(squares) }<p>{ texts::GET_A_TICKET }</p></> }
 }
 

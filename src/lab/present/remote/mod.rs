@@ -245,6 +245,9 @@ impl Present {
     }
 
     pub fn go_back(&mut self, workspace: &mut Workspace, guided: &mut Guided) {
+        if self.go_back_in_scene(workspace, guided) {
+            return;
+        }
         if self.is_scene_shown() && !self.waits() {
             return self.restart_entry(workspace, guided);
         }

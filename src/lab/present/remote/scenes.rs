@@ -4,7 +4,8 @@ use netsplit_scenes::Press;
 
 use super::BOUNCE_MS;
 use crate::guided::Guided;
-use crate::present::list::Kind;
+use crate::guided::steps::can_go_back;
+use crate::present::list::{Kind, Slide};
 use crate::present::{Present, Step};
 use crate::units::SPEEDS;
 use crate::workspace::Workspace;
@@ -31,6 +32,35 @@ impl Present {
     /// Called when the scenes page reports whether its scene has finished.
     pub fn set_scene_finished(&mut self, is_finished: bool) {
         self.showing.is_scene_finished = is_finished;
+    }
+
+    /// Called when the scene's page reports whether its scene has a step to go back to.
+    pub fn set_scene_begun(&mut self, has_begun: bool) {
+        self.showing.can_scene_go_back = has_begun;
+        self.step = if has_begun { Step::Revealed } else { self.first_step() };
+    }
+
+    /// Called when the scene's page reports that its scene is a guided one. A pasted address doesn't tell.
+    pub fn show_as_guided(&mut self, workspace: &mut Workspace, guided: &mut Guided, address: &str) {
+        let scene =
+            Slide::of_scene(address, String::new()).filter(|slide| matches!(slide.kind(), Kind::Guided(_)));
+        if let Some((at, scene)) = self.at.filter(|at| *at < self.list.len()).zip(scene) {
+            self.list[at].code = scene.code;
+            self.show_entry(workspace, guided, at, Step::Hidden);
+        }
+    }
+
+    /// Goes back one step. Returns false if no scene is shown, or if it has no earlier step.
+    pub(super) fn go_back_in_scene(&mut self, workspace: &mut Workspace, guided: &Guided) -> bool {
+        match self.kind() {
+            Kind::Scene(_) if self.showing.can_scene_go_back => self.showing.scene_keys.push("PageUp"),
+            Kind::Guided(_) if can_go_back(workspace) => {
+                guided.previous_step(workspace);
+                self.step = if can_go_back(workspace) { Step::Revealed } else { self.first_step() };
+            }
+            _ => return false,
+        }
+        true
     }
 
     /// Advances the scene, or presses the button with this index.

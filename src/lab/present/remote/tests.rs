@@ -154,9 +154,8 @@ fn the_list_is_stored_reordered_and_comes_back_from_storage_and_from_a_link() {
 /// The addresses of the lesson plans, each with all its questions but without its scenes.
 fn lessons() -> Vec<String> {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/course");
-    let html = netsplit_scenes::course::page(&folder).expect("every claim holds");
-    let lists = html.split('"').filter_map(|part| part.strip_prefix("lab.html#/present/"));
-    lists.skip(1).step_by(3).map(|list| format!("#/present/{list}")).collect()
+    let lessons = netsplit_scenes::course::read(&folder).expect("every claim holds");
+    lessons.iter().map(|lesson| format!("#/present/{}", lesson.presentations()[1])).collect()
 }
 
 /// Presses a key of the remote, and runs frames until playback stops.

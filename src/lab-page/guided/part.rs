@@ -1,0 +1,85 @@
+//! A guided scene as one part of a scene's page, in a frame. That page shows the steps and the end card.
+//! `static/scripts/site/part.js` is the other end of the message channel.
+
+use gloo::events::EventListener;
+use gloo::utils::window;
+use netsplit_lab::Route;
+use netsplit_lab::guided::steps::can_go_back;
+use netsplit_lab::page::site_address;
+use netsplit_scenes::Press;
+use wasm_bindgen::JsCast;
+use web_sys::{MessageEvent, Window};
+
+use super::texts;
+use crate::widgets::prelude::*;
+
+/// Reports the step to the scene's page and takes its commands. At the end of the scene, it draws the last two buttons.
+#[component]
+pub(super) fn Part(HandleProps { handle }: &HandleProps) -> Html {
+    use_effect_with((), {
+        let handle = handle.clone();
+        move |()| {
+            let listener = commands(handle);
+            move || drop(listener)
+        }
+    });
+    let lab = &*handle.read();
+    let dialogue = lab.guided.current(&lab.workspace).map(|(scene, guide)| guide.dialogue(scene));
+    let step = dialogue.as_ref().map(|dialogue| {
+        format!("step {} {} {}", dialogue.beat + 1, dialogue.scene.beats.len(), can_go_back(&lab.workspace))
+    });
+    use_effect_with(step, |step| step.iter().for_each(|step| tell(step)));
+    html! {
+        if dialogue.is_some_and(|dialogue| dialogue.is_over()) {
+            <a class="button" data-control="open-in-lab" href={site_address(&run_path(lab))}>{ texts::OPEN_IN_LAB }</a>
+            <button type="button" class="primary" data-control="takeaway" onclick={handle.press(|lab, _| show_takeaway(lab))}>{ texts::SHOW_TAKEAWAY }</button>
+        }
+    }
+}
+
+/// The address of the scene's run in the lab, relative to the site's root.
+fn run_path(lab: &Lab) -> String {
+    format!("lab/{}", lab.workspace.own_route().unwrap_or(Route::Lab).print())
+}
+
+fn show_takeaway(lab: &Lab) {
+    tell(&format!("end {}", run_path(lab)));
+}
+
+fn scene_page() -> Option<Window> {
+    window().parent().ok().flatten()
+}
+
+fn tell(message: &str) {
+    if let Some(page) = scene_page() {
+        // Post to any origin, because the single-file build has none. Fails only for an invalid origin.
+        let _ = page.post_message(&message.into(), "*");
+    }
+}
+
+fn commands(handle: Handle) -> EventListener {
+    EventListener::new(&window(), "message", move |event| {
+        let message: &MessageEvent = event.unchecked_ref();
+        let is_own = message.source().map(JsCast::unchecked_into) == scene_page();
+        match message.data().as_string().filter(|_| is_own).as_deref() {
+            Some("previous-step") => handle.act(|lab, _| lab.guided.previous_step(&mut lab.workspace)),
+            Some("start-over") => handle.act(|lab, _| lab.guided.start_over(&mut lab.workspace)),
+            Some("next-step") => handle.act(|lab, _| next_step(lab)),
+            _ => {}
+        }
+    })
+}
+
+fn next_step(lab: &mut Lab) {
+    let Some((scene, guide)) = lab.guided.current(&lab.workspace) else { return };
+    let press = {
+        let dialogue = guide.dialogue(scene);
+        let buttons = dialogue.buttons(Vec::new());
+        if dialogue.is_finished(&buttons) { Some(Press::Next) } else { dialogue.next_press(&buttons) }
+    };
+    match press {
+        Some(Press::Next) => show_takeaway(lab),
+        Some(press) => lab.press_scene_button(press),
+        None => {}
+    }
+}
