@@ -3,13 +3,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { fileOf } from './pages.mjs';
+
 /**
  * `seconds` is the stage's time in a fresh clone on two cores, as in docs/develop/build.md. `module` is missing in such a clone.
  * The first stage also builds all pages that no stage names.
  */
 const STAGES = [
-  { name: 'The start page', page: '', target: 'start-page', module: 'netsplit-front.js', seconds: 150 },
-  { name: 'The lab', page: 'lab.html', target: 'site', module: 'netsplit-lab-page.js', seconds: 35 },
+  { name: 'The start page', pages: [''], target: 'start-page', module: 'netsplit-front.js', seconds: 150 },
+  { name: 'The lab', pages: ['lab/', 'validation/'], target: 'site', module: 'netsplit-lab-page.js', seconds: 35 },
 ];
 
 /**
@@ -47,7 +49,7 @@ export class FirstBuild {
   async run(make, address) {
     this.#hasFailed = false;
     while (!this.isDone) {
-      const { name, page, target } = STAGES[this.#finished];
+      const { name, pages, target } = STAGES[this.#finished];
       this.#stageStart = Date.now();
       console.log(this.#status(this.#finished));
       this.#hasFailed = !(await make(target));
@@ -56,17 +58,17 @@ export class FirstBuild {
         return false;
       }
       this.#finished += 1;
-      console.log(`\n${name} is ready at ${address}${page} after ${Math.round((Date.now() - this.#stageStart) / 1000)} s.`);
+      console.log(`\n${name} is ready at ${address}${pages[0]} after ${Math.round((Date.now() - this.#stageStart) / 1000)} s.`);
     }
     return true;
   }
 
   /**
    * Why a page can't be shown yet, or the empty string if it can.
-   * @param {string} page its file name
+   * @param {string} file its path within the site
    */
-  statusOf(page) {
-    return this.#status(Math.max(STAGES.findIndex((stage) => stage.page === page), 0));
+  statusOf(file) {
+    return this.#status(Math.max(STAGES.findIndex(({ pages }) => pages.map(fileOf).includes(file)), 0));
   }
 
   /** @param {number} stage */

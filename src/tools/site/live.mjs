@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 
 import { FirstBuild } from './first-build.mjs';
-import { canReload, withScript } from './pages.mjs';
+import { canReload, fileOf, withScript } from './pages.mjs';
 import { serve } from './serve.mjs';
 
 const [folder, port] = process.argv.slice(2);
@@ -24,7 +24,7 @@ const pages = new Set();
 const tell = (event) => pages.forEach((page) => page.write(`event: ${event}\ndata:\n\n`));
 
 function answers({ url }, response) {
-  const file = url.split('?')[0].slice(1) || 'index.html';
+  const file = fileOf(url.split('?')[0].slice(1));
   /** @type {(status: number, type: string, body: string) => void} */
   const send = (status, type, body) => response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8`, 'Cache-Control': 'no-cache' }).end(body);
   if (SCRIPTS.has(file)) {
@@ -38,7 +38,7 @@ function answers({ url }, response) {
   } else if (canReload(file) && firstBuild.statusOf(file)) {
     send(503, 'text/html', WAITING_PAGE.replace('{status}', firstBuild.statusOf(file)));
   } else if (canReload(file) && existsSync(join(folder, file))) {
-    send(200, 'text/html', withScript(readFileSync(join(folder, file), 'utf8'), 'live.js'));
+    send(200, 'text/html', withScript(readFileSync(join(folder, file), 'utf8'), '/live.js'));
   } else {
     return false;
   }

@@ -3,8 +3,11 @@
 /** The Content-Security-Policy of these pages allows no script files. */
 const SELF_CONTAINED = ['404.html', 'netsplit.html'];
 
+/** @param {string} path an address within the site, such as `book/1/` */
+export const fileOf = (path) => path.replace(/(^|\/)$/, '$1index.html');
+
 /** @param {string} file a path within the site */
-export const canReload = (file) => /^[\w-]+\.html$/.test(file) && !SELF_CONTAINED.includes(file);
+export const canReload = (file) => /^([\w-]+\/)*[\w-]+\.html$/.test(file) && !SELF_CONTAINED.includes(file);
 
 /**
  * The script has to be a file of the site, because the pages' policy forbids inline scripts.

@@ -22,7 +22,9 @@ const contentTypes = {
   '.txt': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
   '.webmanifest': 'application/manifest+json',
+  '.webp': 'image/webp',
   '.woff2': 'font/woff2',
+  '.xml': 'application/xml',
 };
 
 const portsTried = 50;
@@ -71,14 +73,14 @@ async function listen(server, firstPort) {
 
 async function answer(root, prefix, maxAge, request, response) {
   if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(response, 405);
-  const { pathname } = new URL(request.url, 'http://127.0.0.1');
+  const { pathname, search } = new URL(request.url, 'http://127.0.0.1');
   if (!pathname.startsWith(prefix)) return refuse(response, 404);
 
   let path = filePath(root, pathname.slice(prefix.length));
   let found = path && (await stat(path).catch(() => null));
   if (found?.isDirectory()) {
     if (!pathname.endsWith('/')) {
-      response.writeHead(301, { Location: `${pathname}/` });
+      response.writeHead(301, { Location: `${pathname}/${search}` });
       response.end();
       return;
     }

@@ -16,7 +16,7 @@ const RELOAD_SCRIPT = 'trunk-reload.js';
 function reloadScript(page) {
   const inline = [...page.matchAll(/<script[^>]*>(.*?)<\/script>/gs)].map(([, text]) => text).find((text) => text.includes('__TRUNK_'));
   // Trunk's server fills in these placeholders only in HTML.
-  const script = inline?.replace("'{{__TRUNK_ADDRESS__}}'", 'location.host').replace("'{{__TRUNK_WS_BASE__}}'", "new URL('.', location.href).pathname");
+  const script = inline?.replace("'{{__TRUNK_ADDRESS__}}'", 'location.host').replace("'{{__TRUNK_WS_BASE__}}'", "new URL('.', import.meta.url).pathname");
   const unknown = script?.match(/__TRUNK_\w+/);
   if (unknown) throw new Error(`Trunk's reload script has the unknown placeholder ${unknown[0]}; expected the script of Trunk 0.21`);
   return script;
@@ -28,7 +28,8 @@ const script = reloadScript(readFileSync(join(staging, 'index.html'), 'utf8'));
 cpSync(site, staging, { recursive: true });
 if (script) {
   writeFileSync(join(staging, RELOAD_SCRIPT), script);
-  for (const path of readdirSync(staging).filter(canReload).map((file) => join(staging, file))) {
-    writeFileSync(path, withScript(readFileSync(path, 'utf8'), RELOAD_SCRIPT));
+  for (const file of readdirSync(staging, { recursive: true, encoding: 'utf8' }).filter(canReload)) {
+    const [path, root] = [join(staging, file), '../'.repeat(file.split('/').length - 1)];
+    writeFileSync(path, withScript(readFileSync(path, 'utf8'), root + RELOAD_SCRIPT));
   }
 }

@@ -96,10 +96,10 @@ async function files(folder) {
 const server = await startServer();
 const browser = await launch();
 try {
-  await longRun(browser, `${server.url}lab.html`);
+  await longRun(browser, `${server.url}lab/`);
 
   // A run of ten minutes, from its end to its start by the slider.
-  const long = await openPage(browser, `${server.url}lab.html#/lab/${linkOf(LONG, 600_000)}`, { viewport: { width: 1280, height: 720 } });
+  const long = await openPage(browser, `${server.url}lab/#/lab/${linkOf(LONG, 600_000)}`, { viewport: { width: 1280, height: 720 } });
   await long.waitForFunction(() => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === '600000000000', null, { timeout: 120_000 });
   console.log(`a run of 10 minutes, from the end to the start: ${await scrub(long, 0)} ms until it is drawn`);
   await closePage(long);

@@ -126,7 +126,7 @@ async function work(browser, url) {
   const open = async (hash) => {
     // The page before must be gone: another fragment alone loads nothing.
     await browser.open('about:blank');
-    await browser.open(`${url}lab.html#/${hash}`);
+    await browser.open(`${url}lab/#/${hash}`);
   };
   const began = Date.now();
   for (let seed = 1; seed <= RUNS; seed++) {

@@ -14,13 +14,13 @@ import { lineReader } from '../support/output.mjs';
 
 const FILES = {
   'index.html': '<html><head><link rel="stylesheet" href="style.css"></head><body>first</body></html>',
-  'static/lab.html': '<html><head></head><body>the lab</body></html>',
+  'static/the-lab.html': '<html><head></head><body>the lab</body></html>',
   'static/style.css': 'body { color: rgb(1, 1, 1) }',
   'src/main.rs': '',
   // Waits while there is a file hold-TARGET, and fails if the program is wrong.
   make: `#!/bin/sh
     while [ -e "hold-$2" ]; do sleep 0.05; done
-    ! grep wrong src/main.rs && mkdir -p site && cp index.html static/style.css site/ && { [ "$2" = start-page ] || cp static/lab.html site/; }`,
+    ! grep wrong src/main.rs && mkdir -p site && cp index.html static/style.css site/ && { [ "$2" = start-page ] || { mkdir -p site/lab && cp static/the-lab.html site/lab/index.html; }; }`,
 };
 
 /**
@@ -57,7 +57,7 @@ test('a first build serves the start page before the lab, and pages that were op
   const [start, lab] = [await browser.newPage(), await browser.newPage()];
   await start.goto(address);
   await shows(start, 'The start page is being built for the first time');
-  assert.equal((await lab.goto(`${address}lab.html?embed#/lab/code`)).status(), 503);
+  assert.equal((await lab.goto(`${address}lab/?embed#/lab/code`)).status(), 503);
   assert.match(await lab.textContent('#build-status'), /^The lab is being built .* about \d+ minutes/);
   assert.equal(await lab.isVisible('#meanwhile'), false);
 
@@ -72,7 +72,7 @@ test('a first build serves the start page before the lab, and pages that were op
 
   remove('hold-site');
   await lab.waitForFunction(() => document.body?.textContent === 'the lab');
-  assert.equal(lab.url(), `${address}lab.html?embed#/lab/code`);
+  assert.equal(lab.url(), `${address}lab/?embed#/lab/code`);
   assert.equal(await start.evaluate(() => globalThis.loadedOnce), true, 'the start page was not reloaded');
 });
 
@@ -80,7 +80,7 @@ test('a first build that fails says so, and starts again when a file is saved', 
   const { address, browser, said, write } = await startLive(t, { 'src/main.rs': 'wrong' });
   await said(/could not be built/);
   const page = await browser.newPage();
-  await page.goto(`${address}lab.html`);
+  await page.goto(`${address}lab/`);
   await shows(page, 'The build failed');
   write('src/main.rs', '');
   await page.waitForFunction(() => document.body?.textContent === 'the lab');
@@ -95,8 +95,9 @@ test('an estimate is rounded, and is given up once it has run out', () => {
 test('a style is shown at once, anything else by loading the page anew, and what fails to build not at all', async (t) => {
   const { address, browser, said, write } = await startLive(t);
   await said(/lab is ready/);
-  const page = await browser.newPage();
+  const [page, lab] = [await browser.newPage(), await browser.newPage()];
   await Promise.all([page.waitForResponse(/\/live$/), page.goto(address)]);
+  await Promise.all([lab.waitForResponse(`${address}live`), lab.goto(`${address}lab/`)]);
   await page.evaluate(() => { globalThis.loadedOnce = true; });
 
   write('static/style.css', 'body { color: rgb(2, 2, 2) }');
@@ -111,4 +112,7 @@ test('a style is shown at once, anything else by loading the page anew, and what
   write('src/main.rs', '');
   write('index.html', FILES['index.html'].replace('first', 'second'));
   await page.waitForFunction(() => document.body.textContent === 'second' && !globalThis.loadedOnce);
+
+  write('static/the-lab.html', FILES['static/the-lab.html'].replace('the lab', 'a page in a folder'));
+  await shows(lab, 'a page in a folder');
 });
