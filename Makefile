@@ -20,6 +20,7 @@ DIST := dist
 # The deployed site's modules, which take minutes, and all its files before they are packed into dist/.
 OPTIMISED := target/optimised
 UNPACKED := target/unpacked
+PACKAGES := target/packages
 PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
 SCENE_MODULES := netsplit-front netsplit-chapter1 netsplit-search
@@ -76,7 +77,7 @@ STEP = @printf '\n== %s\n'
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-.PHONY: fuzz help serve site start-page trunk-hook build single assets size check test engines swarm hunts bench setup format lint lint-code \
+.PHONY: fuzz help serve site start-page trunk-hook build previews package-site package-cli single assets size check test engines swarm hunts bench setup format lint lint-code \
   test-native test-browser test-release clean have-rust have-node
 
 help: ## Say what can be made (the default)
@@ -87,13 +88,27 @@ help: ## Say what can be made (the default)
 serve: | have-rust have-node ## Build the site, serve it on this machine (PORT=8080), and show every change at once
 	@MAKE='$(MAKE)' node src/tools/site/live.mjs $(SITE) $(or $(PORT),8080)
 
-build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, small, for any host
+build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, for any host (SITE_URL=https://…/ adds link previews and a sitemap)
 	@rm -rf $(UNPACKED)
 	@cp -R $(OPTIMISED) $(UNPACKED)
 	@$(MAKE) --no-print-directory assets INTO=$(UNPACKED) ADDRESS="$$SITE_URL"
 	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/drawings/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
+# Only the preview images need a browser.
+	@[ -z "$$SITE_URL" ] || $(MAKE) --no-print-directory previews
 	@node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
+
+previews: $(NODE_MODULES) $(CHROMIUM)
+	$(STEP) 'preview images'
+	@node src/tools/site/previews.mjs $(UNPACKED)
+
+package-site: build ## Put the site's archive and the single file into target/packages/, as a release has them
+	@mkdir -p $(PACKAGES)
+	@tar -czf $(PACKAGES)/netsplit-site.tar.gz -C $(DIST) --exclude=.git .
+	@cp $(DIST)/netsplit.html $(PACKAGES)/
+
+package-cli: have-rust ## Put an archive of the netsplit command for this machine there too
+	@.ci/package-cli $(PACKAGES)
 
 single: build ## Build the whole site as one file that opens by a double click
 	@echo 'The one file is $(DIST)/netsplit.html.'
@@ -148,9 +163,11 @@ test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) $(if $(filter-out trunk,
 	$(STEP) 'browser tests'
 	@$(NODE_TEST) $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs)))
 
-test-release: build $(NODE_MODULES) $(CHROMIUM) ## Build the site as it is deployed, and test that and its weight (minutes; CI does it)
+test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+test-release: $(NODE_MODULES) $(CHROMIUM) build ## Build the site as it is deployed, and test that and its weight (minutes; CI does it)
+	@echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
 	$(STEP) 'the deployed site'
-	@$(NODE_TEST) $(RELEASE_TESTS)
+	@$(NODE_TEST) $(or $(filter $(ONLY_FILE),$(RELEASE_TESTS)),$(RELEASE_TESTS))
 
 engines: site $(NODE_MODULES) ## Try the built site in Firefox and WebKit too, as far as they are installed
 	@node --experimental-websocket tests/browser/support/engines.mjs
@@ -232,9 +249,8 @@ trunk-hook: $(if $(FOR_RELEASE),build,site) | have-node
 
 # Everything of a site but its modules.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
-assets: $(TERMS) $(GENERATOR)
+assets: $(if $(INTO),$(INTO)/index.html)
 	@mkdir -p $(OUT)/static $(OUT)/source
-	@$(GENERATOR) static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 	@cp -R static/fonts static/scripts/*.js static/images/*.svg static/images/*.webp $(OUT)/static
 	@cat static/scripts/site/*.js > $(OUT)/static/site.js
 	@cp -R src/protocols/. $(OUT)/source
@@ -242,6 +258,11 @@ assets: $(TERMS) $(GENERATOR)
 	@cat $(SITE_STYLES) > $(OUT)/site.css
 	@cat $(SCENE_STYLES) > $(OUT)/scene.css
 	@cp -R static/pages/* static/styles/*.css static/styles/drawings static/images/*.png $(TERMS) $(OUT)/
+
+# index.html stands for all the generated pages. The covers among them have these style sheets built in.
+COVER_STYLES := static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
+$(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(call content,static/course) static/examples.toml $(RUNS) $(COVER_STYLES)
+	@$(GENERATOR) static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 
 $(PACKED):
 	@mkdir -p $@
@@ -252,7 +273,8 @@ $(TERMS): $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers $(CLI)
 # The glossary uses only a scene's name and top-level fields, such as its title. This file
 # holds those, and keeps its date while they stay the same, so that editing a beat doesn't repack it.
 $(PACKED)/scene-headers: $(SCENES) | $(PACKED)
-	@awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' $(filter %.toml,$(SCENES)) > $@.new
+	@find static/chapters static/scenes -name '[!.]*.toml' -print0 | sort -z | \
+	  xargs -0 awk 'FNR == 1 { print FILENAME; header = 1 } /^\[(run|\[beats\])\]$$/ { header = 0 } header' > $@.new
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust

@@ -8,11 +8,12 @@ function keepSite(worker, version, files) {
   const { scope } = worker.registration;
   const prefix = `netsplit ${scope} `;
   const cacheName = prefix + version;
+  const paths = new Set(Object.keys(files));
 
   async function download([path, integrity]) {
     const response = await fetch(`${path}?v=${version}`, { cache: 'no-store', integrity });
     if (!response.ok) throw new Error(`${path}: the host answered ${response.status}`);
-    // Made anew: some hosts redirect lab.html to lab, and browsers refuse a saved redirect as a page.
+    // Made anew: some hosts redirect lab/index.html to lab/, and browsers refuse a saved redirect as a page.
     return { path, response: new Response(await response.blob(), { headers: response.headers }) };
   }
 
@@ -48,8 +49,10 @@ function keepSite(worker, version, files) {
   worker.addEventListener('fetch', (event) => {
     const { request } = event;
     if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
-    const asked = request.url.slice(scope.length).replace(/[?#].*/, '') || 'index.html';
-    const path = [asked, `${asked}.html`].find((name) => name in files);
+    const [, asked, query] = /^([^?#]*)([^#]*)/.exec(request.url.slice(scope.length));
+    const path = [asked, `${asked}.html`, asked.replace(/(^|\/)$/, '$1index.html')].find((name) => paths.has(name));
     if (path) event.respondWith(answer(path, request));
+    // A page's links are relative to its folder, so the address needs its slash. The browser keeps the fragment.
+    else if (paths.has(`${asked}/index.html`)) event.respondWith(Response.redirect(`${scope}${asked}/${query}`));
   });
 }

@@ -1,12 +1,16 @@
 // Starts netsplit.html, the whole site in one file (pack.mjs). It unpacks the files, stands in for their host, and becomes the
-// page that its address names: netsplit.html?lab.html#/history is lab.html#/history.
+// page that its address names: netsplit.html?lab/#/history is lab/#/history.
 (() => {
   'use strict';
 
-  const TYPES = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm' };
+  const TYPES = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm', webp: 'image/webp' };
+  /** Relative addresses are resolved against this. It is never requested. */
+  const SITE = 'https://netsplit.invalid/';
   /** @type {Map<string, Uint8Array<ArrayBuffer>>} */
   const files = new Map();
   const addresses = new Map();
+  /** The file of the page that is shown. */
+  let shown = 'index.html';
   const text = (path) => new TextDecoder().decode(files.get(path));
   const addressOf = (parts, type) => URL.createObjectURL(new Blob(parts, { type }));
 
@@ -23,14 +27,31 @@
     }
   }
 
-  // Where an address of the site leads in this file. All others stay as they are.
-  function inside(address) {
-    const [, path, hash] = /^([^?#]*)[^#]*(.*)/.exec(address);
-    if (path !== './' && !files.has(path)) return address;
-    if (path === './' || path.endsWith('.html')) return `?${path}${hash}`;
+  /**
+   * @param {string} path such as `book/1/`, `book/1` or `lab.html`
+   * @returns {string | undefined} the file of the page at that address
+   */
+  function pageAt(path) {
+    const folder = path.replace(/^\.\//, '').replace(/[^/]$/, '$&/');
+    return [path, `${folder}index.html`].find((name) => name.endsWith('.html') && files.has(name));
+  }
+
+  /**
+   * Where an address of the site leads in this file. All others stay as they are, and so do those that were translated before.
+   * @param {string} address
+   * @param {string} from the file that it is relative to
+   * @returns {string}
+   */
+  function inside(address, from = shown) {
+    if (/^($|[#?/]|[a-z][\w+.-]*:)/i.test(address)) return address;
+    const { pathname, hash } = new URL(address, SITE + from);
+    const path = pathname.slice(1);
+    const page = pageAt(path);
+    if (page) return `?${page.replace(/(^|\/)index\.html$/, '$1') || './'}${hash}`;
+    if (!files.has(path)) return address;
     if (!addresses.has(path)) {
       const ending = path.split('.').pop();
-      const content = ending === 'css' ? text(path).replace(/url\("?(.*?)"?\)/g, (_, url) => `url("${inside(url)}")`) : files.get(path);
+      const content = ending === 'css' ? text(path).replace(/url\("?(.*?)"?\)/g, (_, url) => `url("${inside(url, path)}")`) : files.get(path);
       addresses.set(path, addressOf([content], TYPES[ending]));
     }
     return addresses.get(path) + hash;
@@ -45,10 +66,10 @@
   // The programs name a file in three ways: they fetch it, link to it or frame it, or start it as a worker.
   function standInForHost() {
     const { fetch, Worker } = window;
-    window.fetch = (address, options) => fetch(inside(address), options);
+    window.fetch = (address, options) => fetch(typeof address === 'string' ? inside(address) : address, options);
     const { setAttribute } = Element.prototype;
     Element.prototype.setAttribute = function (name, value) {
-      setAttribute.call(this, name, name === 'href' || name === 'src' ? inside(value) : value);
+      setAttribute.call(this, name, name === 'href' || name === 'src' ? inside(String(value)) : value);
     };
     const script = addressOf([files.get('netsplit-worker.js'), `;(${startWorker})();`], TYPES.js);
     window.Worker = class extends Worker {
@@ -59,13 +80,15 @@
     };
   }
 
-  function show(path) {
-    // This file has a policy of its own, and can't be installed.
-    const page = text(path)
+  function show() {
+    // This file has a policy of its own, and can't be installed. Addresses are replaced only within tags, because a text may quote HTML.
+    const page = text(shown)
       .replace(/<meta http-equiv="Content-Security-Policy".*?>|<link rel="manifest".*?>/g, '')
       .replace('<html', '<html data-single="true"')
-      .replace(/ (href|src)="(.*?)"/g, (_, name, address) => ` ${name}="${inside(address)}"`);
+      .replace(/<[a-z][^>]*>/g, (tag) => tag.replace(/ (href|src)="(.*?)"/g, (_, name, address) => ` ${name}="${inside(address)}"`));
     document.open();
+    // The browser looked for the anchor before the page was there.
+    addEventListener('load', () => document.getElementById(location.hash.slice(1)) && location.replace(location.hash));
     document.write(page);
     document.close();
   }
@@ -80,7 +103,7 @@
       return;
     }
     standInForHost();
-    const asked = location.search.slice(1);
-    show(asked.endsWith('.html') && files.has(asked) ? asked : 'index.html');
+    shown = pageAt(location.search.slice(1)) || shown;
+    show();
   });
 })();

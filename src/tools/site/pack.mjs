@@ -3,16 +3,18 @@
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /** @typedef {Map<string, Buffer>} Site the content of each path */
 
 /** People link to the pages, and a browser knows an installed app by its manifest, so these keep their addresses. */
-const FIXED = /^[^/]+\.(html|webmanifest)$/;
+const FIXED = /\.(html|webmanifest)$/;
+/** Only search engines and link previews read these. They keep their addresses too, and neither offline copy includes them. */
+const FOR_CRAWLERS = /^(sitemap\.xml|robots\.txt)$|(^|\/)preview\.png$/;
 /** Hidden files and a host's own settings, such as .git, _headers and CNAME. They aren't part of the site. */
 const OF_THE_HOST = /^CNAME$|(^|\/)[._]/;
-/** It names no other file. Hosts serve it with an error status, so a browser can't save it. */
+/** Hosts serve it at any depth and with an error status, so it names no other file and a browser can't save it. */
 const NOT_FOUND = '404.html';
 
 /** @param {Buffer | string} content */
@@ -45,8 +47,18 @@ function versioned(site) {
   const reload = String(site.get('static/reload.js')).trim();
   return new Map([...site].map(([path, content]) => {
     if (moves(path)) return [folder + path, content];
-    const text = String(content).replace(/( href="| src="|"src": ")([^"]*)/g, (whole, start, file) => (moves(file) ? start + folder + file : whole));
-    return [path, Buffer.from(path.endsWith('.html') ? withScript(path, text, reload).replace('<html', `<html data-files="${folder}"`) : text)];
+    const newFolder = '../'.repeat(path.split('/').length - 1) + folder;
+    /** @type {(whole: string, start: string, address: string) => string} */
+    const relink = (whole, start, address) => {
+      const file = posix.join(posix.dirname(path), address);
+      return moves(file) ? start + newFolder + file : whole;
+    };
+    if (!path.endsWith('.html')) return [path, Buffer.from(String(content).replace(/("src": ")([^"]*)/g, relink))];
+    // Only within tags, because a page's text may quote HTML.
+    const page = String(content)
+      .replace(/<[a-z][^>]*>/g, (tag) => tag.replace(/( href="| src=")([^"?#]*)/g, relink))
+      .replace(/<html[^>]*>/, (tag) => tag.replace(/ data-files="[^"]*"/, '').replace('<html', `<html data-files="${newFolder}"`));
+    return [path, Buffer.from(withScript(path, page, reload))];
   }));
 }
 
@@ -99,10 +111,12 @@ function singleFile(site) {
 
 const [from, to] = process.argv.slice(2);
 if (!to) throw new Error('expected two folders: FROM TO');
-const built = read(from);
+const all = [...read(from)];
+const built = new Map(all.filter(([path]) => !FOR_CRAWLERS.test(path)));
 const deployed = versioned(built);
 const files = new Map([
   ...deployed,
+  ...all.filter(([path]) => FOR_CRAWLERS.test(path)),
   [NOT_FOUND, readFileSync(join(from, NOT_FOUND))],
   ['service-worker.js', Buffer.from(serviceWorker(deployed, built.get('static/keeper.js')))],
   ['netsplit.html', Buffer.from(singleFile(built))],

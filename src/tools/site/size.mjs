@@ -1,35 +1,12 @@
-// What the deployed site weighs: each file of a first visit to the front door and to the lab, and their modules by crate.
+// Prints the deployed site's size: a first visit to each kind of page by file, and the modules by crate.
 //   node size.mjs       what `make size` runs, after `make build`
 
 import { readFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
 
-import { DOORS, deployed } from '../../../tests/browser/support/deployed.mjs';
+import { BUDGETS, visits } from '../../../tests/browser/support/budgets.mjs';
 import { launch } from '../../../tests/browser/support/harness.mjs';
-import { serve } from './serve.mjs';
 
-/** What a first visit to a door asks for: of each file its name, its bytes, and its bytes with brotli and with gzip, at their default levels. */
-export async function firstVisit(browser, door) {
-  const server = await serve(deployed);
-  const context = await browser.newContext();
-  const page = await context.newPage();
-  const asked = new Set();
-  page.on('request', (request) => asked.add(new URL(request.url()).pathname));
-  await page.goto(server.url + door.page);
-  await page.waitForSelector(door.ready);
-  await page.waitForLoadState('networkidle');
-  await context.close();
-  await server.close();
-  const files = [...asked].map(async (path) => {
-    const name = path === '/' ? 'index.html' : path.slice(1);
-    const content = await readFile(join(deployed, name));
-    const [brotli, gzip] = [brotliCompressSync, gzipSync].map((compress) => (name.endsWith('.woff2') ? content : compress(content)).length);
-    return { name: name.replace(/^files\/\w+\//, ''), bytes: content.length, brotli, gzip };
-  });
-  return (await Promise.all(files)).toSorted((a, b) => b.brotli - a.brotli);
-}
+const MODULES = ['netsplit-front', 'netsplit-chapter1', 'netsplit-lab-page'];
 
 /** The sections of a WebAssembly module: their ids, and readers that begin behind their lengths. */
 function* sections(bytes) {
@@ -110,18 +87,20 @@ function byCrate(bytes) {
   return [...crates].toSorted(([, a], [, b]) => b - a);
 }
 
-if (process.argv[1] && resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {
-  const kB = (bytes) => (bytes / 1000).toFixed(1).padStart(9);
-  const browser = await launch();
-  for (const [name, door] of Object.entries(DOORS)) {
-    const files = await firstVisit(browser, door);
-    console.log(`\n${'kB'.padStart(9)}${'brotli'.padStart(10)}${'gzip'.padStart(10)}  a first visit to the ${name}`);
-    for (const { name, bytes, brotli, gzip } of files) console.log(`${kB(bytes)} ${kB(brotli)} ${kB(gzip)}  ${name}`);
-    const sum = (what) => files.reduce((all, file) => all + file[what], 0);
-    console.log(`${kB(sum('bytes'))} ${kB(sum('brotli'))} ${kB(sum('gzip'))}  in all`);
-    console.log(`\n${'kB'.padStart(9)}  its module by crate`);
-    const named = new URL(`../../../target/${door.module}.small.wasm`, import.meta.url);
-    for (const [crate, bytes] of byCrate(await readFile(named))) if (bytes > 5000) console.log(`${kB(bytes)}  ${crate}`);
-  }
-  await browser.close();
+const kB = (/** @type {number} */ bytes) => (bytes / 1000).toFixed(1).padStart(9);
+/** @type {(size: import('../../../tests/browser/support/budgets.mjs').Size, name: string) => void} */
+const print = ({ bytes, brotli, gzip }, name) => console.log(`${kB(bytes)} ${kB(brotli)} ${kB(gzip)}  ${name}`);
+
+const browser = await launch();
+for (const budget of BUDGETS) {
+  const [heaviest, ...others] = await visits(browser, budget);
+  console.log(`\n${'kB'.padStart(9)}${'brotli'.padStart(10)}${'gzip'.padStart(10)}  a first visit to ${budget.name} (budget: ${budget.limit / 1000} kB with brotli)`);
+  for (const file of heaviest.files) print(file, `  ${file.name}`);
+  for (const visit of [heaviest, ...others]) print(visit, `/${visit.path} in all`);
+}
+await browser.close();
+for (const module of MODULES) {
+  console.log(`\n${'kB'.padStart(9)}  ${module} by crate`);
+  const named = new URL(`../../../target/${module}.small.wasm`, import.meta.url);
+  for (const [crate, bytes] of byCrate(await readFile(named))) if (bytes > 5000) console.log(`${kB(bytes)}  ${crate}`);
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-import { DOORS, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
+import { READY, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
 import { assertClean, assertGood, closePage, launch, openPage } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
@@ -50,6 +50,15 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
   const { start_url } = JSON.parse(readFileSync(join(deployed, 'netsplit.webmanifest'), 'utf8'));
   await page.goto(server.url + start_url, { waitUntil: 'commit' });
   await useEverything(page);
+  for (const [asked, arrived = asked] of [['book/1/?from=mail'], ['book/1/index.html?from=mail'], ['book/1?from=mail#models', 'book/1/?from=mail#models']]) {
+    await page.goto('about:blank');
+    await page.goto(server.url + asked);
+    assert.equal(page.url(), server.url + arrived);
+    assert.match(await page.title(), /^Chapter 1/);
+  }
+  await page.goto(`${server.url}theatre.html#/scene/news`, { waitUntil: 'commit' });
+  await page.waitForURL(`${server.url}book/1/latency/`);
+  await page.waitForSelector(READY.scene);
   assertClean(page);
   await closePage(page);
 });
@@ -57,7 +66,7 @@ test('nothing is saved unasked; once saved, everything works with the host gone'
 test('half an upload is not saved, an update waits for the last open page, and the copy can be removed', async (t) => {
   const [built, folder] = [join(scratch, 'built'), join(scratch, 'site')];
   // It is packed and saved several times, so it has only what this test opens.
-  cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|netsplit-(front|theatre|worker)/.test(path.slice(unpacked.length)) });
+  cpSync(unpacked, built, { recursive: true, filter: (path) => !/source\/.|^(book|covers|glossary|teach)|netsplit-(front|chapter|search|worker)/.test(path.slice(unpacked.length)) });
   const deploy = (words) => {
     writeFileSync(join(built, 'source/raft.rs'), words);
     pack(built, folder);
@@ -73,8 +82,8 @@ test('half an upload is not saved, an update waits for the last open page, and t
   await save(page);
 
   const lab = await page.context().newPage();
-  await lab.goto(`${url}lab.html`);
-  await lab.waitForSelector(DOORS.lab.ready);
+  await lab.goto(`${url}lab/`);
+  await lab.waitForSelector(READY.lab);
   deploy('new');
   // The browser decides when it looks for an update, so this has no time limit of its own.
   const untilWaiting = (wanted) => page.evaluate(async ({ url, wanted }) => {
@@ -120,5 +129,33 @@ test('the one file is downloaded, and everything works from a folder, under any 
   writeFileSync(file, readFileSync(file).subarray(0, 100_000));
   await page.reload();
   await says(page, 'damaged or incomplete');
+  await closePage(page);
+});
+
+test('the one file opens its earlier addresses, anchors, and scenes within a presentation', async () => {
+  const file = String(pathToFileURL(join(deployed, 'netsplit.html')));
+  const page = await open(file);
+  const addresses = [
+    ['?lab.html#/history', '?lab/#/history', '[data-control="history-example"]'],
+    ['?theatre.html#/scene/news', '?book/1/latency/', READY.scene],
+    ['#/term/quorum', '?glossary/quorum/', 'h1:text-is("Quorum")'],
+    ['?course.html', '?teach/', '#lessons'],
+    ['?book/1#models', '?book/1#models', '.sidebar [href="#models"][aria-current]'],
+    ['?book/4/split-brain/', '?book/4/split-brain/', READY.part],
+    ['?no/such/page/', '?no/such/page/', READY.scene],
+  ];
+  for (const [asked, arrived, shown] of addresses) {
+    await page.goto('about:blank');
+    await page.goto(file + asked, { waitUntil: 'commit' });
+    await page.waitForSelector(shown);
+    assert.equal(page.url(), file + arrived);
+  }
+
+  await page.goto(`${file}?teach/`);
+  await page.click('.sidebar [href="#offline"], a[href="#offline"]');
+  assert.equal(page.url(), `${file}?teach/#offline`);
+  await page.goto(`${file}?lab/#/present/scene.news~Latency~~3~cluster~0~~~~outcome~0`);
+  await page.frameLocator('iframe').locator(READY.scene).waitFor();
+  assertClean(page);
   await closePage(page);
 });

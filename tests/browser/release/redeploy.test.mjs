@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { DOORS, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
+import { READY, deployed, pack, unpacked, useEverything } from '../support/deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
@@ -88,33 +88,36 @@ async function comeBack(page, url) {
  * @param {Page} page
  * @param {string} ready what the page shows once it works
  */
-const runsNextBuild = (page, ready) => page.waitForSelector(`html[data-files="${filesOf(next)}"] ${ready}`);
+const runsNextBuild = (page, ready) => page.waitForSelector(`html[data-files$="${filesOf(next)}"] ${ready}`);
 
 test('every file that a page loads has a content-based address, and a returning visitor gets the whole new build', async (t) => {
   const { url, asked, redeploy } = await host(t);
-  const loaded = () => [...new Set(asked.splice(0))].filter((path) => !/^([\w-]+\.html)?$/.test(path));
+  const loaded = () => [...new Set(asked.splice(0))].filter((path) => !/(^|\/|\.html)$/.test(path));
   const page = await open(url);
   await useEverything(page);
   // The world map, and the pages without a program.
-  await Promise.all([page.waitForResponse(/land\.svg$/), page.goto(`${url}lab.html#/lab/${linkOf(ON_THE_MAP)}`)]);
-  for (const name of ['course.html', 'ticket.html', 'offline.html']) await page.goto(url + name);
+  await Promise.all([page.waitForResponse(/land\.svg$/), page.goto(`${url}lab/#/lab/${linkOf(ON_THE_MAP)}`)]);
+  for (const name of ['teach/consensus/', 'ticket.html', 'offline.html']) await page.goto(url + name);
   assertClean(page);
   const first = loaded();
   assert.deepEqual(first.filter((path) => !path.startsWith(filesOf(deployed)) && path !== 'netsplit.webmanifest'), []);
-  assert.deepEqual([...new Set(first.map(extname))].filter((kind) => !['.webmanifest', '.png'].includes(kind)).sort(), ['.css', '.js', '.rs', '.svg', '.txt', '.wasm', '.woff2']);
+  assert.deepEqual([...new Set(first.map(extname))].filter((kind) => !['.webmanifest', '.png', '.webp'].includes(kind)).sort(), ['.css', '.js', '.rs', '.svg', '.txt', '.wasm', '.woff2']);
 
   await comeBack(page, url);
-  await page.waitForSelector(DOORS.front.ready);
+  await page.waitForSelector(READY.scene);
   assert.ok(!loaded().some((path) => path.endsWith('boot.js')), 'the browser uses its cache');
 
   redeploy();
   assert.notEqual(filesOf(next), filesOf(deployed));
-  for (const { page: address, ready } of [DOORS.lab, DOORS.theatre, DOORS.front]) {
+  for (const [address, ready] of [['lab/', READY.lab], ['book/1/utilisation/', READY.scene], ['', READY.scene]]) {
     await comeBack(page, url + address);
     await runsNextBuild(page, ready);
   }
   // Until they reloaded, the old pages may have asked for files that are gone.
   for (const list of Object.values(problems(page))) list.length = 0;
+  // The header would otherwise lead to the places of the first visit.
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
   await useEverything(page);
   assertClean(page);
   await closePage(page);
@@ -123,9 +126,9 @@ test('every file that a page loads has a content-based address, and a returning 
 test('a cached page whose files are neither cached nor on the host starts the new build, at the same address', async (t) => {
   const { url, redeploy } = await host(t);
   const page = await open(`${url}ticket.html`);
-  await page.evaluate(async () => (await fetch('lab.html?embed')).text());
+  await page.evaluate(async () => (await fetch('lab/?embed')).text());
   redeploy();
-  const address = `${url}lab.html?embed#/chapter/1/leader`;
+  const address = `${url}lab/?embed#/chapter/4/leader`;
   await comeBack(page, address);
   await runsNextBuild(page, '[data-lesson="leader"]');
   assert.equal(page.url(), address);
@@ -135,15 +138,15 @@ test('a cached page whose files are neither cached nor on the host starts the ne
 test('a page that arrives just before the redeploy starts the new build', async (t) => {
   const site = await host(t, (path) => path.includes(filesOf(deployed)) && site.redeploy());
   const page = await open('about:blank');
-  await comeBack(page, `${site.url}lab.html`);
-  await runsNextBuild(page, DOORS.lab.ready);
+  await comeBack(page, `${site.url}lab/`);
+  await runsNextBuild(page, READY.lab);
   await closePage(page);
 });
 
 test('a page that stays open during the redeploy keeps its run, asks for a reload, and works after it', async (t) => {
   const { url, redeploy } = await host(t);
-  const page = await openPage(browser, `${url}lab.html`, { newcomer: true, prepare: () => {} });
-  const stage = await page.waitForSelector(DOORS.lab.ready);
+  const page = await openPage(browser, `${url}lab/`, { newcomer: true, prepare: () => {} });
+  const stage = await page.waitForSelector(READY.lab);
   redeploy();
   await page.click('[data-control="share"]');
   assert.match(await page.innerText('[data-tools="failed"]'), /reload/);

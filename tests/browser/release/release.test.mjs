@@ -3,15 +3,12 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { DOORS, deployed } from '../support/deployed.mjs';
+import { BUDGETS, visits } from '../support/budgets.mjs';
+import { deployed } from '../support/deployed.mjs';
 import { assertClean, closePage, launch, openPage, problems } from '../support/harness.mjs';
 import { control, linkOf, netsplit, run, settled } from '../support/lab.mjs';
 import { randomScenario } from '../support/scenarios.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
-import { firstVisit } from '../../../src/tools/site/size.mjs';
-
-/** In bytes, compressed with brotli. */
-const BUDGET = { front: 415_000, theatre: 670_000, lab: 960_000 };
 
 let browser;
 let server;
@@ -24,19 +21,18 @@ after(async () => {
   await server?.close();
 });
 
-for (const [name, door] of Object.entries(DOORS)) {
-  test(`a first visit to the ${name} keeps its budget`, async (t) => {
-    const files = await firstVisit(browser, door);
-    const sent = files.reduce((all, file) => all + file.brotli, 0);
-    t.diagnostic(`it takes ${(sent / 1000).toFixed(0)} kB of ${BUDGET[name] / 1000} kB`);
-    assert.ok(sent <= BUDGET[name], `${sent} bytes; \`make size\` tells what weighs`);
+for (const budget of BUDGETS) {
+  test(`a first visit to ${budget.name} keeps its budget`, async (t) => {
+    const [{ path, brotli }, ...others] = await visits(browser, budget);
+    t.diagnostic(`/${path}, the heaviest of ${others.length + 1}, takes ${(brotli / 1000).toFixed(0)} kB of ${budget.limit / 1000} kB`);
+    assert.ok(brotli <= budget.limit, `/${path} takes ${brotli} bytes; \`make size\` lists its files`);
   });
 }
 
 test('the optimised page starts, and comes to the hash of the native run', async () => {
   for (const seed of [1, 2, 3]) {
     const link = linkOf(randomScenario(seed), 2000);
-    const page = await openPage(browser, `${server.url}lab.html#/lab/${link}`);
+    const page = await openPage(browser, `${server.url}lab/#/lab/${link}`);
     await page.waitForFunction(() => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === '2000000000');
     await settled(page);
     const native = JSON.parse(netsplit('run', link, '--json'));
@@ -48,7 +44,7 @@ test('the optimised page starts, and comes to the hash of the native run', async
 
 test('the lab works before its tools have come, says when they fail, and fetches them at the next press', async () => {
   const tools = /netsplit-tools/;
-  const page = await openPage(browser, `${server.url}lab.html`, { newcomer: true, prepare: (page) => page.route(tools, (route) => route.abort()) });
+  const page = await openPage(browser, `${server.url}lab/`, { newcomer: true, prepare: (page) => page.route(tools, (route) => route.abort()) });
   const stage = await page.waitForSelector('[data-run-hash]');
   await page.locator('.headline .choose').first().click();
   await page.locator('.headline li button[aria-pressed="false"]').first().click();
@@ -64,8 +60,8 @@ test('the lab works before its tools have come, says when they fail, and fetches
 });
 
 test('addresses that need the tools get them without a press', async () => {
-  for (const [hash, shown] of [['#/chapter/1/leader', '[data-lesson="leader"]'], ['#/history', 'main.page']]) {
-    const page = await openPage(browser, `${server.url}lab.html${hash}`);
+  for (const [hash, shown] of [['#/chapter/4/leader', '[data-lesson="leader"]'], ['#/history', 'main.page']]) {
+    const page = await openPage(browser, `${server.url}lab/${hash}`);
     await page.waitForSelector(shown);
     assertClean(page);
     await closePage(page);

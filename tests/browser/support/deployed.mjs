@@ -2,6 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { readFileSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { control, openTool, playUntil } from './lab.mjs';
@@ -10,12 +12,17 @@ export const deployed = fileURLToPath(new URL('../../../dist/', import.meta.url)
 /** What `make build` packs. A test that changes a copy of it gets a second build without compiling. */
 export const unpacked = fileURLToPath(new URL('../../../target/unpacked/', import.meta.url));
 
-/** The doors: their pages, what is there when they can be used, and their modules with their functions' names. */
-export const DOORS = {
-  front: { page: '', ready: '.stage:not(.wide, .tall)', module: 'netsplit-front' },
-  theatre: { page: 'theatre.html#/chapter/1', ready: '.cards', module: 'netsplit-theatre' },
-  lab: { page: 'lab.html', ready: '[data-run-hash]', module: 'netsplit-lab-page' },
-};
+/** What a page shows once its program has started. */
+export const READY = { scene: '#front .stage:not(.wide, .tall)', lab: '[data-run-hash]', part: '#part-steps [data-step]' };
+
+/** @param {string} path such as `book/1/` */
+export const readPage = (path) => readFileSync(join(deployed, path, 'index.html'), 'utf8');
+
+/** The paths of the deployed pages that are folders, such as `book/1/`. */
+export const pages = () => readdirSync(deployed, { recursive: true, encoding: 'utf8' })
+  .filter((file) => basename(file) === 'index.html')
+  .map((file) => file.slice(0, -'index.html'.length))
+  .sort();
 
 /**
  * Runs the last step of `make build`.
@@ -27,17 +34,34 @@ export function pack(from, to) {
 }
 
 /**
- * From the start page through all three programs, and to everything that they fetch late.
+ * From the start page through every kind of page and program, and to everything that they fetch late.
  * @param {import('playwright-core').Page} page
  */
 export async function useEverything(page) {
   const goTo = (/** @type {string} */ hash) => page.evaluate((hash) => { location.hash = hash; }, hash);
-  await page.waitForSelector(DOORS.front.ready);
-  await page.click('a.shelf');
-  await page.waitForSelector(DOORS.theatre.ready);
-  await goTo('#/term/quorum');
-  await page.click('.terms article a[href*="lab.html#/lab/"]');
-  await page.waitForSelector(DOORS.lab.ready);
+  const openArea = (/** @type {string} */ area) => page.click(`.site-header [data-area="${area}"]`);
+  await page.waitForSelector(READY.scene);
+  await openArea('book/');
+  await page.locator('a[href$="book/1/#performance"]').click();
+  await page.waitForSelector('.sidebar [href="#performance"][aria-current]');
+  const card = page.locator('[data-card][href$="book/1/utilisation/"]');
+  await card.locator('img').evaluate((/** @type {HTMLImageElement} */ cover) => cover.decode());
+  await card.click();
+  await page.waitForSelector(READY.scene);
+  await goTo('#deeper');
+  await page.frameLocator('#part iframe').locator(READY.lab).waitFor();
+
+  await page.fill('.site-search input', 'quorum');
+  await page.click('.site-results a[href$="glossary/quorum/"]');
+  await page.waitForSelector('h1:text-is("Quorum")');
+  // The header remembers the scene.
+  await openArea('book/');
+  await page.waitForURL(/book\/1\/utilisation\//);
+  await page.goBack();
+  await page.click('main a[href*="lab/#/lab/"]');
+  await page.waitForSelector(READY.lab);
+  // The lab would otherwise resume the term's run.
+  await page.evaluate(() => addEventListener('pagehide', () => sessionStorage.clear()));
   await page.goto(page.url().replace(/#.*/, ''));
   await playUntil(page, 900);
   await openTool(page, 'events');
@@ -49,6 +73,6 @@ export async function useEverything(page) {
   await control(page, 'history-example').click();
   await page.waitForSelector('.judging [data-verdict="linearizable"][data-state="broken"]');
   assert.ok(page.workers().length > 0, 'a worker has judged');
-  await page.click('h1 a');
-  await page.waitForSelector(DOORS.front.ready);
+  await page.click('.site-name');
+  await page.waitForSelector(READY.scene);
 }

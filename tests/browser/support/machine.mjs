@@ -30,7 +30,7 @@ export function machine(programs) {
   const home = mkdtempSync(join(scratch, 'home-'));
   const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
   writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
-  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'Makefile', 'src', 'static', 'index.html', 'tests/wasm', 'tests/browser/package-lock.json'];
+  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'src', 'static', 'index.html', 'tests/wasm', 'tests/browser/package-lock.json'];
   for (const part of parts) {
     cpSync(join(root, part), join(checkout, part), { recursive: true });
   }
@@ -40,11 +40,12 @@ export function machine(programs) {
   return { home, checkout, make };
 }
 
-/** A machine on which cargo and npm write programs that write empty modules. Calls of cargo and netsplit are logged in `calls`. */
+/** A machine on which cargo and npm write programs that write empty modules. Calls of cargo, netsplit and netsplit-site are logged in `calls`. */
 export function machineWithTools() {
   const tools = mkdtempSync(join(scratch, 'tools-'));
   writePrograms(tools, {
-    netsplit: 'echo "$*" >> calls; [ ! -e "$2/broken.toml" ]; cat static/pages/ticket.html', // any page will do for what it prints
+    netsplit: 'echo "$*" >> calls; [ ! -e "$2/broken.toml" ]; echo packed',
+    'netsplit-site': 'echo pages >> calls; mkdir -p "$3/lab"; for page in "$3"{,/lab}/index.html; do cp static/pages/ticket.html "$page"; done', // any page will do
     'netsplit-bindgen-tool': 'for to; do :; done; for name; do case $name in netsplit-*) touch "$to/$name"{.js,_bg.wasm}; esac; done; touch "$to/netsplit-loader.js"',
     'bin/wasm-opt': '',
     'bin/esbuild': '',
@@ -54,6 +55,7 @@ export function machineWithTools() {
   const built = machine({
     cargo: `echo "cargo $*" >> calls
       to=\${CARGO_TARGET_DIR:-target}/debug
+      [[ $* != *--release*netsplit-cli ]] || to=target/release
       case $1 in
         build) [ -d "$to" ] || { mkdir -p "$to" && cp '${tools}'/netsplit* "$to"; } ;;
         run) '${tools}/netsplit-bindgen-tool' "$@" ;;

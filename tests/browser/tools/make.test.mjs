@@ -1,7 +1,8 @@
-// The Makefile's quick loop: which packs are rebuilt after a change, the start page without the lab, and `make check`.
+// The Makefile's quick loop: what is rebuilt after a change, the start page without the lab, and `make check`. Also the files for a release.
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
@@ -20,31 +21,35 @@ function checkoutWithLog() {
   return { path, make, callsOf };
 }
 
-const SCENE_PACKS = ['scenes static/scenes --first', 'scenes static/scenes', 'lessons static/scenes'];
-const [TERMS, COURSE] = ['terms static/terms', 'course static/course'];
+const [TERMS, PAGES] = ['terms static/terms', 'pages'];
 
-test('saving a file rebuilds only the packs that use it', () => {
+test('saving a file rebuilds only what uses it', () => {
   const { path, callsOf } = checkoutWithLog();
   const afterSaving = (/** @type {string} */ file, text = '') => {
     writeFileSync(path(file), text);
     return callsOf('site');
   };
-  const scene = 'static/scenes/999-my draft.toml';
   callsOf('site');
   assert.deepEqual(callsOf('site'), []);
-  assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "a"\n'), [...SCENE_PACKS, TERMS, COURSE], 'a new scene');
-  assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "b"\n'), SCENE_PACKS, 'a beat');
-  assert.deepEqual(afterSaving(scene, 'title = "B"\n[[beats]]\nsay = "b"\n'), [...SCENE_PACKS, TERMS, COURSE], 'a title');
-  rmSync(path(scene));
-  assert.deepEqual(callsOf('site'), [...SCENE_PACKS, TERMS, COURSE], 'a deleted scene');
-  assert.deepEqual(afterSaving('static/terms/draft.toml'), [TERMS]);
-  assert.deepEqual(afterSaving('static/course/draft.toml'), [COURSE]);
-  assert.deepEqual(afterSaving('static/runs/draft.toml').filter((call) => !call.startsWith('cargo')), [TERMS, COURSE]);
-  assert.deepEqual(afterSaving('static/styles/lab/print.css'), []);
-  assert.deepEqual(afterSaving('src/tools/site/live.mjs'), []);
+  for (const scene of ['static/scenes/999-my draft.toml', 'static/chapters/1/draft.toml']) {
+    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "a"\n'), [TERMS, PAGES], 'a new scene');
+    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "b"\n'), [PAGES], 'a beat');
+    assert.deepEqual(afterSaving(scene, 'title = "B"\n[[beats]]\nsay = "b"\n'), [TERMS, PAGES], 'a title');
+    rmSync(path(scene));
+    assert.deepEqual(callsOf('site'), [TERMS, PAGES], 'a deleted scene');
+  }
+  assert.deepEqual(afterSaving('static/chapters/2/chapter.toml'), [TERMS, PAGES]);
+  assert.deepEqual(afterSaving('static/terms/draft.toml'), [TERMS, PAGES]);
+  assert.deepEqual(afterSaving('static/course/draft.toml'), [PAGES]);
+  assert.deepEqual(afterSaving('static/runs/draft.toml').filter((call) => !call.startsWith('cargo')), [TERMS, PAGES]);
+  for (const file of ['src/site/main.rs', 'index.html']) assert.deepEqual(afterSaving(file), ['cargo build -p netsplit-cli -p netsplit-site', PAGES], file);
+  assert.deepEqual(afterSaving('static/styles/drawings/till.css'), [PAGES], 'covers have their styles built in');
+  for (const file of ['static/styles/lab/print.css', 'static/styles/site/base.css', 'static/scripts/site/search.js', 'src/tools/site/live.mjs']) {
+    assert.deepEqual(afterSaving(file), [], file);
+  }
   // Emacs locks a file with a link that leads nowhere.
   symlinkSync('nowhere', path('static/course/.#draft.toml'));
-  assert.deepEqual(callsOf('site'), [COURSE]);
+  assert.deepEqual(callsOf('site'), [PAGES]);
 });
 
 test('a pack with a mistake fails every build until it is fixed, and the site keeps the last good one', () => {
@@ -55,14 +60,14 @@ test('a pack with a mistake fails every build until it is fixed, and the site ke
   assert.notEqual(make(['site']).status, 0);
   assert.notEqual(readFileSync(path('target/site/terms.txt'), 'utf8'), '');
   rmSync(path('static/terms/broken.toml'));
-  assert.deepEqual(callsOf('site'), [TERMS]);
+  assert.deepEqual(callsOf('site'), [TERMS, PAGES]);
 });
 
 test('the start page is built without the lab, and its packs are not built again for the lab', () => {
   const { path, callsOf } = checkoutWithLog();
   assert.doesNotMatch(callsOf('start-page').join('\n'), /--bin netsplit-lab-page/);
   const has = (/** @type {string} */ file) => existsSync(path(`target/site/${file}`));
-  assert.deepEqual(['index.html', 'netsplit-front.js', 'scenes.txt', 'netsplit-lab-page.js'].map(has), [true, true, true, false]);
+  assert.deepEqual(['index.html', 'netsplit-front.js', 'terms.txt', 'netsplit-lab-page.js'].map(has), [true, true, true, false]);
   assert.deepEqual(callsOf('site').filter((call) => !call.startsWith('cargo')), []);
   assert.ok(has('netsplit-lab-page.js') && has('netsplit-worker.js'));
 });
@@ -73,4 +78,16 @@ test('make check runs the formatter, the lints and the unit tests, and skips slo
   assert.deepEqual(calls.map((call) => call.split(' ', 2).join(' ')), ['cargo fmt', 'tsc', 'eslint', 'cargo clippy', 'cargo test']);
   assert.match(calls.at(-1), /--lib .* -- --skip /);
   assert.match(callsOf('check', 'ONLY=literature').at(-1), / -- literature$/);
+});
+
+test('the files for a release are packaged without a browser', () => {
+  const { path, callsOf } = checkoutWithLog();
+  callsOf('package-site', 'package-cli');
+  const list = (/** @type {string} */ file) => execFileSync('tar', ['-tf', path(`target/packages/${file}`)], { encoding: 'utf8' }).trim().split('\n');
+  const files = readdirSync(path('target/packages'));
+  const command = files.find((file) => /^netsplit-\w+-.+\.tar\.gz$/.test(file));
+  assert.deepEqual(files.sort(), [command, 'netsplit-site.tar.gz', 'netsplit.html'].sort());
+  assert.deepEqual(list(command), ['LICENSE-MIT', 'LICENSE-APACHE', 'netsplit']);
+  assert.ok(list('netsplit-site.tar.gz').includes('./lab/index.html'));
+  assert.equal(existsSync(path('.tools/chromium')), false);
 });

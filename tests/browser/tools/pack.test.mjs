@@ -52,6 +52,21 @@ test('only the pages, the manifest and the service worker keep their addresses',
   assert.deepEqual(JSON.parse(read('netsplit.webmanifest')), { start_url: 'index.html', icons: [{ src: `${files}icon.png` }] });
 });
 
+test('a page in a folder keeps its address, and finds the moved files from there', () => {
+  const page = (/** @type {string} */ files) => `<img src="${files}icon.png#part"><a href="../../">&lt;img src="../../icon.png"&gt;</a><a href="icon.png">`;
+  const start = `<html data-root="../../" data-files="../../"><meta http-equiv="Content-Security-Policy" content="default-src 'self'">`;
+  const { files, read } = packed({ ...SITE, 'book/1/index.html': start + page('../../') });
+  assert.ok(read('book/1/index.html').startsWith(`<html data-files="../../${files}" data-root="../../">`));
+  assert.ok(read('book/1/index.html').endsWith(page(`../../${files}`)));
+});
+
+test('the files for crawlers keep their addresses, and are in neither offline copy', () => {
+  const crawled = { 'sitemap.xml': 'a', 'robots.txt': 'b', 'preview.png': 'c', 'book/1/preview.png': 'd' };
+  const [plain, { read }] = [packed(SITE), packed({ ...SITE, ...crawled })];
+  for (const [path, content] of Object.entries(crawled)) assert.equal(read(path), content);
+  for (const copy of ['service-worker.js', 'netsplit.html']) assert.equal(read(copy), plain.read(copy));
+});
+
 test('the address changes with the content or the name of any file, and with nothing else', () => {
   const { 'new.kind': content, ...others } = SITE;
   const changed = [{ ...SITE, 'source/deep/raft.rs': 'fn veto() {}' }, { ...others, 'newer.kind': content }];

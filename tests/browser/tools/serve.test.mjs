@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { request } from 'node:http';
 import { test } from 'node:test';
-import { startServer } from '../support/harness.mjs';
+import { launch, startServer } from '../support/harness.mjs';
 
 // fetch would tidy the path before it is sent.
 function status(url, path) {
@@ -40,11 +40,25 @@ test('files are served with the types that browsers insist on', async (t) => {
   const server = await startServer();
   t.after(server.close);
   const page = await (await fetch(server.url)).text();
-  const types = { js: 'text/javascript; charset=utf-8', css: 'text/css; charset=utf-8', wasm: 'application/wasm', svg: 'image/svg+xml' };
+  const types = { js: 'text/javascript; charset=utf-8', css: 'text/css; charset=utf-8', wasm: 'application/wasm', svg: 'image/svg+xml', webp: 'image/webp' };
   for (const [extension, type] of Object.entries(types)) {
     const [, name] = page.match(new RegExp(`(?:href|src)="(?:\\./)?([^"]+\\.${extension})"`));
     const response = await fetch(server.url + name);
     assert.equal(response.headers.get('content-type'), type, name);
     await response.arrayBuffer();
+  }
+});
+
+test('the page for an unknown address leads home from any depth, under any path', async (t) => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const page = await browser.newPage();
+  for (const prefix of ['/', '/some/where/']) {
+    const server = await startServer({ prefix });
+    t.after(server.close);
+    for (const path of ['gone.html', 'book/1/gone', 'book/1/gone/for/good/']) {
+      assert.equal((await page.goto(server.url + path)).status(), 404);
+      await page.waitForFunction((home) => document.querySelector('a').href === home, server.url);
+    }
   }
 });

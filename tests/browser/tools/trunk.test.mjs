@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { READY } from '../support/deployed.mjs';
 import { assertClean, launch, openPage } from '../support/harness.mjs';
 import { root, scratch, writePrograms } from '../support/machine.mjs';
 import { lineReader } from '../support/output.mjs';
@@ -16,10 +17,11 @@ const found = join(root, '.tools/trunk'); // written by `make setup`
 const trunk = existsSync(found) && readFileSync(found, 'utf8').trim();
 const skip = !trunk && 'there is no Trunk; install it or micromamba';
 
+/** Pages at three depths, each with an edit of a file, and what the page shows after that. */
 const PAGES = [
-  { file: 'index.html', open: '', ready: '.stage:not(.wide, .tall)' },
-  { file: 'static/pages/theatre.html', open: 'theatre.html#/chapter/1', ready: '.cards' },
-  { file: 'static/pages/lab.html', open: 'lab.html#/chapter/1/light-floor', ready: '[data-lesson]' },
+  { open: '', file: 'static/scripts/boot.js', edit: (text) => `${text}document.documentElement.dataset.edited = 1;`, shows: `[data-edited="1"] ${READY.scene}` },
+  { open: 'lab/#/history', file: 'static/scripts/boot.js', edit: (text) => text.replace('edited = 1', 'edited = 2'), shows: '[data-edited="2"] main.page' },
+  { open: 'book/1/', file: 'static/chapters/1/chapter.toml', edit: (text) => text.replace(/^title = "/m, '$&Edited '), shows: 'h1:has-text("Edited")' },
 ];
 
 /** A checkout whose pages and content a test may edit, and the options that run Trunk in it. */
@@ -31,7 +33,7 @@ function builtCheckout() {
   cpSync(join(root, 'target/site'), join(cwd, 'target/site'), { recursive: true });
   const programs = dirname(process.env.NETSPLIT_CLI ?? join(root, 'target/debug/netsplit'));
   mkdirSync(join(cwd, 'target/debug'));
-  for (const name of ['netsplit', 'netsplit-bindgen-tool']) cpSync(join(programs, name), join(cwd, 'target/debug', name));
+  for (const name of ['netsplit', 'netsplit-site', 'netsplit-bindgen-tool']) cpSync(join(programs, name), join(cwd, 'target/debug', name));
   // Compiling here would take minutes, so it is an error.
   writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
   const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR)/.test(name));
@@ -73,16 +75,15 @@ test('trunk serve shows every page, reloads it after a change, and reports a fai
   const browser = await launch();
   t.after(() => browser.close());
   let page;
-  for (const { file, open, ready } of PAGES) {
+  for (const { open, file, edit, shows } of PAGES) {
     await page?.context().close();
     let connected;
     page = await openPage(browser, address + open, { prepare: (page) => { connected = page.waitForEvent('websocket'); } });
     await connected;
-    await page.waitForSelector(ready);
     const path = join(options.cwd, file);
     // Written without truncating, so that Trunk sees one change, and doesn't build again while the next page loads.
-    writeFileSync(path, readFileSync(path, 'utf8').replace('<body', '<body data-edited'), { flag: 'r+' });
-    await page.waitForSelector(`[data-edited] ${ready}`);
+    writeFileSync(path, edit(readFileSync(path, 'utf8')), { flag: 'r+' });
+    await page.waitForSelector(shows, { timeout: 90_000 });
     assert.equal(page.url(), address + open);
     // This would also catch a script or a connection that the page's policy blocks.
     assertClean(page);

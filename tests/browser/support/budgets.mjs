@@ -1,0 +1,77 @@
+// How much a first visit to each kind of page may download, and how that is measured. The release test and `make size` share it.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
+
+import { fileOf } from '../../../src/tools/site/pages.mjs';
+import { serve } from '../../../src/tools/site/serve.mjs';
+import { READY, deployed, pages, readPage } from './deployed.mjs';
+
+/** @typedef {{ name: string, limit: number, paths: () => string[], ready: string }} Budget `limit` is in bytes, with brotli */
+/** @typedef {{ bytes: number, brotli: number, gzip: number }} Size */
+
+/** @type {(pattern: RegExp, content?: string) => string[]} */
+const matching = (pattern, content = '') => pages().filter((path) => pattern.test(path) && readPage(path).includes(content));
+const SCENE = /^book\/.+\/.+\/$/;
+/** All terms load the same files, so the longest page is the heaviest. */
+const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(b).length - readPage(a).length)[0];
+
+/** @type {Budget[]} */
+export const BUDGETS = [
+  { name: 'the start page', limit: 405_000, paths: () => [''], ready: READY.scene },
+  { name: 'a drawn scene', limit: 750_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
+  { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/)?$/), ready: 'h1' },
+  { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
+  { name: 'the lab', limit: 960_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'a scene on the lab’s cluster', limit: 1_400_000, paths: () => matching(SCENE, ' data-main='), ready: READY.part },
+];
+
+/** @type {Map<string, Size>} */
+const sizes = new Map();
+
+/**
+ * Compresses at zlib's default levels, which for brotli is the highest. That takes seconds for a module, so each file is done once.
+ * @param {string} file
+ */
+function sizeOf(file) {
+  if (!sizes.has(file)) {
+    const content = readFileSync(join(deployed, file));
+    const [brotli, gzip] = [brotliCompressSync, gzipSync].map((compress) => (/\.(woff2|webp|png)$/.test(file) ? content : compress(content)).length);
+    sizes.set(file, { bytes: content.length, brotli, gzip });
+  }
+  return sizes.get(file);
+}
+
+/** @type {<T extends Size>(all: T[]) => T[]} */
+const heaviestFirst = (all) => all.toSorted((a, b) => b.brotli - a.brotli);
+
+/**
+ * Opens each page of a budget with an empty cache, and adds up everything that it requests until it works and the network is idle.
+ * @param {import('playwright-core').Browser} browser
+ * @param {Budget} budget
+ */
+export async function visits(browser, { name, paths, ready }) {
+  const server = await serve(deployed);
+  const found = [];
+  try {
+    for (const path of paths()) {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+      /** @type {Set<string>} */
+      const asked = new Set();
+      page.on('request', (request) => request.url().startsWith(server.url) && asked.add(fileOf(new URL(request.url()).pathname.slice(1))));
+      await page.goto(server.url + path);
+      await page.waitForSelector(ready);
+      await page.waitForLoadState('networkidle');
+      await page.close();
+      const files = heaviestFirst([...asked].map((file) => ({ name: file.replace(/^files\/\w+\//, ''), ...sizeOf(file) })));
+      const sum = (/** @type {keyof Size} */ kind) => files.reduce((all, file) => all + file[kind], 0);
+      found.push({ path, files, bytes: sum('bytes'), brotli: sum('brotli'), gzip: sum('gzip') });
+    }
+  } finally {
+    await server.close();
+  }
+  assert.ok(found.length > 0, `the site has no page that is ${name}`);
+  return heaviestFirst(found);
+}
