@@ -1,1 +1,182 @@
-//! Tests.
+//! Generates the site from the real content, and from copies with more chapters and scenes.
+
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+use netsplit_scenes::scene::pack::unpack;
+use netsplit_scenes::terms::{self, Index};
+use netsplit_scenes::theatre::bundle::all_drawings;
+
+use super::{Content, Files, files, sitemap};
+
+const ADDRESS: &str = "https://example.org/a&b/";
+
+fn content_folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static")
+}
+
+static TERMS: LazyLock<String> = LazyLock::new(|| terms::pack(&content_folder().join("terms")).unwrap());
+static SITE: LazyLock<Files> = LazyLock::new(|| site_with("unchanged", &[]).unwrap());
+
+fn copy(from: &Path, to: &Path) {
+    std::fs::create_dir_all(to).unwrap();
+    for entry in std::fs::read_dir(from).unwrap().map(Result::unwrap) {
+        let target = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            copy(&entry.path(), &target);
+        } else {
+            std::fs::copy(entry.path(), target).unwrap();
+        }
+    }
+}
+
+/// The site with these files added to a copy of `static`.
+fn site_with(name: &str, added: &[(String, String)]) -> Result<Files, String> {
+    let folder = std::env::temp_dir().join(format!("netsplit-site-{name}-{}", std::process::id()));
+    copy(&content_folder(), &folder);
+    for (file, text) in added {
+        let path = folder.join(file);
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, text).unwrap();
+    }
+    let site = Content::read(&folder, &TERMS).and_then(|content| files(&content, Some(ADDRESS)));
+    std::fs::remove_dir_all(&folder).unwrap();
+    site
+}
+
+fn real_scene(file: &str) -> String {
+    std::fs::read_to_string(content_folder().join("chapters").join(file)).unwrap()
+}
+
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
+    text.split(start).skip(1).filter_map(|rest| Some(rest.split_once(end)?.0)).collect()
+}
+
+#[test]
+fn a_new_chapter_adds_only_its_menu_entry_to_the_start_page() {
+    let mut added = vec![("chapters/99/chapter.toml".to_owned(), "title = \"Dummy\"".to_owned())];
+    added
+        .extend((0..20).map(|number| (format!("chapters/99/dummy{number}.toml"), real_scene("1/band.toml"))));
+    let grown = site_with("chapter", &added).unwrap();
+    assert!(grown["book/99/dummy19/index.html"].contains("scenes/dummy19.txt"));
+    assert!(grown["book/index.html"].contains("../book/99/dummy19/"));
+
+    let entries = between(&grown["index.html"], "<li>", "</li>");
+    let entry = entries.iter().find(|entry| entry.contains("book/99/")).expect("its menu entry");
+    assert_eq!(grown["index.html"].replace(&format!("<li>{entry}</li>"), ""), SITE["index.html"]);
+    assert!(entry.len() < 300 && entry.contains("loading=\"lazy\""), "{entry}");
+    for file in ["scenes/start.txt", "book/1/latency/index.html", "scenes/news.txt"] {
+        assert_eq!(grown[file], SITE[file], "{file}");
+    }
+}
+
+#[test]
+fn the_manuals_scenes_get_pages_when_they_are_put_into_the_flat_folder() {
+    let manual = include_str!("../../docs/author/write-a-scene.md");
+    let examples =
+        between(manual, "```toml file=static/", "```").into_iter().filter_map(|text| text.split_once('\n'));
+    let added: Vec<_> = examples.map(|(file, text)| (file.to_owned(), text.to_owned())).collect();
+    assert_eq!(added.len(), 2);
+    let site = site_with("own", &added).unwrap();
+    for (file, _) in &added {
+        let id = file.trim_end_matches(".toml").split_once('-').unwrap().1;
+        let page = &site[&format!("book/1/{id}/index.html")];
+        assert!(
+            page.contains(&format!("scenes/{id}.txt")) || page.contains(&format!("lab/#/chapter/1/{id}")),
+            "{page}"
+        );
+        assert!(site["book/1/index.html"].contains(&format!("book/1/{id}/")));
+        assert!(site["theatre.html"].contains(&format!("/{id}\"")) && site["lessons.txt"].contains(id));
+    }
+    assert!(!site["book/1/index.html"].contains(">Other<"));
+}
+
+#[test]
+fn every_released_drawing_still_has_its_name_and_every_style_sheet_is_used() {
+    let released = "ruler ways parts waits strips year nights till bus table band street houses evening moving slates \
+        lightning pieces copy photo curtain promises seats town";
+    let drawings = all_drawings();
+    let packed = SITE.iter().filter(|(file, _)| file.starts_with("scenes/"));
+    let used: Vec<&str> = packed.map(|(_, text)| unpack(text, &drawings).unwrap()[0].below.name).collect();
+    assert_eq!(released.split(' ').find(|name| !used.contains(name)), None);
+    for sheet in std::fs::read_dir(content_folder().join("styles/drawings")).unwrap() {
+        let name = sheet.unwrap().file_name().to_string_lossy().replace(".css", "");
+        assert!(
+            drawings.iter().any(|drawing| drawing.styles.contains(&name.as_str())),
+            "no drawing uses {name}.css"
+        );
+    }
+}
+
+#[test]
+fn the_sitemap_lists_every_page_and_each_has_its_own_description_and_preview() {
+    let listed = between(&SITE["sitemap.xml"], "<loc>", "</loc>");
+    let pages: Vec<_> =
+        SITE.iter().filter_map(|(file, text)| Some((file.strip_suffix("index.html")?, text))).collect();
+    assert_eq!(listed.len(), pages.len());
+    let mut descriptions = std::collections::BTreeSet::new();
+    for (path, text) in pages {
+        let url = format!("{}{path}", ADDRESS.replace('&', "&amp;"));
+        assert!(listed.contains(&url.as_str()), "{url}");
+        assert!(
+            text.contains(&format!("rel=\"canonical\" href=\"{url}\""))
+                && text.contains(&format!("\"{url}preview.png\"")),
+            "{path}"
+        );
+        assert!(SITE["previews.json"].contains(&format!("\"{path}preview.png\"")), "{path}");
+        assert!(descriptions.insert(between(text, "name=\"description\" content=\"", "\"")[0]), "{path}");
+    }
+}
+
+#[test]
+fn a_public_address_is_checked_and_ends_with_a_slash() {
+    assert_eq!(
+        sitemap::public_address("https://example.org/netsplit").unwrap(),
+        "https://example.org/netsplit/"
+    );
+    for wrong in ["example.org", "https://", "https:///x", "https://example.org/#/lab", "https://a b"] {
+        assert!(sitemap::public_address(wrong).unwrap_err().starts_with("SITE_URL: expected"), "{wrong}");
+    }
+}
+
+#[test]
+fn an_authors_text_stays_text() {
+    let title = "title = \"<script>\\\"&</script>\"\nafter = \"[x](javascript:alert)\"\nold = ";
+    let scene = real_scene("1/moment.toml").replacen("title = ", title, 1).replacen("\nold = ", "\n# ", 1);
+    let site = site_with("markup", &[("scenes/1-odd.toml".to_owned(), scene)]).unwrap();
+    for file in ["book/1/odd/index.html", "book/1/index.html", "book/index.html"] {
+        assert!(site[file].contains("&lt;script&gt;") && !site[file].contains("<script>"), "{file}");
+        assert!(!site[file].contains("href=\"javascript"), "{file}");
+    }
+}
+
+#[test]
+fn a_chapters_dead_links_are_reported() {
+    let problem = |name, text: &str| {
+        site_with(name, &[("chapters/9/chapter.toml".to_owned(), format!("title = \"t\"\n{text}"))])
+            .unwrap_err()
+    };
+    assert_eq!(
+        problem("lesson", "lessons = [\"nope\"]"),
+        "chapters/9/chapter.toml: lessons: no lesson plan is called “nope”"
+    );
+    assert!(
+        problem("term", "sections = [{ name = \"s\", introduction = \"[nope]\" }]")
+            .ends_with("no term for [nope]")
+    );
+}
+
+#[test]
+fn the_search_finds_scenes_terms_examples_and_lessons() {
+    let index = Index::new(terms::unpack(&SITE["search.txt"]).unwrap());
+    for (query, path) in [
+        ("tail latency", "book/1/tail-latency/"),
+        ("musician", "book/1/tail-latency/"),
+        ("vector clok", "glossary/vector-clock/"),
+        ("cassandra", "lab/#/example/cassandra"),
+        ("consensus", "teach/consensus/"),
+    ] {
+        let found: Vec<&str> = index.find(query).iter().map(|entry| entry.see[0].address.as_str()).collect();
+        assert!(found.iter().take(4).any(|found| *found == path), "{query}: {found:?}");
+    }
+}

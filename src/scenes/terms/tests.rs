@@ -15,7 +15,7 @@ use super::linked::terms_in;
 use super::pack::{Places, RUN};
 use super::{Index, Term, called, pack, topic, unpack};
 use crate::scene::Stage;
-use crate::scene::pack;
+use crate::scene::pack as scene_pack;
 
 /// What students type, and the term that has to be among the first three. Written before the index was.
 const QUERIES: [(&str, &str); 60] = [
@@ -194,7 +194,10 @@ fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
 #[test]
 fn every_scene_and_every_guided_run_leads_to_the_index() {
     for stage in [Stage::Theatre, Stage::Cluster] {
-        let scenes = read::unpack(&pack::pack(&folder("chapters"), stage).expect("no mistakes"));
+        let scenes = scene_pack::unpack(
+            &scene_pack::pack(&folder("chapters"), stage).expect("no mistakes"),
+            &crate::theatre::bundle::all_drawings(),
+        );
         let scenes = scenes.expect("what was packed").into_iter();
         let mut counted = 0;
         // The start page has nothing to explain.

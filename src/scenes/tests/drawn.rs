@@ -52,9 +52,9 @@ fn dark(shapes: &[Shape]) -> (Vec<f64>, f64) {
 
 #[test]
 fn strip_calendar_and_figure_say_the_same_with_every_setting() {
-    for scene in scenes().iter().filter(|scene| matches!(scene.below, Drawing::Strips | Drawing::Year)) {
+    for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "strips" | "year")) {
         let mut opened: Vec<(Vec<usize>, f64)> = Vec::new();
-        for set in Player::new(Rc::clone(scene), &ALL).all_settings() {
+        for set in Player::new(Rc::clone(scene), &CHAPTER_1).all_settings() {
             let player = play_set(scene, &set);
             let run = link::decode(&player.link().expect("short enough")).expect("a link").scenario;
             let needed = match run.protocol.parameters.get("r") {
@@ -66,7 +66,7 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
             for tall in [false, true] {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
-                let (drawn, told) = if scene.below == Drawing::Strips {
+                let (drawn, told) = if scene.below.name == "strips" {
                     (strips[strips.len() - 1], format!("{:.0}%", open * 100.0))
                 } else {
                     (days / 365.0, format!("{:.1} days closed in all", (1.0 - open) * 365.0))
@@ -92,16 +92,15 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
 
 #[test]
 fn as_many_people_are_drawn_as_wait() {
-    for scene in
-        scenes().iter().filter(|scene| matches!(scene.below, Drawing::Till | Drawing::Bus) && !scene.is_play)
+    for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "till" | "bus") && !scene.is_play)
     {
         let mut player = play(scene, 0, |_| {});
         for option in 0..scene.knobs.first().map_or(0, |knob| knob.options.len()) {
             player.press(Press::Try(option));
             while player.tick(LOOK_S).is_some() {}
         }
-        let waiting = |way: &crate::theatre::player::Attempt| match scene.below {
-            Drawing::Bus => way.end().crowd.waiting as usize,
+        let waiting = |way: &crate::theatre::player::Attempt| match scene.below.name {
+            "bus" => way.end().crowd.waiting as usize,
             // The clerk at a second till is drawn like the customers.
             _ => {
                 let line = facts::crowd("line", &way.recording.snapshots[0], way.end()).expect("it is known");
@@ -121,10 +120,10 @@ fn as_many_people_are_drawn_as_wait() {
 fn as_many_things_are_drawn_as_there_were() {
     let mut counted = 0;
     for scene in scenes().iter().filter(|scene| !scene.is_play) {
-        let (fact, drawn) = match scene.below {
-            Drawing::Nights => ("bo.nights", "called"),
-            Drawing::Band => ("crowd.late", "called"),
-            Drawing::Table => ("crowd.served", "present"),
+        let (fact, drawn) = match scene.below.name {
+            "nights" => ("bo.nights", "called"),
+            "band" => ("crowd.late", "called"),
+            "table" => ("crowd.served", "present"),
             _ => continue,
         };
         counted += 1;
@@ -150,7 +149,7 @@ fn as_many_things_are_drawn_as_there_were() {
 fn as_many_people_carry_seats_as_seats_move() {
     let scenes = scenes();
     let scene =
-        scenes.iter().find(|scene| scene.below == Drawing::Moving && !scene.is_play).expect("it is there");
+        scenes.iter().find(|scene| scene.below.name == "moving" && !scene.is_play).expect("it is there");
     let mut counted = Vec::new();
     play(scene, 0, |player| {
         if !player.has_ended() || player.attempts().is_empty() {
@@ -173,7 +172,7 @@ fn as_many_people_carry_seats_as_seats_move() {
 #[test]
 fn people_on_the_slate_sit() {
     let scenes = scenes();
-    let scene = scenes.iter().find(|scene| scene.below == Drawing::Slates).expect("it is there");
+    let scene = scenes.iter().find(|scene| scene.below.name == "slates").expect("it is there");
     let mut seen = Vec::new();
     play(scene, 0, |player| {
         let shapes = picture(player, false).shapes;

@@ -1,14 +1,18 @@
-//! Plays every scene in `static/scenes` with every choice, and checks the rules that all scenes must follow.
+//! Plays every scene in `static/chapters` with every choice, and checks the rules that all scenes must follow.
 
 mod drawn;
 mod ideas;
+mod playthrough;
 mod told;
 
 use std::path::Path;
 use std::rc::Rc;
 
+use netsplit_scenario::Problem;
 use netsplit_scenario::claims::condition::Condition;
+use netsplit_scenario::format::files::FileProblem;
 use netsplit_scenario::format::toml_tree;
+use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Session, link};
 use netsplit_sim::action::Action;
@@ -18,10 +22,12 @@ use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;
-use crate::scene::read::{pack, pack_first, scene, unpack};
+use crate::scene::pack::{self, pack, pack_first};
+use crate::scene::read;
 use crate::scene::validate;
-use crate::scene::{Act, BET, Cue, Drawing, LAB, Pace, Place, Scene, Stage};
-use crate::theatre::bundle::{ALL, START_PAGE};
+use crate::scene::{Act, BET, Cue, Pace, Place, Scene, Stage};
+use crate::theatre::bundle::{CHAPTER_1, all_drawings, for_scene};
+use crate::theatre::drawing::Room;
 use crate::theatre::facts;
 use crate::theatre::layout::{PERSON, SHOP, StageLayout, TICKET};
 use crate::theatre::picture::picture;
@@ -39,13 +45,18 @@ const WORDS: usize = 25;
 /// Time between two looks, in seconds.
 const LOOK_S: f64 = 0.1;
 
+fn unpack(text: &str) -> Result<Vec<Scene>, Vec<FileProblem>> {
+    pack::unpack(text, &all_drawings())
+}
+
+fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
+    read::scene(file, tree, &all_drawings())
+}
+
 fn scenes() -> Vec<Rc<Scene>> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
     let told = |problems: Vec<_>| {
-        problems
-            .iter()
-            .map(|problem: &netsplit_scenario::format::files::FileProblem| format!("{problem}\n"))
-            .collect::<String>()
+        problems.iter().map(|problem: &FileProblem| format!("{problem}\n")).collect::<String>()
     };
     let text = pack(&folder, Stage::Theatre).unwrap_or_else(|problems| panic!("{}", told(problems)));
     let scenes = unpack(&text).expect("what was packed").into_iter();
@@ -56,13 +67,13 @@ fn scenes() -> Vec<Rc<Scene>> {
 #[test]
 fn a_clicker_alone_leads_through_every_scene() {
     for scene in scenes().into_iter().filter(|scene| !scene.is_play) {
-        let mut player = Player::new(Rc::clone(&scene), &ALL);
+        let mut player = Player::new(Rc::clone(&scene), &CHAPTER_1);
         for step in 0.. {
             assert!(step < 200, "{} is stuck at {:?}", scene.slug, player.sentence());
             player.tick(30.0);
             match player.next_press() {
                 _ if player.is_finished() => break,
-                Some(press) => player.press(press),
+                Some(press) => _ = player.press(press),
                 None => {}
             }
         }
@@ -73,10 +84,12 @@ fn a_clicker_alone_leads_through_every_scene() {
 
 #[test]
 fn a_clicker_picks_a_seat_where_the_story_needs_one() {
-    let mut player =
-        Player::new(scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"), &ALL);
+    let mut player = Player::new(
+        scenes().into_iter().find(|scene| scene.slug == "photo").expect("it is there"),
+        &CHAPTER_1,
+    );
     while !player.sentence().starts_with("Tap a free seat") {
-        player.next_press().into_iter().for_each(|press| player.press(press));
+        player.next_press().into_iter().for_each(|press| _ = player.press(press));
         player.tick(LOOK_S);
     }
     assert_eq!(player.next_press(), Some(Press::Answer(0)));
@@ -84,7 +97,7 @@ fn a_clicker_picks_a_seat_where_the_story_needs_one() {
 
 /// Plays a scene to its end. Where there is a choice, `choice` says which; `look` is called all the time.
 fn play(scene: &Rc<Scene>, choice: usize, mut look: impl FnMut(&Player)) -> Player {
-    let mut player = Player::new(Rc::clone(scene), &ALL);
+    let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
     let mut presses = choice;
     for step in 0.. {
         assert!(step < 20_000, "{} does not end", scene.slug);
@@ -157,10 +170,10 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
         let mut reached = Vec::new();
         let ways: usize = scene.knobs.iter().map(|knob| knob.options.len()).product();
         for way in 0..ways {
-            let mut player = Player::new(Rc::clone(scene), &ALL);
+            let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
             let mut rest = way;
             for (index, knob) in scene.knobs.iter().enumerate() {
-                (0..rest % knob.options.len()).for_each(|_| player.press(Press::Knob(index)));
+                (0..rest % knob.options.len()).for_each(|_| _ = player.press(Press::Knob(index)));
                 rest /= knob.options.len();
             }
             player.press(Press::Go);
@@ -178,19 +191,19 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
 
 /// Plays the beat of a scene that has knobs, with these settings.
 fn play_set(scene: &Rc<Scene>, set: &[usize]) -> Player {
-    let mut player = Player::new(Rc::clone(scene), &ALL);
+    let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
     while !player.beat().cue.compares_attempts() {
         while player.tick(LOOK_S).is_some() {}
         let mut ways: Vec<Press> = player.buttons().iter().map(|button| button.press).collect();
         ways.extend(touches(&picture(&player, false).shapes));
         ways.retain(|press| !matches!(press, Press::Again | Press::Try(_)));
-        ways.first().into_iter().for_each(|press| player.press(*press));
+        ways.first().into_iter().for_each(|press| _ = player.press(*press));
     }
     if player.beat().cue == Cue::Try {
         player.press(Press::Try(set[0]));
     } else {
         for (knob, set) in set.iter().enumerate() {
-            (0..*set).for_each(|_| player.press(Press::Knob(knob)));
+            (0..*set).for_each(|_| _ = player.press(Press::Knob(knob)));
         }
         player.press(Press::Go);
     }
@@ -205,10 +218,9 @@ fn there_is_little_to_read_and_little_to_press() {
         let place = format!("{} at {sentence:?}", player.scene().slug);
         assert!(sentence.split_whitespace().count() <= WORDS, "{place}");
         assert!(!sentence.contains(['{', '}']), "{place}");
-        // At the end of a scene there is also what explains it, and behind a goal the way to the lab.
-        let explains = player.is_over() && !player.scene().why.is_empty();
-        let why = usize::from(player.has_won() || explains);
-        let controls = player.buttons().len() + touches(&picture(player, false).shapes).len() + why;
+        // A reached goal adds a link to the lab.
+        let to_lab = usize::from(player.has_won());
+        let controls = player.buttons().len() + touches(&picture(player, false).shapes).len() + to_lab;
         assert!(controls <= CONTROLS, "{place}: {controls} things to press");
     });
 }
@@ -261,7 +273,7 @@ fn the_answer_is_nowhere_before_the_bet() {
         if bets
             && player.bet_on().is_empty()
             && !player.was_bet_revealed()
-            && player.scene().below == Drawing::Ruler
+            && player.scene().below.name == "ruler"
         {
             let texts = texts(&picture(player, false).shapes);
             assert!(!texts.iter().any(|text| text.contains("milliseconds")), "{texts:?}");
@@ -285,7 +297,7 @@ fn texts(shapes: &[Shape]) -> Vec<String> {
 fn nothing_covers_anything_or_leaves_the_stage() {
     everywhere(|player| {
         let (from, to, share) = player.places();
-        if player.scene().below.is_full_size() || from != to && share < 1.0 {
+        if player.scene().below.room == Room::Whole || from != to && share < 1.0 {
             return;
         }
         let snapshot = player.recording().snapshot(player.seconds());
@@ -386,41 +398,18 @@ fn the_lab_opens_the_very_run() {
 }
 
 #[test]
-fn every_scene_leads_on() {
+fn a_scene_loads_the_smallest_module_that_plays_it() {
     let scenes = scenes();
-    let slugs: Vec<&str> = scenes.iter().map(|scene| scene.slug.as_str()).collect();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
-    let others = unpack(&pack(&folder, Stage::Cluster).expect("no mistakes")).expect("what was packed");
-    for scene in &scenes {
-        assert!(!scene.next.is_empty(), "{} has no words that lead on", scene.slug);
-        let found = others.iter().any(|other| other.slug == scene.cluster);
-        assert!(scene.cluster.is_empty() || found, "{} names no guided run: {}", scene.slug, scene.cluster);
-        assert!(
-            ["", LAB].contains(&scene.next_scene.as_str()) || slugs.contains(&scene.next_scene.as_str()),
-            "{}",
-            scene.next_scene
-        );
-    }
+    let module =
+        |slug| for_scene(scenes.iter().find(|scene| scene.slug == slug).expect(slug)).expect(slug).module;
+    assert_eq!(
+        ["start", "moment", "news"].map(module),
+        ["netsplit-front", "netsplit-front", "netsplit-chapter1"]
+    );
 }
 
 #[test]
-fn the_front_door_has_the_first_scenes_and_the_titles_of_the_others() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
-    let first = unpack(&pack_first(&folder).expect("no mistakes")).expect("what was packed");
-    let played: Vec<&Scene> = first.iter().filter(|scene| !scene.beats.is_empty()).collect();
-    assert!(played.len() > 5 && played.len() < first.len());
-    let titles = |scenes: Vec<&Scene>| scenes.iter().map(|scene| scene.title.clone()).collect::<Vec<_>>();
-    let all = scenes();
-    let all: Vec<&Scene> = all.iter().filter(|scene| !scene.is_play).map(|scene| &**scene).collect();
-    assert_eq!(titles(first.iter().collect()), titles(all));
-    for scene in played {
-        let needs = Player::new(Rc::new(scene.clone()), &START_PAGE);
-        assert!(!picture(&needs, false).shapes.is_empty(), "{}", scene.slug);
-    }
-}
-
-#[test]
-fn a_scene_that_the_front_door_cannot_play_leaves_the_later_ones_there() {
+fn the_first_pack_has_only_the_titles_of_scenes_that_the_start_page_cannot_play() {
     let folder = std::env::temp_dir().join(format!("netsplit-door-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("a folder");
     for (file, protocol) in [("10-a", "quorum"), ("15-b", "gossip"), ("20-c", "quorum"), ("90-d", "quorum")] {
@@ -433,7 +422,7 @@ fn a_scene_that_the_front_door_cannot_play_leaves_the_later_ones_there() {
     std::fs::remove_dir_all(&folder).expect("it was made");
     let scenes = unpack(&packed.expect("no mistakes")).expect("what was packed");
     let played: Vec<bool> = scenes.iter().map(|scene| !scene.beats.is_empty()).collect();
-    assert_eq!(played, [true, false, true, false]);
+    assert_eq!(played, [true, false, true, true]);
 }
 
 #[test]
@@ -504,14 +493,16 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
     assert!(!examples.is_empty());
     for (file, text) in examples {
         let scene = scene(file, &toml_tree::read(text).expect(file)).expect(file);
-        assert!(scene.has_known_section(), "{file}");
+        let chapter = include_str!("../../../static/chapters/1/chapter.toml");
+        assert!(crate::chapters::headings_in_book(chapter).contains(&scene.section.0), "{file}");
         assert!(scene.linked().any(|text| text.contains('[')), "{file}");
     }
 }
 
 #[test]
 fn a_refused_step_leaves_nothing_behind() {
-    let mut recorder = Recorder::new(&scenes()[0], ALL.protocols, [], []).expect("a scene that is played");
+    let mut recorder =
+        Recorder::new(&scenes()[0], CHAPTER_1.protocols, [], []).expect("a scene that is played");
     let act = |node| Act { actions: vec![StepAction::Do(Action::Crash(NodeId(node)))], ..Act::default() };
     let before = recorder.link("");
     assert!(recorder.record(&act(99)).is_err(), "there is no such shop");
@@ -545,7 +536,7 @@ fn seats_move_to_a_new_shop_and_a_copy_outlives_its_twin() {
     "#;
     let read = toml_tree::read(text).and_then(|tree| scene("10-t.toml", &tree));
     let scene = read.unwrap_or_else(|problems| panic!("{problems:?}"));
-    let mut recorder = Recorder::new(&scene, ALL.protocols, [], []).expect("it begins");
+    let mut recorder = Recorder::new(&scene, CHAPTER_1.protocols, [], []).expect("it begins");
     let mut holds = |beat: usize, claim: &str| {
         let recording = recorder.record(&scene.beats[beat].act).expect("it can be done");
         let claim = Condition::parse(claim).expect("a condition");

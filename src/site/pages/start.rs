@@ -40,6 +40,7 @@ pub(super) fn page(content: &Content) -> Page {
                         { " Netsplit is an interactive companion to the free book " }{ book_link() }{ ". You need no theory." }
                     </h1>
                     { player(scene) }
+                    <a class="whole" href="./">{ "Open in Netsplit" }</a>
                     <p class="hook-links">
                         <a href={links.to(&next)} data-onward="" tabindex="-1" aria-hidden="true"></a>
                         <a href={links.to(&first)} data-if-new="">{ "Start chapter 1 →" }</a>
