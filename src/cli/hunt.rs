@@ -59,6 +59,6 @@ fn as_text(answer: &Answer) -> String {
     let steps: Vec<_> =
         found.steps.iter().map(|(ns, words)| vec![units::playhead(Time(*ns)), words.clone()]).collect();
     let broken = heading(&format!("{} is broken", found.promise));
-    let link = heading("Link (for netsplit run, netsplit text, or after lab.html#/lab/)");
+    let link = heading("Link (for netsplit run, netsplit text, or after lab/#/lab/)");
     format!("{}{}{broken}{details}{link}{}\n", wrapped(&answer.says, 0), table(&steps), found.link)
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use netsplit_scenes::chapters::{headings_in_book, unknown_section};
+use netsplit_scenes::chapters::{section_names, unknown_section};
 use netsplit_scenes::scene::{Stage, pack};
 
 use crate::convert::packed;
@@ -14,7 +14,7 @@ pub(crate) fn pack(folder: &Path, stage: Stage) -> Result<Reply, String> {
     // A chapter lists its scenes itself. Those of any other folder join the first chapter.
     let is_chapter = folder.join(pack::CHAPTER_FILE).is_file();
     let scenes = if is_chapter { Vec::new() } else { pack::read_scenes(folder).unwrap_or_default() };
-    let headings = headings_in_book(include_str!("../../static/chapters/1/chapter.toml"));
+    let headings = section_names(include_str!("../../static/chapters/1/chapter.toml"));
     let warnings = scenes.iter().filter_map(|one| unknown_section(one, &headings));
     Ok(Reply { error: warnings.map(|warning| format!("warning: {warning}\n")).collect(), ..reply })
 }

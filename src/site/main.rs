@@ -42,6 +42,11 @@ fn run(arguments: &[String]) -> Result<(), String> {
     let ([content, terms, out] | [content, terms, out, _]) = arguments else {
         return Err("expected CONTENT TERMS OUT [ADDRESS]".to_owned());
     };
+    if Path::new(out).join("chapters").is_dir() {
+        return Err(format!(
+            "{out}: expected the site’s folder, but this one holds content, which would be overwritten"
+        ));
+    }
     let address = arguments.get(3).map(|address| sitemap::public_address(address)).transpose()?;
     let content = Content::read(content.as_ref(), &content::read_file(terms.as_ref())?)?;
     write(&files(&content, address.as_deref())?, out.as_ref())

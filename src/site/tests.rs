@@ -89,6 +89,10 @@ fn the_manuals_scenes_get_pages_when_they_are_put_into_the_flat_folder() {
         assert!(site["theatre.html"].contains(&format!("/{id}\"")) && site["lessons.txt"].contains(id));
     }
     assert!(!site["book/1/index.html"].contains(">Other<"));
+    assert!(
+        site["book/1/twice/index.html"].contains("<a href=\"../../../\" data-onward"),
+        "its next_scene is the start page"
+    );
 }
 
 #[test]

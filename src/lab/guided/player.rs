@@ -285,8 +285,11 @@ mod tests {
             Lab::new("https://example.org/", &format!("#/chapter/1/{slug}"), &Preferences::default());
         let effects = lab.tick(0.0, &mut || true);
         assert!(effects.contains(&Effect::Fetch(SCENES.to_owned())));
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
-        let text = pack::pack(&folder, Stage::Cluster).unwrap_or_else(|problems| panic!("{problems:?}"));
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
+        let text = pack::for_stage(
+            &pack::read_content(&folder).unwrap_or_else(|problems| panic!("{problems:?}")),
+            Stage::Cluster,
+        );
         lab.dispatch(To::A, &|lab, _| lab.guided.receive_scenes(&mut lab.workspace, Some(&text)));
         lab
     }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use crate::scene::pack::SceneFile;
 use crate::terms::slug;
 
-pub use read::{headings_in_book, unknown_section};
+pub use read::{section_names, unknown_section};
 
 #[derive(Debug)]
 pub struct Book {

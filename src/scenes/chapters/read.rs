@@ -141,6 +141,12 @@ fn chapter(number: u32, file: &Path, scenes: &[Rc<SceneFile>]) -> Result<Chapter
     for id in chapter.short_path.iter().filter(|id| chapter.cards().all(|one| one.id() != **id)) {
         reader.add(tree.line_of("short_path"), "short_path", texts::not_a_card(id));
     }
+    for one in chapter
+        .cards()
+        .filter(|one| chapter.cards().take(one.number - 1).any(|earlier| earlier.id() == one.id()))
+    {
+        reader.add(tree.line_of("sections"), "sections", texts::listed_twice(one.id()));
+    }
     let problems = reader.problems();
     if problems.is_empty() { Ok(chapter) } else { Err(problems) }
 }
@@ -176,13 +182,19 @@ fn scene(fields: &mut Fields<'_>, name: &'static str, scenes: &[Rc<SceneFile>]) 
     found
 }
 
-/// The values of `heading_in_book` in the text of a `chapter.toml`.
-pub fn headings_in_book(chapter: &str) -> Vec<String> {
+/// The names by which a scene can join a section: each `heading_in_book` and `name` in the text of a `chapter.toml`.
+pub fn section_names(chapter: &str) -> Vec<String> {
     let tree = toml_tree::read(chapter).ok();
     let Some(Value::List(sections)) = tree.as_ref().and_then(|tree| field(tree, "sections")) else {
         return Vec::new();
     };
-    sections.iter().filter_map(|section| text_field(section, "heading_in_book")).map(str::to_owned).collect()
+    let mut names: Vec<&str> = sections
+        .iter()
+        .flat_map(|section| ["heading_in_book", "name"].map(|name| text_field(section, name)))
+        .flatten()
+        .collect();
+    names.dedup();
+    names.into_iter().map(str::to_owned).collect()
 }
 
 /// Warns that a scene will be listed under “Other”. A scene without a takeaway, such as the start page's, needs no section.

@@ -94,6 +94,10 @@ fn mistakes_are_reported_with_their_file_and_field() {
             card("scene = \"one\" }, { term = \"tail latency!\", scene = \"one\" }"),
             "already has the address “tail-latency”",
         ),
+        (
+            card("scene = \"one\" }, { term = \"Again\", scene = \"one\" }"),
+            "“one” is the main part of two cards",
+        ),
         (format!("short_path = [\"two\"]\n{SECTION}"), "line 2: short_path: “two” isn’t the main part"),
     ] {
         let problems = book("wrong", &chapter, &[]).unwrap_err();

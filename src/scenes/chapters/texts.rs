@@ -18,6 +18,7 @@ texts! {
     no_such_scene(id, near) = "no scene is called “{id}”{near}";
     id_is_taken(id) = "another scene is already called “{id}”; rename one of the files";
     address_is_taken(address) = "another card of this chapter already has the address “{address}”";
+    listed_twice(id) = "“{id}” is the main part of two cards";
     not_a_card(id) = "“{id}” isn’t the main part of a card in this chapter";
     listed_under_other(known, found, near) = "the scene is listed under “Other”: expected {known}, but found {found}{near}";
 }

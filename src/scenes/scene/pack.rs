@@ -49,10 +49,21 @@ pub(crate) fn chapter_folders(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// The scenes in a folder, and then those of the chapters in it.
-pub fn read_with_chapters(folder: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
+fn read_with_chapters(folder: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
     let mut files = read_scenes(folder)?;
     for chapter in chapter_folders(folder) {
         files.extend(read_scenes(&chapter)?);
+    }
+    Ok(files)
+}
+
+/// The scenes in `chapters` and in `scenes`, in a folder such as `static`. Either may be missing.
+pub fn read_content(content: &Path) -> Result<Vec<SceneFile>, Vec<FileProblem>> {
+    let mut files = Vec::new();
+    for folder in
+        ["chapters", "scenes"].map(|name| content.join(name)).iter().filter(|folder| folder.is_dir())
+    {
+        files.extend(read_with_chapters(folder)?);
     }
     Ok(files)
 }

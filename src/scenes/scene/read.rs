@@ -28,7 +28,7 @@ use crate::theatre::facts;
 use crate::theatre::recorder::DOORS_OPEN;
 
 /// The most items in any list of a scene.
-const MOST: usize = 50;
+pub(crate) const MOST: usize = 50;
 
 /// Reads a scene from its file's name and content. `below` can name one of `drawings`.
 pub fn scene(file: &str, tree: &Tree, drawings: &[&'static Drawing]) -> Result<Scene, Vec<Problem>> {

@@ -14,7 +14,7 @@ use netsplit_scenario::format::files::{FileProblem, with_file_name};
 use netsplit_scenario::format::plain;
 use netsplit_scenario::format::tree::{Tree, Value};
 
-use crate::scene::read::{items, texts as list_of_texts};
+use crate::scene::read::{MOST, items, texts as list_of_texts};
 use crate::texts;
 
 pub use linked::{GLOSSARY, address, linked, plain};
@@ -177,6 +177,7 @@ pub fn write(terms: &[Term]) -> String {
             ("terms", Value::List(terms.iter().map(term).collect()).into()),
         ])
     };
-    let topics = terms.chunk_by(|a, b| a.topic == b.topic).map(topic).collect();
+    let topics =
+        terms.chunk_by(|a, b| a.topic == b.topic).flat_map(|terms| terms.chunks(MOST)).map(topic).collect();
     plain::write(&vec![("topics".to_owned(), Value::List(topics).into())])
 }

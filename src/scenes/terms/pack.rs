@@ -72,14 +72,8 @@ pub(crate) struct Places {
 impl Places {
     /// The runs that a folder can use, and the scenes next to it.
     pub(crate) fn around(folder: &Path) -> Result<Self, Vec<FileProblem>> {
-        let mut scenes = Vec::new();
-        for beside in ["chapters", "scenes"]
-            .map(|name| folder.with_file_name(name))
-            .iter()
-            .filter(|beside| beside.is_dir())
-        {
-            scenes.extend(pack::read_with_chapters(beside)?.into_iter().map(|one| one.scene));
-        }
+        let scenes =
+            pack::read_content(&folder.with_file_name(""))?.into_iter().map(|one| one.scene).collect();
         Ok(Self { scenes, runs: Runs::for_folder(folder)? })
     }
 

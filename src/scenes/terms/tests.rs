@@ -195,7 +195,7 @@ fn the_three_questions_of_the_exam_lead_to_runs_that_answer_them() {
 fn every_scene_and_every_guided_run_leads_to_the_index() {
     for stage in [Stage::Theatre, Stage::Cluster] {
         let scenes = scene_pack::unpack(
-            &scene_pack::pack(&folder("chapters"), stage).expect("no mistakes"),
+            &scene_pack::for_stage(&scene_pack::read_content(&folder("")).expect("no mistakes"), stage),
             &crate::theatre::bundle::all_drawings(),
         );
         let scenes = scenes.expect("what was packed").into_iter();

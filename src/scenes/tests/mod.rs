@@ -1,4 +1,4 @@
-//! Plays every scene in `static/chapters` with every choice, and checks the rules that all scenes must follow.
+//! Plays every scene in `static/chapters` and `static/scenes` with every choice, and checks the rules that all scenes must follow.
 
 mod drawn;
 mod ideas;
@@ -54,11 +54,11 @@ fn scene(file: &str, tree: &Tree) -> Result<Scene, Vec<Problem>> {
 }
 
 fn scenes() -> Vec<Rc<Scene>> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
-    let told = |problems: Vec<_>| {
-        problems.iter().map(|problem: &FileProblem| format!("{problem}\n")).collect::<String>()
-    };
-    let text = pack(&folder, Stage::Theatre).unwrap_or_else(|problems| panic!("{}", told(problems)));
+    let files = pack::read_content(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static"));
+    let files = files.unwrap_or_else(|problems| {
+        panic!("{}", problems.iter().map(|problem| format!("{problem}\n")).collect::<String>())
+    });
+    let text = pack::for_stage(&files, Stage::Theatre);
     let scenes = unpack(&text).expect("what was packed").into_iter();
     let scenes = scenes.filter(|scene| !scene.beats.is_empty()).map(Rc::new);
     scenes.flat_map(|scene| [Rc::clone(&scene)].into_iter().chain(scene.play.clone())).collect()
@@ -494,7 +494,7 @@ fn the_scenes_that_writers_are_shown_have_a_section_and_lead_to_the_index() {
     for (file, text) in examples {
         let scene = scene(file, &toml_tree::read(text).expect(file)).expect(file);
         let chapter = include_str!("../../../static/chapters/1/chapter.toml");
-        assert!(crate::chapters::headings_in_book(chapter).contains(&scene.section.0), "{file}");
+        assert!(crate::chapters::section_names(chapter).contains(&scene.section.0), "{file}");
         assert!(scene.linked().any(|text| text.contains('[')), "{file}");
     }
 }

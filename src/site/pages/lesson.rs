@@ -15,7 +15,7 @@ pub(super) fn page(content: &Content, lesson: &Lesson) -> Page {
     let links = Links::new(content, &page);
     let [short, usual, whole] = present(&links, lesson);
     let exercise = |(ask, solution): &(String, String)| {
-        html! { <li>{ ask.clone() }<details><summary>{ "Solution" }</summary>{ solution.clone() }</details></li> }
+        html! { <li>{ ask.clone() }<details><summary>{ "Solution" }</summary><p>{ solution.clone() }</p></details></li> }
     };
     let body = html! {
         <>

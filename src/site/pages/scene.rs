@@ -8,7 +8,7 @@ use std::rc::Rc;
 use netsplit_scenes::Scene;
 use netsplit_scenes::catalogue::embed::{EMBED_QUERY, Host};
 use netsplit_scenes::chapters::Placed;
-use netsplit_scenes::scene::Stage;
+use netsplit_scenes::scene::{LAB, Stage};
 use netsplit_scenes::terms::{plain, slug};
 use netsplit_scenes::theatre::bundle;
 use netsplit_scenes_page::FirstPicture;
@@ -64,8 +64,8 @@ pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
     let neighbour = |number: usize| chapter.cards().find(|other| other.number == number);
     let hop = |other: Placed<'_>, rel: &'static str, label: &'static str, arrow: &'static str| {
         html! {
-            <a href={links.to(&other.path())} {rel} aria-label={format!("{label}: {}", other.card.term)}>
-                <small>{ label }</small><span>{ other.card.term.clone() }</span><i aria-hidden="true">{ arrow }</i>
+            <a href={links.to(&other.path())} {rel}>
+                <small>{ label }</small>{ " " }<span>{ other.card.term.clone() }</span><i aria-hidden="true">{ arrow }</i>
             </a>
         }
     };
@@ -119,7 +119,26 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
             </a>
         }
     };
-    let next = links.content.book.card(&scene.next_scene).or_else(|| chapter.cards().nth(one.number));
+    let elsewhere = |path: &str, label: &'static str, name: String, id: Option<&'static str>| {
+        html! { <a class="onward" href={links.to(path)} {id} data-onward=""><span><small>{ label }</small><b>{ name }</b></span></a> }
+    };
+    let (book, leads_to_lab) = (&links.content.book, scene.next_scene == LAB);
+    let named = book.scenes.iter().map(|other| &other.scene).find(|other| other.slug == scene.next_scene);
+    let next = match (book.card(&scene.next_scene), named, chapter.cards().nth(one.number)) {
+        _ if leads_to_lab => {
+            elsewhere("lab/", "Change this run yourself", "Open in the lab".to_owned(), Some("open-in-lab"))
+        }
+        (Some(next), ..) | (None, None, Some(next)) => onward(next, "Next scene", false),
+        (None, Some(part), _) => {
+            elsewhere(&book.path_of_scene(&part.slug).unwrap_or_default(), "Next", part.title.clone(), None)
+        }
+        (None, None, None) => elsewhere(
+            &chapter.path(),
+            "This was the last scene",
+            format!("Back to chapter {}", chapter.number),
+            None,
+        ),
+    };
     let is_short = chapter.short_path.contains(&scene.slug);
     let short = on_short_path(chapter).filter(|other| is_short && other.id() != one.id());
     let ends_section = cards_of(chapter, section).last().is_some_and(|last| last.number == one.number);
@@ -142,17 +161,11 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
                 }
             </div>
             <div class="next-steps">
-                if let Some(next) = next {
-                    { onward(next, "Next scene", false) }
-                } else {
-                    <a class="onward" href={links.to(&chapter.path())} data-onward="">
-                        <span><small>{ "This was the last scene" }</small><b>{ format!("Back to chapter {}", chapter.number) }</b></span>
-                    </a>
-                }
+                { next }
                 { for short.map(|other| onward(other, "Next on the short path", true)) }
                 <p>
                     if card.deeper.is_some() { <a href="#deeper"><b>{ "Go deeper" }</b>{ "The same idea on a simulated cluster" }</a> }
-                    <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a>
+                    if !leads_to_lab { <a id="open-in-lab" href={links.to("lab/")}><b>{ "Open in the lab" }</b>{ "Change this run yourself" }</a> }
                 </p>
             </div>
             if !why.is_empty() {

@@ -21,7 +21,9 @@
   /** @param {string} hash */
   function linkFor(hash) {
     const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('a[data-old]')]);
-    return links.find((link) => link.dataset.old === hash.replace(/%2F/gi, '/').replace(/\/$/, ''))?.getAttribute('href');
+    // The chapter's number never mattered in these addresses.
+    const old = hash.replace(/%2F/gi, '/').replace(/\/$/, '').replace(/^#\/chapter\/\d+/, '#/chapter/1');
+    return links.find((link) => link.dataset.old === old)?.getAttribute('href');
   }
 
   /** @param {string} name any name of a term, as in a link */
@@ -46,6 +48,7 @@
     if (!isGuided && !/^#\/(scene|snippets)/.test(hash)) return home;
     // Only theatre.html lists the scenes, so that the start page doesn't grow with them.
     if (!home || (!isGuided && !linkFor('#/scene/start'))) return `theatre.html${hash}`;
+    if (hash === '#/snippets/start') return 'teach/#embedding';
     const scene = linkFor(hash.replace('#/snippets/', '#/scene/'));
     return scene ? scene + (hash.startsWith('#/snippets/') ? '#embed' : '') : 'book/1/';
   }

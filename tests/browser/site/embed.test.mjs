@@ -23,7 +23,7 @@ async function inLongPage(snippet, handle, check) {
   const held = frame.locator(handle).first();
   await held.waitFor();
   assert.equal(await page.evaluate(() => scrollY), 0, 'the page stays where its reader is');
-  assert.ok(!await frame.locator('header.top').isVisible(), 'it stands alone');
+  assert.ok(!await frame.locator('header:visible').count(), 'it stands alone');
   assert.ok(await frame.evaluate(() => document.body.scrollHeight <= innerHeight), 'it fits its frame');
 
   const scrolls = async (how, least) => {
@@ -54,20 +54,22 @@ async function shared(address, ready, choose) {
   return snippet;
 }
 
-test('a scene’s menu leads to its snippet, and the frame stays with that scene', async () => {
-  const page = await openPage(site.browser, site.server.url);
-  await page.waitForSelector('.stage:not(.wide, .tall)');
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('link', { name: 'Put this scene in your page' }).click();
+test('a scene’s page has its snippet, and the frame stays with that scene', async () => {
+  const page = await openPage(site.browser, `${site.server.url}book/1/latency/`);
+  await page.locator('#embed > summary').click();
   const snippet = await page.locator('.snippet code').first().textContent();
-  await assertGood(page);
   await closePage(page);
-  await inLongPage(snippet, '.handle', async (frame, host) => {
-    assert.ok(await frame.locator('.handle').isVisible(), 'a finger that scrolls cuts no cable');
+  await inLongPage(snippet, '.stage:not(.wide, .tall)', async (frame, host) => {
     const [tab] = await Promise.all([host.context().waitForEvent('page'), frame.locator('.whole').dispatchEvent('click')]);
-    await tab.waitForURL(`${site.server.url}theatre.html#/scene/start`, { waitUntil: 'commit' });
+    await tab.waitForURL(`${site.server.url}book/1/latency/`, { waitUntil: 'commit' });
     await tab.close();
-    assert.match(frame.url(), /\?embed#\/scene\/start$/);
+    assert.match(frame.url(), /latency\/\?embed$/);
+  });
+});
+
+test('a finger that scrolls past the embedded start scene cuts no cable', async () => {
+  await inLongPage(`<iframe title="Start" src="${site.server.url}?embed" width="360" height="600"></iframe>`, '.stage:not(.wide, .tall) .handle', async (frame) => {
+    assert.ok(await frame.locator('.handle').isVisible());
   });
 });
 

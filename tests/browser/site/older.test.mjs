@@ -31,7 +31,7 @@ for (const [colorScheme, paper, ground, board, upToDate] of [
     assert.equal(await colour(page, '.stage .ground'), ground);
     assert.equal(await colour(page, '.stage .board'), board);
 
-    await page.goto(`${site.url}lab.html`);
+    await page.goto(`${site.url}lab/`);
     await waitForApp(page);
     assert.equal(await colour(page, '[data-node] .body'), upToDate);
     assert.deepEqual(await accessibilityProblems(page), []);
@@ -45,7 +45,7 @@ for (const [colorScheme, paper, ground, board, upToDate] of [
 }
 
 test('in an older browser the lab has its menu, and fills the window', async () => {
-  const page = await openPage(site.browser, `${site.url}lab.html`, { newcomer: true, prepare: older, viewport: { width: 1000, height: 600 } });
+  const page = await openPage(site.browser, `${site.url}lab/`, { newcomer: true, prepare: older, viewport: { width: 1000, height: 600 } });
   const menu = page.locator('#more');
   await menu.waitFor({ state: 'hidden' });
   await control(page, 'more').click();
@@ -72,14 +72,14 @@ async function pasted(page) {
   return page.locator('textarea:focus').inputValue();
 }
 
-test('on plain http the start page and the lab copy their links', async () => {
-  const page = await openPage(site.browser, 'http://netsplit.test/#/cards', { prepare: onPlainHttp });
+test('on plain http a chapter and the lab copy their links', async () => {
+  const page = await openPage(site.browser, 'http://netsplit.test/book/1/', { prepare: onPlainHttp });
   assert.equal(await page.evaluate(() => isSecureContext), false);
-  await page.getByText('Send it to a friend').click();
-  await page.getByText('The link is copied').waitFor();
-  assert.equal(await pasted(page), 'http://netsplit.test/');
+  await page.getByText('Copy link').click();
+  await page.getByText('Copied').waitFor();
+  assert.equal(await pasted(page), 'http://netsplit.test/book/1/');
 
-  await page.goto('http://netsplit.test/lab.html');
+  await page.goto('http://netsplit.test/lab/');
   await control(page, 'share').click();
   await page.getByText('The link is on your clipboard.').first().waitFor();
   const link = await control(page, 'link').inputValue();
@@ -90,17 +90,17 @@ test('on plain http the start page and the lab copy their links', async () => {
 });
 
 test('what the browser refuses to copy is not said to be copied, and can be copied by hand', async () => {
-  const page = await openPage(site.browser, 'http://netsplit.test/#/cards', {
+  const page = await openPage(site.browser, 'http://netsplit.test/book/1/', {
     prepare: async (page) => {
       await onPlainHttp(page);
       await page.addInitScript(() => (document.execCommand = () => false));
     },
   });
-  await page.getByText('Send it to a friend').click();
-  await page.getByRole('link', { name: 'http://netsplit.test/' }).waitFor();
-  assert.equal(await page.getByText('The link is copied').count(), 0);
+  await page.getByText('Copy link').click();
+  await page.getByText('Please copy the link from the address bar').waitFor();
+  assert.equal(await page.getByText('Copied').count(), 0);
 
-  await page.goto('http://netsplit.test/lab.html');
+  await page.goto('http://netsplit.test/lab/');
   await control(page, 'share').click();
   await page.getByText('blocked access to the clipboard').first().waitFor();
   await closePage(page);

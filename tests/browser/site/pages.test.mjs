@@ -1,0 +1,124 @@
+// The generated pages: a crawl without JavaScript, accessibility, and the search. The site is served under a sub-path.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+
+import { assertClean, assertGood, closePage, launch, openPage, startServer } from '../support/harness.mjs';
+
+let server;
+let browser;
+before(async () => {
+  server = await startServer({ prefix: '/course/netsplit/' });
+  browser = await launch();
+});
+after(async () => {
+  await browser?.close();
+  await server?.close();
+});
+
+/** How often a pattern occurs in the content files of a folder. */
+function countIn(folder, pattern) {
+  const root = new URL(`../../../static/${folder}/`, import.meta.url);
+  const files = readdirSync(root, { recursive: true }).filter((file) => file.endsWith('.toml'));
+  return files.flatMap((file) => readFileSync(new URL(file, root), 'utf8').match(pattern) ?? []).length;
+}
+
+test('a crawl without JavaScript finds every topic, with no broken link and no repeated title', async () => {
+  const page = await openPage(browser, server.url, { javaScript: false });
+  await page.route(/\.(wasm|svg|woff2|webp)$/, (route) => route.abort());
+  const pages = new Map([[server.url, undefined]]);
+  const [files, anchors] = [new Set(), new Set()];
+  for (const url of pages.keys()) {
+    assert.equal((await page.goto(url, { waitUntil: 'domcontentloaded' })).status(), 200, url);
+    const found = await page.evaluate(() => ({
+      title: document.title,
+      headings: document.querySelectorAll('h1').length,
+      header: document.querySelector('.site-header nav').textContent,
+      words: document.querySelector('main').innerText.split(/\s+/).length,
+      ids: [...document.querySelectorAll('[id]')].map(({ id }) => id),
+      links: [...document.links].map(({ href }) => href),
+      files: [...document.querySelectorAll('link[href], [src]')].map((part) => part.src ?? part.href),
+    }));
+    assert.deepEqual([found.headings, found.header], [1, 'ChaptersLabGlossaryTeach'], url);
+    assert.ok(found.words >= 20, `${url} has only ${found.words} words`);
+    pages.set(url, found);
+    found.files.forEach((file) => files.add(file));
+    // Only the deployed site has the single file.
+    for (const link of found.links.filter((link) => link.startsWith('http://127.') && !link.endsWith('netsplit.html'))) {
+      assert.ok(link.startsWith(server.url), `${url} leaves the sub-path with ${link}`);
+      const [target, fragment] = link.split('#');
+      if (!pages.has(target)) pages.set(target, undefined);
+      if (fragment && !/^(\/|deeper$|continue$)/.test(fragment)) anchors.add(link);
+    }
+  }
+  await closePage(page);
+  for (const file of files) assert.equal((await fetch(file, { method: 'HEAD' })).status, 200, file);
+  for (const [target, id] of [...anchors].map((link) => link.split('#'))) assert.ok(pages.get(target).ids.includes(id), `${target}#${id}`);
+  const titles = [...pages.values()].map(({ title }) => title);
+  assert.deepEqual(titles.filter((title, place) => titles.indexOf(title) !== place), []);
+
+  const count = (pattern) => [...pages.keys()].filter((url) => pattern.test(url.slice(server.url.length))).length;
+  assert.equal(count(/^glossary\/.+/), countIn('terms', /^\[\[terms\]\]/gm));
+  assert.equal(count(/^teach\/.+/), readdirSync(new URL('../../../static/course/', import.meta.url)).filter((file) => file.endsWith('.toml')).length);
+  assert.equal(count(/^book\/\d+\/$/), countIn('chapters', /^topics = /gm));
+  assert.ok(count(/^book\/\d+\/.+/) >= countIn('chapters', /\bterm = /g));
+});
+
+const KINDS = ['', 'book/', 'book/1/', 'book/2/', 'book/1/latency/#embed', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'offline.html'];
+
+for (const [screen, options] of [['a laptop', {}], ['a dark phone', { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' }]]) {
+  test(`each kind of page is accessible on ${screen}`, async (t) => {
+    for (const path of KINDS) {
+      await t.test(path || 'the start page', async () => {
+        const page = await openPage(browser, server.url + path, options);
+        await page.evaluate(() => scrollTo(0, 0));
+        await assertGood(page);
+        assertClean(page);
+        await closePage(page);
+      });
+    }
+  });
+}
+
+test('the header and the chapter stay in view after a jump to a section, which is marked', async () => {
+  for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 }]) {
+    const page = await openPage(browser, `${server.url}book/1/#models`, { viewport });
+    await page.locator('.sidebar [aria-current]', { hasText: 'Models' }).waitFor();
+    const [header, name, heading] = await Promise.all(['.site-header', '.sidebar > b', '#models h2'].map((part) => page.locator(part).boundingBox()));
+    assert.ok(header.y === 0 && name.y >= header.height && name.y < 200 && heading.y >= header.height && heading.y < 200);
+    await closePage(page);
+  }
+});
+
+test('the search loads on demand, shows several kinds of results, and works by keyboard', async () => {
+  const asked = [];
+  const page = await openPage(browser, `${server.url}book/1/latency/`, { prepare: (page) => page.on('request', (request) => asked.push(request.url())) });
+  await page.locator('#steps [data-step]').waitFor();
+  assert.ok(!asked.some((url) => url.includes('search')));
+  // These letters and digits are also a scene's keys.
+  await page.getByRole('searchbox').pressSequentially('zzqb1');
+  await page.getByText('Nothing found').waitFor();
+  assert.equal(await page.locator('.black').count(), 0);
+  await page.getByRole('searchbox').fill('raft');
+  await page.locator('.site-results a', { hasText: 'Lab example' }).first().waitFor();
+  assert.ok(new Set(await page.locator('.site-results small').allTextContents()).size >= 3);
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`${server.url}glossary/raft/`);
+  await page.getByRole('searchbox').fill('atomic commit');
+  await page.locator('.site-results a', { hasText: 'Lesson plan' }).first().click();
+  await page.waitForURL(`${server.url}teach/atomic-commit/`);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a search that fails to load says so, and tries again', async () => {
+  const page = await openPage(browser, `${server.url}teach/`, { prepare: (page) => page.route('**/search.txt', (route) => route.abort()) });
+  await page.getByRole('searchbox').fill('quorum');
+  await page.getByText('The search could not be loaded').waitFor();
+  await page.unroute('**/search.txt');
+  await page.getByRole('searchbox').fill('quorums');
+  await page.locator('.site-results a').first().waitFor();
+  await closePage(page);
+});

@@ -1,0 +1,140 @@
+// The frame around a scene: steps, the end card, progress, and the reader's place.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { assertClean, assertGood, closePage, dist, openPage, useSite } from '../support/harness.mjs';
+import { control } from '../support/lab.mjs';
+import { drawn, finish, says, started } from '../support/scenes.mjs';
+
+const site = useSite({ page: '' });
+
+/** A page with a storage of its own. */
+const visit = (path, options = {}) => openPage(site.browser, site.url + path, { prepare() {}, ...options });
+const area = (page, name) => page.locator('.site-header').getByRole('link', { name, exact: true }).click();
+const done = (page) => page.locator('[data-card].done').evaluateAll((cards) => cards.map((card) => card.dataset.term));
+const step = (page, words) => page.locator('#steps [data-step]', { hasText: words }).waitFor();
+
+test('a scene counts its steps, goes back, and keeps its place across a reload and a visit to the glossary', async () => {
+  const page = await visit('book/1/tail-latency/');
+  await step(page, 'Step 1 of 4');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'About 10' }).click();
+  await says(page, 'You said “About 10”');
+  await page.reload();
+  await says(page, 'You said “About 10”');
+  await area(page, 'Glossary');
+  await page.getByRole('heading', { name: 'Glossary' }).waitFor();
+  await area(page, 'Chapters');
+  await says(page, 'You said “About 10”');
+  await control(page, 'previous-step').click();
+  await page.getByRole('button', { name: 'About 25' }).waitFor();
+  await page.keyboard.press('PageUp');
+  await step(page, 'Step 1 of 4');
+  // From inside a chapter, the same link leads up to the contents.
+  await area(page, 'Chapters');
+  await page.waitForURL(`${site.url}book/`);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the end card explains the scene, leads to the glossary and back, and opens this run in the lab', async () => {
+  const page = await visit('book/1/eventual-consistency/');
+  await finish(page);
+  await assertGood(page);
+  await page.getByText('Why?').click();
+  await page.locator('.why').getByRole('link', { name: 'last write wins' }).click();
+  await page.waitForURL(`${site.url}glossary/last-write-wins/`);
+  await page.goBack();
+  await step(page, 'Done');
+  await page.click('#open-in-lab');
+  await page.waitForSelector('[data-node="Tokyo"]');
+  assert.match(await page.getAttribute('[data-node="London"]', 'aria-label'), /seat 7 is Chie/);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('only the end card earns a tick, which survives a reload and can be reset', async () => {
+  const page = await visit('book/1/latency/');
+  await started(page);
+  await page.goto(`${site.url}book/1/`);
+  assert.deepEqual(await done(page), []);
+  await page.getByRole('link', { name: 'Continue: Latency' }).click();
+  await finish(page);
+  await page.goto(`${site.url}book/1/`);
+  await page.reload();
+  assert.deepEqual(await done(page), ['Latency']);
+  assert.equal(await page.innerText('.resume .tally span'), '1 of 24 done');
+  assert.equal(await page.locator('.learned:visible').count(), 1);
+  await page.goto(site.url);
+  await page.getByRole('link', { name: 'Continue where you left off' }).click();
+  await page.waitForURL(`${site.url}book/1/minimum-latency/`);
+  // A finished scene starts over when it is opened again.
+  await page.getByRole('link', { name: 'Previous scene Latency' }).click();
+  await step(page, 'Step 1');
+  await page.goto(`${site.url}book/`);
+  page.once('dialog', (dialog) => dialog.accept());
+  await control(page, 'reset-progress').click();
+  await page.getByRole('link', { name: 'Start: Horizontal scaling' }).waitFor();
+  assert.deepEqual(await done(page), []);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
+  const page = await visit('book/1/');
+  await page.evaluate(() => {
+    localStorage.setItem('netsplit.played', 'start town year shoes leader');
+    localStorage.setItem('netsplit.progress', 'light-floor floor done;batching one begun');
+  });
+  await page.reload();
+  assert.deepEqual(await done(page), ['Horizontal scaling', 'Minimum latency', 'Nines']);
+  await page.getByRole('link', { name: 'Play 6 key scenes' }).click();
+  await page.waitForURL(`${site.url}book/1/latency/`);
+  await finish(page);
+  assert.match(await page.innerText('[data-onward]:visible'), /^Next on the short path\s+Partial failure/);
+  await page.goto(`${site.url}book/4/`);
+  assert.deepEqual(await done(page), ['Leader election']);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a scene works without storage', async () => {
+  const refuse = () => ['localStorage', 'sessionStorage'].forEach((name) => Object.defineProperty(window, name, { get() { throw new Error('off'); } }));
+  const page = await visit('book/1/latency/', { prepare: (page) => page.addInitScript(refuse) });
+  await finish(page);
+  assertClean(page);
+  await closePage(page);
+});
+
+const SCREENS = { desk: [1280, 720], small: [360, 640], side: [667, 375], projector: [1920, 1080], phone: [390, 844] };
+
+/** The captions and buttons that are off the screen. */
+const outside = (page) =>
+  page.locator('.say, .strip button, #front .stage').evaluateAll((parts) => parts.filter((part) => {
+    const { top, bottom, left, right } = part.getBoundingClientRect();
+    return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
+  }).map((part) => part.textContent));
+
+test('every drawn scene fits every screen, and a clicker reaches its end card', { concurrency: 2 }, async (t) => {
+  const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
+  const drawnScenes = files.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes('id="front"'));
+  assert.ok(drawnScenes.length >= 26);
+  await Promise.all(drawnScenes.map((file) => t.test(file, async () => {
+    const page = await visit(`book/${file}`);
+    await finish(page, async (presses) => {
+      if (presses > 2) return;
+      for (const [screen, [width, height]] of Object.entries(SCREENS)) {
+        await page.setViewportSize({ width, height });
+        await drawn(page);
+        assert.deepEqual(await outside(page), [], `${screen}, after ${presses} presses`);
+      }
+      if (presses === 1) await assertGood(page);
+    });
+    assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/lab\/3\./);
+    assertClean(page);
+    await closePage(page);
+  })));
+});
