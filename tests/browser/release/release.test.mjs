@@ -29,6 +29,18 @@ for (const budget of BUDGETS) {
   });
 }
 
+test('the start page’s pictures load once the reader scrolls, or arrives further down', async () => {
+  const shown = () => [...document.querySelectorAll('img')].every((image) => image.naturalWidth > 0 && image.getBoundingClientRect().top + scrollY > 0);
+  const page = await openPage(browser, server.url, { viewport: { width: 1280, height: 720 }, prepare: () => {} });
+  assert.equal(await page.evaluate(shown), false);
+  await page.click('a[href="#chapters"]');
+  await page.waitForFunction(shown);
+  await page.goto('about:blank');
+  await page.goto(`${server.url}#chapters`);
+  await page.waitForFunction(shown);
+  await closePage(page);
+});
+
 test('the optimised page starts, and comes to the hash of the native run', async () => {
   for (const seed of [1, 2, 3]) {
     const link = linkOf(randomScenario(seed), 2000);
