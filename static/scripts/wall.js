@@ -21,19 +21,28 @@
     if (hasBegun !== was.hasBegun) tell(hasBegun ? 'begun' : 'at-start');
   }).observe(document.body, { subtree: true, attributeFilter: ['data-through', 'role', 'disabled'] });
 
-  // The last row reads letters of 24 pixels on a wall 1920 wide. A stage is 1280 wide, and its figures are scaled within it.
-  const LEAST = 16;
-  new MutationObserver(() => {
-    for (const text of document.querySelectorAll('.stage text')) {
+  // The last row reads letters of 24 pixels on a wall 1920 wide. A stage is scaled to fit, and so are the figures within it.
+  const LEAST_OF_WIDTH = 24 / 1920;
+  const resized = new ResizeObserver(enlargeLetters);
+  let stage;
+
+  function enlargeLetters() {
+    const shown = document.querySelector('.stage:not(.wide, .tall)');
+    if (!(shown instanceof SVGSVGElement)) return;
+    if (shown !== stage) resized.observe(shown);
+    stage = shown;
+    const least = (LEAST_OF_WIDTH * innerWidth) / (shown.getScreenCTM()?.a || 1);
+    for (const text of shown.querySelectorAll('text')) {
       let scale = 1;
       for (let group = text.parentElement; group instanceof SVGGElement; group = group.parentElement) {
         const scaled = /scale\((.+?)\)/.exec(group.getAttribute('transform') || '');
         if (scaled) scale *= Number(scaled[1]);
       }
       // What is smaller still is only coming or going.
-      if (text instanceof SVGElement) text.style.setProperty('--least', scale > 0.4 ? `${LEAST / scale}px` : '');
+      if (text instanceof SVGElement) text.style.setProperty('--least', scale > 0.4 ? `${least / scale}px` : '');
     }
-  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['transform'] });
+  }
+  new MutationObserver(enlargeLetters).observe(document.body, { subtree: true, childList: true, attributeFilter: ['transform'] });
 
   addEventListener('keydown', (event) => {
     const isOfLab = event.isTrusted && /^(PageDown|PageUp|Escape|F5|b|B|\.)$/.test(event.key);

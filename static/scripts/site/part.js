@@ -34,8 +34,8 @@
   if (window.name === FRAME && parent !== window) return insideTheFrame();
   const place = /** @type {HTMLElement | null} */ (document.querySelector('#part'));
   if (!place) return;
-  // A presentation plays this part itself, without a frame (src/lab-page/present/scene.rs).
-  if (window.name === 'netsplit-wall' && place.dataset.main) return parent.postMessage(place.dataset.main, '*');
+  // A presentation plays this part itself, without a frame (src/lab-page/present/scene.rs). Slides name every such scene under chapter 1.
+  if (window.name === 'netsplit-wall' && place.dataset.main) return parent.postMessage(`#/chapter/1/${place.dataset.main.split('/').pop()}`, '*');
 
   const steps = document.querySelector('#part-steps');
   const labLink = document.querySelector('#open-in-lab');

@@ -25,7 +25,7 @@ test('a first visitor meets the sentence, the map, three meters, eight tabs, and
   assert.deepEqual(await page.locator('.tabs button').allInnerTexts(), [
     'Node state', 'Space-time diagram', 'Event log', 'Guarantees', 'Find a failure', 'Parameter sweep', 'Compare', 'Settings',
   ]);
-  const pressed = await page.locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
+  const pressed = await page.locator('#app').locator('a[href], button:not(.tabs *), select, input, summary, [tabindex="0"]').evaluateAll((elements) =>
     elements.filter((element) => element.checkVisibility()).map((element) => element.dataset.control ?? element.id));
   assert.ok(pressed.length <= 18, `${pressed.length} things: ${pressed.join(', ')}`);
   await play(page, false);

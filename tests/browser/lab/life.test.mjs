@@ -91,16 +91,6 @@ test('two tabs keep one list of runs', async () => {
   await closePage(page);
 });
 
-test('a scene that is played is kept beside those that another tab has kept', async () => {
-  const page = await openPage(site.browser, site.server.url);
-  await page.waitForSelector('.stage:not(.wide, .tall) .handle');
-  await page.evaluate(() => localStorage.setItem('netsplit.played', 'elsewhere'));
-  await page.keyboard.press('Enter');
-  await page.waitForFunction(() => localStorage.getItem('netsplit.played') !== 'elsewhere');
-  assert.match(await stored(page, 'netsplit.played'), /^elsewhere \S+$/);
-  await closePage(page);
-});
-
 /** How a worker can fail to come: what of it, and what is answered. */
 const MODULE = /netsplit-worker_bg/;
 const block = (route) => route.abort();

@@ -46,13 +46,15 @@ for (const [device, options] of [['a laptop', LAPTOP], ['a phone', PHONE]]) {
     await finish(part);
     assert.equal(await part.getByText('More scenes').count(), 0);
     assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), null);
+    // Another tab may have finished a scene meanwhile.
+    await page.evaluate(() => localStorage.setItem('netsplit.played', 'elsewhere'));
     const { hash } = await run(part);
     await control(part, 'takeaway').click();
     await steps(page, 'Done');
     await part.locator('.talk').waitFor({ state: 'hidden' });
     assert.ok(device === 'a phone' || (await isInView(page, '#end-card')));
     assert.deepEqual(await accessibilityProblems(page, '#end-card, #part-steps'), []);
-    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'news');
+    assert.equal(await page.evaluate(() => localStorage.getItem('netsplit.played')), 'elsewhere news');
     await page.click('#open-in-lab');
     await page.waitForSelector(`.with-tools [data-run-hash="${hash}"]`);
     assertClean(page);

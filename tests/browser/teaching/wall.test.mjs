@@ -93,7 +93,7 @@ test('the clicker leads through a scene and a guided run to a term, also after a
   await page.keyboard.press('F5');
   const scene = page.frameLocator('.wall-scene iframe');
   // The keys work wherever the focus is.
-  await scene.locator('.stage').click({ position: { x: 1, y: 1 } });
+  await scene.locator('.stage:not(.wide, .tall)').click({ position: { x: 1, y: 1 } });
   const clickTo = async (place) => {
     while (!(await page.locator('.present-place').innerText()).startsWith(place)) {
       await page.keyboard.press('PageDown');
