@@ -104,6 +104,7 @@ test('the clicker leads through a scene and a guided run to a term, also after a
   await clickTo('2');
   await page.reload();
   await page.waitForSelector('[data-lesson="the-card"] [data-step]');
+  await settled(page);
   assert.deepEqual(await illegible(page), []);
   await clickTo('3');
   assert.match(await page.locator('.present-question').innerText(), /elected leader/);
@@ -175,12 +176,15 @@ test('the pasted address of a scene presents, and Page Up goes back one step and
   await back.waitFor({ state: 'attached' });
   assert.equal(await scene.locator('.site-header').isVisible(), false);
   await hurry(page.frame('netsplit-wall'), 30);
-  const step = async () => Number(await scene.locator('#steps [data-step]').getAttribute('data-step'));
-  while ((await step()) < 3) await page.keyboard.press('PageDown').then(() => settled(page));
-  const reached = await step();
+  // A press immediately after a question counts as the clicker bouncing, but a number doesn't.
+  await page.keyboard.press('1');
+  await back.and(scene.locator(':enabled')).waitFor({ state: 'attached' });
+  await settled(page);
   await page.keyboard.press('PageUp');
-  await scene.locator(`#steps [data-step="${reached - 1}"]`).waitFor({ state: 'attached' });
-  while (!(await talk.count())) await page.keyboard.press('PageUp').then(() => settled(page));
+  await back.and(scene.locator(':disabled')).waitFor({ state: 'attached' });
+  await page.waitForSelector('.present-bar[data-step="hidden"]');
+  await page.keyboard.press('PageUp');
+  await talk.waitFor();
   assert.match(await page.locator('.present-place').innerText(), /^1/);
   assertClean(page);
   await closePage(page);

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::rc::Rc;
 
-use netsplit_scenes::scene::{Stage, display_name, read};
+use netsplit_scenes::scene::{Stage, display_name, pack};
 use netsplit_scenes::theatre::bundle;
 use netsplit_scenes::theatre::recording::Reply;
 use netsplit_scenes::{Player, Press, Scene};
