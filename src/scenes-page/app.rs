@@ -77,6 +77,11 @@ impl Component for App {
         let (link, options) = (ctx.link().clone(), EventListenerOptions::enable_prevent_default());
         let keys = EventListener::new_with_options(&window, "keydown", options, move |event| {
             if let Some(key) = event.dyn_ref::<KeyboardEvent>().filter(|key| !browser::is_for_the_page(key)) {
+                // Yew may handle the message after the event is over, which would be too late for this.
+                let name = key.key();
+                if matches!(name.as_str(), "PageDown" | "PageUp") || name == " " && browser::let_go_of_focus(false) {
+                    key.prevent_default();
+                }
                 link.send_message(Msg::Key(key.clone()));
             }
         });
@@ -186,7 +191,6 @@ impl App {
             return true;
         }
         if matches!(name.as_str(), "PageUp" | "ArrowLeft") {
-            key.prevent_default();
             ctx.link().send_message(Msg::Back);
             return false;
         }
@@ -203,9 +207,6 @@ impl App {
         // The focused element takes Enter for itself.
         let is_free = browser::let_go_of_focus(is_clicker);
         let advances = is_clicker || is_free && matches!(name.as_str(), "Enter" | " ");
-        if advances {
-            key.prevent_default();
-        }
         if let Some(press) = number.map(|button| button.press).or(player.next_press().filter(|_| advances)) {
             ctx.link().send_message(Msg::Press(press));
         }

@@ -78,7 +78,8 @@ const inked = (page) => page.evaluate(() => {
 });
 
 test('an event is pressed, its past and future light up and are counted, and Enter goes there', async () => {
-  const page = await open('spacetime', DESK);
+  // Tall enough that the diagram keeps its size when the text about an event comes and goes.
+  const page = await open('spacetime', { viewport: { width: 1280, height: 1400 } });
   assert.ok((await told(page, 'arrows')) > 5 && (await inked(page)) > 2_000);
   const ground = page.locator('#spacetime');
   await ground.focus();

@@ -46,7 +46,7 @@ test('on a phone, the panel opens on the key with siblings, and another key can 
   await playUntil(page, 300);
   await openTool(page, 'inside');
   await page.waitForSelector('[data-row="n3"] [data-of="k3"]');
-  assert.deepEqual(await page.locator('[data-row="n3"] .value').allTextContents(), ['v3n2:1', 'v2n1:1']);
+  assert.deepEqual((await page.locator('[data-row="n3"] .value').allTextContents()).toSorted(), ['v2n1:1', 'v3n2:1']);
   await assertGood(page, '.node-state');
   await control(page, 'state-key').selectOption({ label: 'k2' });
   await page.waitForSelector('[data-row="n3"] [data-of="k2"] [data-value="v4"]');

@@ -33,15 +33,15 @@ const FORMS = [
   ['#/term/timeouts', 'glossary/timeout/', '.term'],
   ['lab.html#/term/vector-clock', 'glossary/vector-clock/', '.term'],
   ['course.html', 'teach/', '.lesson-rows'],
-  ['teach/consensus/#1', 'lab/#/present/', '[data-present] #app main'],
+  ['teach/consensus/#1', 'lab/#/present/', '[data-control="present-list"]:enabled'],
   ['lab.html', 'lab/', '[data-run-hash]'],
   ['lab.html#/shops', 'lab/', '[data-run-hash]'],
   [`#/lab/${RUN}`, `lab/#/lab/${RUN}`, '[data-node="oslo"]'],
   [`lab.html#%2Flab%2F${RUN}`, 'lab/#', '[data-node="oslo"]'],
   [`theatre.html#/compare/${RUN}/${RUN}`, 'lab/#/compare/', 'main.comparing [data-node="oslo"]'],
   [`lab.html#/embed/${RUN}`, `lab/#/embed/${RUN}`, '[data-embed] [data-node="oslo"]'],
-  [`lab.html#/present/${RUN}~A~B`, 'lab/#/present/', '[data-present] [data-node="oslo"]'],
-  ['#/history', 'lab/#/history', '#app textarea'],
+  [`lab.html#/present/${RUN}~A~B`, 'lab/#/present/', '[data-control="present-list"]:enabled'],
+  ['#/history', 'lab/#/history', 'h1:text("Check a history")'],
   ['lab.html#/evidence', 'validation/', 'text=Measure everything'],
 ];
 

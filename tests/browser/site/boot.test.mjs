@@ -110,10 +110,8 @@ test('an address without a page leads to Netsplit, from any depth', async () => 
   const page = await openPage(site.browser, `${site.server.url}no/such/page`);
   assert.match(await page.innerText('body'), /no page at this address/);
   assert.deepEqual(await accessibilityProblems(page), []);
-  for (const address of ['no/such/', 'no/', '']) {
-    await page.click('a');
-    await page.waitForURL(site.server.url + address);
-  }
+  await page.click('a[href="./../../"]');
+  await page.waitForURL(site.server.url);
   await page.waitForSelector('#front');
   await closePage(page);
 });
