@@ -1,4 +1,4 @@
-// The recommended rules, and a few more that find real faults. Which names and types there are, the compiler knows (tsconfig.json).
+// The recommended rules, and a few more that find real faults. Undefined names are found by tsc in the source, and by running the tests.
 
 import js from '@eslint/js';
 

@@ -1,4 +1,4 @@
-// What the compiler can't know by itself of the page, its worker and the probe.
+// What the compiler can't know by itself of the page and its worker.
 
 // Each element that is looked up in the page is one of HTML or SVG.
 interface Element extends HTMLOrSVGElement {}
@@ -22,19 +22,3 @@ interface Navigator {
 // The worker's, which has no types beside those of a page; the second is in netsplit-worker.js.
 declare function importScripts(...urls: string[]): void;
 declare function wasm_bindgen(options: { module_or_path: URL }): Promise<unknown>;
-
-// The functions of tests/wasm/lib.rs.
-interface Probe extends WebAssembly.Exports {
-  memory: WebAssembly.Memory;
-  input(length: number): number;
-  run(untilNs: bigint): bigint;
-  bench(workload: number, protocol: number, seconds: bigint): bigint;
-  wars(model: number, trials: bigint): bigint;
-  histories_forget(): void;
-  histories_add(): number;
-  histories_judge(): number;
-  live_begin(): void;
-  live_play(): number;
-  live_judge(): number;
-  live_judge_all(): number;
-}
