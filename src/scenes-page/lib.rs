@@ -29,7 +29,7 @@ pub fn start(bundle: &'static Bundle) {
         match scene(&root.get_attribute("data-scene").unwrap_or_default(), bundle).await {
             Ok(scene) => {
                 _ = yew::Renderer::<app::App>::with_root_and_props(root, app::Props { scene, bundle })
-                    .render()
+                    .render();
             }
             Err(problem) => browser::say(&problem),
         }

@@ -9,7 +9,7 @@ pub struct Search(Index);
 #[wasm_bindgen]
 impl Search {
     /// Reads `search.txt`. Returns nothing if it is damaged.
-    pub fn read(text: &str) -> Option<Search> {
+    pub fn read(text: &str) -> Option<Self> {
         unpack(text).ok().map(|entries| Self(Index::new(entries)))
     }
 

@@ -32,7 +32,7 @@ fn Frame(HandleProps { handle }: &HandleProps) -> Html {
                 match action_for(&word) {
                     Some(what) => handle.act(what),
                     None => handle.act(move |lab, _| {
-                        lab.present.show_as_guided(&mut lab.workspace, &mut lab.guided, &word)
+                        lab.present.show_as_guided(&mut lab.workspace, &mut lab.guided, &word);
                     }),
                 }
             });

@@ -23,7 +23,7 @@ pub(crate) fn open_by_id(workspace: &mut Workspace, id: &str) {
             load(workspace, number);
         }
         None => {
-            workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()))
+            workspace.out.notify(Tone::Bad, texts::no_such_example(id.chars().take(60).collect::<String>()));
         }
     }
 }
