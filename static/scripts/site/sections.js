@@ -12,6 +12,8 @@
   const remembers = (/** @type {HTMLAnchorElement} */ link) => link.dataset.area !== 'lab/' && parent === window;
 
   function restore() {
+    // On the start page, a reader expects each area's first page.
+    if (!here) return;
     try {
       for (const link of links.filter((other) => other !== here && remembers(other))) {
         const place = sessionStorage.getItem(keyOf(link));
