@@ -38,7 +38,7 @@ pub enum Operator {
     Minus,
     Times,
     Over,
-    /// `^`, followed by an integer.
+    /// `^`.
     Power,
 }
 
@@ -96,7 +96,11 @@ impl Expression {
                     Operator::Minus => left - right,
                     Operator::Times => left * right,
                     Operator::Over => left / right,
-                    Operator::Power => (0..right as u32).fold(1.0, |power, _| power * left),
+                    Operator::Power if right.fract() == 0.0 => {
+                        (0..right as u32).fold(1.0, |power, _| power * left)
+                    }
+                    // A chart's formula is evaluated between whole numbers too.
+                    Operator::Power => libm::pow(left, right),
                 };
                 value.is_finite().then_some(value)
             }
@@ -389,6 +393,7 @@ mod tests {
         assert_eq!(value("10 - 2 - 3"), Some(5.0));
         assert_eq!(value("1 - 2 * 0.5 ^ 2"), Some(0.5));
         assert_eq!(value("7 ^ 0"), Some(1.0));
+        assert_eq!(value("9 ^ (1 / 2)"), Some(3.0));
         assert_eq!(value("read.min_ms@line / read.min_ms@first"), Some(1.2));
         assert_eq!(value("read.min_ms@first - visible.w-1.p50_ms@line"), Some(46.0));
     }
