@@ -58,7 +58,11 @@ impl Workspace {
         let there =
             mirrored.map(|action| move |session: &mut Session| session.act_grouped(group, action.clone()?));
         let there = there.as_ref().map(|change| change as Change<'_>);
-        self.change(side, &|session| session.act_grouped(group, action.clone()), there)
+        let is_done = self.change(side, &|session| session.act_grouped(group, action.clone()), there);
+        // A scene's run opens paused, and its reader doesn't expect to press Play after “Buy”.
+        let is_a_reader = self.runs[side].is_from_scene() && !self.page.shows_all_controls();
+        self.clock.playing |= is_done && is_a_reader && matches!(action, Action::Operate(..));
+        is_done
     }
 
     /// Sets a parameter of one run's sharding scheme at the playhead.
