@@ -43,7 +43,7 @@ BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch
 STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
   views/nodes views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
   guarantees fallbacks print) static/styles/site/header.css
-SITE_STYLES := $(patsubst %,static/styles/site/%.css,fonts tokens header base chapters glossary teach)
+SITE_STYLES := $(patsubst %,static/styles/site/%.css,fonts tokens header base chapters takeaways glossary teach)
 SCENE_STYLES := $(patsubst %,static/styles/scene/%.css,frame stage embed)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.

@@ -79,7 +79,9 @@ impl Component for App {
             if let Some(key) = event.dyn_ref::<KeyboardEvent>().filter(|key| !browser::is_for_the_page(key)) {
                 // Yew may handle the message after the event is over, which would be too late for this.
                 let name = key.key();
-                if matches!(name.as_str(), "PageDown" | "PageUp") || name == " " && browser::let_go_of_focus(false) {
+                if matches!(name.as_str(), "PageDown" | "PageUp")
+                    || name == " " && browser::let_go_of_focus(false)
+                {
                     key.prevent_default();
                 }
                 link.send_message(Msg::Key(key.clone()));
@@ -118,15 +120,14 @@ impl Component for App {
             Msg::Key(key) => return self.key(ctx, &key),
             Msg::Hand(hand) => {
                 let stroke = std::mem::replace(&mut self.hand, hand).zip(hand);
-                let cuts = self.playthrough.player().cable_to_cut().is_some();
-                if !(cuts && stroke.is_some_and(|(from, to)| browser::crosses_handle(from, to))) {
+                let Some(press) = stroke.and_then(|(from, to)| browser::swiped(from, to)) else {
                     return false;
-                }
-                self.playthrough.press(Press::Go);
+                };
+                self.playthrough.press(press);
             }
             // The start page has no end card.
             Msg::Press(Press::Next) if browser::element(browser::END_CARD).is_none() => {
-                browser::open_next_scene()
+                browser::open_next_scene();
             }
             Msg::Press(press) => self.playthrough.press(press),
             Msg::Back => self.playthrough.back(),
@@ -157,7 +158,7 @@ impl Component for App {
                     sentence={player.sentence()}
                     people={people(player.scene())}
                     buttons={player.buttons()}
-                    card={if player.is_over() && browser::is_slide() { player.scene().card.clone() } else { String::new() }}
+                    card={if player.is_over() && browser::is_slide() { takeaway(player.scene()) } else { String::new() }}
                     is_through={player.is_finished()}
                     press={link.callback(Msg::Press)}
                     lab={if player.has_won() { self.lab() } else { None }}
@@ -169,6 +170,12 @@ impl Component for App {
     }
 }
 
+/// For a slide, which has no end card.
+fn takeaway(scene: &Scene) -> String {
+    let name = scene.example.split_inclusive(". ").next().unwrap_or_default();
+    format!("{} {}", scene.card, netsplit_scenes::terms::plain(name)).trim().to_owned()
+}
+
 impl App {
     /// The address of the shown run in the lab.
     fn lab(&self) -> Option<String> {
@@ -178,6 +185,7 @@ impl App {
     /// Updates the page around the scene, and remembers the reader's place.
     fn sync(&mut self, ctx: &Context<Self>) {
         let is_done = self.playthrough.is_at_end_card();
+        browser::report_prediction(self.playthrough.prediction());
         browser::show_end_card(is_done, is_done.then(|| self.lab()).flatten().as_deref());
         browser::save_presses(&ctx.props().scene.slug, &self.playthrough.save());
         self.go_on(ctx);

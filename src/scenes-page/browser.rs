@@ -1,6 +1,7 @@
 //! The browser's APIs, and the parts of the page that lie outside the app. `src/site/pages/scene.rs` writes those parts.
 
 use js_sys::futures::JsFuture;
+use netsplit_scenes::Press;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement, KeyboardEvent, Response, Storage, Window};
 
@@ -68,6 +69,18 @@ pub(crate) fn show_end_card(is_shown: bool, lab: Option<&str>) {
         element(END_CARD).and_then(|card| card.dyn_into::<HtmlElement>().ok()).filter(|_| is_shown)
     {
         let _ = card.focus();
+        // The focus scrolls a long card into view, but its first lines are what matters.
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    }
+}
+
+/// Tells `static/scripts/site/predictions.js` the reader's answer, after `right ` or `wrong `.
+pub(crate) fn report_prediction(prediction: Option<&(String, bool)>) {
+    let value =
+        prediction.map(|(answer, is_right)| [if *is_right { "right " } else { "wrong " }, answer].concat());
+    if let Some(page) = element(":root") {
+        // Fails only for invalid names.
+        let _ = page.set_attribute("data-prediction", &value.unwrap_or_default());
     }
 }
 
@@ -133,14 +146,14 @@ pub(crate) fn now_ms() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
 }
 
-/// Whether a hand that moved between two points of the screen crossed the cable that can be cut.
-pub(crate) fn crosses_handle(from: (f64, f64), to: (f64, f64)) -> bool {
-    let Some(document) = window().document() else { return false };
-    (0..=12).any(|step| {
+/// The press of the last swipe target that a pointer crossed between two points of the screen.
+pub(crate) fn swiped(from: (f64, f64), to: (f64, f64)) -> Option<Press> {
+    let document = window().document()?;
+    (0..=12).rev().find_map(|step| {
         let share = f64::from(step) / 12.0;
         let mix = |a: f64, b: f64| (a + (b - a) * share) as f32;
-        let element = document.element_from_point(mix(from.0, to.0), mix(from.1, to.1));
-        element.and_then(|element| element.closest(".handle").ok().flatten()).is_some()
+        let element = document.element_from_point(mix(from.0, to.0), mix(from.1, to.1))?;
+        Press::from_word(&element.closest("[data-swipe]").ok()??.get_attribute("data-swipe")?)
     })
 }
 

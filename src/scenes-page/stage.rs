@@ -3,7 +3,7 @@
 use crate::{browser, texts};
 use netsplit_scenes::Press;
 use netsplit_scenes::theatre::picture::Picture;
-use netsplit_scenes::theatre::shape::{At, Shape};
+use netsplit_scenes::theatre::shape::{At, SWIPE, Shape};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -35,34 +35,36 @@ pub fn Stage(props: &Props) -> Html {
             onpointerup={up.clone()}
             onpointercancel={up}
         >
-            { for props.picture.shapes.iter().map(|shape| paint(shape, &props.press)) }
+            { for props.picture.shapes.iter().map(|shape| paint(shape, 1.0, &props.press)) }
         </svg>
     }
 }
 
-/// In an embed, a moving finger scrolls the other page, so it cuts only by a tap.
+/// In an embed, a moving finger scrolls the other page, so only taps count.
 fn draws(event: &PointerEvent) -> bool {
     event.buttons() != 0 && !(browser::is_embed() && event.pointer_type() == "touch")
 }
 
 /// The shapes of a picture that doesn't respond to presses.
 pub fn shapes(picture: &Picture) -> Html {
-    picture.shapes.iter().map(|shape| paint(shape, &Callback::noop())).collect()
+    picture.shapes.iter().map(|shape| paint(shape, 1.0, &Callback::noop())).collect()
 }
 
-fn paint(shape: &Shape, press: &Callback<Press>) -> Html {
+/// `scale` is that of all the groups around the shape together.
+fn paint(shape: &Shape, scale: f64, press: &Callback<Press>) -> Html {
     match shape {
         Shape::Group { class, at, shapes, touch } => {
-            let shapes = shapes.iter().map(|shape| paint(shape, press));
+            let shapes = shapes.iter().map(|shape| paint(shape, scale * at.scale, press));
             let Some(touch) = touch else {
                 return html! { <g class={class.clone()} transform={transform(*at)}>{ for shapes }</g> };
             };
             let (clicked, keyed, what) = (press.clone(), press.clone(), touch.press);
             let onclick = move |_: MouseEvent| clicked.emit(what);
+            let swipe = class.contains(SWIPE).then(|| what.word());
             let Some(name) = touch.name.clone() else {
                 return html! {
                     <g transform={transform(*at)}>
-                        <g class={classes!(class.to_string(), "touch")} {onclick}>{ for shapes }</g>
+                        <g class={classes!(class.to_string(), "touch")} data-swipe={swipe} {onclick}>{ for shapes }</g>
                     </g>
                 };
             };
@@ -75,7 +77,7 @@ fn paint(shape: &Shape, press: &Callback<Press>) -> Html {
             let name = (!name.is_empty()).then_some(name);
             html! {
                 <g transform={transform(*at)}>
-                    <g class={class.clone()} role="button" tabindex="0" aria-label={name} {onclick} {onkeydown}>
+                    <g class={class.clone()} role="button" tabindex="0" aria-label={name} data-swipe={swipe} {onclick} {onkeydown}>
                         { for shapes }
                     </g>
                 </g>
@@ -88,9 +90,11 @@ fn paint(shape: &Shape, press: &Callback<Press>) -> Html {
         Shape::Rect { class, corner: (x, y), size: (width, height), round } => html! {
             <rect class={class.clone()} x={number(*x)} y={number(*y)} width={size(*width)} height={size(*height)} rx={number(*round)} />
         },
-        Shape::Text { class, middle: (x, y), text } => {
-            html! { <text class={class.clone()} x={number(*x)} y={number(*y)}>{ text.clone() }</text> }
-        }
+        Shape::Text { least_scale, .. } if scale < *least_scale => Html::default(),
+        // The inherited font size is the smallest legible one (static/styles/scene/stage.css), so it has to undo the scale.
+        Shape::Text { class, middle: (x, y), text, .. } => html! {
+            <g font-size={format!("{:.3}em", 1.0 / scale)}><text class={class.clone()} x={number(*x)} y={number(*y)}>{ text.clone() }</text></g>
+        },
     }
 }
 

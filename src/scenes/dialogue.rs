@@ -29,6 +29,31 @@ pub enum Press {
     Next,
 }
 
+const SIMPLE: [(&str, Press); 5] =
+    [("g", Press::Go), ("o", Press::Other), ("s", Press::Spend), ("p", Press::Play), ("n", Press::Next)];
+
+impl Press {
+    /// A short form for browser storage and attributes. It is empty for [`Press::Again`], which changes nothing.
+    pub fn word(self) -> String {
+        match self {
+            Self::Answer(number) => format!("a{number}"),
+            Self::Knob(number) => format!("k{number}"),
+            Self::Try(number) => format!("t{number}"),
+            _ => SIMPLE.iter().find(|(_, other)| *other == self).map_or("", |(word, _)| word).to_owned(),
+        }
+    }
+
+    pub fn from_word(word: &str) -> Option<Self> {
+        let (letter, number) = word.split_at_checked(1)?;
+        match letter {
+            "a" => number.parse().ok().map(Self::Answer),
+            "k" => number.parse().ok().map(Self::Knob),
+            "t" => number.parse().ok().map(Self::Try),
+            _ => SIMPLE.iter().find(|(other, _)| *other == word).map(|(_, press)| *press),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Button {
     pub label: String,
@@ -138,7 +163,7 @@ impl<'a> Dialogue<'a> {
     pub fn render_phrases(&self, text: &str) -> Vec<Phrase> {
         let value = |measure: &Measure| match (&*measure.name, self.answer()) {
             ("bet", Some(answer)) if self.holds(&answer.right) => Some(Value::Text(answer.praise.clone())),
-            ("bet", Some(answer)) => Some(Value::Text(texts::you_said(&answer.say))),
+            ("bet", Some(answer)) => Some(Value::Text(texts::was_wrong(&answer.say))),
             ("bet", None) => Some(Value::Text(String::new())),
             _ => (self.measured)(measure),
         };
@@ -178,7 +203,7 @@ impl<'a> Dialogue<'a> {
                         .collect()
                 }
                 Cue::Try => self.settings(),
-                Cue::Last | Cue::Cut(..) | Cue::Spend(_) => Vec::new(),
+                Cue::Last | Cue::Cut(..) | Cue::Slide(_) | Cue::Spend(_) => Vec::new(),
             };
         }
         if !self.ended {
@@ -195,19 +220,15 @@ impl<'a> Dialogue<'a> {
             buttons.push(Button::new(texts::AGAIN, Press::Again, false));
         }
         let is_first = !buttons.iter().any(|button| button.is_primary);
-        // People try settings until the question is answered.
+        // On the cluster, the reader tries settings until the prediction can be checked.
         let next = self.scene.beats.get(self.beat + 1);
-        let is_open = beat.cue == Cue::Try
-            && match self.scene.stage {
-                Stage::Theatre => !self.settings().is_empty(),
-                Stage::Cluster => !self.is_decided(),
-            };
+        let is_open = beat.cue == Cue::Try && self.scene.stage == Stage::Cluster && !self.is_decided();
         match next.filter(|_| !is_open) {
             Some(Beat { cue: Cue::Press(say), ask, .. }) if ask.is_empty() => {
                 buttons.push(Button::new(say, Press::Go, is_first));
             }
             Some(_) if !self.continues_by_itself() => {
-                buttons.push(Button::new(texts::NEXT_STEP, Press::Go, is_first))
+                buttons.push(Button::new(texts::NEXT_STEP, Press::Go, is_first));
             }
             None if next.is_none() && !self.scene.next.is_empty() => {
                 buttons.push(Button::new(&self.scene.next, Press::Next, is_first));
@@ -223,9 +244,9 @@ impl<'a> Dialogue<'a> {
     /// The press for a presenter's clicker. It skips bets, because a class votes by show of hands.
     pub fn next_press(&self, buttons: &[Button]) -> Option<Press> {
         let main = buttons.iter().rev().find(|button| button.is_primary);
-        let untried = buttons.iter().find(|button| matches!(button.press, Press::Try(_)));
-        // It tries every setting before it leaves the scene.
-        let button = main.filter(|main| main.press != Press::Next).or(untried).or(main);
+        let tries = self.current_beat().cue == Cue::Try;
+        // It tries every setting before it continues.
+        let button = buttons.iter().find(|button| tries && matches!(button.press, Press::Try(_))).or(main);
         let cue = match &self.current_beat().cue {
             Cue::Spend(_) => Press::Spend,
             // Nothing happens unless a seat is picked.

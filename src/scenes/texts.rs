@@ -26,7 +26,7 @@ pub(crate) const HOSTS: [(&str, &str); 5] = [
 // How a bet went.
 texts! {
     RIGHT = "Right!";
-    you_said(answer) = "You said “{answer}”.";
+    was_wrong(answer) = "“{answer}” was wrong.";
 }
 
 // How often a client timed out too early, and how long it waited.
@@ -40,8 +40,8 @@ texts! {
 
 // The lab's note on a run that comes from a drawn scene.
 texts! {
-    IN_THE_LAB = "The shops are machines now, and each seat is an entry in their lists. Drag the time bar back and watch it again.";
-    SOLD_TWICE = " One seat was sold twice. But the store doesn’t know what a seat is: it saw one value written after another, and each answer is right.";
+    IN_THE_LAB = "Each shop is a node here, and each seat is a key. Drag the time bar back to watch the run again.";
+    SOLD_TWICE = " One seat was sold twice, but the store doesn’t know what a seat is. It only saw one write after another, so each response was correct.";
 }
 
 // Errors in a scene's file.
@@ -59,6 +59,9 @@ texts! {
     A_FACT = "a fact such as SHOP.shows.PERSON, PERSON.bought, SHOP.down, lost or agree,";
     A_SHOP = "the name of a shop";
     TWO_NAMES = "two names";
+    TWO_LABELS = "the labels of two buttons, such as [\"Shorter\", \"Longer\"]";
+    SLIDE_NEEDS_A_KNOB = "only a drawn scene with exactly one knob can have a slide";
+    AN_OPTION = "the name of a knob's option";
     KNOB = "the word on it";
     no_such_beat(measure) = "{measure}: no beat has that name";
 }
@@ -81,6 +84,12 @@ texts! {
     LARGER_X = "a larger number than the previous point has";
     LARGER_X_ABOVE_0 = "a number above 0, and larger than the previous point's";
     TWO_POINTS = "at least two points";
+}
+
+// Errors in a scene's table.
+texts! {
+    TABLE_TITLE = "what the table shows";
+    cell_count(count) = "one cell for each column, which makes {count}";
 }
 
 // What is wrong with the index of terms.

@@ -15,7 +15,7 @@ pub(crate) fn index(content: &Content) -> String {
         ..Term::default()
     };
     let explanation = |scene: &Scene| -> Vec<Question> {
-        let texts = scene.why.iter().chain([&scene.card]);
+        let texts = scene.why.iter().chain([&scene.card, &scene.example]);
         texts.map(|text| Question { ask: scene.title.clone(), say: plain(text) }).collect()
     };
     let scenes = content.book.cards().map(|one| {

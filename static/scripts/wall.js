@@ -21,7 +21,7 @@
     if (hasBegun !== was.hasBegun) tell(hasBegun ? 'begun' : 'at-start');
   }).observe(document.body, { subtree: true, attributeFilter: ['data-through', 'role', 'disabled'] });
 
-  // The last row reads letters of 24 pixels on a wall 1920 wide. A stage is scaled to fit, and so are the figures within it.
+  // The last row reads letters of 24 pixels on a wall 1920 wide. A stage's font size is that of its smallest letters.
   const LEAST_OF_WIDTH = 24 / 1920;
   const resized = new ResizeObserver(enlargeLetters);
   let stage;
@@ -31,18 +31,10 @@
     if (!(shown instanceof SVGSVGElement)) return;
     if (shown !== stage) resized.observe(shown);
     stage = shown;
-    const least = (LEAST_OF_WIDTH * innerWidth) / (shown.getScreenCTM()?.a || 1);
-    for (const text of shown.querySelectorAll('text')) {
-      let scale = 1;
-      for (let group = text.parentElement; group instanceof SVGGElement; group = group.parentElement) {
-        const scaled = /scale\((.+?)\)/.exec(group.getAttribute('transform') || '');
-        if (scaled) scale *= Number(scaled[1]);
-      }
-      // What is smaller still is only coming or going.
-      if (text instanceof SVGElement) text.style.setProperty('--least', scale > 0.4 ? `${least / scale}px` : '');
-    }
+    const least = (LEAST_OF_WIDTH * innerWidth) / (shown.getScreenCTM() || { a: 1 }).a;
+    shown.style.fontSize = `${least}px`;
   }
-  new MutationObserver(enlargeLetters).observe(document.body, { subtree: true, childList: true, attributeFilter: ['transform'] });
+  new MutationObserver(enlargeLetters).observe(document.body, { subtree: true, childList: true });
 
   addEventListener('keydown', (event) => {
     const isOfLab = event.isTrusted && /^(PageDown|PageUp|Escape|F5|b|B|\.)$/.test(event.key);

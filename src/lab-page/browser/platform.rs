@@ -151,10 +151,10 @@ pub(crate) fn map_scale(map: &Element) -> f64 {
     } else if matches!(map.closest("[data-present]"), Ok(Some(_))) {
         // Scale by the screen's width, not the map's: the back row is just as far away when two runs share the screen.
         document().document_element().map_or(1.0, |root| f64::from(root.client_width()) / 960.0).max(1.0)
-    } else if matches!(map.closest(".crowd"), Ok(Some(_))) {
-        // Dozens of nodes have to fit; their names don't matter.
-        (width / 1100.0).min(height / 720.0).clamp(0.36, 2.0)
-    } else if matches!(map.closest(".calm, .guided"), Ok(Some(_))) {
+    } else if matches!(map.closest(".guided"), Ok(Some(_))) {
+        // A small map shows less detail instead of smaller text.
+        type_scale().max((width / 900.0).min(height / 600.0).min(2.5))
+    } else if matches!(map.closest(".calm"), Ok(Some(_))) {
         // The scale grows with the root font size, and shrinks until three cards fit, as long as their text stays legible.
         let wanted = type_scale().max((width / 900.0).min(height / 600.0).min(2.5));
         wanted.min(width / 500.0).min(height / 420.0).max(0.7 * type_scale())

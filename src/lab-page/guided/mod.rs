@@ -1,6 +1,7 @@
 //! The strip below the map in a guided scene: one sentence and its buttons.
 
 mod part;
+mod table;
 pub(crate) mod texts;
 
 use netsplit_lab::guided::player::open_in_lab;
@@ -31,11 +32,18 @@ pub(crate) fn Strip(HandleProps { handle }: &HandleProps) -> Html {
     // A scene's page has the takeaway and the way to the next scene on its end card.
     let is_part = lab.page().is_part;
     let buttons = dialogue.buttons(Vec::new()).into_iter().filter(|one| !is_part || one.press != Press::Next);
+    let name = if scene.example.is_empty() { format!("({})", scene.terms) } else { scene.example.clone() };
+    let (chart, table) = (lab.guided.plot(&lab.workspace), scene.table.as_ref());
     html! {
         <section class="strip" aria-label={scene.title.clone()} data-lesson={scene.slug.clone()}>
-            if let Some(plot) = lab.guided.plot(&lab.workspace) { <ChartView figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
+            if chart.is_some() || table.is_some() {
+                <div class={classes!("findings", dialogue.ended.then_some("final"))}>
+                    if let Some(plot) = chart { <ChartView figure={plot.named(&scene.slug, texts::POINTS_AS_YOU_GO)} /> }
+                    { for table.map(|table| table::view(table, scene, guide)) }
+                </div>
+            }
             <div class="talk" data-step={step} data-state={state} data-id={dialogue.current_beat().name.clone()}>
-                if dialogue.is_over() && !is_part { <p class="card">{ scene.card.clone() }{ " " }<span>{ "(" }{ linked(&scene.terms) }{ ")" }</span></p> }
+                if dialogue.is_over() && !is_part { <p class="card">{ scene.card.clone() }{ " " }<span>{ linked(&name) }</span></p> }
                 <p class="say">{ rich_text(&dialogue, dialogue.text()) }</p>
                 if let Some(answer) = dialogue.answer().filter(|_| !dialogue.is_bet_revealed()) {
                     <p class="bet">{ texts::YOUR_PREDICTION }<b>{ answer.say.clone() }</b></p>

@@ -15,7 +15,7 @@ const PERSON: &str = "M-7 8a7 7 0 0 1 14 0zM0-9a4 4 0 1 0 .01 0z";
 const ICON: f64 = 18.0;
 const FONT_SIZE: f64 = 16.0;
 /// The maximum width of the second line. A longer one gets a smaller font.
-const LABEL_ROOM: f64 = 106.0;
+const LABEL_ROOM: f64 = 110.0;
 
 pub(super) fn client(mark: &ClientMark, detail: Detail, prefix: &str, handle: Option<&Handle>) -> Html {
     let (endpoint, (first, second), scale) = (&mark.endpoint, CLIENT_LINES, detail.client_scale());

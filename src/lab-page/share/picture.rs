@@ -18,7 +18,7 @@ const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
 /// The rules that the page gets from other style sheets.
 const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,serif}.reach,.halo{display:none}\
 .move-arrow{stroke:var(--ink);stroke-width:5;opacity:.5}.move-head{fill:var(--ink)}\
-.area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--ink);opacity:.25}.stage-block text{font-size:10.5px;font-weight:600}";
+.area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--ink);opacity:.25}.stage-block text{font-size:11px;font-weight:600}";
 /// The light theme's colours that the space-time diagram doesn't have.
 const MAP_COLOURS: [(&str, &str); 12] = [
     ("--ink-2", "#55524b"),

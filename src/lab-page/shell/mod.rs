@@ -72,7 +72,6 @@ pub(crate) struct Shell {
     services: Option<Box<dyn Services>>,
     /// Effects that wait for the tools.
     waiting: Vec<Effect>,
-    crowd: bool,
     _listeners: Vec<EventListener>,
 }
 
@@ -96,8 +95,8 @@ impl Component for Shell {
             lab.load_storage(platform::stored);
             if is_tool {
                 lab.open_address(&asked, None);
-            } else if let Some(stored) =
-                platform::stored(STORED_SCREEN).filter(|_| is_reload && !preferences.is_part)
+            } else if let Some(stored) = platform::stored(STORED_SCREEN)
+                .filter(|_| (is_reload || !asked.is_empty()) && !preferences.is_part)
             {
                 lab.present.resume_after_reload(&mut lab.workspace, &mut lab.guided, &stored);
             }
@@ -121,7 +120,6 @@ impl Component for Shell {
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
             focus: None,
             show: None,
-            crowd: false,
         };
         shell.maps.iter_mut().for_each(|host| {
             host.renew();
@@ -221,10 +219,6 @@ impl Component for Shell {
         }
         self.frame_rate.drawn(platform::clock_ms());
         self.maps.iter_mut().for_each(MapHost::rendered);
-        let crowd = self.handle.look(|lab, _| lab.guided.is_crowded(&lab.workspace));
-        if std::mem::replace(&mut self.crowd, crowd) != crowd {
-            ctx.link().send_message(Msg::Browser(BrowserEvent::Measured));
-        }
         Self::fetch_tools(ctx, false);
         if let Some(id) = self.focus.take() {
             platform::focus(&id);

@@ -10,10 +10,11 @@ use netsplit_scenes::Scene;
 use netsplit_scenes::cluster::Guide;
 
 use crate::charts::formula_plot::{Plot, curves};
+use crate::run::side::Side;
 use crate::workspace::Workspace;
 use crate::workspace::saved_runs::SceneProgress;
 
-/// With more nodes than this, the map leaves out details.
+/// With more nodes than this, the map fades its links.
 const CROWD: usize = 12;
 
 #[derive(Default)]
@@ -61,7 +62,13 @@ impl Guided {
     }
 
     pub fn is_crowded(&self, workspace: &Workspace) -> bool {
-        self.current(workspace).is_some_and(|(scene, _)| scene.names.nodes.len() > CROWD)
+        self.shown(workspace).is_some() && workspace.runs[Side::A].names.nodes.len() > CROWD
+    }
+
+    /// The names of the meters that the scene asks for. No single node knows what they measure.
+    pub fn meters<'a>(&'a self, workspace: &'a Workspace) -> &'a [String] {
+        let shown = self.shown(workspace).filter(|_| workspace.runs[Side::A].viewpoint.is_none());
+        shown.map_or(&[], |(scene, _)| &scene.meters)
     }
 
     /// The chart of the beats' measurements and their formula. `None` if the scene has no such chart, or no point is known yet.

@@ -12,13 +12,14 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::Time;
 
-use super::steps::EarlierStep;
 use super::{Guided, Player, texts};
 use crate::page::effect::Effect;
 use crate::page::outbox::Tone;
 use crate::page::route::Route;
 use crate::run::side::Side;
+use crate::run::time_scale;
 use crate::workspace::Workspace;
+use crate::workspace::earlier_step::EarlierStep;
 use crate::workspace::saved_runs::SceneProgress;
 
 pub(crate) const SCENES: &str = "lessons.txt";
@@ -118,11 +119,17 @@ impl Guided {
         None
     }
 
-    /// Shows only what one node knows, if the beat names one.
+    /// Sets up the map and the meters for the beat. If it names a node, the map shows only what that node knows.
     pub(super) fn apply_viewpoint(&self, workspace: &mut Workspace) {
         let viewpoint = self.shown(workspace).and_then(|(scene, guide)| guide.viewpoint(scene));
+        // If the beat is its whole run, the meters cover all of it, so that they agree with its caption.
+        let is_whole = |(scene, guide): (&Rc<Scene>, &Guide)| {
+            !scene.meters.is_empty() && guide.starts_at() == Time::ZERO
+        };
+        let is_whole = self.shown(workspace).is_some_and(is_whole);
         for &side in workspace.runs.sides() {
             let run = &mut workspace.runs[side];
+            run.axis_span = time_scale::axis_span(run.session.scenario()).filter(|_| !is_whole);
             (run.viewpoint, run.is_guided) = (viewpoint, workspace.page.route.is_chapter());
             workspace.refresh(side);
         }

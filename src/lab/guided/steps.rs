@@ -1,31 +1,9 @@
 //! Goes back in a guided scene, by restoring the runs and the progress from before a step.
 
-use netsplit_scenario::Scenario;
-use netsplit_scenes::cluster::Guide;
-use netsplit_sim::time::Time;
-
 use super::Guided;
 use super::player::start_runs;
-use crate::run::side::Side;
 use crate::workspace::Workspace;
-
-/// The state of a scene just before the user moved on.
-pub(crate) struct EarlierStep {
-    pub(super) guide: Guide,
-    runs: Vec<Scenario>,
-    now: Time,
-}
-
-impl EarlierStep {
-    pub(super) fn of(workspace: &Workspace) -> Self {
-        let scenario = |side: &Side| workspace.runs[*side].session.scenario().clone();
-        Self {
-            guide: workspace.scene.guide.clone(),
-            runs: workspace.runs.sides().iter().map(scenario).collect(),
-            now: workspace.runs[Side::A].session.seek_target(),
-        }
-    }
-}
+use crate::workspace::earlier_step::EarlierStep;
 
 pub fn can_go_back(workspace: &Workspace) -> bool {
     !workspace.earlier_steps.is_empty()

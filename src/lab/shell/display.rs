@@ -86,7 +86,9 @@ impl Lab {
     /// False while a class predicts the result, in guided scenes, and from the viewpoint of one node.
     pub fn shows_meters(&self) -> bool {
         let is_other_view = self.present.has_other_view() && !self.present.shows_outcome();
-        self.workspace.shows_results(self.shown_side()) && !self.page().route.is_page() && !is_other_view
+        let has_results = self.workspace.shows_results(self.shown_side())
+            || !self.guided.meters(&self.workspace).is_empty();
+        has_results && !self.page().route.is_page() && !is_other_view
     }
 
     /// The number of guarantees that the run has violated so far.

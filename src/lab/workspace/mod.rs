@@ -7,6 +7,7 @@
 mod back_button;
 pub mod branches;
 pub mod clock;
+pub(crate) mod earlier_step;
 pub mod editing;
 pub mod links;
 pub mod locks;
@@ -22,7 +23,6 @@ use netsplit_sim::ids::Key;
 use netsplit_sim::time::Time;
 
 use crate::examples;
-use crate::guided::steps::EarlierStep;
 use crate::page::Page;
 use crate::page::outbox::Outbox;
 use crate::run::Run;
@@ -30,6 +30,7 @@ use crate::run::large_cluster::longest_delay;
 use crate::run::side::Side;
 use branches::Branches;
 use clock::{Clock, SEEK};
+use earlier_step::EarlierStep;
 use runs::Runs;
 use saved_runs::{SavedRuns, SceneProgress, StoredRuns};
 

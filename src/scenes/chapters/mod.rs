@@ -14,6 +14,9 @@ use crate::terms::slug;
 
 pub use read::{section_names, unknown_section};
 
+/// The address of a chapter's last page, which no card can have.
+const TAKEAWAYS: &str = "takeaways";
+
 #[derive(Debug)]
 pub struct Book {
     /// The scene on the start page.
@@ -101,6 +104,12 @@ impl Book {
 impl Chapter {
     pub fn path(&self) -> String {
         format!("book/{}/", self.number)
+    }
+
+    /// The page that ends the chapter. A chapter in preparation has none.
+    pub fn takeaways_path(&self) -> Option<String> {
+        (!self.is_in_preparation && self.cards().next().is_some())
+            .then(|| format!("{}{TAKEAWAYS}/", self.path()))
     }
 
     pub fn cards(&self) -> impl Iterator<Item = Placed<'_>> {

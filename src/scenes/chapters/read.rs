@@ -84,7 +84,7 @@ impl Book {
         let chapter = &mut self.chapters[chapter];
         // A scene of one's own may be named after a term that already has a card.
         let mut address = slug(&scene.slug);
-        while chapter.cards().any(|other| other.card.address == address) {
+        while address == super::TAKEAWAYS || chapter.cards().any(|other| other.card.address == address) {
             address.push_str("-2");
         }
         let named = |section: &Section| {
@@ -160,7 +160,7 @@ fn card(fields: &mut Fields<'_>, scenes: &[Rc<SceneFile>], addresses: &RefCell<V
     let report = |field, message: String| fields.reader().add(line, &fields.path(field), message);
     if address.is_empty() {
         report("term", texts::NO_ADDRESS.to_owned());
-    } else if addresses.borrow().contains(&address) {
+    } else if address == super::TAKEAWAYS || addresses.borrow().contains(&address) {
         report("term", texts::address_is_taken(&address));
     }
     if deeper.as_ref().is_some_and(|deeper| deeper.scene.stage != Stage::Cluster) {

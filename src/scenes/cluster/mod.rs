@@ -4,6 +4,7 @@
 //! returns a [`RunUpdate`], which the lab applies.
 
 pub mod curves;
+pub mod table;
 
 use std::collections::BTreeMap;
 
@@ -85,7 +86,7 @@ impl Guide {
     /// Whether the beat begins a run of its own.
     pub(crate) fn begins(&self, scene: &Scene) -> bool {
         let beat = &scene.beats[self.beat];
-        beat.again || beat.change.is_some() || beat.cue == Cue::Try
+        beat.again || beat.change.is_some() || !beat.option.is_empty() || beat.cue == Cue::Try
     }
 
     /// The scenarios that a beat begins with: the scene's run with the changes of the beat and of the setting that is
@@ -116,6 +117,9 @@ impl Guide {
     }
 
     fn setting<'a>(&self, scene: &'a Scene) -> Option<&'a crate::scene::Setting> {
+        if let Some((knob, option)) = scene.option(&scene.beats[self.beat].option) {
+            return Some(&scene.knobs[knob].options[option]);
+        }
         let is_tried = scene.beats[self.beat].cue == Cue::Try;
         scene.knobs.first()?.options.get(*self.tried.last().filter(|_| is_tried)?)
     }
@@ -188,8 +192,8 @@ impl Guide {
         let next =
             if self.waits { Some(beat) } else { scene.beats.get(self.beat + 1).filter(|_| self.ended) };
         // A beat with a run of its own is begun by its button.
-        let next =
-            next.filter(|beat| matches!(beat.cue, Cue::Press(_)) && !beat.again && beat.change.is_none());
+        let continues = |beat: &Beat| !beat.again && beat.change.is_none() && beat.option.is_empty();
+        let next = next.filter(|beat| matches!(beat.cue, Cue::Press(_)) && continues(beat));
         let actions = next.iter().flat_map(|beat| &beat.act.actions);
         actions
             .filter_map(|step| if let StepAction::Do(action) = step { Some(action) } else { None })

@@ -16,6 +16,7 @@ use netsplit_sim::setup::Position;
 use netsplit_sim::time::Span;
 
 use crate::cluster::curves::Curves;
+use crate::cluster::table::Table;
 use crate::theatre::drawing::Drawing;
 
 /// One idea, played in a minute or two.
@@ -55,6 +56,8 @@ pub struct Scene {
     pub is_play: bool,
     /// The scene's conclusion in one sentence; may be empty.
     pub card: String,
+    /// The idea's usual name and a real-life example, as a sentence or two with links; may be empty.
+    pub example: String,
     /// The technical terms for its idea.
     pub terms: String,
     /// Background for the curious, by paragraph.
@@ -75,11 +78,17 @@ pub struct Scene {
     pub sides: Vec<String>,
     /// In the lab: a chart of what the beats measure.
     pub curves: Option<Curves>,
+    /// In the lab: a table of what the beats measure.
+    pub table: Option<Table>,
+    /// In the lab: the meters to show, by their names in [`METERS`].
+    pub meters: Vec<String>,
     /// A suggestion for experimenting with this run in the lab.
     pub task: String,
     /// Every measure that it names, with its beat.
     pub measures: Vec<Measure>,
 }
+
+pub const METERS: [&str; 3] = ["latency", "consistency", "availability"];
 
 /// The value of `next_scene` that opens the lab.
 pub const LAB: &str = "lab";
@@ -143,6 +152,10 @@ pub struct Setting {
 pub struct Beat {
     /// The name by which measures refer to it.
     pub name: String,
+    /// The words that a drawing puts next to its result.
+    pub label: String,
+    /// The name of a knob's option. If it isn't empty, the beat plays a new run with that option.
+    pub option: String,
     /// Nodes and clients that are left out.
     pub without: Vec<String>,
     /// In the lab: the node from whose point of view it is shown.
@@ -184,11 +197,18 @@ pub enum Cue {
     Turn(String),
     /// A button for each setting of the only knob.
     Try,
+    /// A handle that is dragged across the settings of the only knob, and the labels of two buttons that move it.
+    Slide([String; 2]),
     /// Coins, each of which turns a knob one further.
     Spend(u32),
 }
 
 impl Beat {
+    /// Whether it plays a new run whose result belongs to the knobs' settings.
+    pub(crate) fn sets_knobs(&self) -> bool {
+        self.cue.compares_attempts() || !self.option.is_empty()
+    }
+
     pub fn reveals_bet(&self) -> bool {
         self.say.iter().any(|caption| caption.text.contains(BET))
     }
@@ -265,7 +285,7 @@ impl Caption {
 impl Cue {
     /// Whether it plays the same beat with different settings, to be compared.
     pub fn compares_attempts(&self) -> bool {
-        matches!(self, Self::Turn(_) | Self::Try)
+        matches!(self, Self::Turn(_) | Self::Try | Self::Slide(_))
     }
 }
 
@@ -276,9 +296,22 @@ impl Scene {
         since.into_iter().any(Beat::reveals_bet)
     }
 
+    /// The knob that has an option of this name, and the option's index.
+    pub(crate) fn option(&self, name: &str) -> Option<(usize, usize)> {
+        let place =
+            |knob: &Knob| knob.options.iter().position(|option| option.name == name && !name.is_empty());
+        self.knobs.iter().enumerate().find_map(|(index, knob)| Some((index, place(knob)?)))
+    }
+
+    /// The question of the first prediction whose result the scene reveals.
+    pub fn prediction(&self) -> Option<&str> {
+        let asked = &self.beats[..=self.beats.iter().position(Beat::reveals_bet)?];
+        asked.iter().rfind(|beat| matches!(beat.cue, Cue::Bet(_))).map(|beat| beat.ask.as_str())
+    }
+
     /// The texts that may contain links to the glossary and elsewhere.
     pub fn linked(&self) -> impl Iterator<Item = &String> {
-        self.why.iter().chain([&self.terms, &self.after])
+        self.why.iter().chain([&self.terms, &self.example, &self.after])
     }
 
     pub fn is_far(&self) -> bool {

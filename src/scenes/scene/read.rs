@@ -18,9 +18,9 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};
 
-use crate::cluster::curves;
+use crate::cluster::{curves, table};
 use crate::scene::{
-    Act, Answer, Beat, Caption, Cue, Goods, Knob, Pace, Person, Place, Scene, Setting, Stage,
+    Act, Answer, Beat, Caption, Cue, Goods, Knob, METERS, Pace, Person, Place, Scene, Setting, Stage,
 };
 use crate::texts;
 use crate::theatre::drawing::Drawing;
@@ -106,6 +106,7 @@ fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static D
         play: None,
         is_play: false,
         card: fields.text("card"),
+        example: fields.text("example"),
         terms: fields.text("terms"),
         why: names.paragraphs(&mut fields, "why"),
         section: (fields.text("section"), fields.text("link")),
@@ -115,6 +116,8 @@ fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static D
         curves: fields
             .get("curves")
             .and_then(|tree| curves::read(reader, tree, &|measure| names.note(measure))),
+        table: fields.get("table").map(|tree| table::read(reader, tree, &|measure| names.note(measure))),
+        meters: meters(&mut fields),
         task: fields.text("task"),
         stage,
         measures: Vec::new(),
@@ -137,6 +140,12 @@ fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static D
 fn named_in(run: &Tree, list: &str) -> Vec<String> {
     let Some(Value::List(items)) = field(run, list) else { return Vec::new() };
     items.iter().filter_map(|item| text_field(item, "name")).map(str::to_owned).collect()
+}
+
+fn meters(fields: &mut Fields<'_>) -> Vec<String> {
+    let known = METERS.map(str::to_owned);
+    let places = items_of(fields, "meters", |reader, path, tree| one(reader, path, tree, &known));
+    places.into_iter().flatten().map(|place| known[place].clone()).collect()
 }
 
 /// How many seats there are, and which are free.
@@ -187,6 +196,8 @@ impl SceneReader {
     fn beat(&self, fields: &mut Fields<'_>) -> Beat {
         Beat {
             name: fields.text("name"),
+            label: fields.text("label"),
+            option: fields.text("option"),
             without: texts(fields, "without"),
             eyes: fields
                 .get("eyes")
@@ -226,6 +237,20 @@ impl SceneReader {
             on: self.persons(fields, "on"),
             seat: fields.integer::<u32>("seat", 1..=self.seats.into()).map(|seat| seat - 1),
         });
+        let slide = fields.get("slide").and_then(|tree| {
+            let labels = texts(fields, "slide").try_into().ok();
+            if labels.is_none() {
+                fields.reader().add(
+                    tree.line,
+                    &fields.path("slide"),
+                    texts::only_expected(texts::TWO_LABELS),
+                );
+            }
+            labels
+        });
+        if let Some(labels) = slide {
+            return Cue::Slide(labels);
+        }
         match cut {
             Some((a, b)) => Cue::Cut(a, b),
             None if !bet.is_empty() => Cue::Bet(bet),

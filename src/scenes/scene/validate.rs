@@ -14,6 +14,7 @@ use crate::theatre::bundle;
 /// Starts every run of a scene, and reports all problems.
 pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     known_beats(scene)?;
+    known_options(scene, tree)?;
     let began = match scene.stage {
         Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
         Stage::Cluster => cluster(scene),
@@ -35,6 +36,21 @@ fn known_beats(scene: &Scene) -> Result<(), Vec<Problem>> {
     let unknown =
         scene.measures.iter().find(|measure| !measure.beat.is_empty() && !names.contains(&&measure.beat));
     unknown.map_or(Ok(()), |measure| Err(vec![Problem::at("beats", texts::no_such_beat(measure))]))
+}
+
+/// Checks that each beat's `option` exists, and that a `slide` has a knob to move.
+fn known_options(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
+    let can_slide = scene.stage == Stage::Theatre && scene.knobs.len() == 1;
+    for (beat, number) in scene.beats.iter().zip(1..) {
+        let (field, message) = match beat.cue {
+            Cue::Slide(_) if !can_slide => ("slide", texts::SLIDE_NEEDS_A_KNOB.to_owned()),
+            _ if beat.option.is_empty() || scene.option(&beat.option).is_some() => continue,
+            _ => ("option", texts::expected(texts::AN_OPTION, format_args!("{:?}", beat.option))),
+        };
+        let field = format!("beats[{number}].{field}");
+        return Err(vec![Problem { line: tree.line_of(&field), ..Problem::at(&field, message) }]);
+    }
+    Ok(())
 }
 
 fn cluster(scene: &Scene) -> Result<(), Vec<Problem>> {

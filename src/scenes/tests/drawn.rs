@@ -67,13 +67,14 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
                 let shapes = picture(&player, tall).shapes;
                 let ((strips, days), texts) = (dark(&shapes), texts(&shapes));
                 let (drawn, told) = if scene.below.name == "strips" {
-                    (strips[strips.len() - 1], format!("{:.0}%", open * 100.0))
+                    (strips[strips.len() - 1], crate::drawings::chapter1::strips::percent(open))
                 } else {
-                    (days / 365.0, format!("{:.1} days closed in all", (1.0 - open) * 365.0))
+                    (days / 365.0, format!("{:.1} days closed", (1.0 - open) * 365.0))
                 };
                 assert!((1.0 - drawn - open).abs() < 1e-9, "{place}: {drawn} is dark");
                 assert!(
-                    texts.iter().rev().find(|text| text.ends_with(['%', 'l'])) == Some(&told),
+                    texts.iter().rfind(|text| text.ends_with('%') || text.ends_with("days closed"))
+                        == Some(&told),
                     "{place}: {texts:?}"
                 );
                 // A single machine is open when it runs.
@@ -94,11 +95,7 @@ fn strip_calendar_and_figure_say_the_same_with_every_setting() {
 fn as_many_people_are_drawn_as_wait() {
     for scene in scenes().iter().filter(|scene| matches!(scene.below.name, "till" | "bus") && !scene.is_play)
     {
-        let mut player = play(scene, 0, |_| {});
-        for option in 0..scene.knobs.first().map_or(0, |knob| knob.options.len()) {
-            player.press(Press::Try(option));
-            while player.tick(LOOK_S).is_some() {}
-        }
+        let player = play(scene, 0, |_| {});
         let waiting = |way: &crate::theatre::player::Attempt| match scene.below.name {
             "bus" => way.end().crowd.waiting as usize,
             // The clerk at a second till is drawn like the customers.
@@ -131,9 +128,11 @@ fn as_many_things_are_drawn_as_there_were() {
         let wrong = |way: &crate::theatre::player::Attempt| {
             facts::number(fact, &scene.names, &way.recording.snapshots)
         };
-        let expected: Option<f64> = player.attempts().iter().map(wrong).sum();
-        assert!(player.attempts().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
         for tall in [false, true] {
+            // A phone has room for two tables.
+            let shown = player.attempts().iter().skip(usize::from(tall && drawn == "present"));
+            let expected: Option<f64> = shown.map(wrong).sum();
+            assert!(player.attempts().len() == 3 && expected > Some(20.0), "{}: {expected:?}", scene.slug);
             assert_eq!(
                 Some(groups(&picture(&player, tall).shapes, drawn) as f64),
                 expected,
@@ -200,6 +199,12 @@ fn no_seat_is_forgotten_and_no_book() {
     assert_eq!(seen, [all(12, 11), all(120, 0), all(120, 119)]);
     let player = play(find("town"), 0, |_| {});
     assert_eq!(drawn(&player, "got"), [20; 2]);
-    // Her own big library had all ten, and her small one had one. Each has left a gap there.
-    assert_eq!(drawn(&player, "book here"), [2 * 11; 2]);
+    // A book from her own library takes 1 ms, and any other takes 11. It is drawn on her shelf, and as the gap that it left.
+    let took = |way: &crate::theatre::player::Attempt| {
+        facts::crowd("took_ms", &way.recording.snapshots[0], way.end())
+    };
+    let local: f64 =
+        player.attempts()[2..].iter().filter_map(took).map(|ms| libm::round((110.0 - ms) / 10.0)).sum();
+    assert!(local > 0.0);
+    assert_eq!(drawn(&player, "book here"), [2 * local as usize; 2]);
 }

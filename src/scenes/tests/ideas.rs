@@ -6,26 +6,24 @@ use super::*;
 enum Seen {
     /// A scene or a guided run claims this.
     Claim(&'static str, &'static str),
-    /// What comes of a setting that people can try in a scene, from 0.
-    Setting(&'static str, usize, &'static str),
     /// A term claims this of its run.
     Term(&'static str, &'static str),
 }
 
-use Seen::{Claim, Setting, Term};
+use Seen::{Claim, Term};
 
 type Idea = (u32, &'static str, &'static [Seen]);
 
 const IDEAS: &[Idea] = &[
     // Distributed systems at a high level.
     (1, "a problem that no longer fits on one computer", &[Claim("seats", "ada.refused")]),
-    (2, "big or small machines for the same money", &[Claim("town", "price = 16")]),
+    (2, "big or small machines for the same money", &[Claim("town", "price = 8")]),
     (
         3,
         "the edge of big machines melts as the cluster grows",
         &[Claim(
             "big-or-many",
-            "job.many.mean_ms@eight / job.many.mean_ms@one > job.many.mean_ms@all / job.many.mean_ms@four",
+            "job.Chie.mean_ms@eight / job.Chie.mean_ms@one > job.Chie.mean_ms@all / job.Chie.mean_ms@four",
         )],
     ),
     (4, "more machines bring overhead", &[Claim("table", "crowd.served < 60")]),
@@ -42,15 +40,18 @@ const IDEAS: &[Idea] = &[
     (
         9,
         "performance is work for time and resources",
-        &[Claim("batching", "0.75 < utilisation.n1@b50 < 0.85 and 0.55 < utilisation.n1@b100 < 0.65")],
+        &[Claim(
+            "batching",
+            "0.75 < utilisation.London@b50 < 0.85 and 0.55 < utilisation.London@b100 < 0.65",
+        )],
     ),
     (
         10,
         "batches: throughput against latency",
         &[
-            Setting("bus", 0, "crowd.waiting > 40"),
-            Setting("bus", 1, "crowd.waiting < 14"),
-            Setting("bus", 2, "crowd.longest_ms > 500"),
+            Claim("bus", "crowd.waiting > 40"),
+            Claim("bus", "crowd.waiting < 14"),
+            Claim("bus", "crowd.longest_ms > 500"),
         ],
     ),
     (11, "low utilisation", &[Claim("till", "crowd.line > 10"), Claim("till", "crowd.line < 2")]),
@@ -72,7 +73,7 @@ const IDEAS: &[Idea] = &[
         "no money buys a faster light",
         &[
             Claim("money", "ada.bought.at_ms <= 64"),
-            Claim("light-floor", "link.ann.server.light_ms@line = 55.7 +- 0.01 and read.min_ms@line >= 55.7"),
+            Claim("light-floor", "link.Ada.Tokyo.light_ms@line = 95.6 +- 0.01 and write.min_ms@line >= 95.6"),
         ],
     ),
     (
@@ -80,7 +81,7 @@ const IDEAS: &[Idea] = &[
         "each operation needs some work of the hardware",
         &[Claim(
             "light-floor",
-            "read.min_ms@computer >= 55.7 and read.min_ms@first > read.min_ms@computer + 20",
+            "write.min_ms@computer >= 95.6 and write.min_ms@first > write.min_ms@computer + 20",
         )],
     ),
     (
@@ -95,24 +96,24 @@ const IDEAS: &[Idea] = &[
         "availability is uptime by all time",
         &[Claim(
             "a-year-in-a-minute",
-            "availability_by_time@one = 0.9 +- 0.04 and availability_by_time@one = node.one.up_share@one +- 0.005",
+            "availability_by_time@one = 0.9 +- 0.04 and availability_by_time@one = node.n1.up_share@one +- 0.005",
         )],
     ),
     (
         19,
         "availability in nines",
         &[
-            Setting("year", 0, "ada.up_share < 0.95"),
-            Setting("year", 1, "ada.up_share > 0.985"),
-            Setting("year", 2, "ada.up_share > 0.997"),
+            Claim("year", "0.88 < ada.up_share < 0.92"),
+            Claim("year", "0.99 <= ada.up_share < 0.993"),
+            Claim("year", "0.9975 < ada.up_share < 0.9996"),
         ],
     ),
     (
         20,
         "what must not fail together",
         &[
-            Setting("fire", 0, "one.down and two.down and three.down"),
-            Setting("fire", 1, "two.up and three.up"),
+            Claim("fire", "one.down and two.down and three.down"),
+            Claim("fire", "one.down and two.up and two.shows.ada and two.shows.bo and two.shows.chie"),
         ],
     ),
     (
@@ -157,7 +158,7 @@ const IDEAS: &[Idea] = &[
         "an agreement in numbers",
         &[
             Claim("promises", "seat.1.twice and seat.4.twice and cut"),
-            Claim("the-card", "1 - availability@all > 0.3 and 1 - b.availability@all <= 0.02"),
+            Claim("the-card", "1 - availability@sync > 0.3 and 1 - availability@three <= 0.02"),
         ],
     ),
     // Abstractions and models.
@@ -177,7 +178,7 @@ const IDEAS: &[Idea] = &[
                 "failure detector",
                 "noted.n2.suspects-a-node = 1 and noted.n3.suspects-a-node = 1 and leads.n2",
             ),
-            Claim("leader", "1000 < write.ann.max_ms@patient < 1150"),
+            Claim("leader", "1000 < write.Ada.max_ms@patient < 1150"),
         ],
     ),
     (
@@ -187,7 +188,7 @@ const IDEAS: &[Idea] = &[
             Claim("silence", "cut and cairo.up"),
             Claim(
                 "be-the-node",
-                "seen.you.fingerprint@cut = seen.you.fingerprint@crash = seen.you.fingerprint@pause",
+                "seen.London.fingerprint@cut = seen.London.fingerprint@crash = seen.London.fingerprint@pause",
             ),
         ],
     ),
@@ -211,7 +212,7 @@ const IDEAS: &[Idea] = &[
             Claim("start", "ada.bought and chie.bought"),
             Claim(
                 "refuse-or-accept",
-                "client.wanda.success_share@one = 1 and client.edgar.success_share@one = 0",
+                "client.Ada.success_share@one = 1 and client.Chie.success_share@one = 0",
             ),
         ],
     ),
@@ -231,7 +232,7 @@ const IDEAS: &[Idea] = &[
     (
         36,
         "it helps to know what lies together",
-        &[Claim("range-or-hash", "scan.shards_mean@row = 2 and b.scan.shards_mean@row = 5")],
+        &[Claim("range-or-hash", "scan.shards_mean@row = 2 and b.scan.shards_mean@row = 4")],
     ),
     // Design techniques.
     (
@@ -260,7 +261,7 @@ const IDEAS: &[Idea] = &[
         &[
             Claim(
                 "range-or-hash",
-                "balance.max_over_mean@rush = 3.9 +- 0.3 and 5 * 5.878 / 7.485 = 3.93 +- 0.01",
+                "balance.max_over_mean@rush = 3.26 +- 0.2 and 4 * 6.101 / 7.485 = 3.26 +- 0.01",
             ),
             Claim("moving", "moved = 16 and rome.keeps = 4"),
         ],
@@ -284,9 +285,9 @@ const IDEAS: &[Idea] = &[
         44,
         "a cache is quick because it does not ask",
         &[
-            Setting("photo", 0, "chie.asked = 60 and not chie.misled"),
-            Setting("photo", 1, "chie.asked < 30 and chie.misled > 2"),
-            Setting("photo", 2, "chie.asked = 4 and chie.misled > 20"),
+            Claim("photo", "chie.asked = 60 and not chie.misled"),
+            Claim("photo", "chie.asked = 4 and 2 < chie.misled <= 15"),
+            Claim("photo", "chie.asked = 1 and chie.misled > 20"),
         ],
     ),
     (
@@ -347,13 +348,6 @@ fn every_idea_of_the_chapter_is_shown_and_measured() {
                         claims.any(|claim| *claim == wanted),
                         "{number}, {idea}: {slug} doesn’t claim {claim}"
                     );
-                }
-                Setting(slug, setting, outcome) => {
-                    let scene = drawn.iter().find(|scene| scene.slug == *slug && !scene.is_play).expect(slug);
-                    let player = play_set(scene, &[*setting]);
-                    let condition = Condition::parse(outcome).expect(outcome);
-                    let holds = facts::holds(&condition, &scene.names, &player.recording().snapshots);
-                    assert!(holds, "{number}, {idea}: not {outcome}");
                 }
                 Term(name, claim) => {
                     assert!(entry(name).contains(claim), "{number}, {idea}: {name} doesn’t claim {claim}");

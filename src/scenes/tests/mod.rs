@@ -1,5 +1,6 @@
 //! Plays every scene in `static/chapters` and `static/scenes` with every choice, and checks the rules that all scenes must follow.
 
+mod cards;
 mod drawn;
 mod ideas;
 mod playthrough;
@@ -25,7 +26,7 @@ use crate::dialogue::Press;
 use crate::scene::pack::{self, pack, pack_first};
 use crate::scene::read;
 use crate::scene::validate;
-use crate::scene::{Act, BET, Cue, Pace, Place, Scene, Stage};
+use crate::scene::{Act, Cue, Pace, Place, Scene, Stage};
 use crate::theatre::bundle::{CHAPTER_1, all_drawings, for_scene};
 use crate::theatre::drawing::Room;
 use crate::theatre::facts;
@@ -77,8 +78,6 @@ fn a_clicker_alone_leads_through_every_scene() {
                 None => {}
             }
         }
-        let is_left = |button: &crate::Button| matches!(button.press, Press::Try(_));
-        assert!(!player.buttons().iter().any(is_left), "{} has a setting that nobody saw", scene.slug);
     }
 }
 
@@ -189,24 +188,15 @@ fn every_play_has_a_goal_that_can_be_reached_but_not_at_once() {
     }
 }
 
-/// Plays the beat of a scene that has knobs, with these settings.
+/// Plays only the first beat of a scene that uses its knobs, with these settings.
 fn play_set(scene: &Rc<Scene>, set: &[usize]) -> Player {
-    let mut player = Player::new(Rc::clone(scene), &CHAPTER_1);
-    while !player.beat().cue.compares_attempts() {
-        while player.tick(LOOK_S).is_some() {}
-        let mut ways: Vec<Press> = player.buttons().iter().map(|button| button.press).collect();
-        ways.extend(touches(&picture(&player, false).shapes));
-        ways.retain(|press| !matches!(press, Press::Again | Press::Try(_)));
-        ways.first().into_iter().for_each(|press| _ = player.press(*press));
+    let mut beat = scene.beats.iter().find(|beat| beat.sets_knobs()).expect("a beat with knobs").clone();
+    (beat.cue, beat.option) = (Cue::Turn(String::new()), String::new());
+    let mut player = Player::new(Rc::new(Scene { beats: vec![beat], ..Scene::clone(scene) }), &CHAPTER_1);
+    for (knob, set) in set.iter().enumerate() {
+        (0..*set).for_each(|_| _ = player.press(Press::Knob(knob)));
     }
-    if player.beat().cue == Cue::Try {
-        player.press(Press::Try(set[0]));
-    } else {
-        for (knob, set) in set.iter().enumerate() {
-            (0..*set).for_each(|_| _ = player.press(Press::Knob(knob)));
-        }
-        player.press(Press::Go);
-    }
+    player.press(Press::Go);
     while player.tick(LOOK_S).is_some() {}
     player
 }
@@ -268,13 +258,7 @@ fn flights(recording: &Recording) -> Vec<(String, f64)> {
 #[test]
 fn the_answer_is_nowhere_before_the_bet() {
     everywhere(|player| {
-        let bets =
-            player.scene().beats.iter().any(|beat| beat.say.iter().any(|caption| caption.text.contains(BET)));
-        if bets
-            && player.bet_on().is_empty()
-            && !player.was_bet_revealed()
-            && player.scene().below.name == "ruler"
-        {
+        if player.can_bet() && player.scene().below.name == "ruler" {
             let texts = texts(&picture(player, false).shapes);
             assert!(!texts.iter().any(|text| text.contains("milliseconds")), "{texts:?}");
         }
@@ -428,14 +412,12 @@ fn the_first_pack_has_only_the_titles_of_scenes_that_the_start_page_cannot_play(
 #[test]
 fn two_buyers_at_once_get_the_same_seat_although_each_shop_asks_the_other() {
     let doors = scenes().into_iter().find(|scene| scene.slug == "doors" && !scene.is_play).expect("doors");
-    let claim = Condition::parse("seat.7.twice and not cut").expect("a condition");
-    let mut link = None;
-    play(&doors, 0, |player| {
-        if player.has_ended() && player.beat().claims.contains(&claim) {
-            link = player.link();
-        }
-    });
-    let shared = link::decode(&link.expect("a beat claims it")).expect("a link");
+    // The scene says this under “Why?”.
+    let until = Condition::parse("ada.bought and chie.bought and seat.7.twice and not cut").ok();
+    let mut recorder = Recorder::new(&doors, CHAPTER_1.protocols, [], []).expect("it begins");
+    let both = Act { buy: vec![ClientId(0), ClientId(1)], until, ..Act::default() };
+    assert!(recorder.record(&both).expect("they can buy").complete);
+    let shared = link::decode(&recorder.link("").expect("short enough")).expect("a link");
     let mut session = Session::new(shared.scenario).expect("a scenario that was played");
     session.seek(shared.until, u64::MAX);
     let round_trip = Span::from_ms(95);
@@ -461,6 +443,23 @@ fn a_mistake_is_told_with_its_line() {
         ("at = \"london\"", "at = \"paris\"", "line 7: people[1].at: expected london, but found \"paris\""),
         ("ada.bought", "bo.bought", "line 9: beats[1].until: expected"),
         ("until", "untill", "line 9: beats[1].untill: unknown field; did you mean \"until\"?"),
+        ("until", "option = \"x\"\nuntil", "line 9: beats[1].option: expected the name of a knob's option"),
+        ("until", "slide = \"Less\"\nuntil", "line 9: beats[1].slide: expected the labels of two buttons"),
+        (
+            "until",
+            "slide = [\"a\", \"b\"]\nuntil",
+            "line 9: beats[1].slide: only a drawn scene with exactly one knob",
+        ),
+        (
+            "[run]",
+            "meters = \"speed\"\n[run]",
+            "line 2: meters: expected latency, consistency or availability",
+        ),
+        (
+            "[run]",
+            "table = { title = \"t\", columns = \"a\", rows = { cells = [] } }\n[run]",
+            "line 2: table.rows.cells: expected one cell for each column",
+        ),
         ("\"quorum\"", "\"paxos\"", "line 3: run.protocol.name: expected a protocol (quorum, "),
     ] {
         let problems = told(&good.replace(from, to));

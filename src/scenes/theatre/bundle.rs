@@ -1,7 +1,7 @@
 //! The protocols and drawings that are compiled into one WebAssembly module. A scene's page loads only the first bundle that
 //! can play it, so a new chapter adds nothing to the pages of the others.
 
-use netsplit_protocols::{Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, SINGLE_COPY};
+use netsplit_protocols::{ATOMIC_REGISTER, Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, SINGLE_COPY};
 use netsplit_scenario::Problem;
 
 use crate::drawings::chapter1;
@@ -21,7 +21,7 @@ pub static START_PAGE: Bundle =
 
 pub static CHAPTER_1: Bundle = Bundle {
     module: "netsplit-chapter1",
-    protocols: &[QUORUM, GOSSIP, SINGLE_COPY, PRIMARY_BACKUP],
+    protocols: &[QUORUM, GOSSIP, SINGLE_COPY, PRIMARY_BACKUP, ATOMIC_REGISTER],
     drawings: chapter1::DRAWINGS,
 };
 

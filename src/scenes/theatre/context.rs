@@ -78,8 +78,7 @@ impl DrawContext<'_> {
 
     /// The clients' timeout, if the scene is trying different ones.
     pub(crate) fn client_timeout(&self) -> Option<Span> {
-        let tries = !self.player.attempts().is_empty() || self.player.is_trying();
-        tries.then(|| self.player.client_timeout())
+        self.player.has_attempts().then(|| self.player.client_timeout())
     }
 
     /// The response that a person got. If they didn't ask, it is derived from their shop's window.

@@ -25,8 +25,9 @@ use netsplit_scenario::claims::condition::Condition;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, EndpointKind, NodeId};
-use netsplit_sim::time::Time;
+use netsplit_sim::time::{Span, Time};
 
+use crate::texts;
 use crate::theatre::recording::{
     Reply, Shop, Snapshot, all_answers, bad_nights, first_regression, requests, share,
 };
@@ -39,6 +40,8 @@ const CROWD: &str = "crowd.";
 const SHARE: &str = ".up_share";
 /// The measure of how many seats have changed shops.
 const MOVED: &str = "moved";
+/// The measure of how many responses came after the timeout. The player knows it, because it takes a second run.
+pub(crate) const FALSE_ALARMS: &str = "false_alarms";
 /// The suffix for the number of nights with an outage.
 const BAD_NIGHTS: &str = ".nights";
 
@@ -198,7 +201,12 @@ pub(crate) fn is_known(name: &str, names: &Names) -> bool {
     let bare = name.strip_suffix(WHEN).unwrap_or(name);
     let shared = name.strip_suffix(SHARE).or_else(|| name.strip_suffix(BAD_NIGHTS));
     let shared = shared.and_then(|name| names.find(name));
-    name == MOVED || shared.is_some() || Fact::parse(bare, names).is_some()
+    [MOVED, FALSE_ALARMS].contains(&name) || shared.is_some() || Fact::parse(bare, names).is_some()
+}
+
+/// Such as `2 s` or `2.5 s`.
+pub(crate) fn in_seconds(span: Span) -> String {
+    texts::seconds(format!("{:.1}", span.as_ms() / 1000.0).trim_end_matches(".0"))
 }
 
 /// The seats that have come to a shop which didn't have them before, with that shop.

@@ -18,6 +18,7 @@ pub struct Playthrough {
     /// The presses that changed something, each with the position before it.
     presses: Vec<(Position, Press)>,
     is_at_end_card: bool,
+    prediction: Option<(String, bool)>,
 }
 
 impl Playthrough {
@@ -28,24 +29,19 @@ impl Playthrough {
             bundle,
             presses: Vec::new(),
             is_at_end_card: false,
+            prediction: None,
         }
     }
 
     /// Continues from what [`Self::save`] wrote. The scene may have changed since, so presses that don't fit are ignored.
     pub fn resume(scene: Rc<Scene>, bundle: &'static Bundle, saved: &str) -> Self {
         let mut new = Self::new(scene, bundle);
-        new.replay(saved.split(' ').filter_map(parse).collect());
+        new.replay(saved.split(' ').filter_map(Press::from_word).collect());
         new
     }
 
     pub fn save(&self) -> String {
-        let word = |(_, press): &(Position, Press)| match press {
-            Press::Answer(number) => format!("a{number}"),
-            Press::Knob(number) => format!("k{number}"),
-            Press::Try(number) => format!("t{number}"),
-            _ => SIMPLE.iter().find(|(_, other)| other == press).map_or("", |(word, _)| word).to_owned(),
-        };
-        self.presses.iter().map(word).collect::<Vec<_>>().join(" ")
+        self.presses.iter().map(|(_, press)| press.word()).collect::<Vec<_>>().join(" ")
     }
 
     pub fn player(&self) -> &Player {
@@ -66,6 +62,11 @@ impl Playthrough {
         self.is_at_end_card
     }
 
+    /// The reader's first prediction and whether it was right, once the reader has moved past its result.
+    pub fn prediction(&self) -> Option<&(String, bool)> {
+        self.prediction.as_ref()
+    }
+
     /// The current step, from 1, and the number of steps. The scene's game counts as its last step.
     pub fn step(&self) -> (usize, usize) {
         let steps = self.scene.beats.len();
@@ -74,6 +75,10 @@ impl Playthrough {
 
     pub fn press(&mut self, press: Press) {
         let before = self.position();
+        if self.prediction.is_none() {
+            self.prediction =
+                self.player.answer().map(|answer| answer.say.clone()).zip(self.player.bet_won());
+        }
         let is_over = self.player.is_over();
         let has_effect = match (press, self.player.scene().play.clone()) {
             _ if self.is_at_end_card => false,
@@ -126,18 +131,5 @@ impl Playthrough {
             self.press(press);
             self.player.settle();
         }
-    }
-}
-
-const SIMPLE: [(&str, Press); 5] =
-    [("g", Press::Go), ("o", Press::Other), ("s", Press::Spend), ("p", Press::Play), ("n", Press::Next)];
-
-fn parse(word: &str) -> Option<Press> {
-    let (letter, number) = word.split_at_checked(1)?;
-    match letter {
-        "a" => number.parse().ok().map(Press::Answer),
-        "k" => number.parse().ok().map(Press::Knob),
-        "t" => number.parse().ok().map(Press::Try),
-        _ => SIMPLE.iter().find(|(other, _)| *other == word).map(|(_, press)| *press),
     }
 }

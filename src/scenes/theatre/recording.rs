@@ -275,18 +275,6 @@ pub(crate) fn requests(snapshots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
     errands
 }
 
-/// All purchases that a buyer attempted, in order, each from its first request to its last response.
-pub(crate) fn purchases(snapshots: &[Snapshot], who: ClientId) -> Vec<Purchase> {
-    let mut purchases: Vec<Purchase> = Vec::new();
-    for purchase in requests(snapshots, who) {
-        match purchases.last_mut().filter(|last| last.told == Reply::Open) {
-            Some(last) => *last = Purchase { asked: last.asked, ..purchase },
-            None => purchases.push(purchase),
-        }
-    }
-    purchases
-}
-
 /// The index of the first response that no single replica could have given: it calls a seat free that an earlier response
 /// had called sold.
 pub(crate) fn first_regression(snapshots: &[Snapshot], who: ClientId) -> Option<usize> {

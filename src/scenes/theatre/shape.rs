@@ -8,6 +8,9 @@ use crate::dialogue::Press;
 /// A CSS class.
 pub type Class = Cow<'static, str>;
 
+/// The class of a touch target that also reacts when a pointer is dragged across it.
+pub const SWIPE: &str = "swipe";
+
 /// Lengths are in the picture's own units.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
@@ -45,6 +48,8 @@ pub enum Shape {
         /// Of its base line.
         middle: (f64, f64),
         text: String,
+        /// It is left out if the groups around it scale it by less than this. The page enlarges any other small text.
+        least_scale: f64,
     },
 }
 
@@ -113,7 +118,17 @@ pub(crate) fn rect(class: impl Into<Class>, middle: (f64, f64), size: (f64, f64)
 }
 
 pub(crate) fn text(class: impl Into<Class>, middle: (f64, f64), text: impl Into<String>) -> Shape {
-    Shape::Text { class: class.into(), middle, text: text.into() }
+    Shape::Text { class: class.into(), middle, text: text.into(), least_scale: 0.0 }
+}
+
+/// Letters on an object, which has no room for them below `least_scale`.
+pub(crate) fn inscription(class: &'static str, middle: (f64, f64), text: String, least_scale: f64) -> Shape {
+    Shape::Text { class: class.into(), middle, text, least_scale }
+}
+
+/// An area that reacts to a tap, and to a pointer that is dragged across it. A button must do the same.
+pub(crate) fn swipe_area(press: Press, shapes: Vec<Shape>) -> Shape {
+    Shape::Group { class: SWIPE.into(), at: At::default(), shapes, touch: Some(Touch { press, name: None }) }
 }
 
 /// Places for things of one size, as large as they fit beside and below each other.

@@ -21,7 +21,6 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
     let lessons = content
         .lessons_of(chapter)
         .map(|lesson| (lesson_path(lesson), format!("{}: {}", lesson.title, lesson.summary)));
-    let next = content.book.chapters.iter().find(|other| other.number > chapter.number);
     let body = html! {
         <>
             <div class="column with-sidebar">
@@ -48,22 +47,29 @@ pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
                     }
                     { short_path(&links, chapter) }
                     { for chapter.sections.iter().map(|one| section(&links, chapter, one)) }
+                    { links.list(chapter.takeaways_path().map(|path| (path, "Your predictions, and all takeaways on one sheet"))) }
                     <p class="page-tools" data-if-script="" hidden=true>
                         <button data-copy="link">{ "Copy link" }</button>
-                        if !chapter.sections.is_empty() { <button data-control="print">{ "Print the takeaways" }</button> }
                     </p>
-                    if let Some(next) = next {
-                        <a class="onward" href={links.to(&next.path())}>
-                            { links.cover(chapter_cover(content, next)) }
-                            <span><small>{ "Next chapter" }</small><b>{ next.title.clone() }</b>{ next.topics.clone() }</span>
-                        </a>
-                    }
+                    { next_chapter(&links, chapter) }
                 </main>
             </div>
             { footer(&links.root) }
         </>
     };
     Page { area: Some(Area::Chapters), cover: Some(chapter_cover(content, chapter).to_owned()), body, ..page }
+}
+
+pub(super) fn next_chapter(links: &Links<'_>, chapter: &Chapter) -> Html {
+    let next = links.content.book.chapters.iter().find(|other| other.number > chapter.number);
+    html! {
+        if let Some(next) = next {
+            <a class="onward" href={links.to(&next.path())}>
+                { links.cover(chapter_cover(links.content, next)) }
+                <span><small>{ format!("Next: chapter {}", next.number) }if next.is_in_preparation { { " (in preparation)" } }</small><b>{ next.title.clone() }</b>{ next.topics.clone() }</span>
+            </a>
+        }
+    }
 }
 
 pub(super) fn cards_of<'a>(chapter: &'a Chapter, section: &'a Section) -> impl Iterator<Item = Placed<'a>> {

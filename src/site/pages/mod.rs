@@ -9,6 +9,7 @@ mod lesson;
 mod offline;
 pub(crate) mod scene;
 mod start;
+mod takeaways;
 mod teach;
 
 use crate::content::Content;
@@ -18,6 +19,8 @@ pub(crate) fn all(content: &Content) -> Vec<Page> {
     let mut pages =
         vec![start::page(content), contents::page(content), glossary::index(content), teach::page(content)];
     pages.extend(content.book.chapters.iter().map(|chapter| chapter::page(content, chapter)));
+    let finished = content.book.chapters.iter().filter(|chapter| chapter.takeaways_path().is_some());
+    pages.extend(finished.map(|chapter| takeaways::page(content, chapter)));
     pages.extend(content.book.cards().map(|one| scene::page(content, one)));
     pages.extend(content.terms.iter().map(|term| glossary::term(content, term)));
     pages.extend(content.lessons.iter().map(|lesson| lesson::page(content, lesson)));

@@ -61,6 +61,7 @@ pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
     let page = with_player(Page::new(one.path(), title, description), scene);
     let links = Links::new(content, &page);
     let in_lab = |scene: &Scene| links.to(&format!("lab/#/chapter/{}/{}", chapter.number, scene.slug));
+    let has_two_maps = [&card.main].into_iter().chain(&card.deeper).any(|part| part.scene.beside.is_some());
     let neighbour = |number: usize| chapter.cards().find(|other| other.number == number);
     let hop = |other: Placed<'_>, rel: &'static str, label: &'static str, arrow: &'static str| {
         html! {
@@ -90,7 +91,7 @@ pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {
                         <a class="whole" href={links.to(&one.path())}>{ "Open in Netsplit" }</a>
                     </div>
                     { player(scene) }
-                    <div id="part" data-main={(scene.stage == Stage::Cluster).then(|| in_lab(scene))}
+                    <div id="part" class={has_two_maps.then_some("two-maps")} data-main={(scene.stage == Stage::Cluster).then(|| in_lab(scene))}
                         data-deeper={card.deeper.as_ref().map(|deeper| in_lab(&deeper.scene))}></div>
                     { end_card(&links, one) }
                 </div>
@@ -132,12 +133,15 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
         (None, Some(part), _) => {
             elsewhere(&book.path_of_scene(&part.slug).unwrap_or_default(), "Next", part.title.clone(), None)
         }
-        (None, None, None) => elsewhere(
-            &chapter.path(),
-            "This was the last scene",
-            format!("Back to chapter {}", chapter.number),
-            None,
-        ),
+        (None, None, None) => match chapter.takeaways_path() {
+            Some(path) => elsewhere(&path, "This was the last scene", "See your results".to_owned(), None),
+            None => elsewhere(
+                &chapter.path(),
+                "This was the last scene",
+                format!("Back to chapter {}", chapter.number),
+                None,
+            ),
+        },
     };
     let is_short = chapter.short_path.contains(&scene.slug);
     let short = on_short_path(chapter).filter(|other| is_short && other.id() != one.id());
@@ -148,17 +152,12 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
         <section id="end-card" tabindex="-1" aria-label="Takeaway">
             <div>
                 if !scene.card.is_empty() { <h2>{ "Takeaway" }</h2><p class="lesson-learned">{ scene.card.clone() }</p> }
-                <p>
+                if !scene.example.is_empty() { <p class="real-life">{ links.text(&scene.example) }</p> }
+                <p class="note">
                     if !plain(&scene.terms).is_empty() { { "In the glossary: " }{ links.text(&scene.terms) }{ ". " } }
                     { external(&scene.section.1, "In the book") }
                 </p>
                 if !scene.after.is_empty() { <p>{ links.text(&scene.after) }</p> }
-                if ends_section {
-                    <p class="recap">
-                        { format!("{}: ", section.name) }{ tally(cards_of(chapter, section)) }{ ". " }
-                        <a href={links.to(&format!("{}#{}", chapter.path(), section.anchor()))}>{ "See your takeaways" }</a>
-                    </p>
-                }
             </div>
             <div class="next-steps">
                 { next }
@@ -171,7 +170,26 @@ fn end_card(links: &Links<'_>, one: Placed<'_>) -> Html {
             if !why.is_empty() {
                 <details class="why"><summary>{ "Why?" }</summary>{ for why.iter().map(|text| html! { <p>{ links.text(text) }</p> }) }</details>
             }
+            if ends_section && section.cards.len() > 1 { { recap(links, one) } }
         </section>
+    }
+}
+
+/// The takeaways of the section that this card ends. Only finished cards show theirs.
+fn recap(links: &Links<'_>, Placed { chapter, section, .. }: Placed<'_>) -> Html {
+    let item = |one: Placed<'_>| {
+        html! {
+            <li data-done={ids(&one)}>
+                <a href={links.to(&one.path())}>{ one.card.term.clone() }</a>{ " " }
+                <span class="learned">{ one.card.main.scene.card.clone() }</span><span class="to-do">{ "Not played yet" }</span>
+            </li>
+        }
+    };
+    html! {
+        <div class="recap">
+            <h2>{ format!("End of “{}”", section.name) }</h2>{ tally(cards_of(chapter, section)) }
+            <ul>{ for cards_of(chapter, section).map(item) }</ul>
+        </div>
     }
 }
 

@@ -78,7 +78,7 @@
     page.toggleAttribute('data-end', isShown);
     tell(isShown ? 'hide-caption' : 'show-caption');
     showSteps();
-    (isShown ? /** @type {HTMLElement} */ (document.querySelector('#end-card')) : frame).focus();
+    (isShown ? /** @type {HTMLElement} */ (document.querySelector('#end-card')) : frame).focus({ preventScroll: true });
   }
 
   /** @param {string} key */

@@ -88,10 +88,10 @@
   addEventListener('click', ({ target }) => {
     if (!(target instanceof Element)) return;
     if (target.closest('[data-short-path] a, [data-card], [data-continue]')) {
-      attempt(() => sessionStorage.setItem(SHORT_PATH, String(Boolean(target.closest('[data-short-path]')))));
+      attempt(() => sessionStorage.setItem(SHORT_PATH, String(target.matches('[data-first-unfinished]'))));
     }
-    if (target.closest('[data-control="reset-progress"]') && confirm('Forget which scenes you have finished?')) {
-      for (const key of [PLAYED, EARLIER, LAST_OPENED]) attempt(() => localStorage.removeItem(key));
+    if (target.closest('[data-control="reset-progress"]') && confirm('Forget your finished scenes and your predictions?')) {
+      for (const key of [PLAYED, EARLIER, LAST_OPENED, 'netsplit.predictions']) attempt(() => localStorage.removeItem(key));
       show();
     }
   });

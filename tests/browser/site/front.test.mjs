@@ -37,7 +37,7 @@ test('a click cuts the cable, both are promised the seat, and a question leads o
   await playOn(page);
   assert.equal(await page.locator('.comes .seat').count(), 2);
   await page.click('.strip button.main');
-  await says(page, 'Two seats left');
+  await says(page, 'Two seats are left');
   assert.match(page.url(), /book\/1\/cap-theorem\/$/);
   assertClean(page);
   await closePage(page);
@@ -61,7 +61,7 @@ test('a finger that goes through the cable cuts it, and so does a key', async ()
   await other.keyboard.press('Enter');
   await playOn(other);
   await other.keyboard.press('PageDown'); // a clicker's key
-  await says(other, 'Two seats left');
+  await says(other, 'Two seats are left');
   await closePage(other);
 });
 

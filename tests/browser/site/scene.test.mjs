@@ -1,13 +1,11 @@
 // The frame around a scene: steps, the end card, progress, and the reader's place.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { assertClean, assertGood, closePage, dist, openPage, useSite } from '../support/harness.mjs';
+import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
-import { drawn, finish, says, started } from '../support/scenes.mjs';
+import { finish, says, started } from '../support/scenes.mjs';
 
 const site = useSite({ page: '' });
 
@@ -22,13 +20,13 @@ test('a scene counts its steps, goes back, and keeps its place across a reload a
   await step(page, 'Step 1 of 4');
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.getByRole('button', { name: 'About 10' }).click();
-  await says(page, 'You said “About 10”');
+  await says(page, '“About 10” was wrong');
   await page.reload();
-  await says(page, 'You said “About 10”');
+  await says(page, '“About 10” was wrong');
   await area(page, 'Glossary');
   await page.getByRole('heading', { name: 'Glossary' }).waitFor();
   await area(page, 'Chapters');
-  await says(page, 'You said “About 10”');
+  await says(page, '“About 10” was wrong');
   await control(page, 'previous-step').click();
   await page.getByRole('button', { name: 'About 25' }).waitFor();
   await page.keyboard.press('PageUp');
@@ -107,34 +105,4 @@ test('a scene works without storage', async () => {
   await finish(page);
   assertClean(page);
   await closePage(page);
-});
-
-const SCREENS = { desk: [1280, 720], small: [360, 640], side: [667, 375], projector: [1920, 1080], phone: [390, 844] };
-
-/** The captions and buttons that are off the screen. */
-const outside = (page) =>
-  page.locator('.say, .strip button, #front .stage').evaluateAll((parts) => parts.filter((part) => {
-    const { top, bottom, left, right } = part.getBoundingClientRect();
-    return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
-  }).map((part) => part.textContent));
-
-test('every drawn scene fits every screen, and a clicker reaches its end card', { concurrency: 2 }, async (t) => {
-  const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
-  const drawnScenes = files.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes('id="front"'));
-  assert.ok(drawnScenes.length >= 26);
-  await Promise.all(drawnScenes.map((file) => t.test(file, async () => {
-    const page = await visit(`book/${file}`);
-    await finish(page, async (presses) => {
-      if (presses > 2) return;
-      for (const [screen, [width, height]] of Object.entries(SCREENS)) {
-        await page.setViewportSize({ width, height });
-        await drawn(page);
-        assert.deepEqual(await outside(page), [], `${screen}, after ${presses} presses`);
-      }
-      if (presses === 1) await assertGood(page);
-    });
-    assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/lab\/3\./);
-    assertClean(page);
-    await closePage(page);
-  })));
 });

@@ -26,15 +26,15 @@ test('a bet, a gesture, what was measured, and why', async () => {
   assert.equal(await page.locator('.stage').count(), 2, 'two stores side by side');
   await hurry(page, 5);
   await page.getByRole('button', { name: 'Start' }).click();
-  assert.match(await settled(page), /\d+ of \d+ quick ones were old/);
+  assert.match(await settled(page), /\d+ of its \d+ reads were stale/);
   await control(page, 'do-for-me').click();
   assert.deepEqual(await accessibilityProblems(page), []);
   await page.locator('[data-predict]').first().click();
   // The cable is cut by hand, and both stages have it.
-  await page.locator('[data-link="island-south"]').first().press('Enter');
-  assert.match(await settled(page), /You said “Ida, in both stores”/);
-  assert.equal(await page.locator('.stage').last().locator('[data-link="island-north"][aria-pressed="true"]').count(), 1);
-  await page.getByRole('button', { name: 'Mend the cable' }).click();
+  await page.locator('[data-link="Cairo-Tokyo"]').first().press('Enter');
+  assert.match(await settled(page), /“Both” was wrong/);
+  assert.equal(await page.locator('.stage').last().locator('[data-link="London-Tokyo"][aria-pressed="true"]').count(), 1);
+  await page.getByRole('button', { name: 'Heal the partition' }).click();
   await page.locator('[data-step="meaning"]').waitFor();
   await control(page, 'why').click();
   const measured = await page.locator('.why [data-outcome]').allInnerTexts();
@@ -53,12 +53,12 @@ test('a task is done by hand, and the run says when', async () => {
   const page = await open('lose-a-write');
   await page.getByRole('button', { name: 'Yes' }).click();
   await page.getByRole('button', { name: 'Let me try' }).click();
-  const cable = page.locator('[data-link="london-tokyo"]');
+  const cable = page.locator('[data-link="London-Tokyo"]');
   await cable.press('Enter');
   // Tokyo leads too, and has a note that London doesn't know.
   await page.waitForFunction(() => {
     const value = (name) => /v\d+/.exec(document.querySelector(name).getAttribute('aria-label'))?.[0];
-    const [chie, tokyo, london] = ['[data-client="chie"]', '[data-node="tokyo"]', '[data-node="london"]'].map(value);
+    const [chie, tokyo, london] = ['[data-client="Chie"]', '[data-node="Tokyo"]', '[data-node="London"]'].map(value);
     return document.querySelectorAll('[data-leads="true"]').length === 2 && chie && chie === tokyo && tokyo !== london;
   });
   await cable.press('Enter');
@@ -69,8 +69,8 @@ test('a task is done by hand, and the run says when', async () => {
 
 test('through the eyes of a node the others are out of sight', async () => {
   const page = await open('be-the-node');
-  const spoken = () => page.locator('[data-node="boss"]').getAttribute('aria-label');
-  while ((await spoken()) !== 'Node boss, state unknown') {
+  const spoken = () => page.locator('[data-node="Tokyo"]').getAttribute('aria-label');
+  while ((await spoken()) !== 'Node Tokyo, state unknown') {
     await page.locator('.strip .row button').first().click();
     await settled(page);
   }

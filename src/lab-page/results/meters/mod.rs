@@ -16,7 +16,11 @@ use crate::widgets::prelude::*;
 #[component]
 pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
     let MetersView { ticks, flags, meters, counts, spoken, .. } = handle.write().meters_view();
-    let is_comparing = handle.read().is_comparing();
+    let lab = handle.read();
+    let (is_comparing, chosen) = (lab.is_comparing(), lab.guided.meters(&lab.workspace));
+    let meters = meters
+        .into_iter()
+        .filter(|one| chosen.is_empty() || chosen.iter().any(|name| name == one.kind.words()[0]));
     // The lines of raised flags pass behind the labels below them.
     let (raised, low): (Vec<Flag>, Vec<Flag>) = flags.into_iter().rev().partition(|flag| flag.is_raised);
     let tick = |(x, label): (f64, String)| html! { <text x={percent(x)} y="100%">{ label }</text> };
@@ -28,7 +32,7 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
                     <g aria-hidden="true">{ for ticks.into_iter().map(tick) }</g>
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
-                { for meters.into_iter().map(|one| meter(one, &counts, is_comparing, handle)) }
+                { for meters.map(|one| meter(one, &counts, is_comparing, handle)) }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>

@@ -30,9 +30,7 @@ fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
         if player.is_over() {
             return;
         }
-        let is_next = |press: &Press| matches!(press, Press::Go | Press::Answer(_) | Press::Try(_));
-        let next = player.buttons().into_iter().map(|button| button.press).find(is_next);
-        player.press(next.unwrap_or(Press::Go));
+        player.press(player.next_press().unwrap_or(Press::Go));
     }
     panic!("{} does not end", scene.slug);
 }

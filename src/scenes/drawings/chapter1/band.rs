@@ -106,6 +106,7 @@ fn row(recording: &Recording, seconds: f64) -> Row {
         Some(_) => ("lit", None),
     };
     Row {
+        unit: texts::LATE,
         name: match recording.snapshots[0].shops.len() - 1 {
             1 => texts::ONE_MUSICIAN.to_owned(),
             count => texts::needed(recording.needed - 1, count),

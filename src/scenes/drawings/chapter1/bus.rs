@@ -21,6 +21,8 @@ pub(crate) static DRAWING: Drawing = Drawing {
 
 /// How many milliseconds of the run are a minute of the scene.
 const MINUTE_MS: f64 = 10.0;
+/// The passengers share the cost of a trip.
+const RIDE_COST: f64 = 60.0;
 /// A person who has waited this many minutes grows a beard.
 const BEARD: f64 = 40.0;
 
@@ -54,17 +56,20 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         } else if stage.layout.wide {
             150.0
         } else {
-            74.0
+            86.0
         };
-        let size = (height / 128.0).min(if stage.layout.wide { 1.7 } else { 0.62 });
+        let size = (height / 180.0).min(if stage.layout.wide { 1.7 } else { 0.62 });
         shapes.push(group(
             "ride",
             At::default(),
             ride(crowd, usize::from(is_first), [left + 12.0, right - 16.0 - room], road, size),
         ));
+        if !is_first {
+            shapes.push(text("row-name start", (left + 12.0, road - height + 36.0), summary(crowd)));
+        }
         if let Some(word) = cups.get(number) {
             shapes.push(cup(
-                at(right - room / 2.0, road - height * 0.52, if stage.layout.wide { 1.0 } else { 0.6 }),
+                at(right - room / 2.0, road - height * 0.46, if stage.layout.wide { 1.0 } else { 0.6 }),
                 word,
             ));
         }
@@ -161,17 +166,25 @@ fn old(place: At) -> Shape {
     group("folk old", place, shapes)
 }
 
+/// The average so far, including the people who are still waiting.
+fn wait_ms(crowd: &Crowd) -> f64 {
+    crowd.waited_ms / f64::from((crowd.served + crowd.waiting).max(1))
+}
+
+fn summary(crowd: &Crowd) -> String {
+    let seats = if crowd.together == 1 { texts::ONE_SEAT.to_owned() } else { texts::seats(crowd.together) };
+    let fare = texts::fare(format_args!("${:.0}", RIDE_COST / f64::from(crowd.together.max(1))));
+    format!("{seats}: {}, {fare}", texts::average_wait(format_args!("{:.0}", wait_ms(crowd) / MINUTE_MS)))
+}
+
 /// The category that each bus wins.
 fn cups(crowds: &[Crowd]) -> Vec<&'static str> {
     let rides = |crowd: &Crowd| crowd.served.div_ceil(crowd.together.max(1));
-    let wait = |crowd: &Crowd| crowd.waited_ms / f64::from((crowd.served + crowd.waiting).max(1));
-    let shortest = crowds.iter().map(wait).fold(f64::INFINITY, f64::min);
-    let (least, most) = (crowds.iter().map(rides).min(), crowds.iter().map(rides).max());
+    let shortest = crowds.iter().map(wait_ms).fold(f64::INFINITY, f64::min);
+    let least = crowds.iter().map(rides).min();
     let word = |crowd: &Crowd| {
-        if wait(crowd) <= shortest {
-            texts::QUICKEST
-        } else if Some(rides(crowd)) == most {
-            texts::BUSIEST
+        if wait_ms(crowd) <= shortest {
+            texts::FASTEST
         } else if Some(rides(crowd)) == least {
             texts::CHEAPEST
         } else {
@@ -188,7 +201,7 @@ fn cup(place: At, word: &'static str) -> Shape {
     let shapes = vec![
         path("gold", "M-17 -22H17V-8C17 6 9 12 0 12S-17 6 -17 -8ZM-4 12H4V20H-4ZM-11 20H11V27H-11Z"),
         path("grip", "M-17 -17H-26Q-27 -2 -15 0M17 -17H26Q27 -2 15 0"),
-        text("cup-word", (0.0, 46.0), word),
+        text("cup-word", (0.0, 52.0), word),
     ];
     group("cup", place, shapes)
 }

@@ -74,6 +74,9 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         shapes.extend(asks(stage, &evening, recording, opens));
         if let Some((recording, seconds)) = recording.filter(|_| count > 1 || stage.scene.is_play) {
             shapes.extend(wait(&evening, recording, seconds, longest));
+            let label = player.films(count)[number].label;
+            let below = if stage.layout.wide { 50.0 } else { 31.0 };
+            shapes.push(text("row-name start", (evening.bar[0] + 6.0, evening.bar[1] + below), label));
         }
     }
     shapes
@@ -124,11 +127,11 @@ fn evening(stage: &DrawContext<'_>, number: usize, count: usize) -> Evening {
             Evening {
                 ground: [left, y, right, y + (bottom - top - 8.0) / 2.0],
                 person: at(left + 36.0, y + 66.0, 0.7),
-                curtain: [left + 72.0, y + 18.0, 290.0, 84.0],
-                first: at(left + 122.0, y + 158.0, 0.6),
+                curtain: [left + 72.0, y + 16.0, 290.0, 84.0],
+                first: at(left + 122.0, y + 148.0, 0.6),
                 step: 95.0,
-                shop: (y + 64.0, 0.74),
-                bar: [left + 24.0, y + 200.0, 240.0],
+                shop: (y + 62.0, 0.74),
+                bar: [left + 24.0, y + 190.0, 240.0],
             }
         }
     }

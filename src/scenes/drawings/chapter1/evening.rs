@@ -41,9 +41,12 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     };
     // Masks the parts that reach out of the picture.
     let (width, height) = stage.layout.size;
-    let around =
-        format!("M-80 0H{:.0}V{:.0}H-80ZM{left} {top}V{bottom}H{right}V{top}Z", width + 80.0, height + 90.0);
-    vec![rect(class, ground, size, 8.0), group("", At::default(), inside), path("gap", around)]
+    let around = format!(
+        "M-400 0H{:.0}V{:.0}H-400ZM{left} {top}V{bottom}H{right}V{top}Z",
+        width + 400.0,
+        height + 90.0
+    );
+    vec![rect(class, ground, size, 8.0), group("", At::default(), inside), path("gap mask", around)]
 }
 
 /// Those who have a seat of their own sit in it; the others stand there with what they were told.
@@ -247,7 +250,8 @@ fn from_the_seat(stage: &DrawContext<'_>) -> Vec<Shape> {
     for (person, seat) in [(0, at(62.0, 384.0, 1.8)), (1, at(238.0, 402.0, 2.2)), (2, at(1042.0, 402.0, 2.2))]
     {
         shapes.push(velvet(at(seat.x, seat.y - 42.0 * seat.scale, seat.scale * 1.1), false));
-        shapes.push(figure(stage, ClientId(person), seat, Mood::Glad, false));
+        // They are outside the tall picture.
+        shapes.extend(wide.then(|| figure(stage, ClientId(person), seat, Mood::Glad, false)));
     }
     shapes.push(velvet(at(1218.0, 308.0, 2.0), false));
     shapes.push(bystander::one(4, at(1218.0, 384.0, 1.8), Mood::Glad));

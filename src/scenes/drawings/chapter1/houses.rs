@@ -20,22 +20,23 @@ const HOUSES: [&str; 3] = [texts::LONDON, texts::CAIRO, texts::TOKYO];
 const KM: [f64; 3] = [0.0, 3_510.0, 9_560.0];
 const NEAR_KM: f64 = 500.0;
 /// The width and height of a picture of three houses in its own lengths.
-const SIZE: (f64, f64) = (610.0, 540.0);
+const SIZE: (f64, f64) = (610.0, 520.0);
 const FLAME: &str = "M0 0C-26 -2 -30 -30 -14 -46C-12 -34 -4 -36 -6 -50C-8 -66 4 -76 10 -84C8 -64 30 -52 28 -28C28 -10 18 0 0 0Z";
 const CORE: &str = "M2 0C-10 0 -14 -14 -4 -24C-2 -16 4 -20 6 -32C16 -22 18 0 2 0Z";
 
-/// Draws the attempts side by side.
+/// Draws the last two attempts side by side.
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut snapshots: Vec<&Snapshot> = stage.player.attempts().iter().map(|way| way.end()).collect();
     if stage.player.is_trying() || snapshots.is_empty() {
         snapshots.push(stage.snapshot);
     }
+    let snapshots = &snapshots[snapshots.len().saturating_sub(2)..];
     let mut shapes = Vec::new();
     for (snapshot, [x, y, width, height]) in snapshots.iter().zip(stage.layout.split(snapshots.len())) {
         let middle = (x + width / 2.0, y + height / 2.0);
         shapes.push(rect("ground", middle, (width, height), 8.0));
         let size = (width / SIZE.0).min(height / SIZE.1);
-        shapes.push(group("houses", at(middle.0, middle.1 + 42.0 * size, size), houses(stage, snapshot)));
+        shapes.push(group("houses", at(middle.0, middle.1 + 50.0 * size, size), houses(stage, snapshot)));
     }
     shapes
 }
@@ -72,8 +73,12 @@ fn houses(stage: &DrawContext<'_>, snapshot: &Snapshot) -> Vec<Shape> {
         let x = 150.0 * (index as f64 - 1.0);
         let knows = |place: usize| runs(snapshot, place) && snapshot.shops[place].seats.contains(&Some(id));
         let is_known = (0..snapshot.shops.len()).any(knows);
-        let mood = if is_known { Mood::Glad } else { Mood::Sad };
-        shapes.push(figure(stage, id, at(x - 26.0, 152.0, 1.1), mood, true));
+        let mood = match (is_known, (0..snapshot.shops.len()).all(|machine| runs(snapshot, machine))) {
+            (false, _) => Mood::Sad,
+            (true, false) => Mood::Startled,
+            (true, true) => Mood::Glad,
+        };
+        shapes.push(figure(stage, id, at(x - 26.0, 152.0, 1.1), mood, false));
         let place = at(x + 46.0, 152.0, 2.1);
         shapes.push(if is_known {
             seat(stage, place, Some(id))
@@ -94,8 +99,8 @@ fn house(
 ) -> Shape {
     let mut shapes = vec![
         rect("box", (0.0, 12.0), (164.0, 214.0), 6.0),
-        rect("board", (0.0, -108.0), (164.0, 34.0), 6.0),
-        text("house-name", (0.0, -102.0), name),
+        rect("board", (0.0, -104.0), (164.0, 46.0), 6.0),
+        text("house-name city", (0.0, -93.0), name),
     ];
     for shelf in 0..3 {
         let y = -48.0 + 62.0 * f64::from(shelf);
@@ -109,9 +114,9 @@ fn house(
     }
     if burns {
         for (x, y, size) in [
-            (-48.0, -118.0, 0.8),
-            (4.0, -116.0, 1.1),
-            (50.0, -118.0, 0.75),
+            (-48.0, -126.0, 0.8),
+            (4.0, -126.0, 1.0),
+            (50.0, -126.0, 0.75),
             (-72.0, 122.0, 0.7),
             (74.0, 122.0, 0.7),
         ] {

@@ -7,10 +7,11 @@ use netsplit_sim::ids::ClientId;
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::seat;
 use crate::drawings::props::{ground, window};
+use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::Reply;
-use crate::theatre::shape::{At, Shape, at, group, path, rect};
+use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
     name: "lightning",
@@ -50,7 +51,7 @@ impl Layout {
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let layout = if stage.layout.wide {
-        Layout { corner: (64.0, 18.0), width: 430.0, gap: 292.0, front: 60.0, row: 128.0, size: 1.3 }
+        Layout { corner: (64.0, 18.0), width: 430.0, gap: 292.0, front: 60.0, row: 134.0, size: 1.05 }
     } else {
         Layout { corner: (18.0, 34.0), width: 124.0, gap: 106.0, front: 38.0, row: 122.0, size: 0.9 }
     };
@@ -68,7 +69,7 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             Reply::Yours(_) => Mood::Glad,
             _ => Mood::Sad,
         };
-        shapes.push(figure(stage, person, at(x, layout.y(seat), layout.size), mood, false));
+        shapes.push(figure(stage, person, at(x, layout.y(seat), layout.size), mood, true));
     }
     shapes
 }
@@ -85,9 +86,20 @@ fn shop(stage: &DrawContext<'_>, layout: &Layout, number: usize, wishes: &[(Clie
         let column = (number % ROW) as f64 - (ROW as f64 - 1.0) / 2.0;
         inside.push(seat(
             stage,
-            at(middle + column * width * 0.235, layout.y(number), width * 0.0104),
+            at(
+                middle + column * width * 0.235,
+                layout.y(number),
+                width * if stage.layout.wide { 0.0085 } else { 0.0104 },
+            ),
             *holder,
         ));
+    }
+    let rows = (0..shop.keeps.len()).step_by(ROW).zip('A'..='Z').filter(|(first, _)| shop.keeps[*first]);
+    for (first, letter) in rows {
+        let (y, beside) = (layout.y(first), 10.0 + width * 0.085);
+        inside.push(text("sum", (middle, y - beside), texts::shard(letter)));
+        let is_replicated = stage.snapshot.shops.iter().filter(|shop| shop.keeps[first]).count() > 1;
+        inside.extend(is_replicated.then(|| text("good", (middle, y + beside + 10.0), texts::REPLICATED)));
     }
     let since =
         stage.recording.since(stage.seconds, |snapshot| snapshot.shops[number].status == Status::Down);

@@ -1,5 +1,5 @@
 //! Draws rebalancing. Each shop has a colour and some of the seats. A seat that moves keeps the colour of its old shop,
-//! where it leaves a gap, and a person carries it to the new shop. People who only swap seats between old shops look sad.
+//! and a person carries it to the window of the new shop. People who only swap seats between old shops look sad.
 
 use netsplit_sim::ids::NodeId;
 
@@ -11,7 +11,7 @@ use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::facts::moved;
 use crate::theatre::recording::{Recording, Snapshot};
-use crate::theatre::shape::{At, Shape, Touch, at, circle, ease, group, path, rect};
+use crate::theatre::shape::{At, SWIPE, Shape, Touch, at, circle, ease, group, path, rect};
 
 pub(crate) static DRAWING: Drawing = Drawing {
     name: "moving",
@@ -91,7 +91,7 @@ impl Day {
         let after = |shop: usize| had[shop] + come[shop] - count(&|way| way.from == shop);
         let room: Vec<usize> = shops.map(|shop| had[shop].max(after(shop))).collect();
         let most = |counts: &[usize]| counts.iter().copied().max().unwrap_or_default();
-        let window = 48.0 + SEAT.1 * most(&room).div_ceil(ACROSS) as f64;
+        let window = 56.0 + SEAT.1 * most(&room).div_ceil(ACROSS) as f64;
         let step = width / had.len() as f64;
         let size = (step * 0.94 / 112.0).min(height * 0.42 / window);
         let columns = if step > 200.0 { 4 } else { 2 };
@@ -149,7 +149,7 @@ fn day(stage: &DrawContext<'_>, recording: &Recording, seconds: f64, size: (f64,
         let mood = if day.had[journey.to] == 0 { Mood::Glad } else { Mood::Sad };
         let legs = if share >= 1.0 { STANDS } else { LEGS[usize::from(goal.x < start.x)] };
         let owner = format!("carrier owned {}", shop::COLOURS[journey.from % shop::COLOURS.len()]);
-        carriers.push(group(owner, place, carrier(stage, number, mood, legs)));
+        carriers.push(group(owner, place, carrier(stage, number, mood, legs, seconds < journey.arrives)));
     }
     for (number, before) in before.shops.iter().enumerate() {
         let has_left = |seat: &usize| {
@@ -157,10 +157,16 @@ fn day(stage: &DrawContext<'_>, recording: &Recording, seconds: f64, size: (f64,
             gone.any(|(number, way)| way.seat == *seat && seconds > day.leaves(number))
         };
         let seats = (0..before.keeps.len()).filter(|seat| before.keeps[*seat]);
-        let slots: Vec<bool> = seats.map(|seat| !has_left(&seat)).collect();
+        let mut slots: Vec<Option<usize>> = seats.map(|seat| (!has_left(&seat)).then_some(number)).collect();
+        for arrived in day.journeys.iter().filter(|way| way.to == number && seconds >= way.arrives) {
+            match slots.iter_mut().find(|slot| slot.is_none()) {
+                Some(gap) => *gap = Some(arrived.from),
+                None => slots.push(Some(arrived.from)),
+            }
+        }
         // A new shop is pushed into its place.
         let there = at(day.x(number), TOP + 48.0 * day.size, day.size);
-        let away = at(there.x + day.step * 0.05, there.y + 10.0, day.size);
+        let away = at(there.x - day.step * 0.03, there.y + 60.0, day.size * 0.9);
         let pushed = match (day.had[number], waits) {
             (0, true) => 0.0,
             (0, false) => ease(seconds / PUSHED_S),
@@ -168,7 +174,7 @@ fn day(stage: &DrawContext<'_>, recording: &Recording, seconds: f64, size: (f64,
         };
         let can_push = pushed == 0.0 && waits && !stage.player.can_bet();
         shapes.push(Shape::Group {
-            class: if can_push { "rocks" } else { "" }.into(),
+            class: if can_push { format!("rocks {SWIPE}") } else { String::new() }.into(),
             at: At { turn: 4.0 * (1.0 - pushed), ..away.towards(there, pushed) },
             shapes: vec![store(stage, number, &slots, day.window)],
             touch: can_push.then_some(Touch { press: Press::Go, name: None }),
@@ -194,22 +200,31 @@ fn journeys(recording: &Recording) -> Vec<Journey> {
     journeys
 }
 
-/// A shop and its seats; `false`: this one has left.
-fn store(stage: &DrawContext<'_>, number: usize, slots: &[bool], height: f64) -> Shape {
+/// A shop and its seats, each with the shop that it came from. `None` is the gap that a seat has left.
+fn store(stage: &DrawContext<'_>, number: usize, slots: &[Option<usize>], height: f64) -> Shape {
     let mut shapes = vec![rect("box", (0.0, -48.0 + height / 2.0), (112.0, height), 6.0)];
     let name = stage.display_name(&stage.scene.names.nodes[number]);
-    shapes.extend(window::front(name, (-56.0, -48.0), (112.0, 36.0)));
-    for (place, is_here) in slots.iter().enumerate() {
+    shapes.extend(window::front(name, (-56.0, -48.0), (112.0, 44.0)));
+    for (place, origin) in slots.iter().enumerate() {
         let x = SEAT.0 * ((place % ACROSS) as f64 - (ACROSS as f64 - 1.0) / 2.0);
-        let y = 7.0 + SEAT.1 * (place / ACROSS) as f64;
-        let class = if *is_here { "" } else { "gone" };
+        let y = 15.0 + SEAT.1 * (place / ACROSS) as f64;
+        let class = origin.map_or("gone", |shop| shop::COLOURS[shop % shop::COLOURS.len()]);
         shapes.push(group(class, at(x, y, 2.2), vec![seat(stage, At::default(), None)]));
     }
     group(format!("owned {}", shop::COLOURS[number % shop::COLOURS.len()]), At::default(), shapes)
 }
 
-/// Somebody with a seat over their head.
-fn carrier(stage: &DrawContext<'_>, number: usize, mood: Mood, legs: &'static str) -> Vec<Shape> {
+/// A person who holds a seat over their head until they have delivered it.
+fn carrier(
+    stage: &DrawContext<'_>,
+    number: usize,
+    mood: Mood,
+    legs: &'static str,
+    has_seat: bool,
+) -> Vec<Shape> {
+    if !has_seat {
+        return vec![path("limb", legs), bystander::one(number, At::default(), mood)];
+    }
     vec![
         path("limb", legs),
         seat(stage, at(0.0, -80.0, 3.3), None),

@@ -119,12 +119,14 @@ fn month(recording: &Recording, seconds: f64) -> Row {
             (true, true) => ("called", Some(["phone", PHONE])),
         }
     };
+    let count = calls.iter().filter(|is_called| **is_called).count();
     Row {
+        unit: if count == 1 { texts::CALL } else { texts::CALLS },
         name: match recording.snapshots[0].shops.len() {
             1 => texts::ONE_MACHINE.to_owned(),
             count => texts::needed(recording.needed, count),
         },
         cells: calls.iter().enumerate().map(cell).collect(),
-        count: (now > 0.0).then(|| calls.iter().filter(|is_called| **is_called).count()),
+        count: (now > 0.0).then_some(count),
     }
 }

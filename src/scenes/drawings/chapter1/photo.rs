@@ -166,37 +166,33 @@ fn hour(
     [left, top, right]: [f64; 3],
 ) -> Vec<Shape> {
     let wide = stage.layout.wide;
-    // On a tall stage half an hour lies above the shop, and half below it.
-    let (lines, from, to, shop, way) = if wide {
-        (1, left + 200.0, right - 150.0, [top + 24.0, 24.0], 32.0)
+    let (from, to, shop, way) = if wide {
+        (left + 200.0, right - 120.0, [top + 24.0, 24.0], 32.0)
     } else {
-        (2, left + 14.0, right - 14.0, [top + 70.0, 20.0], 13.0)
+        (left + 14.0, right - 14.0, [top + 36.0, 22.0], 26.0)
     };
-    let across = LOOKS / lines;
-    let (step, high) = ((to - from) / across as f64, if wide { 44.0 } else { 24.0 });
+    let (step, high, door) = ((to - from) / LOOKS as f64, 44.0, shop[0] + shop[1]);
     let has_photo = recording.answers(f64::INFINITY).any(|(answer, _)| answer.shop.is_none());
     let (mut shapes, mut ways, mut misled) = (Vec::new(), String::new(), 0);
     for (number, (answer, snapshot)) in recording.answers(seconds).take(LOOKS).enumerate() {
-        let x = from + step * ((number % across) as f64 + 0.5);
-        let is_above = !wide && number < across;
-        let (door, side) = if is_above { (shop[0], -1.0) } else { (shop[0] + shop[1], 1.0) };
+        let x = from + step * (number as f64 + 0.5);
         let is_wrong = answer.misleads(snapshot);
         misled += usize::from(is_wrong);
         let class = if is_wrong { "look misled" } else { "look" };
-        let y = door + side * (way + high / 2.0);
-        shapes.push(group(class, at(x, y, 1.0), vec![rect("", (0.0, 0.0), (step - 2.0, high), 2.0)]));
+        let y = door + way + high / 2.0;
+        shapes.push(group(class, at(x, y, 1.0), vec![rect("", (0.0, 0.0), (step * 0.85, high), 2.0)]));
         if answer.shop.is_some() {
-            ways += &format!("M{x:.1} {door:.1}v{:.1}", side * way);
+            ways += &format!("M{x:.1} {door:.1}v{way:.1}");
         }
     }
     shapes.push(path("asks", ways));
     let (middle, board) = ((from + to) / 2.0, shop[0] + shop[1] / 2.0);
     shapes.push(rect("board", (middle, board), (to - from, shop[1]), 4.0));
-    shapes.push(text("board-name", (middle, board + 4.5), stage.display_name(&stage.scene.names.nodes[0])));
+    shapes.push(text("board-name", (middle, board + 5.5), stage.display_name(&stage.scene.names.nodes[0])));
     let (called, count) = if wide {
-        ((left + 98.0, top + 122.0), (right - 76.0, top + 108.0))
+        ((left + 98.0, top + 122.0), (right - 16.0, top + 104.0))
     } else {
-        ((left + 64.0, top + 26.0), (right - 62.0, top + 28.0))
+        ((left + 14.0, top + 24.0), (right - 12.0, top + 24.0))
     };
     if wide {
         let beside = if has_photo { 46.0 } else { 0.0 };
@@ -205,7 +201,14 @@ fn hour(
             shapes.push(photo(stage, at(left + 98.0 + beside, top + 62.0, 0.64), true, None));
         }
     }
-    shapes.push(text("row-name", called, name));
-    shapes.push(text(if misled > 0 { "count over" } else { "count" }, count, texts::wrong(misled)));
+    shapes.push(text(if wide { "row-name" } else { "row-name start" }, called, name));
+    let calls = recording.answers(seconds).filter(|(answer, _)| answer.shop.is_some()).count();
+    let beside = if wide { (count.0, count.1 - 58.0) } else { (count.0 - 82.0, count.1) };
+    shapes.push(text(
+        "sum end",
+        beside,
+        if calls == 1 { texts::ONE_CALL.to_owned() } else { texts::calls(calls) },
+    ));
+    shapes.push(text(if misled > 0 { "sum end over" } else { "sum end" }, count, texts::stale(misled)));
     shapes
 }

@@ -8,10 +8,12 @@ use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::seat::{self, seat};
 use crate::drawings::props::shop::COLOURS;
 use crate::drawings::props::{bystander, cable};
+use crate::drawings::texts;
+use crate::scene::Cue;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::recording::{Person, Recording, Reply, Snapshot};
-use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+use crate::theatre::shape::{At, Shape, at, group, path, rect, swipe_area, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
     name: "pieces",
@@ -25,7 +27,9 @@ pub(crate) static DRAWING: Drawing = Drawing {
 /// Seats in a row.
 const ROW: usize = 4;
 /// The width and height of one hall in its own lengths.
-const SIZE: (f64, f64) = (606.0, 492.0);
+const SIZE: (f64, f64) = (690.0, 492.0);
+/// The height of the title above a hall.
+const TITLE: f64 = 24.0;
 /// A person who waits this many times as long as the first one served is annoyed.
 const LATE: u64 = 5;
 
@@ -38,9 +42,14 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let is_rush = came(stage, stage.snapshot).next().is_some();
     let mut shapes = Vec::new();
     for (side, [x, y, width, height]) in stage.layout.split(2).into_iter().enumerate() {
-        let size = (width / SIZE.0).min(height / SIZE.1);
-        let place = at(x + (width - SIZE.0 * size) / 2.0, y, size);
+        let size = (width / SIZE.0).min((height - TITLE) / SIZE.1);
+        let place = at(x + (width - SIZE.0 * size) / 2.0, y + TITLE, size);
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
+        shapes.push(text(
+            "sum",
+            (x + width / 2.0, y + 21.0),
+            if side == 0 { texts::BY_RANGE } else { texts::BY_HASH },
+        ));
         let is_it = |(_, snapshot): &&(&Recording, &Snapshot)| is_along(snapshot) == (side == 0);
         shapes.push(match films.iter().rev().find(is_it) {
             Some((recording, snapshot)) => {
@@ -54,12 +63,10 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
                 };
                 group("hall-cut", place, cut)
             }
-            None => Shape::Group {
-                class: "hall-whole".into(),
-                at: place,
-                shapes: whole(stage, side == 0),
-                touch: Some(Touch { press: Press::Try(side), name: None }),
-            },
+            None if stage.player.beat().cue == Cue::Try => {
+                swipe_area(Press::Try(side), vec![group("hall-whole", place, whole(stage, side == 0))])
+            }
+            None => group("hall-whole", place, whole(stage, side == 0)),
         });
     }
     shapes
@@ -83,7 +90,7 @@ fn apron(x: f64, y: f64, width: f64) -> [Shape; 2] {
 
 /// Not cut yet, with the lines along which it could be.
 fn whole(stage: &DrawContext<'_>, along: bool) -> Vec<Shape> {
-    let (middle, first, step) = (303.0, 112.0, 92.0);
+    let (middle, first, step) = (345.0, 112.0, 92.0);
     let mut shapes = Vec::from(apron(middle - 190.0, 16.0, 380.0));
     for (number, colour) in (0..4).zip(COLOURS) {
         let off = (f64::from(number) - 1.5) * step;
@@ -112,6 +119,9 @@ fn whole(stage: &DrawContext<'_>, along: bool) -> Vec<Shape> {
         }
     };
     shapes.push(path("dash", (0..3).map(line).collect::<String>()));
+    if stage.player.beat().cue != Cue::Try {
+        return shapes;
+    }
     let middle_row = first + 1.5 * step;
     shapes.push(cable::scissors(if along {
         At { turn: -90.0, ..at(middle + 190.0, middle_row, 0.9) }
@@ -123,44 +133,44 @@ fn whole(stage: &DrawContext<'_>, along: bool) -> Vec<Shape> {
 
 /// A piece for each row, with its counter on the left.
 fn along(stage: &DrawContext<'_>, recording: &Recording, snapshot: &Snapshot) -> Vec<Shape> {
-    let mut shapes = Vec::from(apron(228.0, 16.0, 360.0));
+    let mut shapes = Vec::from(apron(360.0, 16.0, 300.0));
     for (number, shop) in snapshot.shops.iter().enumerate() {
         let y = 107.0 + 98.0 * number as f64;
-        shapes.push(piece(COLOURS[number % COLOURS.len()], (355.0, y), (478.0, 86.0)));
-        shapes.push(counter(stage, number, 170.0, y));
+        shapes.push(piece(COLOURS[number % COLOURS.len()], (440.0, y), (480.0, 86.0)));
+        shapes.push(counter(stage, number, 280.0, y));
         let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
         for (column, number) in seats.enumerate() {
-            shapes.push(chair(stage, snapshot, number, at(271.0 + 90.0 * column as f64, y, 3.7)));
+            shapes.push(chair(stage, snapshot, number, at(398.0 + 78.0 * column as f64, y, 3.3)));
         }
         if buys(snapshot, number) {
-            shapes.push(path("trail ada", format!("M58 {y:.0}H112")));
+            shapes.push(path("trail ada", format!("M130 {y:.0}H196")));
         }
         let line = line(stage, snapshot, NodeId(number as u16));
-        let step = 31.0_f64.min((470.0 - y) / line.len().max(1) as f64);
+        // The queue stays level with its own counter.
         for (place, person) in line.iter().enumerate() {
-            let spot = at(62.0, y + step * place as f64, 0.72);
+            let spot = at(172.0 - 29.0 * (place % 6) as f64, y - 14.0 + 34.0 * (place / 6) as f64, 0.56);
             shapes.push(bystander::one(person.index(), spot, patience(recording, snapshot, *person)));
         }
     }
     let y =
         (0..snapshot.shops.len()).find(|shop| buys(snapshot, *shop)).map(|shop| 104.0 + 98.0 * shop as f64);
-    shapes.extend(ada(stage, snapshot, y.map_or(at(56.0, 430.0, 1.25), |y| at(50.0, y, 1.25))));
+    shapes.extend(ada(stage, snapshot, y.map_or(at(56.0, 430.0, 1.25), |y| at(90.0, y, 1.25))));
     shapes
 }
 
 /// A piece for each column, with its counter below.
 fn across(stage: &DrawContext<'_>, recording: &Recording, snapshot: &Snapshot) -> Vec<Shape> {
-    let mut shapes = Vec::from(apron(34.0, 16.0, 502.0));
+    let mut shapes = Vec::from(apron(20.0, 16.0, 584.0));
     for (number, shop) in snapshot.shops.iter().enumerate() {
-        let x = 90.0 + 130.0 * number as f64;
-        shapes.push(piece(COLOURS[number % COLOURS.len()], (x, 223.0), (112.0, 326.0)));
+        let x = 84.0 + 152.0 * number as f64;
+        shapes.push(piece(COLOURS[number % COLOURS.len()], (x, 223.0), (144.0, 326.0)));
         shapes.push(counter(stage, number, x, 364.0));
         let seats = (0..shop.keeps.len()).filter(|seat| shop.keeps[*seat]);
         for (row, number) in seats.enumerate() {
             shapes.push(chair(stage, snapshot, number, at(x, 98.0 + 72.0 * row as f64, 3.5)));
         }
         if buys(snapshot, number) {
-            shapes.push(path("trail ada", format!("M560 470H{x:.0}V392")));
+            shapes.push(path("trail ada", format!("M650 470H{x:.0}V392")));
         }
         let line = line(stage, snapshot, NodeId(number as u16));
         for (place, person) in line.iter().enumerate() {
@@ -168,7 +178,7 @@ fn across(stage: &DrawContext<'_>, recording: &Recording, snapshot: &Snapshot) -
             shapes.push(bystander::one(person.index(), spot, patience(recording, snapshot, *person)));
         }
     }
-    shapes.extend(ada(stage, snapshot, at(562.0, 430.0, 1.25)));
+    shapes.extend(ada(stage, snapshot, at(650.0, 430.0, 1.25)));
     shapes
 }
 
@@ -179,7 +189,10 @@ fn piece(colour: &'static str, middle: (f64, f64), size: (f64, f64)) -> Shape {
 
 fn counter(stage: &DrawContext<'_>, shop: usize, x: f64, y: f64) -> Shape {
     let name = stage.display_name(&stage.scene.names.nodes[shop]);
-    let shapes = vec![rect("board", (0.0, 0.0), (94.0, 32.0), 5.0), text("house-name", (0.0, 6.0), name)];
+    let shapes = vec![
+        rect("board", (0.0, 0.0), (144.0, 46.0), 5.0),
+        text("house-name counter-name", (0.0, 11.0), name),
+    ];
     group("counter", at(x, y, 1.0), shapes)
 }
 

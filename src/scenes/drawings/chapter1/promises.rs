@@ -38,7 +38,11 @@ enum State {
 }
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
-    if stage.player.is_trying() || !stage.player.attempts().is_empty() {
+    // A scene with labels has them on the beats that try a plan. In any other scene, the plans come last.
+    let has_labels = stage.scene.beats.iter().any(|beat| !beat.label.is_empty());
+    let shows_plans =
+        if has_labels { !stage.player.beat().label.is_empty() } else { stage.player.has_attempts() };
+    if shows_plans {
         return plans::draw(stage);
     }
     let [left, top, right, bottom] = stage.layout.ground;
@@ -74,7 +78,7 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
 /// The line between the cities, with its ends apart.
 fn line(stage: &DrawContext<'_>) -> Vec<Shape> {
     let (from, to, y, size) =
-        if stage.layout.wide { (96.0, 1184.0, 35.0, 1.5) } else { (48.0, 342.0, 23.0, 0.82) };
+        if stage.layout.wide { (96.0, 1184.0, 35.0, 1.5) } else { (56.0, 334.0, 25.0, 1.0) };
     let middle = (from + to) / 2.0;
     let mut shapes = Vec::new();
     for (name, x, side) in [(texts::LONDON, from, 1.0), (texts::TOKYO, to, -1.0)] {
@@ -107,7 +111,7 @@ fn front(stage: &DrawContext<'_>, trade: usize, state: State) -> Vec<Shape> {
     shapes.push(group("", at(0.0, 35.0, 1.0), inside));
     shapes.extend(shop::roof(at(0.0, top + 112.0, width / 112.0)));
     shapes.push(rect("board", (0.0, top + 21.0), (width, 42.0), 9.0));
-    shapes.push(text("house-name", (16.0, top + 28.0), NAMES[trade]));
+    shapes.push(text("house-name", (16.0, top + 31.0), NAMES[trade]));
     let sign = at(-74.0, top + 20.0, 1.0);
     shapes.push(group("sign-of", sign, vec![circle("face", (0.0, 0.0), 26.0), thing(stage, trade)]));
     shapes

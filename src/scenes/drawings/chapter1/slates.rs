@@ -7,13 +7,13 @@ use netsplit_sim::time::Time;
 
 use crate::dialogue::Press;
 use crate::drawings::props::person::Mood;
-use crate::drawings::props::{bystander, cable, ground, seat};
+use crate::drawings::props::{bystander, cable, grab, ground, seat};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Facts, Room};
 use crate::theatre::recorder::DOORS_OPEN;
 use crate::theatre::recording::Shop;
-use crate::theatre::shape::{At, Shape, Touch, at, group, path, rect, text};
+use crate::theatre::shape::{At, Shape, at, group, path, rect, swipe_area, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
     name: "slates",
@@ -72,13 +72,15 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             });
         }
     }
-    // Touching the cable joins its ends, as the button does.
+    // A drag or a tap joins the ends of the cable, as the button does.
     if is_cut && stage.player.is_waiting() && !stage.player.can_bet() {
         let [left, top, right, bottom] = stage.layout.ground;
         let hit =
             rect("hit", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 0.0);
-        let touch = Some(Touch { press: Press::Go, name: None });
-        shapes.push(Shape::Group { class: "".into(), at: At::default(), shapes: vec![hit], touch });
+        let ends = stage.scene.cables.iter().flat_map(|(a, b)| cable::ends(stage, *a, *b));
+        let turn = if stage.layout.wide { 0.0 } else { 90.0 };
+        let handles = ends.map(|end| grab::draw(At { turn, ..at(end.to.0, end.to.1, 0.8) }));
+        shapes.push(swipe_area(Press::Go, handles.chain([hit]).collect()));
     }
     shapes
 }
@@ -95,14 +97,14 @@ fn slate(stage: &DrawContext<'_>, place: At, name: String, shop: &Shop, is_wiped
     let mut shapes = vec![
         rect("wood", (0.0, 0.0), (250.0, 124.0), 8.0),
         rect("board", (0.0, 0.0), (236.0, 110.0), 4.0),
-        text("house-name", (0.0, -33.0), name),
+        text("house-name", (-10.0, -31.0), name),
     ];
     if is_wiped {
         shapes.push(path("wiped", "M-92 4L84 -2M-84 28L92 22"));
     }
     if let (Some(at), Some(who)) = (shop.slate_at, marks.first()) {
         let class = format!("house-name chalked {}", stage.colour(*who));
-        shapes.push(text(class, (90.0, -33.0), texts::evening(minutes(at))));
+        shapes.push(text(class, (88.0, -31.0), texts::evening(minutes(at))));
     }
     let has_two_rows = marks.len() > 10;
     for (number, who) in marks.iter().enumerate() {

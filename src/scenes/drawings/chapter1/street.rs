@@ -24,82 +24,74 @@ pub(crate) static DRAWING: Drawing = Drawing {
 /// How long stepping back takes, in seconds.
 const STEP_S: f64 = 0.8;
 
-/// The shop, and the street if somebody looks; after an evening, how it went for the machines and for the people.
+/// The shop, and then its street; after an evening, how it went for the machines and for the customers.
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
-    if stage.player.is_trying() || !stage.player.attempts().is_empty() {
+    if stage.player.has_attempts() {
         return strips::draw(stage);
     }
     let [left, top, right, bottom] = stage.layout.ground;
-    let is_near = stage.player.is_foggy() || stage.player.is_waiting();
-    let back = if is_near { 0.0 } else { ease(stage.seconds / STEP_S) };
-    let wide = stage.layout.wide;
-    let (width, height) = (right - left, bottom - top);
-    let mut shapes =
-        vec![rect("ground east", ((left + right) / 2.0, (top + bottom) / 2.0), (width, height), 8.0)];
-    // The shop fills the stage, or stands at its far end.
-    let near = at((left + right) / 2.0, (top + bottom) / 2.0, if wide { 1.75 } else { 1.4 });
-    let far = if wide {
-        at(right - 250.0, top + height * 0.47, 1.0)
-    } else {
-        at((left + right) / 2.0, top + 110.0, 0.72)
+    let back = match (stage.player.beat_index(), stage.player.is_waiting()) {
+        _ if stage.player.is_foggy() => 0.0,
+        (0, true) => 0.0,
+        (0, false) => ease(stage.seconds / STEP_S),
+        _ => 1.0,
     };
-    shapes.push(group("shop", near.towards(far, back), inside(stage)));
-    if back <= 0.0 {
-        return shapes;
+    let (wide, middle) = (stage.layout.wide, ((left + right) / 2.0, (top + bottom) / 2.0));
+    // The shop fills the stage, or stands at the far end of its street.
+    let near = at(middle.0, middle.1, if wide { 1.75 } else { 1.35 });
+    let far = if wide { at(right - 220.0, middle.1 - 10.0, 1.4) } else { at(middle.0, top + 106.0, 1.0) };
+    vec![
+        rect("ground east", middle, (right - left, bottom - top), 8.0),
+        group(
+            "street",
+            At::default(),
+            if back > 0.6 { vec![group("comes", At::default(), street(stage))] } else { Vec::new() },
+        ),
+        group("shop", near.towards(far, back), inside(stage, back == 0.0)),
+    ]
+}
+
+/// The road to the shop's door, and the customers on the far side of the roadworks.
+fn street(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let [left, top, right, bottom] = stage.layout.ground;
+    let is_torn = stage.snapshot.cut.contains(&true);
+    let mood = if is_torn { Mood::Sad } else { Mood::Glad };
+    let mut shapes = Vec::new();
+    if stage.layout.wide {
+        shapes.push(rect("ground west", (left + 336.0, (top + bottom) / 2.0), (672.0, bottom - top), 8.0));
+        shapes.extend([
+            rect("road-way", (left + 440.0, 330.0), (880.0, 70.0), 0.0),
+            path("road-dashes", "M40 330H880"),
+        ]);
+        shapes.extend(is_torn.then(|| path("gap", tear(696.0, [top, bottom], true))));
+        shapes.extend(bystander::line(22, at(left + 60.0, 230.0, 1.05), 590.0, mood).0);
+        shapes.push(figure(stage, ClientId(0), at(580.0, 350.0, 1.5), mood, true));
+    } else {
+        shapes.push(rect("ground west", (195.0, bottom - 90.0), (right - left, 180.0), 8.0));
+        shapes.extend([
+            rect("road-way", (195.0, 340.0), (64.0, 268.0), 0.0),
+            path("road-dashes", "M195 216V474"),
+        ]);
+        shapes.extend(is_torn.then(|| path("gap", tear(290.0, [left, right], false))));
+        for (from, to) in [(left + 28.0, 146.0), (254.0, right - 14.0)] {
+            shapes.extend(bystander::line(9, at(from, 400.0, 0.72), to, mood).0);
+        }
+        shapes.push(figure(stage, ClientId(0), at(195.0, 372.0, 0.95), mood, true));
     }
-    let is_torn = stage.snapshot.cut.iter().any(|cut| *cut);
-    let mut street = Vec::new();
-    let (edge, people) = if wide {
-        (left + width * 0.55 * back, at(left + 60.0, top + height * 0.52, 1.05))
-    } else {
-        (bottom - height * 0.52 * back, at(left + 40.0, bottom - 96.0, 0.72))
-    };
-    let (middle, size) = if wide {
-        (((left + edge) / 2.0, (top + bottom) / 2.0), (edge - left, height))
-    } else {
-        (((left + right) / 2.0, (edge + bottom) / 2.0), (width, bottom - edge))
-    };
-    street.push(rect("ground west", middle, size, 8.0));
-    // The road, which leads to the shop.
-    let road = if wide {
-        ((left + right) / 2.0, top + height * 0.86)
-    } else {
-        (left + width * 0.5, (top + bottom) / 2.0)
-    };
-    let (long, dashes) = if wide {
-        ((width, 56.0), format!("M{left:.0} {:.0}H{right:.0}", road.1))
-    } else {
-        ((50.0, height), format!("M{:.0} {top:.0}V{bottom:.0}", road.0))
-    };
-    street.extend([rect("road-way", road, long, 0.0), path("road-dashes", dashes)]);
-    if is_torn {
-        street.push(path("gap", tear(edge, if wide { [top, bottom] } else { [left, right] }, wide)));
-    }
-    if back > 0.5 {
-        let mood = if is_torn { Mood::Sad } else { Mood::Glad };
-        let room = if wide { edge - 90.0 } else { right - 30.0 };
-        street.extend(bystander::line(if wide { 26 } else { 18 }, people, room, mood).0);
-        let ada = if wide {
-            at(edge - 120.0, top + height * 0.74, 1.5)
-        } else {
-            at(right - 60.0, bottom - 80.0, 0.95)
-        };
-        street.push(figure(stage, ClientId(0), ada, mood, true));
-    }
-    shapes.push(group("street", at(0.0, 0.0, 1.0), street));
     shapes
 }
 
 /// The inside of the shop: a counter, lit machines, and a sign.
-fn inside(stage: &DrawContext<'_>) -> Vec<Shape> {
+fn inside(stage: &DrawContext<'_>, is_near: bool) -> Vec<Shape> {
     let mut shapes = vec![
         rect("box", (0.0, 0.0), (250.0, 190.0), 8.0),
         rect("board", (0.0, -82.0), (250.0, 30.0), 6.0),
         text("house-name", (0.0, -76.0), texts::LONDON),
     ];
     for number in 0..stage.snapshot.shops.len() {
-        let machine = machine::draw(stage.snapshot, number, at(-56.0, -34.0 + 44.0 * number as f64, 1.0));
-        let touch = stage.player.can_bet().then_some(Touch { press: Press::Answer(number), name: None });
+        let machine = machine::draw(stage.snapshot, number, at(-58.0, -34.0 + 44.0 * number as f64, 1.0));
+        let touch =
+            (is_near && stage.player.can_bet()).then_some(Touch { press: Press::Answer(number), name: None });
         shapes.push(Shape::Group { class: "".into(), at: At::default(), shapes: vec![machine], touch });
     }
     shapes.push(plate(at(70.0, -38.0, 0.9), texts::SIGN_OPEN, true));

@@ -5,12 +5,12 @@ use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::machine;
 use crate::drawings::props::person::{Mood, figure};
-use crate::drawings::props::shop::{front, plate};
+use crate::drawings::props::shop::plate;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Keeps, Room};
 use crate::theatre::recording::{Recording, Snapshot, gaps, share};
-use crate::theatre::shape::{Shape, at, circle, rect, text};
+use crate::theatre::shape::{Shape, at, rect, text};
 
 pub(crate) static DRAWING: Drawing =
     Drawing { name: "strips", draw: Some(draw), room: Room::Whole, keeps: Keeps::Attempts, ..Drawing::NONE };
@@ -29,10 +29,10 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let machines = stage.snapshot.shops.len();
     let wide = stage.layout.wide;
     // Ada has the right side of a wide stage and the foot of a tall one.
-    let (name, side, foot) = if wide { (200.0, 216.0, 0.0) } else { (118.0, 52.0, 96.0) };
-    let height = (bottom - top - 60.0 - foot) / (machines + ROWS) as f64;
+    let (name, side, foot) = if wide { (200.0, 236.0, 0.0) } else { (132.0, 72.0, 96.0) };
+    let height = (bottom - top - 72.0 - foot) / (machines + ROWS) as f64;
     let area = |row: usize, below: f64| {
-        let y = top + 20.0 + below + height * row as f64;
+        let y = top + 38.0 + below + height * row as f64;
         [left + name, y + height * 0.14, right - side, y + height * 0.86]
     };
     let mut row =
@@ -41,8 +41,8 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
             let shown = shown_ns(recording, seconds);
             if shown > 0.0 {
                 let share = share(&recording.snapshots, shown, is_so);
-                let middle = (place[2] + 26.0, (place[1] + place[3]) / 2.0 + 6.0);
-                shapes.push(text("ms", middle, format!("{:.0}%", share * 100.0)));
+                let middle = (place[2] + 34.0, (place[1] + place[3]) / 2.0 + 6.0);
+                shapes.push(text("ms", middle, percent(share)));
             }
         };
     for machine in 0..machines {
@@ -67,25 +67,18 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     for (number, (_, recording, seconds)) in tried.iter().enumerate() {
         row(area(machines + number, 20.0), "served", recording, *seconds, &is_open);
     }
+    let [from, _, to, _] = area(0, 0.0);
+    shapes.push(text("quiet start", (from, top + 26.0), texts::DARK_IS_DOWN));
+    shapes.push(text("quiet", (to + 34.0, top + 26.0), texts::UPTIME));
     let middle = |[from, above, _, under]: [f64; 4]| ((left + from) / 2.0, (above + under) / 2.0);
     for number in 0..machines {
         let (x, y) = middle(area(number, 0.0));
-        shapes.push(machine::draw(stage.snapshot, number, at(x, y, if wide { 1.3 } else { 0.95 })));
+        shapes.push(machine::draw(stage.snapshot, number, at(x, y, if wide { 1.3 } else { 1.0 })));
     }
-    for (number, (words, recording, _)) in tried.iter().enumerate() {
+    for (number, (words, ..)) in tried.iter().enumerate() {
         let (x, y) = middle(area(machines + number, 20.0));
-        // Under the shop's awning, a lamp for each machine that it needs. On a phone the words take all the room.
-        let needed = needed(recording).filter(|_| wide && !stage.scene.knobs.is_empty() && words.len() == 1);
-        let x = if let Some(needed) = needed {
-            shapes.push(front(stage, at(x + 60.0, y, 0.56), "", &[]));
-            let lamp = |lamp| circle("lamp", (x + 42.0 + 18.0 * lamp as f64, y + 10.0), 7.0);
-            shapes.extend((0..needed).map(lamp));
-            x - 32.0
-        } else {
-            x
-        };
-        let first = y + 6.0 - 8.5 * (words.len() as f64 - 1.0);
-        let line = |(line, word): (usize, &&str)| text("row-name", (x, first + 17.0 * line as f64), *word);
+        let first = y + 6.0 - 10.0 * (words.len() as f64 - 1.0);
+        let line = |(line, word): (usize, &&str)| text("row-name", (x, first + 20.0 * line as f64), *word);
         shapes.extend(words.iter().enumerate().map(line));
     }
     let (ada, sign) = if wide {
@@ -103,15 +96,9 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     shapes
 }
 
-/// The fewest running machines with which the shop was mostly open.
-fn needed(recording: &Recording) -> Option<usize> {
-    let (machines, whole) = (recording.snapshots[0].shops.len(), shown_ns(recording, f64::INFINITY));
-    let running =
-        |snapshot: &Snapshot| (0..machines).filter(|number| machine::runs(snapshot, *number)).count();
-    let time = |count, open| {
-        share(&recording.snapshots, whole, |snapshot| running(snapshot) == count && is_open(snapshot) == open)
-    };
-    (1..=machines).find(|count| whole > 0.0 && time(*count, true) > time(*count, false))
+/// Near 100%, the first decimal is what matters.
+pub(crate) fn percent(share: f64) -> String {
+    format!("{:.1$}%", share * 100.0, usize::from((0.985..0.9995).contains(&share)))
 }
 
 /// How much of the run has been shown.

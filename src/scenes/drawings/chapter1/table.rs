@@ -22,24 +22,19 @@ pub(crate) static DRAWING: Drawing = Drawing {
 const SIZE: (f64, f64) = (300.0, 480.0);
 const ACROSS: usize = 18;
 
-/// Each number of helpers that was tried, side by side.
+/// The last groups of helpers, side by side.
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
-    let ways = stage.player.attempts().iter().map(|way| (&way.recording.snapshots[0], way.end()));
-    let mut shown: Vec<(&Snapshot, &Snapshot)> = ways.collect();
-    if stage.player.is_trying() || shown.is_empty() {
-        shown.push((&stage.recording.snapshots[0], stage.snapshot));
-    }
-    let across = if stage.layout.wide { shown.len() } else { shown.len().min(2) };
-    let down = shown.len().div_ceil(across);
-    let (width, height) = ((right - left) / across as f64, (bottom - top) / down as f64);
+    let shown = stage.player.films(if stage.layout.wide { 3 } else { 2 });
+    let (width, height) = ((right - left) / shown.len() as f64, bottom - top - 30.0);
     let size = (width / SIZE.0).min(height / SIZE.1);
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    for (number, (before, snapshot)) in shown.into_iter().enumerate() {
-        let x = left + width * ((number % across) as f64 + 0.5);
-        let y = top + height * ((number / across) as f64 + 0.5);
-        shapes.push(group("party", at(x, y, size), party(before, snapshot)));
+    for (number, film) in shown.iter().enumerate() {
+        let (x, y) = (left + width * (number as f64 + 0.5), bottom - height / 2.0);
+        shapes.push(text("sum", (x, y - SIZE.1 * size / 2.0 - 4.0), film.label));
+        let party = party(&film.recording.snapshots[0], film.recording.snapshot(film.seconds));
+        shapes.push(group("party", at(x, y, size), party));
     }
     shapes
 }

@@ -5,10 +5,11 @@ use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::person::{Mood, figure};
 use crate::drawings::props::{bystander, clock};
+use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::facts;
-use crate::theatre::recording::{Recording, Snapshot};
+use crate::theatre::recording::Snapshot;
 use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
@@ -21,6 +22,10 @@ pub(crate) static DRAWING: Drawing = Drawing {
     ..Drawing::NONE
 };
 
+/// How many milliseconds of the run are a minute of the scene.
+const MINUTE_MS: f64 = 10.0;
+/// The height of a row's label.
+const LABEL: f64 = 26.0;
 /// The most rows that find room.
 const ROWS: usize = 4;
 /// The most people in a line that an eye can tell from more.
@@ -31,12 +36,7 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
-    let mut rows: Vec<(&Recording, &Snapshot, bool)> =
-        stage.player.attempts().iter().map(|way| (&*way.recording, way.end(), true)).collect();
-    if stage.player.is_trying() || rows.is_empty() {
-        rows.push((stage.recording, stage.snapshot, false));
-    }
-    let rows = &rows[rows.len().saturating_sub(ROWS)..];
+    let rows = stage.player.films(ROWS);
     let height = (bottom - top - 12.0) / rows.len() as f64;
     let most = if !stage.layout.wide {
         // A line needs room, a single customer doesn't.
@@ -46,14 +46,16 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     } else {
         1.5
     };
-    for (number, (recording, snapshot, is_over)) in rows.iter().enumerate() {
-        let middle = top + 6.0 + height * (number as f64 + 0.5);
-        let row = at(left, middle, (height / 122.0).min(most));
-        shapes.push(group(
-            "till",
-            At::default(),
-            till(stage, row, right, &recording.snapshots[0], snapshot, *is_over),
-        ));
+    for (number, film) in rows.iter().enumerate() {
+        let middle = top + 6.0 + height * (number as f64 + 0.5) + LABEL / 2.0;
+        let row = at(left, middle, ((height - LABEL) / 122.0).min(most));
+        let (before, now) = (&film.recording.snapshots[0], film.recording.snapshot(film.seconds));
+        let is_over = stage.player.has_attempts() && film.seconds >= film.recording.ends;
+        let wait = facts::crowd("wait_ms", before, now).filter(|_| is_over && !film.label.is_empty());
+        let wait = wait.map(|ms| format!(": {}", texts::average_wait(format_args!("{:.0}", ms / MINUTE_MS))));
+        let heading = format!("{}{}", film.label, wait.unwrap_or_default());
+        shapes.push(text("sum start", (left + 12.0, middle - 58.0 * row.scale - 6.0), heading));
+        shapes.push(group("till", At::default(), till(stage, row, right, before, now, is_over)));
     }
     shapes
 }

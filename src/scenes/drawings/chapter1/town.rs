@@ -6,10 +6,11 @@ use netsplit_sim::ids::ClientId;
 
 use crate::drawings::props::clock;
 use crate::drawings::props::person::{Mood, figure};
+use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Facts, Keeps, Room};
 use crate::theatre::recording::{Call, Recording, Shop};
-use crate::theatre::shape::{At, Shape, at, grid, group, path, rect};
+use crate::theatre::shape::{At, Shape, at, grid, group, path, rect, text};
 
 pub(crate) static DRAWING: Drawing = Drawing {
     name: "town",
@@ -30,17 +31,12 @@ const ROOF: f64 = 18.0;
 const STREET: f64 = 16.0;
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
-    if stage.player.is_trying() || films.is_empty() {
-        films.push((stage.recording, stage.seconds));
-    }
-    let most = if stage.scene.is_play { 1 } else { 2 };
-    let films = &films[films.len().saturating_sub(most)..];
+    let films = stage.player.films(if stage.scene.is_play { 1 } else { 2 });
     let mut shapes = Vec::new();
-    for ((recording, seconds), [x, y, width, height]) in films.iter().zip(stage.layout.split(films.len())) {
+    for (film, [x, y, width, height]) in films.iter().zip(stage.layout.split(films.len())) {
         shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        shapes.push(group("town", at(x, y, 1.0), town(stage, recording, *seconds, (width, height))));
+        shapes.push(text("heading", (x + width / 2.0, y + 24.0), film.label));
+        shapes.push(group("town", at(x, y, 1.0), town(stage, film.recording, film.seconds, (width, height))));
     }
     shapes
 }
@@ -65,7 +61,7 @@ fn town(
         (x, ROOF - house.1 / 2.0 + STEP.1 * ((number / across) as f64 + 1.0))
     };
     let home = snapshot.people[ADA.index()].at.index();
-    let room = [lane, 6.0, width - 6.0, floor];
+    let room = [lane, 32.0, width - 6.0, floor];
     let places = grid(snapshot.shops.len(), (house.0 + STREET, house.1 + STREET), room);
     let mut shapes = Vec::new();
     // Beside her own house.
@@ -131,6 +127,8 @@ fn town(
         )
     }));
     shapes.push(clock::draw("clock ada", at(width - 60.0 * size, height - 52.0 * size, size), took));
+    let minutes = texts::minutes(format_args!("{:.0}", took * 60.0));
+    shapes.push(text("count end", (width - 104.0 * size, height - 52.0 * size + 8.0), minutes));
     shapes
 }
 

@@ -1,5 +1,5 @@
 //! Draws a year of availability as a calendar, in which each day is dark for the time that the shop was closed. Above it
-//! is each machine's timeline, and next to it are Ada and the remaining error budget.
+//! is each machine's timeline, and next to it are Ada, the availability in nines, and the remaining error budget.
 
 use netsplit_sim::ids::ClientId;
 
@@ -11,7 +11,7 @@ use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::drawing::{Drawing, Room};
 use crate::theatre::recording::gaps;
-use crate::theatre::shape::{Shape, at, rect, text};
+use crate::theatre::shape::{Shape, at, group, rect, text};
 
 pub(crate) static DRAWING: Drawing =
     Drawing { name: "year", draw: Some(draw), room: Room::Whole, styles: &["year"], ..Drawing::NONE };
@@ -30,34 +30,31 @@ const MONTHS: [(&str, u32); 12] = [
     ("Nov", 30),
     ("Dec", 31),
 ];
-/// How many days may be lost: about a hundredth of a year.
-const BUDGET: u32 = 4;
+/// How many days may be lost at 99% availability.
+const BUDGET: f64 = 3.65;
 
 fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let [left, top, right, bottom] = stage.layout.ground;
     let mut shapes =
         vec![rect("ground", ((left + right) / 2.0, (top + bottom) / 2.0), (right - left, bottom - top), 8.0)];
     let wide = stage.layout.wide;
-    let (from, to) = if wide { (left + 230.0, right - 270.0) } else { (left + 14.0, right - 14.0) };
-    let row = if wide { 22.0 } else { 12.0 };
+    let (from, to) = if wide { (left + 150.0, right - 330.0) } else { (left + 46.0, right - 10.0) };
+    let row = if wide { 28.0 } else { 22.0 };
     for number in 0..stage.snapshot.shops.len() {
-        let y = top + 14.0 + (row + 5.0) * number as f64;
+        let y = top + 10.0 + row * number as f64;
         let runs = |snapshot: &_| machine::runs(snapshot, number);
-        shapes.extend(strip("machine", [from, y, to, y + row], stage.recording, stage.seconds, runs));
-        if wide {
-            shapes.push(machine::draw(stage.snapshot, number, at(from - 78.0, y + row / 2.0, 0.75)));
-        }
+        let begins = if wide { from } else { from + 52.0 };
+        shapes.extend(strip("machine", [begins, y, to, y + row - 5.0], stage.recording, stage.seconds, runs));
+        shapes.push(text("end", (begins - 8.0, y + row / 2.0 + 3.0), texts::machine(number + 1)));
     }
     let now = strips::shown_ns(stage.recording, stage.seconds);
     let day = strips::shown_ns(stage.recording, f64::INFINITY) / 365.0;
     let closed = gaps(&stage.recording.snapshots, now, is_open);
-    let (above, cell) = (top + if wide { 104.0 } else { 72.0 }, (to - from) / 31.0);
-    let height = if wide { 31.0 } else { 24.0 };
+    let (above, cell) = (top + if wide { 104.0 } else { 82.0 }, (to - from) / 31.0);
+    let height = if wide { 31.0 } else { 23.0 };
     let mut number = 0;
     for (month, (name, days)) in MONTHS.into_iter().enumerate() {
-        if wide {
-            shapes.push(text("row-name", (from - 30.0, above + height * (month as f64 + 0.5) + 6.0), name));
-        }
+        shapes.push(text("quiet end", (from - 6.0, above + height * (month as f64 + 0.5) + 6.0), name));
         for date in 0..days {
             let (begins, ends) = (day * f64::from(number), day * f64::from(number + 1));
             number += 1;
@@ -69,21 +66,45 @@ fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     }
     // A sum of nothing would be −0.
     let lost = closed.iter().fold(0.0, |lost, (from, to)| lost + (to - from) / day.max(1.0));
-    let is_over = lost > f64::from(BUDGET);
-    let (ada, x, y) = if wide {
-        (at(right - 134.0, above + 70.0, 1.5), right - 134.0, above + 226.0)
+    let (ada, place) = if wide {
+        (at(right - 165.0, above + 50.0, 1.5), at(right - 165.0, above + 200.0, 1.2))
     } else {
-        (at(left + 60.0, bottom - 58.0, 0.78), left + 220.0, bottom - 68.0)
+        (at(left + 48.0, bottom - 58.0, 0.78), at(left + 226.0, bottom - 82.0, 1.0))
     };
-    shapes.push(figure(stage, ClientId(0), ada, if is_over { Mood::Sad } else { Mood::Glad }, true));
-    if day > 0.0 {
-        let class = if is_over { "sum over" } else { "sum" };
-        shapes.push(text(class, (x, y), texts::days_closed(format_args!("{lost:.1}"))));
+    shapes.push(figure(stage, ClientId(0), ada, if lost > BUDGET { Mood::Sad } else { Mood::Glad }, true));
+    shapes.push(group("", place, score(lost, if day > 0.0 { now / day } else { 0.0 })));
+    shapes
+}
+
+/// The availability after some days, of which `lost` were closed, and how much of the budget they have used.
+fn score(lost: f64, days: f64) -> Vec<Shape> {
+    let mut shapes = vec![text("quiet start", (-26.0, 61.0), texts::DAYS_ALLOWED)];
+    for number in 0..libm::ceil(BUDGET) as u32 {
+        let size = (BUDGET - f64::from(number)).min(1.0);
+        let used = ((lost - f64::from(number)) / size).clamp(0.0, 1.0);
+        shapes.extend(one_day(
+            "day open",
+            (-130.0 + 25.0 * f64::from(number), 44.0),
+            (22.0 * size, 22.0),
+            used,
+        ));
     }
-    for number in 0..BUDGET {
-        let place = (x - 60.0 + 30.0 * f64::from(number), y + 16.0);
-        shapes.extend(one_day("day open", place, (26.0, 26.0), (lost - f64::from(number)).clamp(0.0, 1.0)));
+    if days <= 0.0 {
+        return shapes;
     }
+    let nines = match libm::round(-libm::log10(lost / days)) {
+        _ if lost == 0.0 => texts::NEVER_CLOSED.to_owned(),
+        ..1.0 => texts::NO_NINES.to_owned(),
+        1.0 => texts::ONE_NINE.to_owned(),
+        count => texts::nines(format_args!("{count:.0}")),
+    };
+    let class = if lost > BUDGET { "sum over" } else { "sum good" };
+    shapes.push(text(
+        class,
+        (0.0, 0.0),
+        texts::uptime(format_args!("{:.1}", 100.0 * (1.0 - lost / days)), nines),
+    ));
+    shapes.push(text(class, (0.0, 27.0), texts::days_closed(format_args!("{lost:.1}"))));
     shapes
 }
 

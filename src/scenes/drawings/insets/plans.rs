@@ -1,154 +1,111 @@
-//! Draws one bad night for each plan that was tried: who got a seat during the partition between the cities, and whether
-//! a ticket survived the fire that followed.
+//! Draws a bad night under one plan: the cable is cut, two people try to buy, and a shop burns down. Below it, a scorecard
+//! shows which guarantees each plan has kept.
 
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::ClientId;
 
 use crate::drawings::chapter1::houses::flame;
 use crate::drawings::props::person::{Mood, figure};
-use crate::drawings::props::seat::{seat, sitting};
-use crate::drawings::props::shop::{front, plate};
-use crate::drawings::props::ticket::pass;
+use crate::drawings::props::{shop, ticket};
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
-use crate::theatre::recording::{Purchase, Recording, Reply, Snapshot, purchases};
-use crate::theatre::shape::{At, Shape, at, group, path, rect, text};
+use crate::theatre::recording::{Reply, Snapshot};
+use crate::theatre::shape::{At, Shape, at, circle, group, path, rect, text};
 
 const PLANS: usize = 3;
-/// The width and height of one picture in its own lengths; each plan has two.
-const SIZE: (f64, f64) = (400.0, 240.0);
-const TEAR: &str = "M193 0l-6 22l11 20l-14 26l12 24l-9 26l13 22l-14 28l10 24l-8 22l6 26H210l8 -24l-9 -24l11 -26l-13 -26l10 -24l-12 -24l13 -28l-9 -22l11 -24l-8 -18Z";
-/// Around the window, so that the seat in it is seen to burn.
-const FLAMES: [(f64, f64, f64); 5] =
-    [(32.0, 102.0, 0.55), (76.0, 100.0, 0.75), (120.0, 102.0, 0.5), (28.0, 216.0, 0.8), (124.0, 218.0, 0.9)];
-
-/// The outcome of one plan so far.
-struct Night {
-    is_cut: bool,
-    /// Those who came while the line was cut, once all of them have an answer.
-    cut: Vec<(ClientId, Reply)>,
-    has_burnt: bool,
-    /// A ticket that was sold, and whether anybody still knows of it.
-    ticket: Option<(ClientId, bool)>,
-    /// Each shop's window: who had that ticket's seat there, as long as the shop stood.
-    windows: Vec<Option<ClientId>>,
-}
+/// The width and height of the night and of the scorecard, in their own units.
+const NIGHT: (f64, f64) = (370.0, 262.0);
+const SCORECARD: (f64, f64) = (370.0, 196.0);
+const TEAR: &str = "M178 0l-6 24l11 22l-14 28l12 26l-9 28l13 24l-14 30l10 26l-8 26l6 28H195l8 -26l-9 -26l11 -28l-13 -28l10 -26l-12 -26l13 -30l-9 -24l11 -28l-8 -20Z";
+const TICK: &str = "M-7 0L-2 6L8 -6";
+const CROSS: &str = "M-6 -6L6 6M6 -6L-6 6";
 
 pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
-    let mut films: Vec<(&Recording, f64)> =
-        stage.player.attempts().iter().map(|way| (&*way.recording, f64::INFINITY)).collect();
-    if stage.player.is_trying() {
-        films.push((stage.recording, stage.seconds));
-    }
-    let mut shapes = Vec::new();
-    for (number, [x, y, width, height]) in stage.layout.split(PLANS).into_iter().enumerate() {
-        shapes.push(rect("ground", (x + width / 2.0, y + height / 2.0), (width, height), 8.0));
-        let Some((recording, seconds)) = films.get(number) else { continue };
-        let night = night(recording, *seconds);
-        // Below each other, or beside each other if there is more room.
-        let (across, down) = if width > height { (2.0, 1.0) } else { (1.0, 2.0) };
-        let size = (width / across / SIZE.0).min(height / down / SIZE.1);
-        let (wide, high) = (width / across, height / down);
-        let place = |cell: f64| {
-            let (x, y) = if across > 1.0 { (x + wide * cell, y) } else { (x, y + high * cell) };
-            at(x + (wide - SIZE.0 * size) / 2.0, y + (high - SIZE.1 * size) / 2.0, size)
-        };
-        shapes.push(group("night-cut", place(0.0), cut(stage, &night)));
-        shapes.push(group("night-fire", place(1.0), fire(stage, &night)));
-    }
-    shapes
-}
-
-fn night(recording: &Recording, seconds: f64) -> Night {
-    let now = recording.time_ns(seconds);
-    let count = recording.snapshots.iter().take_while(|snapshot| snapshot.at.0 as f64 <= now).count().max(1);
-    let snapshots = &recording.snapshots[..count];
-    let snapshot = &snapshots[count - 1];
-    let people = (0..snapshot.people.len()).map(|index| ClientId(index as u16));
-    let all: Vec<(ClientId, Purchase)> = people
-        .flat_map(|who| purchases(snapshots, who).into_iter().map(move |purchase| (who, purchase)))
-        .collect();
-    let was_cut = |purchase: &Purchase| {
-        let at = snapshots.iter().rev().find(|snapshot| snapshot.at <= purchase.asked);
-        at.is_some_and(|snapshot| snapshot.cut.contains(&true))
+    let (above, below) = if stage.layout.wide {
+        (at(24.0, 20.0, 1.74), at(686.0, 98.0, 1.54))
+    } else {
+        (at(10.0, 6.0, 1.0), at(10.0, 278.0, 1.0))
     };
-    let cut = all.iter().filter(|(_, purchase)| was_cut(purchase));
-    let cut: Vec<(ClientId, Reply)> = cut.map(|(who, purchase)| (*who, purchase.told)).collect();
-    let is_told = cut.len() == snapshot.people.len() && cut.iter().all(|(_, told)| *told != Reply::Waits);
-    let sold = all.iter().filter_map(|(who, purchase)| match purchase.told {
-        Reply::Yours(seat) => Some((*who, seat, knows(snapshot, *who, seat))),
-        _ => None,
-    });
-    let sold = sold.min_by_key(|(.., is_known)| *is_known);
-    let window = |shop: usize| {
-        let stood = snapshots.iter().rfind(|snapshot| snapshot.shops[shop].status == Status::Up)?;
-        stood.shops[shop].seats[sold?.1 as usize]
+    vec![group("", above, night(stage)), group("", below, scorecard(stage))]
+}
+
+fn people(snapshot: &Snapshot) -> impl Iterator<Item = (ClientId, Reply)> {
+    (0..).map(ClientId).zip(snapshot.people.iter().map(|person| person.told))
+}
+
+/// Whether a person has a ticket that no remaining shop has a record of.
+fn is_lost(snapshot: &Snapshot, (who, told): (ClientId, Reply)) -> bool {
+    let Reply::Yours(seat) = told else { return false };
+    !snapshot.shops.iter().any(|shop| shop.status == Status::Up && shop.seats[seat as usize] == Some(who))
+}
+
+/// In the order of [`texts::GUARANTEES`].
+fn kept(snapshot: &Snapshot) -> [bool; 3] {
+    let is_shared = |(who, told): (ClientId, Reply)| {
+        matches!(told, Reply::Yours(_)) && people(snapshot).any(|other| other.0 != who && other.1 == told)
     };
-    Night {
-        is_cut: snapshot.cut.contains(&true),
-        cut: if is_told { cut } else { Vec::new() },
-        has_burnt: snapshot.shops.iter().any(|shop| shop.status == Status::Down),
-        ticket: sold.map(|(who, _, is_known)| (who, is_known)),
-        windows: (0..snapshot.shops.len()).map(window).collect(),
-    }
+    [
+        !people(snapshot).any(|(_, told)| told == Reply::Closed),
+        !people(snapshot).any(is_shared),
+        !people(snapshot).any(|person| is_lost(snapshot, person)),
+    ]
 }
 
-/// Whether some shop that still stands has the seat under this name.
-fn knows(snapshot: &Snapshot, who: ClientId, seat: u32) -> bool {
-    snapshot.shops.iter().any(|shop| shop.status == Status::Up && shop.seats[seat as usize] == Some(who))
-}
-
-/// Two cities with the torn ground between them. People who were refused stand before a sign, and the others sit on their
-/// seats.
-fn cut(stage: &DrawContext<'_>, night: &Night) -> Vec<Shape> {
-    let (width, height) = SIZE;
+fn night(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let (snapshot, (width, height)) = (stage.snapshot, NIGHT);
+    let x = |shop: usize| width * if shop == 0 { 0.24 } else { 0.76 };
     let half = |class, x| rect(class, (x, height / 2.0), (width / 2.0, height), 6.0);
     let mut shapes = vec![half("ground west", width * 0.25), half("ground east", width * 0.75)];
-    if night.is_cut {
-        shapes.push(path("gap", TEAR));
+    shapes.push(if snapshot.cut.contains(&true) {
+        path("gap", TEAR)
+    } else {
+        path("cable", "M150 96Q185 116 220 96")
+    });
+    for (number, (shop, name)) in snapshot.shops.iter().zip(&stage.scene.names.nodes).take(2).enumerate() {
+        let burns = shop.status == Status::Down;
+        let front = shop::front(stage, at(x(number), 92.0, 1.1), name, if burns { &[] } else { &shop.seats });
+        shapes.push(group(if burns { "burnt" } else { "" }, At::default(), vec![front]));
+        let flames = [(-36.0, 0.7), (0.0, 0.9), (36.0, 0.65)].into_iter().filter(|_| burns);
+        shapes.extend(flames.map(|(beside, size)| flame(at(x(number) + beside, 148.0, size))));
     }
-    for (name, x) in [(texts::LONDON, 0.25), (texts::TOKYO, 0.75)] {
-        let board = vec![rect("board", (0.0, 0.0), (82.0, 25.0), 4.0), text("board-name", (0.0, 4.5), name)];
-        shapes.push(group("", at(width * x, 18.0, 1.0), board));
-    }
-    let x = |who: ClientId| width * (0.25 + 0.5 * f64::from(who.0));
-    if let [(one, Reply::Yours(a)), (other, Reply::Yours(b))] = night.cut.as_slice()
-        && a == b
-    {
-        shapes.extend(sitting(stage, at(width / 2.0, 154.0, 9.0), &[*one, *other]));
-        return shapes;
-    }
-    for index in 0..stage.snapshot.people.len() {
-        let who = ClientId(index as u16);
-        match night.cut.iter().find(|(other, _)| *other == who) {
-            Some((_, Reply::Yours(_))) => shapes.extend(sitting(stage, at(x(who), 158.0, 7.4), &[who])),
-            Some(_) => {
-                shapes.push(figure(stage, who, at(x(who), 118.0, 1.3), Mood::Sad, false));
-                shapes.push(plate(at(x(who), 196.0, 1.1), texts::SIGN_CLOSED, false));
-            }
-            None => shapes.push(figure(stage, who, at(x(who), 130.0, 1.3), Mood::Calm, false)),
-        }
+    for (who, told) in people(snapshot) {
+        let (x, has_lost) = (x(snapshot.people[who.index()].at.index()), is_lost(snapshot, (who, told)));
+        let mood = match told {
+            Reply::Nothing | Reply::Waits => Mood::Calm,
+            Reply::Yours(_) if !has_lost => Mood::Glad,
+            _ => Mood::Sad,
+        };
+        shapes.push(figure(stage, who, at(x - 46.0, 204.0, 0.8), mood, true));
+        let held = ticket::ticket(stage, who, at(x + 30.0, 212.0, 0.85));
+        shapes.push(group(if has_lost { "void" } else { "" }, At::default(), vec![held]));
     }
     shapes
 }
 
-/// The shop that burns, the shop that is left, and between them somebody with a ticket: does the other shop have her seat too?
-fn fire(stage: &DrawContext<'_>, night: &Night) -> Vec<Shape> {
-    let mut shapes = Vec::new();
-    for ((name, holder), x) in stage.scene.names.nodes.iter().zip(&night.windows).zip([76.0, 324.0]) {
-        let class = if night.has_burnt && shapes.is_empty() { "house burnt" } else { "" };
-        shapes.push(group(class, At::default(), vec![front(stage, at(x, 158.0, 1.2), name, &[])]));
-        shapes.push(seat(stage, at(x, 170.0, 3.8), *holder));
+fn scorecard(stage: &DrawContext<'_>) -> Vec<Shape> {
+    let (width, height) = SCORECARD;
+    let x = |column: usize| 160.0 + 85.0 * column as f64;
+    let mut shapes = vec![rect("ground", (width / 2.0, height / 2.0), SCORECARD, 6.0)];
+    shapes.push(text("sum start", (10.0, 36.0), texts::AGREEMENT));
+    for (column, lines) in texts::GUARANTEES.into_iter().enumerate() {
+        shapes
+            .extend(lines.into_iter().zip([24.0, 44.0]).map(|(line, y)| text("quiet", (x(column), y), line)));
     }
-    if night.has_burnt {
-        shapes.extend(FLAMES.map(|(x, y, size)| flame(at(x, y, size))));
-    }
-    if let Some((who, is_known)) = night.ticket {
-        let mood = if is_known { Mood::Glad } else { Mood::Sad };
-        shapes.push(figure(stage, who, at(200.0, 120.0, 1.15), mood, false));
-        shapes.push(pass(stage.colour(who), At { turn: -3.0, ..at(200.0, 192.0, 0.9) }));
-        if !is_known {
-            shapes.push(group("void", At::default(), vec![path("rip", "M168 168L232 216M232 168L168 216")]));
+    for (number, film) in stage.player.films(PLANS).iter().enumerate() {
+        let y = 80.0 + 46.0 * number as f64;
+        let name = if film.label.is_empty() { texts::plan(number + 1) } else { film.label.to_owned() };
+        shapes.push(path("axis", format!("M8 {}H{}", y - 23.0, width - 8.0)));
+        shapes.push(text("row-name start", (10.0, y + 6.0), name));
+        if !stage.player.has_attempts() || film.seconds < film.recording.ends {
+            continue;
+        }
+        for (column, is_kept) in kept(film.recording.snapshot(film.seconds)).into_iter().enumerate() {
+            let mark = vec![circle("", (0.0, 0.0), 16.0), path("", if is_kept { TICK } else { CROSS })];
+            shapes.push(group(
+                if is_kept { "score kept" } else { "score violated" },
+                at(x(column), y, 1.0),
+                mark,
+            ));
         }
     }
     shapes

@@ -12,8 +12,8 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         Some(false) => ("flag lost-bet", texts::BET_LOST),
     };
     let flag = |place, side: f64| {
-        let cloth = if side < 0.0 { "M0 -46H-80L-72 -33L-80 -20H0Z" } else { "M0 -46H80L72 -33L80 -20H0Z" };
-        let word = text("", (37.0 * side, -28.0), words);
+        let cloth = if side < 0.0 { "M0 -46H-92L-84 -33L-92 -20H0Z" } else { "M0 -46H92L84 -33L92 -20H0Z" };
+        let word = text("", (43.0 * side, -28.0), words);
         group(class, place, vec![path("pole", "M0 0V-46"), path("cloth", cloth), word])
     };
     let people = stage.player.bet_on().iter();
@@ -21,10 +21,15 @@ pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
         .map(|person| {
             let place =
                 stage.moved(stage.layout.people[person.index()], stage.snapshot.people[person.index()].at);
-            let side =
-                if stage.layout.wide && place.x < stage.layout.tear && place.x > 200.0 { -1.0 } else { 1.0 };
+            let side = if place.x + 120.0 > stage.layout.size.0
+                || stage.layout.wide && place.x < stage.layout.tear && place.x > 200.0
+            {
+                -1.0
+            } else {
+                1.0
+            };
             let (x, y) = place.point(31.0 * side, -16.0);
-            flag(at(x, y, if stage.layout.wide { 1.0 } else { 0.82 }), side)
+            flag(at(x, y, 1.0), side)
         })
         .collect()
 }

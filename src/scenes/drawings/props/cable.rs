@@ -5,7 +5,7 @@ use netsplit_sim::ids::Endpoint;
 use crate::dialogue::Press;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
-use crate::theatre::shape::{At, Curve, Shape, Touch, at, circle, group, path};
+use crate::theatre::shape::{At, Curve, SWIPE, Shape, Touch, at, circle, group, path};
 
 pub(crate) fn draw(stage: &DrawContext<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -92,5 +92,5 @@ fn handle(stage: &DrawContext<'_>, curve: &Curve) -> Shape {
         circle("hit", if stage.layout.beside { (x, y + 50.0) } else { (x + 50.0, y) }, 40.0),
     ];
     let touch = Some(Touch { press: Press::Go, name: Some(texts::CUT_THE_CABLE.to_owned()) });
-    Shape::Group { class: "handle".into(), at: At::default(), shapes, touch }
+    Shape::Group { class: format!("handle {SWIPE}").into(), at: At::default(), shapes, touch }
 }

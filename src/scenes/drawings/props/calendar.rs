@@ -14,6 +14,8 @@ pub(crate) struct Row {
     pub(crate) cells: Vec<(&'static str, Option<[&'static str; 2]>)>,
     /// How many went wrong, once there is something to count.
     pub(crate) count: Option<usize>,
+    /// What it counts.
+    pub(crate) unit: &'static str,
 }
 
 /// `tell` makes a row from a recording and the number of its seconds that have been shown.
@@ -39,7 +41,7 @@ fn row(row: &Row, [left, top, right, bottom]: [f64; 4], wide: bool) -> Vec<Shape
     let (name, lines, from, to, above) = if wide {
         ((left + 84.0, (top + bottom) / 2.0 + 6.0), 1, left + 164.0, right - 74.0, top)
     } else {
-        ((left + 74.0, top + 14.0), 2, left + 10.0, right - 44.0, top + 22.0)
+        ((left + 74.0, top + 14.0), 2, left + 10.0, right - 48.0, top + 22.0)
     };
     let mut shapes = vec![text("row-name", name, &*row.name)];
     let across = row.cells.len().div_ceil(lines);
@@ -54,7 +56,9 @@ fn row(row: &Row, [left, top, right, bottom]: [f64; 4], wide: bool) -> Vec<Shape
         shapes.push(group(*class, at(x, y, size), [Some(sky), sign].into_iter().flatten().collect()));
     }
     if let Some(count) = row.count {
-        shapes.push(text("count", (to + 26.0, above + (bottom - above) / 2.0 + 6.0), count.to_string()));
+        let (x, y) = ((to + right) / 2.0, (above + bottom) / 2.0);
+        shapes
+            .extend([text("count", (x, y - 3.0), count.to_string()), text("quiet", (x, y + 16.0), row.unit)]);
     }
     shapes
 }

@@ -10,10 +10,10 @@ pub(crate) fn runs(snapshot: &Snapshot, machine: usize) -> bool {
     snapshot.shops.get(machine).is_some_and(|shop| shop.status == Status::Up)
 }
 
-/// A box, 112 wide and 34 high. A small one is wider, because its letters don't shrink with it on a projector.
+/// A box, 118 wide and 34 high. A small one is wider, because its letters don't shrink with it.
 pub(crate) fn draw(snapshot: &Snapshot, machine: usize, place: At) -> Shape {
     let class = if runs(snapshot, machine) { "unit" } else { "unit broken" };
-    let width = if place.scale < 0.9 { 140.0 } else { 112.0 };
+    let width = 118.0 / place.scale.min(1.0);
     let shapes = vec![
         rect("box", (0.0, 0.0), (width, 34.0), 5.0),
         circle("lamp", (14.0 - width / 2.0, 0.0), 6.5),

@@ -7,6 +7,7 @@ pub(crate) mod calendar;
 pub(crate) mod clock;
 pub(crate) mod flight;
 pub(crate) mod fog;
+pub(crate) mod grab;
 pub(crate) mod ground;
 pub(crate) mod hall;
 pub(crate) mod machine;

@@ -5,7 +5,7 @@ use netsplit_sim::ids::ClientId;
 use crate::scene::Place;
 use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
-use crate::theatre::shape::{At, Shape, Touch, circle, group, path, text};
+use crate::theatre::shape::{At, Shape, Touch, circle, group, inscription, path, text};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mood {
@@ -72,10 +72,14 @@ pub(crate) fn figure(stage: &DrawContext<'_>, id: ClientId, place: At, mood: Moo
         circle("eye", (-6.0, -22.0), 1.9),
         circle("eye", (6.0, -22.0), 1.9),
         path("mouth", mood.mouth()),
-        text("chest", (0.0, 29.0), stage.initial(id).unwrap_or_default()),
+        inscription("chest", (0.0, 29.0), stage.initial(id).unwrap_or_default(), 0.5),
     ]);
     if has_name {
-        shapes.push(text("who", (0.0, 62.0), stage.display_name(&stage.scene.people[id.index()].name)));
+        shapes.push(text(
+            "who",
+            (0.0, 46.0 + 16.0 / place.scale.min(1.0)),
+            stage.display_name(&stage.scene.people[id.index()].name),
+        ));
     }
     group(format!("person {}", stage.colour(id)), place, shapes)
 }

@@ -6,7 +6,7 @@ use netsplit_sim::ids::ClientId;
 use super::person::{Mood, figure};
 use crate::scene::Goods;
 use crate::theatre::context::DrawContext;
-use crate::theatre::shape::{At, Shape, at, group, path, text};
+use crate::theatre::shape::{At, Shape, at, group, inscription, path};
 
 pub(crate) const CHAIR: &str = "M-7.5 2V-5Q-7.5 -9 -3.5 -9H3.5Q7.5 -9 7.5 -5V2M-10 0Q-10 -2 -8 -2T-6 0V2H6V0Q6 -2 8 -2T10 0V5Q10 8 7 8H-7Q-10 8 -10 5Z";
 const LEFT: &str = "M0 8V-9H-3.5Q-7.5 -9 -7.5 -5V-2Q-10 -2 -10 0V5Q-10 8 -7 8Z";
@@ -25,7 +25,11 @@ pub(crate) fn seat(stage: &DrawContext<'_>, place: At, holder: Option<ClientId>)
         return group("seat free", place, glow.into_iter().chain([path("", what)]).collect());
     };
     let Some(name) = stage.initial(person) else { return group("seat", place, vec![path("", what)]) };
-    group(format!("seat {}", stage.colour(person)), place, vec![path("", what), text("", (0.0, 4.0), name)])
+    group(
+        format!("seat {}", stage.colour(person)),
+        place,
+        vec![path("", what), inscription("", (0.0, 4.0), name, 1.1)],
+    )
 }
 
 /// One that people stand in line for.
@@ -35,7 +39,7 @@ pub(crate) fn wanted(place: At) -> Shape {
 
 /// A seat that somebody has counted, with its number.
 pub(crate) fn counted(place: At, number: impl Into<String>) -> Shape {
-    group("seat counted", place, vec![path("", CHAIR), text("", (0.0, 4.0), number)])
+    group("seat counted", place, vec![path("", CHAIR), inscription("", (0.0, 4.0), number.into(), 1.4)])
 }
 
 const GLOW: &str = "M-11 -6Q-11 -11 -6 -11H6Q11 -11 11 -6V5Q11 10 6 10H-6Q-11 10 -11 5Z";

@@ -41,7 +41,7 @@ fn house(stage: &DrawContext<'_>, name: &str) -> Vec<Shape> {
         path("awning", AWNING),
         path("awning stripes", STRIPES),
         path("board", BOARD),
-        text("board-name", (0.0, -33.0), stage.display_name(name)),
+        text("board-name", (0.0, -32.0), stage.display_name(name)),
     ]
 }
 
@@ -62,6 +62,15 @@ pub(crate) fn front(stage: &DrawContext<'_>, place: At, name: &str, seats: &[Opt
     group("shop", place, shapes)
 }
 
+/// A shop that is down, whatever the run says at this moment.
+pub(crate) fn crashed(stage: &DrawContext<'_>, place: At, name: &str) -> Shape {
+    group("shop down", place, house(stage, name).into_iter().chain(damage()).collect())
+}
+
+fn damage() -> [Shape; 2] {
+    [path("fracture", "M6 -48L-9 -22L12 -2L-8 24L7 51"), plate(at(0.0, 6.0, 0.92), texts::BROKEN, false)]
+}
+
 pub(crate) fn shop(stage: &DrawContext<'_>, index: usize, place: At) -> Shape {
     let (id, shop) = (NodeId(index as u16), &stage.snapshot.shops[index]);
     let mut shapes = house(stage, &stage.scene.names.nodes[id.index()]);
@@ -72,8 +81,7 @@ pub(crate) fn shop(stage: &DrawContext<'_>, index: usize, place: At) -> Shape {
         }
     }
     if shop.status == Status::Down && !stage.player.is_foggy() {
-        shapes.push(path("fracture", "M6 -48L-9 -22L12 -2L-8 24L7 51"));
-        shapes.push(plate(at(0.0, 6.0, 0.92), texts::BROKEN, false));
+        shapes.extend(damage());
     }
     let class = match shop.status {
         Status::Up => "shop",
@@ -98,7 +106,7 @@ pub(crate) fn signs(stage: &DrawContext<'_>) -> Vec<Shape> {
         let place = if stage.layout.wide {
             at(shop.x, shop.y + 116.0, 1.0)
         } else {
-            at(shop.x + 106.0, shop.y - 2.0, 0.86)
+            at(shop.x + 108.0, shop.y - 2.0, 0.86)
         };
         let strings = stage.layout.wide.then_some("M-30 -18L-12 -48M30 -18L12 -48");
         let mut shapes: Vec<Shape> = strings.map(|strings| path("string", strings)).into_iter().collect();

@@ -2,7 +2,6 @@
 
 use netsplit_sim::ids::ClientId;
 
-use super::seat::CHAIR;
 use crate::drawings::texts;
 use crate::theatre::context::DrawContext;
 use crate::theatre::recording::Reply;
@@ -39,17 +38,6 @@ pub(crate) fn ticket(stage: &DrawContext<'_>, id: ClientId, place: At) -> Shape 
     }
     // The outer group has the place; the inner one comes up.
     group(stage.colour(id), place, vec![group(class, At::default(), shapes)])
-}
-
-/// For one seat, in somebody's colour.
-pub(crate) fn pass(colour: &'static str, place: At) -> Shape {
-    // Beside the middle, or below a face it looks like a shirt.
-    let seat = group("seat free", at(18.0, 1.0, 1.7), vec![path("", CHAIR)]);
-    group(
-        colour,
-        place,
-        vec![group("pass", At::default(), vec![path("paper", TICKET), path("stub", "M-20 -20V20"), seat])],
-    )
 }
 
 /// If a seat was promised twice: whose ticket was first, and whose second.

@@ -25,6 +25,6 @@ pub(crate) fn front(name: String, (x, y): (f64, f64), (width, height): (f64, f64
         path("awning", edge(0)),
         path("awning stripes", edge(1)),
         rect("board", (middle, y + board / 2.0), (width, board), 5.0),
-        group("", at(middle, y + board / 2.0, board / 22.0), vec![text("house-name", (0.0, 5.5), name)]),
+        group("", at(middle, y + board / 2.0, board / 22.0), vec![text("house-name", (0.0, 6.0), name)]),
     ]
 }

@@ -3,11 +3,11 @@
 use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::template::Value;
 
-use super::Player;
+use super::{Attempt, Player};
 use crate::dialogue::{Button, Dialogue, Press};
 use crate::scene::{Answer, Cue, Knob};
 use crate::texts;
-use crate::theatre::facts;
+use crate::theatre::facts::{self, in_seconds};
 use crate::theatre::recording::{Call, Snapshot};
 
 impl Player {
@@ -23,35 +23,41 @@ impl Player {
         }
     }
 
-    /// Besides facts: how many `coins` are left, how often somebody gave up too `early`, and how long their
-    /// `patience` lasts.
+    /// Besides facts: how many `coins` are left, the number of `false_alarms` (`early` in words), and the first person's
+    /// timeout (`patience`).
     fn measured(&self, measure: &Measure) -> Option<Value> {
-        let patience = self.client_timeout();
         Some(match measure.name.as_str() {
             "coins" => Value::Number(f64::from(self.coins)),
-            "patience" => Value::Text(texts::seconds(format_args!("{:.0}", patience.as_ms() / 1000.0))),
-            "early" => {
-                let late = |call: &&Call| {
-                    call.answered.is_some_and(|answered| answered.since(call.asked) > patience)
-                };
-                Value::Text(match self.calls.iter().filter(late).count() {
-                    0 => texts::NEVER.to_owned(),
-                    1 => texts::ONCE.to_owned(),
-                    2 => texts::TWICE.to_owned(),
-                    count => texts::times(count),
-                })
-            }
+            "patience" => Value::Text(in_seconds(self.client_timeout())),
+            facts::FALSE_ALARMS => Value::Number(self.false_alarms() as f64),
+            "early" => Value::Text(match self.false_alarms() {
+                0 => texts::NEVER.to_owned(),
+                1 => texts::ONCE.to_owned(),
+                2 => texts::TWICE.to_owned(),
+                count => texts::times(count),
+            }),
             name => Value::Number(facts::number(name, &self.scene.names, self.snapshots_of(&measure.beat)?)?),
         })
     }
 
-    /// The snapshots of the beat with this name, if they were kept, or of the current beat if the name is empty.
+    /// How many responses take longer than the first person's timeout.
+    fn false_alarms(&self) -> usize {
+        let timeout = self.client_timeout();
+        let is_late =
+            |call: &&Call| call.answered.is_some_and(|answered| answered.since(call.asked) > timeout);
+        self.calls.iter().filter(is_late).count()
+    }
+
+    /// The snapshots of the beat or option with this name, if they were kept, or of the current beat if the name is empty.
     fn snapshots_of(&self, beat: &str) -> Option<&[Snapshot]> {
         if beat.is_empty() {
             return Some(&self.recording.snapshots);
         }
-        let place = self.scene.beats.iter().position(|other| other.name == beat)?;
-        self.ways.iter().find(|way| way.set == [place]).map(|way| &*way.recording.snapshots)
+        let is_named = |way: &&Attempt| match self.scene.option(beat) {
+            Some((knob, option)) => way.set.get(knob) == Some(&option),
+            None => self.scene.beats[way.beat].name == beat,
+        };
+        self.ways.iter().rfind(is_named).map(|way| &*way.recording.snapshots)
     }
 
     /// `None` until the result is revealed.
@@ -64,7 +70,7 @@ impl Player {
         self.dialogue().has_won()
     }
 
-    pub(super) fn answer(&self) -> Option<&Answer> {
+    pub(crate) fn answer(&self) -> Option<&Answer> {
         self.dialogue().answer()
     }
 
@@ -80,9 +86,10 @@ impl Player {
     }
 
     pub fn buttons(&self) -> Vec<Button> {
-        let Cue::Turn(say) = &self.beat().cue else {
-            let knobs = if self.waits && !self.beat().plain { self.knobs() } else { Vec::new() };
-            return self.dialogue().buttons(knobs);
+        let say = match &self.beat().cue {
+            Cue::Turn(say) => say,
+            Cue::Slide(labels) => return self.dialogue().buttons(self.slide_buttons(labels)),
+            _ => return self.dialogue().buttons(Vec::new()),
         };
         let mut own = self.knobs();
         if self.has_ended() {
@@ -104,6 +111,13 @@ impl Player {
 
     pub fn is_finished(&self) -> bool {
         self.dialogue().is_finished(&self.buttons())
+    }
+
+    /// The keyboard's way to move the handle by one setting.
+    fn slide_buttons(&self, [less, more]: &[String; 2]) -> Vec<Button> {
+        let (set, last) = (self.set[0], self.settings_to_try().saturating_sub(1));
+        let moves = [(less, set.saturating_sub(1)), (more, (set + 1).min(last))];
+        moves.map(|(label, option)| Button::new(label, Press::Try(option), false)).into()
     }
 
     /// A button for each knob that has no place on the stage.

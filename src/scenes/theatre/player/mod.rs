@@ -1,7 +1,7 @@
 //! Plays a drawn scene beat by beat. It handles presses, starts and records the runs, and tracks the time on screen.
 
 mod controls;
-mod view;
+pub(crate) mod view;
 
 use std::rc::Rc;
 
@@ -60,6 +60,8 @@ pub struct Player {
 pub struct Attempt {
     /// By knob.
     pub set: Vec<usize>,
+    /// The index of the beat that played it.
+    pub beat: usize,
     pub recording: Rc<Recording>,
 }
 
@@ -116,7 +118,7 @@ impl Player {
     fn is_kept(&self) -> bool {
         let beat = self.beat();
         let keeps = self.scene.below.keeps != Keeps::Nothing;
-        beat.cue.compares_attempts() || keeps && beat.act.lasts > Span::ZERO
+        beat.sets_knobs() || keeps && beat.act.lasts > Span::ZERO
     }
 
     pub fn is_over(&self) -> bool {
@@ -165,6 +167,12 @@ impl Player {
                 self.set = vec![option];
                 self.prepare(self.beat);
                 self.play();
+            }
+            Press::Try(option)
+                if self.can_slide() && option < self.settings_to_try() && self.set != [option] =>
+            {
+                self.set = vec![option];
+                self.prepare(self.beat);
             }
             Press::Other if self.can_turn() => {
                 if let Some(set) = self.untried() {
@@ -280,8 +288,21 @@ impl Player {
         self.waits = true;
         self.idle = None;
         let beat = &scene.beats[beat];
-        if beat.again || beat.cue.compares_attempts() {
+        if let Some((knob, option)) = scene.option(&beat.option) {
+            self.set[knob] = option;
+        }
+        let begins_run = beat.again || beat.sets_knobs();
+        if begins_run {
             self.begin(beat);
+        }
+        if let Cue::Bet(_) = beat.cue {
+            self.bet = None;
+        }
+        if self.can_slide() {
+            // The result follows the handle without a delay.
+            self.play();
+            self.seconds = self.recording.ends;
+            return;
         }
         if let Cue::Spend(coins) = beat.cue {
             self.coins = coins;
@@ -293,8 +314,9 @@ impl Player {
             self.seconds = self.recording.ends;
             return;
         }
-        // Old calls belong to other settings.
-        self.calls.clear();
+        if begins_run {
+            self.calls.clear();
+        }
         // First as it was, then as it is, so that the change can be seen.
         let before = self.recording.snapshots.last().cloned();
         self.show(&Act::default());
@@ -361,7 +383,7 @@ impl Player {
             act.seat = self.picked();
         }
         act.later = self.settings_now().map(|setting| setting.later).fold(act.later, Span::max);
-        if scene.below.needs(Facts::EveryResponse) {
+        if scene.below.needs(Facts::EveryResponse) && act != Act::default() {
             let waits = self
                 .run(beat, Some(&no_timeout(&scene)))
                 .and_then(|mut recorder| recorder.record(&act).map_err(|problem| vec![problem]));
@@ -370,10 +392,10 @@ impl Player {
         self.show(&act);
         if self.is_kept() {
             // Without knobs, each beat counts as its own attempt.
-            let is_beat = scene.below.keeps == Keeps::Beats && !beat.cue.compares_attempts();
+            let is_beat = scene.below.keeps == Keeps::Beats && !beat.sets_knobs();
             let set = if is_beat { vec![self.beat] } else { self.set.clone() };
             self.ways.retain(|way| way.set != set);
-            self.ways.push(Attempt { set, recording: Rc::new(self.recording.clone()) });
+            self.ways.push(Attempt { set, beat: self.beat, recording: Rc::new(self.recording.clone()) });
         }
     }
 

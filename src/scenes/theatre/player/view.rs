@@ -6,8 +6,42 @@ use netsplit_sim::time::Span;
 use super::{Attempt, Player, WALK_S};
 use crate::dialogue::Press;
 use crate::scene::{Cue, Place};
+use crate::theatre::recording::Recording;
+
+/// A result that is on the stage.
+pub(crate) struct Film<'a> {
+    /// Of the beat that played it.
+    pub(crate) label: &'a str,
+    pub(crate) recording: &'a Recording,
+    /// How much of it has been shown.
+    pub(crate) seconds: f64,
+}
 
 impl Player {
+    /// The finished attempts and then the current one, but at most the last `most`. It is never empty.
+    pub(crate) fn films(&self, most: usize) -> Vec<Film<'_>> {
+        let film = |beat: usize, recording, seconds| Film {
+            label: &self.scene.beats[beat].label,
+            recording,
+            seconds,
+        };
+        let mut films: Vec<Film<'_>> =
+            self.attempts().iter().map(|way| film(way.beat, &way.recording, way.recording.ends)).collect();
+        if self.is_trying() || films.is_empty() {
+            films.push(film(self.beat, &self.recording, self.seconds));
+        }
+        films.split_off(films.len().saturating_sub(most))
+    }
+
+    /// Whether the stage shows results for comparison.
+    pub(crate) fn has_attempts(&self) -> bool {
+        !self.ways.is_empty()
+    }
+
+    pub(crate) fn can_slide(&self) -> bool {
+        matches!(self.beat().cue, Cue::Slide(_))
+    }
+
     /// How each setting went, without the one that is being tried.
     pub fn attempts(&self) -> &[Attempt] {
         let known = self.ways.len() - usize::from(self.is_trying());

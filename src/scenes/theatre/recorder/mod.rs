@@ -257,8 +257,10 @@ impl Recorder {
             asked: op.invoked,
             answered: op.returned.filter(|_| op.outcome.is_success()),
         });
-        let needed = match self.play.scenario().protocol.parameters.get("r") {
+        let Scenario { protocol, nodes, .. } = self.play.scenario();
+        let needed = match protocol.parameters.get("r") {
             Some(ParameterValue::Count(needed)) => *needed,
+            _ if protocol.name == "abd" => nodes.len() as u64 / 2 + 1,
             _ => 1,
         };
         let recording = Recording::new(snapshots, calls.collect(), complete, act.pace);

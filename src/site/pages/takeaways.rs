@@ -1,0 +1,66 @@
+//! A chapter's last page: the reader's predictions, and a printable sheet of all takeaways.
+//! `static/scripts/site/predictions.js` fills in the predictions.
+
+use netsplit_scenes::chapters::{Chapter, Placed, Section};
+use yew::prelude::*;
+
+use super::chapter::{cards_of, next_chapter};
+use crate::content::Content;
+use crate::document::Page;
+use crate::widgets::header::{Area, footer};
+use crate::widgets::{Links, chapter_cover, tally};
+
+pub(super) fn page(content: &Content, chapter: &Chapter) -> Page {
+    let name = format!("Chapter {}", chapter.number);
+    let description =
+        format!("The ideas of “{}” on one sheet, each with a real-life example.", chapter.title);
+    let page =
+        Page::new(chapter.takeaways_path().unwrap_or_default(), format!("{name} takeaways"), description);
+    let links = Links::new(content, &page);
+    let dot = |one: Placed<'_>| {
+        html! { <li data-predicted={one.id().to_owned()}><a href={links.to(&one.path())} title={one.card.term.clone()}>{ one.number }</a></li> }
+    };
+    let section = |section: &Section| {
+        html! {
+            <section class="part" id={section.anchor()}>
+                <h2>{ section.name.clone() }</h2>
+                <ol class="takeaways">{ for cards_of(chapter, section).map(|one| takeaway(&links, one)) }</ol>
+            </section>
+        }
+    };
+    let body = html! {
+        <>
+            <main class="column sheet">
+                <p class="eyebrow"><a href={links.to(&chapter.path())}>{ format!("{name}: {}", chapter.title) }</a></p>
+                <h1>{ format!("{name} takeaways") }</h1>
+                <section class="panel-box score" data-if-script="" hidden=true>
+                    <h2>{ "Your predictions" }</h2>
+                    <ol class="prediction-dots">{ for chapter.cards().filter(|one| one.card.main.scene.prediction().is_some()).map(dot) }</ol>
+                    <p data-score={chapter.number.to_string()}></p>
+                    { tally(chapter.cards()) }
+                </section>
+                <p class="page-tools" data-if-script="" hidden=true>
+                    <button data-share={links.to(&chapter.path())}>{ "Share your result" }</button>
+                    <button data-control="print">{ "Print the takeaways" }</button>
+                </p>
+                { next_chapter(&links, chapter) }
+                <div class="sheet-sections">{ for chapter.sections.iter().map(section) }</div>
+            </main>
+            { footer(&links.root) }
+        </>
+    };
+    Page { area: Some(Area::Chapters), cover: Some(chapter_cover(content, chapter).to_owned()), body, ..page }
+}
+
+fn takeaway(links: &Links<'_>, one: Placed<'_>) -> Html {
+    let scene = &one.card.main.scene;
+    html! {
+        <li>
+            <p><a href={links.to(&one.path())}><b>{ format!("{}. {}.", one.number, one.card.term) }</b></a>{ " " }{ scene.card.clone() }</p>
+            <p class="note">{ links.text(&scene.example) }</p>
+            if let Some(question) = scene.prediction() {
+                <p class="note your-answer" data-answer={one.id().to_owned()} hidden=true>{ question.to_owned() }{ " " }<b></b></p>
+            }
+        </li>
+    }
+}

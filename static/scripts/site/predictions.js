@@ -1,0 +1,79 @@
+// Keeps the reader's first prediction in each scene, and shows them on a chapter's last page (src/site/pages/takeaways.rs).
+(() => {
+  'use strict';
+
+  /** @typedef {Record<string, { answer: string, isRight: boolean } | undefined>} Predictions by the id of the scene */
+
+  const page = document.documentElement;
+  /** progress.js removes it when the reader resets their progress. */
+  const KEY = 'netsplit.predictions';
+
+  /** @returns {Predictions} */
+  function stored() {
+    try {
+      return { ...JSON.parse(localStorage.getItem(KEY)) };
+    } catch {
+      return {};
+    }
+  }
+
+  // The player writes `right ANSWER` or `wrong ANSWER` (src/scenes-page/browser.rs).
+  new MutationObserver(() => {
+    const id = document.querySelector('[data-this-card]')?.getAttribute('data-this-card').split('|')[0];
+    const [result, ...answer] = page.dataset.prediction.split(' ');
+    if (!id || !result || page.dataset.wall || stored()[id]) return;
+    try {
+      localStorage.setItem(KEY, JSON.stringify({ ...stored(), [id]: { answer: answer.join(' '), isRight: result === 'right' } }));
+    } catch {
+      // Storage may be switched off or full. The last page then has no predictions.
+    }
+  }).observe(page, { attributeFilter: ['data-prediction'] });
+
+  const score = /** @type {HTMLElement | null} */ (document.querySelector('[data-score]'));
+  if (!score) return;
+  let [made, right] = [0, 0];
+
+  function show() {
+    const predictions = stored();
+    [made, right] = [0, 0];
+    for (const item of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-predicted], [data-answer]'))) {
+      const prediction = predictions[item.dataset.predicted ?? item.dataset.answer];
+      if (!prediction) continue;
+      const result = prediction.isRight ? 'right' : 'wrong';
+      item.classList.add(result);
+      item.hidden = false;
+      if (item.dataset.answer) {
+        item.querySelector('b').textContent = `You said “${prediction.answer}”, which was ${result}.`;
+      } else {
+        const link = item.querySelector('a');
+        link.setAttribute('aria-label', `${link.textContent}, ${link.title}: ${result}`);
+        made += 1;
+        right += Number(result === 'right');
+      }
+    }
+    const review = right < made ? ' Select a red number to replay that scene.' : '';
+    score.textContent = made ? `You made ${made} prediction${made > 1 ? 's' : ''}, and got ${right} right.${review}` : 'Play a scene, and your prediction will appear here.';
+  }
+
+  const button = /** @type {HTMLElement} */ (document.querySelector('[data-share]'));
+
+  async function share() {
+    const chapter = `chapter ${score.dataset.score} of Netsplit`;
+    const text = `${made ? `I got ${right} of ${made} predictions right in` : 'Try'} ${chapter}, an interactive guide to distributed systems.`;
+    const link = document.createElement('a');
+    link.setAttribute('href', button.dataset.share);
+    button.setAttribute('aria-live', 'polite');
+    try {
+      if (navigator.share) return await navigator.share({ text, url: link.href });
+      await navigator.clipboard.writeText(`${text} ${link.href}`);
+      button.textContent = 'Copied';
+    } catch (error) {
+      // The reader may simply have closed the share sheet.
+      if (error.name !== 'AbortError') button.textContent = 'Please copy the link from the address bar';
+    }
+  }
+
+  button.addEventListener('click', share);
+  addEventListener('pageshow', show);
+  show();
+})();
