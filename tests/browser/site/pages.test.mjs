@@ -65,7 +65,7 @@ test('a crawl without JavaScript finds every topic, with no broken link and no r
   assert.ok(count(/^book\/\d+\/.+/) >= countIn('chapters', /\bterm = /g));
 });
 
-const KINDS = ['', 'book/', 'book/1/', 'book/2/', 'book/1/latency/#embed', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'offline.html'];
+const KINDS = ['', 'book/', 'book/1/', 'book/1/takeaways/', 'book/2/', 'book/1/latency/#embed', 'glossary/', 'glossary/quorum/', 'teach/', 'teach/consensus/', 'offline.html'];
 
 for (const [screen, options] of [['a laptop', {}], ['a dark phone', { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' }]]) {
   test(`each kind of page is accessible on ${screen}`, async (t) => {

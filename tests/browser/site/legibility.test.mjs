@@ -1,0 +1,79 @@
+// Plays every scene and “Go deeper” part with a clicker, and checks its layout at each step on three screens.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { accessibilityProblems, assertClean, closePage, dist, hurry, openPage, useSite } from '../support/harness.mjs';
+import { settled } from '../support/lab.mjs';
+import { layoutProblems } from '../support/legibility.mjs';
+import { drawn, finish } from '../support/scenes.mjs';
+
+const site = useSite({ page: 'book/' });
+const SCREENS = [[360, 640], [390, 844], [1280, 720]];
+/** A phone held sideways, and a projector. Here the scene only has to fit. */
+const OTHER_SCREENS = [[667, 375], [1920, 1080]];
+
+const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
+const having = (text) => files.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes(text));
+
+/** Calls `find` on each screen, and adds what it finds to `problems`. */
+async function onEach(screens, page, problems, step, find) {
+  for (const [width, height] of screens) {
+    await page.setViewportSize({ width, height });
+    await drawn(page);
+    problems.push(...(await find()).map((problem) => `${width}x${height}, ${step}: ${problem}`));
+  }
+}
+
+/** The captions and buttons that need scrolling. */
+const offScreen = (page) =>
+  page.locator('.say, .strip button, #front .stage').evaluateAll((parts) => parts.filter((part) => {
+    const { top, bottom, left, right } = part.getBoundingClientRect();
+    return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
+  }).map((part) => `“${part.textContent.slice(0, 30)}” is off the screen`));
+
+test('the site has its scenes', () => {
+  assert.ok(having('id="front"').length >= 26 && having('data-deeper=').length >= 14);
+});
+
+for (const file of having('id="front"')) {
+  test(`${file} is legible at every step`, async () => {
+    const [page, problems] = [await openPage(site.browser, site.url + file), []];
+    const check = () => layoutProblems(page, '.frame');
+    await finish(page, async (presses) => {
+      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => [...(await check()), ...(await offScreen(page))]);
+      if (presses !== 1) return;
+      problems.push(...(await accessibilityProblems(page, '#front')));
+      await onEach(OTHER_SCREENS, page, problems, `stop ${presses}`, () => offScreen(page));
+    });
+    await onEach(SCREENS, page, problems, 'end card', check);
+    assert.match(await page.getAttribute('#open-in-lab', 'href'), /lab\/#\/lab\/3\./);
+    assertClean(page);
+    await closePage(page);
+    assert.deepEqual(problems, []);
+  });
+}
+
+for (const path of [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)]) {
+  test(`${path} is legible at every step`, async () => {
+    const [page, problems] = [await openPage(site.browser, site.url + path), []];
+    await page.waitForSelector('#part-steps [data-step]');
+    const part = page.frame('netsplit-part');
+    await hurry(part, 200);
+    for (let presses = 0; !(await page.isVisible('#end-card')); presses += 1) {
+      await part.waitForSelector('.talk:not([data-state="watching"])');
+      await onEach(SCREENS, page, problems, `stop ${presses}`, async () => {
+        await settled(part);
+        return [...(await layoutProblems(page, '.where')), ...(await layoutProblems(part, 'main'))];
+      });
+      const before = await part.innerHTML('.talk');
+      await page.keyboard.press('PageDown');
+      await part.waitForFunction((before) => document.querySelector('.talk').innerHTML !== before || 'takeaway' in document.documentElement.dataset, before);
+    }
+    assertClean(page);
+    await closePage(page);
+    assert.deepEqual(problems, []);
+  });
+}

@@ -1,0 +1,109 @@
+// Dragging in scenes, and the end of a section and of a chapter.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
+import { control, settled } from '../support/lab.mjs';
+import { drawn, finish, says, started } from '../support/scenes.mjs';
+
+const site = useSite({ page: 'book/' });
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+
+async function predict(page, scene, answer) {
+  await page.goto(`${site.url}1/${scene}/`);
+  await started(page);
+  await page.getByRole('button', { name: answer }).click();
+  await finish(page);
+}
+
+async function advanceTo(page, words) {
+  await started(page);
+  for (await drawn(page); !(await page.innerText('.say')).includes(words); await drawn(page)) await page.keyboard.press('PageDown');
+}
+
+/** Drags a finger from the middle of an element. */
+async function drag(page, selector, [right, down]) {
+  const { x, y, width, height } = await page.locator(selector).first().boundingBox();
+  const session = await page.context().newCDPSession(page);
+  const finger = (type, share) => session.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: x + width / 2 + right * share, y: y + height / 2 + down * share }] });
+  await finger('touchStart', 0);
+  for (let step = 1; step <= 8; step += 1) await finger('touchMove', step / 8);
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+test('dragging the timeout’s flag trades false alarms for a slower detection, and so do its buttons', async () => {
+  const page = await openPage(site.browser, `${site.url}1/timeouts/`, PHONE);
+  await advanceTo(page, 'Drag the flag');
+  const alarms = () => page.locator('.stage .late').count();
+  const before = await alarms();
+  await drag(page, '.grab', [100, 0]);
+  await page.getByText('Crash noticed after 4 s').waitFor();
+  assert.ok((await alarms()) < before);
+  await page.getByRole('button', { name: 'Shorter' }).click();
+  await page.getByText('Timeout: 3.5 s').waitFor();
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the ends of a cable and a new shop can be dragged', async () => {
+  const page = await openPage(site.browser, `${site.url}5/crdts/`, PHONE);
+  await advanceTo(page, 'Drag the ends');
+  await drag(page, '.grab', [0, 40]);
+  await says(page, 'overwrote London’s');
+  await page.goto(`${site.url}5/consistent-hashing/`);
+  await advanceTo(page, 'Drag Rome');
+  await drag(page, '.swipe', [0, -40]);
+  await says(page, '16 seats moved');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a request in a scene’s run is answered without pressing Play', async () => {
+  const page = await openPage(site.browser, `${site.url}1/trade-offs/`, { newcomer: true });
+  await finish(page);
+  await page.click('#open-in-lab');
+  await page.waitForSelector('[data-client="Chie"][aria-label*="bought it"]');
+  await settled(page);
+  await page.click('[data-client="Bo"]');
+  await page.getByText('Look at seat').click();
+  await page.waitForSelector('[data-client="Bo"][aria-label*="saw it sold"]');
+  await closePage(page);
+});
+
+test('a section’s last scene lists the takeaways that the reader has earned', async () => {
+  const page = await openPage(site.browser, `${site.url}1/geographic-scalability/`, { prepare() {} });
+  await finish(page);
+  assert.match(await page.innerText('.real-life'), /^This is geographic scalability\. It’s why/);
+  const [first, second] = await page.locator('.recap li').allInnerTexts();
+  assert.equal(first, 'Size scalability Not played yet');
+  assert.match(second, /^Geographic scalability A nearby replica makes reads fast/);
+  await closePage(page);
+});
+
+test('the chapter ends with the reader’s first predictions, a sheet to print, a share button and chapter 2', async () => {
+  const page = await openPage(site.browser, site.url, { prepare() {} });
+  await predict(page, 'batching', '60 seats');
+  await predict(page, 'latency', 'About 50');
+  await predict(page, 'batching', '12 seats');
+  await page.goto(`${site.url}1/trade-offs/`);
+  await finish(page);
+  await page.getByRole('link', { name: 'See your results' }).click();
+  await page.getByText('You made 2 predictions, and got 1 right.').waitFor();
+  assert.deepEqual(await page.locator('.your-answer:visible b').allInnerTexts(), ['You said “About 50”, which was right.', 'You said “60 seats”, which was wrong.']);
+  await assertGood(page);
+  await page.getByText('Share your result').click();
+  await page.getByText('Copied').waitFor();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^I got 1 of 2 predictions right in chapter 1 .* http:.*\/book\/1\/$/);
+  assert.equal(await page.locator('.takeaways li').count(), 24);
+  assert.equal((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
+  await page.getByRole('link', { name: 'Next: chapter 2' }).click();
+  await page.waitForURL(`${site.url}2/`);
+  await page.goto(site.url);
+  page.once('dialog', (dialog) => dialog.accept());
+  await control(page, 'reset-progress').click();
+  await page.goto(`${site.url}1/takeaways/`);
+  await page.getByText('Play a scene, and your prediction will appear here.').waitFor();
+  assertClean(page);
+  await closePage(page);
+});
