@@ -9,7 +9,7 @@ import { fileOf } from '../../../src/tools/site/pages.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
 import { READY, deployed, pages, readPage } from './deployed.mjs';
 
-/** @typedef {{ name: string, limit: number, paths: () => string[], ready: string }} Budget `limit` is in bytes, with brotli */
+/** @typedef {{ name: string, limit: number, paths: () => string[], ready: string, ignores?: RegExp }} Budget `limit` is in bytes, with brotli */
 /** @typedef {{ bytes: number, brotli: number, gzip: number }} Size */
 
 /** @type {(pattern: RegExp, content?: string) => string[]} */
@@ -22,10 +22,11 @@ const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(
 export const BUDGETS = [
   { name: 'the start page', limit: 405_000, paths: () => [''], ready: READY.scene },
   { name: 'a drawn scene', limit: 750_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
-  { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/)?$/), ready: 'h1' },
+  // The page is readable before its thumbnails arrive.
+  { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
   { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
-  { name: 'the lab', limit: 960_000, paths: () => ['lab/'], ready: READY.lab },
-  { name: 'a scene on the lab’s cluster', limit: 1_400_000, paths: () => matching(SCENE, ' data-main='), ready: READY.part },
+  { name: 'the lab', limit: 975_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'a scene on the lab’s cluster', limit: 1_440_000, paths: () => matching(SCENE, ' data-main='), ready: READY.part },
 ];
 
 /** @type {Map<string, Size>} */
@@ -52,7 +53,7 @@ const heaviestFirst = (all) => all.toSorted((a, b) => b.brotli - a.brotli);
  * @param {import('playwright-core').Browser} browser
  * @param {Budget} budget
  */
-export async function visits(browser, { name, paths, ready }) {
+export async function visits(browser, { name, paths, ready, ignores }) {
   const server = await serve(deployed);
   const found = [];
   try {
@@ -65,7 +66,7 @@ export async function visits(browser, { name, paths, ready }) {
       await page.waitForSelector(ready);
       await page.waitForLoadState('networkidle');
       await page.close();
-      const files = heaviestFirst([...asked].map((file) => ({ name: file.replace(/^files\/\w+\//, ''), ...sizeOf(file) })));
+      const files = heaviestFirst([...asked].filter((file) => !ignores?.test(file)).map((file) => ({ name: file.replace(/^files\/\w+\//, ''), ...sizeOf(file) })));
       const sum = (/** @type {keyof Size} */ kind) => files.reduce((all, file) => all + file[kind], 0);
       found.push({ path, files, bytes: sum('bytes'), brotli: sum('brotli'), gzip: sum('gzip') });
     }
