@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::rc::Rc;
 
+use netsplit_scenario::format::tree;
 use netsplit_scenes::scene::{Stage, display_name, pack};
 use netsplit_scenes::theatre::bundle;
 use netsplit_scenes::theatre::recording::Reply;
@@ -35,6 +36,17 @@ fn ways_into_the_lab(scene: &Rc<Scene>, mut go: impl FnMut(&Player)) {
     panic!("{} does not end", scene.slug);
 }
 
+/// Including those that a knob or a beat adds.
+fn shops(scene: &Scene) -> Vec<String> {
+    let options = scene.knobs.iter().flat_map(|knob| &knob.options).map(|option| &option.change);
+    let changes = options.chain(scene.beats.iter().map(|beat| &beat.change)).flatten();
+    let lists = changes.chain([&scene.run]).filter_map(|run| match tree::field(run, "nodes")? {
+        tree::Value::List(nodes) => Some(nodes),
+        _ => None,
+    });
+    lists.flatten().filter_map(|node| tree::text_field(node, "name")).map(display_name).collect()
+}
+
 #[test]
 fn a_scene_keeps_its_shops_and_people_in_the_lab() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/chapters");
@@ -44,6 +56,7 @@ fn a_scene_keeps_its_shops_and_people_in_the_lab() {
     let mut opened = 0;
     for scene in scenes.map(Rc::new) {
         let people: Vec<String> = scene.people.iter().map(|person| display_name(&person.name)).collect();
+        let shops = shops(&scene);
         ways_into_the_lab(&scene, |player| {
             let link = player.link().expect("short enough");
             let mut lab = Lab::new("", &format!("#/lab/{link}"), &Preferences::default());
@@ -67,10 +80,7 @@ fn a_scene_keeps_its_shops_and_people_in_the_lab() {
                 );
                 for node in &stage.nodes {
                     let name = &node.endpoint.name;
-                    assert!(
-                        scene.names.nodes.iter().any(|known| display_name(known) == *name),
-                        "{place}: {name}"
-                    );
+                    assert!(shops.contains(name), "{place}: {name}");
                 }
                 // In a crowd, clients are closer together, but still clear of the nodes.
                 let apart = if stage.nodes.len() + stage.clients.len() > 12 { 40.0 } else { 60.0 };
