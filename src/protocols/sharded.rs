@@ -55,7 +55,7 @@ use netsplit_sim::time::Span;
 
 use crate::partitioning::Layout;
 use crate::portable::Portable;
-pub use about::{about, note};
+pub use about::{about, note, with_layer};
 use asking::Query;
 pub use contract::contract;
 pub use flaws::{Correct, Flaws};

@@ -1,5 +1,6 @@
 //! What a person or a script does to a running cluster. Every gesture becomes one of these.
 
+use crate::edit::{MessageEdit, Messages, Timers};
 use crate::history::{Call, Many};
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
 use crate::setup::{LinkQuality, Pace, Position};
@@ -45,6 +46,10 @@ pub enum Action {
     HoldMessage(MessageId),
     /// Let a held message go on.
     ReleaseMessage(MessageId),
+    /// Change the nth of these messages from this instant on, counted from 1, or every one.
+    EditMessage(Messages, Option<u32>, MessageEdit),
+    /// Give the nth of these timers from this instant on, or every one, this duration on its node's clock.
+    SetTimeout(Timers, Option<u32>, Span),
     /// Give a node a command: an index into [`crate::protocol::About::commands`], and the other node, if the command
     /// needs one.
     Command(NodeId, u8, Option<NodeId>),
@@ -75,6 +80,7 @@ impl Action {
             Self::Cut(a, b) | Self::CutOneWay(a, b) | Self::Heal(a, b) | Self::SetLink(a, b, _) => {
                 vec![*a, *b]
             }
+            Self::EditMessage(Messages { from, to, .. }, ..) => vec![*from, *to],
             Self::Partition(groups) => groups.concat(),
             Self::Isolate(endpoint) | Self::Move(endpoint, _) => vec![*endpoint],
             Self::Crash(node)
@@ -86,6 +92,7 @@ impl Action {
             | Self::Slow(node, _)
             | Self::SlowDisk(node, _)
             | Self::SetClock(node, ..)
+            | Self::SetTimeout(Timers { node, .. }, ..)
             | Self::Lie(node, _)
             | Self::Reshape(Reshape::Join(node) | Reshape::Leave(node) | Reshape::Remove(node)) => {
                 vec![(*node).into()]
@@ -118,6 +125,7 @@ impl Action {
             Self::Cut(a, b) | Self::CutOneWay(a, b) | Self::Heal(a, b) | Self::SetLink(a, b, _) => {
                 [a, b].into_iter().for_each(replace_end);
             }
+            Self::EditMessage(Messages { from, to, .. }, ..) => [from, to].into_iter().for_each(replace_end),
             Self::Partition(groups) => groups.iter_mut().flatten().for_each(replace_end),
             Self::Isolate(endpoint) | Self::Move(endpoint, _) => replace_end(endpoint),
             Self::Crash(node)
@@ -129,6 +137,7 @@ impl Action {
             | Self::Slow(node, _)
             | Self::SlowDisk(node, _)
             | Self::SetClock(node, ..)
+            | Self::SetTimeout(Timers { node, .. }, ..)
             | Self::Lie(node, _)
             | Self::Reshape(Reshape::Join(node) | Reshape::Leave(node) | Reshape::Remove(node)) => {
                 replace(node);

@@ -8,6 +8,7 @@
 
 mod acting;
 mod clients;
+mod editing;
 mod effects;
 mod holding;
 mod looking;
@@ -22,6 +23,7 @@ use crate::action::Lie;
 use crate::activity::{Activity, Step, What};
 use crate::client::Client;
 use crate::digest::Digest;
+use crate::edit::Edits;
 use crate::history::{HISTORY_LIMIT, History};
 use crate::ids::{ClientId, EndpointKind, EventId, NodeId, OpId};
 use crate::ledger::{How, Ledger, Loss, Missing, Overwrite};
@@ -72,6 +74,8 @@ struct State {
     free_flights: Vec<u32>,
     timers: Vec<Option<Timer>>,
     timer_slots: TimerSlots,
+    timers_set: u32,
+    edits: Edits,
     messages: u32,
     actions: u32,
     retried_writes: u32,
@@ -91,7 +95,12 @@ struct State {
 struct Timer {
     node: NodeId,
     label: u8,
+    /// That of its [`TimerId`].
+    generation: u32,
+    /// Its place in the order in which timers were set.
+    number: u32,
     set_by: EventId,
+    set_at: Time,
     due: Time,
 }
 
@@ -153,6 +162,8 @@ impl Cluster {
                 free_flights: Vec::new(),
                 timers: Vec::new(),
                 timer_slots: TimerSlots::default(),
+                timers_set: 0,
+                edits: Edits::default(),
                 messages: 0,
                 actions: 0,
                 retried_writes: 0,
@@ -510,7 +521,9 @@ impl Cluster {
         if !self.state.timer_slots.is_current(id) {
             return;
         }
-        let Some(Timer { node, .. }) = self.state.timers[slot as usize] else { return };
+        // A timer that an edit has moved is still in the queue at its old time too.
+        let timer = self.state.timers[slot as usize].filter(|timer| timer.due == self.state.now);
+        let Some(Timer { node, .. }) = timer else { return };
         self.state.nodes[node.index()].line.push_back(Work::Timer { id });
         self.serve(node);
     }

@@ -15,6 +15,7 @@ pub mod cluster;
 pub mod contract;
 pub mod digest;
 pub mod durable;
+pub mod edit;
 pub mod fault_plan;
 pub mod frame;
 pub mod history;

@@ -43,7 +43,10 @@ fn part_of(step: &StepAction) -> Part {
         | StepAction::Do(Action::SetLink(..) | Action::SetNetwork(_)) => Part::Network,
         StepAction::Do(Action::Move(one, _)) if one.node().is_some() => Part::Nodes,
         StepAction::Do(Action::Move(..) | Action::SetPace(..)) => Part::Clients,
-        StepAction::Do(_) | StepAction::Command { .. } => Part::Faults,
+        StepAction::Do(_)
+        | StepAction::Command { .. }
+        | StepAction::EditMessage { .. }
+        | StepAction::SetTimeout { .. } => Part::Faults,
     }
 }
 

@@ -47,7 +47,7 @@ impl Means {
 pub fn is_blow(step: &StepAction) -> bool {
     match step {
         StepAction::Configure { .. } => false,
-        StepAction::Command { .. } => true,
+        StepAction::Command { .. } | StepAction::EditMessage { .. } | StepAction::SetTimeout { .. } => true,
         StepAction::SetLink { quality, .. } | StepAction::SetNetwork { quality } => {
             [quality.loss, quality.duplicate, quality.reorder].iter().any(Option::is_some)
         }

@@ -185,6 +185,8 @@ fn translate(action: &Action, here: &Session, there: &Session) -> Result<Action,
     match action {
         Action::DropMessage(_)
         | Action::DuplicateMessage(_)
+        | Action::EditMessage(..)
+        | Action::SetTimeout(..)
         | Action::HoldMessage(_)
         | Action::ReleaseMessage(_) => Err(different_messages()),
         Action::Command(node, number, target) => {

@@ -50,6 +50,8 @@ pub(crate) fn lock_of(action: &Action) -> Lock {
         | Action::Skip
         | Action::SetClock(..)
         | Action::Lie(..)
+        | Action::EditMessage(..)
+        | Action::SetTimeout(..)
         | Action::DropMessage(..)
         | Action::DuplicateMessage(..)
         | Action::HoldMessage(..)

@@ -71,7 +71,11 @@ pub(super) const OWN_NOTES: u8 = NOTES.len() as u8;
 
 /// What a cluster that runs a protocol in shards says of itself.
 pub fn about<P: Protocol>() -> About {
-    let mut about = P::about();
+    with_layer(P::about())
+}
+
+/// A protocol's description, with the sharding layer's kinds before its own.
+pub fn with_layer(mut about: About) -> About {
     let before = |own, kinds_of: &mut Vec<Kind>| _ = kinds_of.splice(0..0, kinds(own));
     before(MESSAGES, &mut about.messages);
     before(TIMERS, &mut about.timers);

@@ -6,6 +6,7 @@ use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::setup::{Mix, Position};
 
+use crate::build::script::edits::{message_label, timer_label};
 use crate::model::limits;
 use crate::model::{Client, Home, Node, ParameterValue, Parameters, Scenario, StepAction};
 
@@ -87,8 +88,8 @@ impl Scenario {
     /// Removes everything that needs sharded data. A protocol with transactions needs none for operations on several
     /// keys.
     pub fn remove_sharding(&mut self) {
-        let entry = netsplit_protocols::find(&self.protocol.name);
-        let has_transactions = entry.is_some_and(|entry| (entry.about)().transactions);
+        let about = netsplit_protocols::find(&self.protocol.name).map(|entry| (entry.about)());
+        let has_transactions = about.as_ref().is_some_and(|about| about.transactions);
         self.nodes.iter_mut().for_each(|node| node.spare = false);
         for client in self.clients.iter_mut().filter(|_| !has_transactions) {
             let mix = &mut client.mix;
@@ -100,6 +101,13 @@ impl Scenario {
         self.script.retain_mut(|step| match &mut step.action {
             StepAction::Do(Action::Ask(..)) => has_transactions,
             StepAction::Do(action) => !action.needs_a_split(),
+            // The sharding layer has messages and timers of its own.
+            StepAction::EditMessage { from, to, kind, .. } => {
+                about.as_ref().is_none_or(|about| message_label(about, *from, *to, kind).is_some())
+            }
+            StepAction::SetTimeout { timer, .. } => {
+                about.as_ref().is_none_or(|about| timer_label(about, timer).is_some())
+            }
             StepAction::Configure { parameters, partitioning, .. } => {
                 partitioning.clear();
                 !parameters.is_empty()

@@ -3,13 +3,14 @@
 use netsplit_sim::action::Action;
 use netsplit_sim::protocol::About;
 
+use crate::build::script::edits::{message_label, timer_label};
 use crate::model::{Parameters, ProtocolChoice, Scenario, Step, StepAction};
 
 impl Scenario {
     /// The same cluster, clients, faults and seed under another protocol, and the steps that had to be dropped.
     ///
     /// The new protocol starts with its own defaults, because the old parameters were chosen for the old one. Dropped are
-    /// commands that it doesn't have, changes of the old parameters, and steps about single messages, whose numbers would
+    /// commands, messages and timers that it doesn't have, changes of the old parameters, and steps about single messages, whose numbers would
     /// refer to different messages. So are steps that name the leader, if it has none. For a protocol that can't be sharded, the sharding is dropped too.
     pub fn with_protocol(&self, id: &str) -> (Self, Vec<Step>) {
         let mut other = self.clone();
@@ -23,6 +24,7 @@ impl Scenario {
             other.partitioning = None;
         }
         let is_sharded = other.partitioning.is_some();
+        let about = if is_sharded { netsplit_protocols::sharded::with_layer(about) } else { about };
         let mut dropped = Vec::new();
         other.script.clear();
         for step in &self.script {
@@ -58,6 +60,8 @@ fn keep_or_drop(step: &Step, about: &About, is_sharded: bool) -> (Option<StepAct
         StepAction::Command { command, target, .. } => {
             about.commands.iter().any(|known| known.id == command && known.target == target.is_some())
         }
+        StepAction::EditMessage { from, to, kind, .. } => message_label(about, *from, *to, kind).is_some(),
+        StepAction::SetTimeout { timer, .. } => timer_label(about, timer).is_some(),
         StepAction::Do(Action::Ask(..)) => is_sharded || about.transactions,
         StepAction::Do(action) => !action.is_about_a_message() && (is_sharded || !action.needs_a_split()),
         _ => true,

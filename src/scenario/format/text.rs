@@ -47,6 +47,9 @@
 //! | `clock` | `node`, `ahead_ms` and `drift_ppm`: by default 0 |
 //! | `lie` | `node`, `how`: `wrong-values`, `two-faced`, `empty-promises` or `honest` |
 //! | `drop-message`, `duplicate-message`, `hold-message`, `release-message` | `message`: 17 for `m17` of the transcript |
+//! | `delay-message` | `from`, `to`, `kind`, `nth` (by default 1) or `every = true`, and `delay_ms` |
+//! | `drop-message`, `duplicate-message` | instead of `message`: `from`, `to`, `kind`, and `nth` or `every` |
+//! | `set-timeout` | `node`, `timer`, `nth` or `every`, and `after_ms` |
 //! | `command` | `node`, `command`, and `target` for one that is about another node |
 //! | `move` | `site`, `x_km`, `y_km`; for a whole site `latitude` and `longitude` |
 //! | `set-link` | `between`, and what changes of a link's quality |

@@ -61,6 +61,8 @@ impl StepAction {
         match &mut step {
             Self::Do(action) => action.replace_nodes(&with),
             Self::Command { node, target, .. } => (*node, *target) = (with(*node), target.map(with)),
+            Self::EditMessage { from, to, .. } => (*from, *to) = (from.map_node(&with), to.map_node(&with)),
+            Self::SetTimeout { node, .. } => *node = with(*node),
             Self::SetLink { between, .. } => *between = between.map(|end| end.map_node(&with)),
             Self::Configure { node, .. } => *node = node.map(with),
             Self::SetNetwork { .. } => {}

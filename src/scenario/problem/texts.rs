@@ -89,6 +89,15 @@ texts! {
     ZIPF_OR_KEYS = "either zipf or keys (not both)";
     A_KEY = "a key (1 or more)";
     A_MESSAGE = "the number of a message (0 or more)";
+    NUMBER_OR_ADDRESS = "the number of a message (0 or more), or instead the fields from, to and kind";
+    MESSAGE_KIND = "a kind of message of the protocol, or request or response";
+    a_message_kind(from, to) = "a kind of message from {from} to {to}";
+    has_none(protocol) = "{protocol} has none";
+    A_TIMER = "the name of a timer";
+    ORDINAL = "which one, counted from the step’s time (1 or more)";
+    NTH_OR_EVERY = "either nth or every = true (not both)";
+    MESSAGE_DELAY = "how many milliseconds later the message arrives";
+    TIMEOUT = "after how many milliseconds the timer fires";
     SLOWNESS = "how many times slower the node gets (1 for normal speed)";
     DISK_DELAY = "how many milliseconds longer each disk flush takes (0 for normal speed)";
     AMOUNT = "a whole number (negative to subtract)";
@@ -106,6 +115,7 @@ texts! {
     name_is_taken(name, first) = "{name} is already the name of {first}";
     reserved_name(name) = "{name} is a reserved word for a client's home, so it can't be a name";
     CONTROL_CHARACTERS = "expected text without control characters";
+    BETWEEN_CLIENTS = "clients don't send messages to each other; expected the name of a node";
     TWO_ENDS = "a link needs two different ends";
     LINK_IS_LISTED = "this link is already in the list";
     NO_MORE_THAN_HIGH = "expected no more than high_ms";

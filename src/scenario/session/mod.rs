@@ -355,8 +355,8 @@ impl Session {
         }
     }
 
-    /// Replaces the scenario, script and all, and replays to the present time. Undoable. After an error nothing has
-    /// changed.
+    /// Replaces the scenario, script and all, and replays to the present time: from the first changed step, if only
+    /// the script differs. Undoable. After an error nothing has changed.
     pub fn edit(&mut self, scenario: Scenario) -> Result<(), Vec<Problem>> {
         self.do_edit(scenario, None)
     }
@@ -372,8 +372,9 @@ impl Session {
         }
         let built = build(&scenario)?;
         let old = std::mem::replace(&mut self.runner.scenario, scenario);
+        let affects = Affects::between(&old, &self.runner.scenario);
         self.changes.replaced(old, group);
-        self.replay(built, Affects::All);
+        self.replay(built, affects);
         Ok(())
     }
 

@@ -35,6 +35,19 @@ pub(crate) enum Affects {
     Nothing,
 }
 
+impl Affects {
+    /// Where the runs of two scenarios begin to differ.
+    pub(crate) fn between(old: &Scenario, new: &Scenario) -> Self {
+        let unscripted = |scenario: &Scenario| Scenario { script: Vec::new(), ..scenario.clone() };
+        if unscripted(old) != unscripted(new) {
+            return Self::All;
+        }
+        let index = old.script.iter().zip(&new.script).take_while(|(old, new)| old == new).count();
+        let at = [old, new].into_iter().filter_map(|scenario| Some(scenario.script.get(index)?.at)).min();
+        at.map_or(Self::Nothing, |at| Self::From(index, at))
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct UndoHistory {
     done: Vec<Change>,
@@ -90,7 +103,7 @@ impl Difference {
             }
             Self::Replaced(other) => {
                 std::mem::swap(&mut **other, scenario);
-                Affects::All
+                Affects::between(other, scenario)
             }
         }
     }

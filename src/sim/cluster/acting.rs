@@ -7,6 +7,7 @@ use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
 use crate::activity::What;
+use crate::edit::Armed;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
 use crate::ledger::How;
 use crate::node::{Clock, Work};
@@ -86,6 +87,8 @@ impl Cluster {
                     self.release(slot, cause);
                 }
             }
+            &Action::EditMessage(address, nth, edit) => self.arm_message_edit(Armed { address, nth, edit }),
+            &Action::SetTimeout(address, nth, edit) => self.arm_timeout(Armed { address, nth, edit }),
             Action::Command(id, command, target) => {
                 let node = &mut self.state.nodes[id.index()];
                 if node.runs {
@@ -197,7 +200,7 @@ impl Cluster {
     }
 
     /// The slots of a message that is on its way or held: two, if the network doubled it.
-    fn flying(&self, message: MessageId) -> Vec<u32> {
+    pub(super) fn flying(&self, message: MessageId) -> Vec<u32> {
         let flying = |flight: &Flight| {
             flight.message == message && matches!(flight.stage, Stage::OnItsWay | Stage::Held)
         };

@@ -6,6 +6,7 @@ use super::messages::{CLIENT_MESSAGE_BYTES, Payload};
 use super::{Cluster, Timer};
 use crate::action::Lie;
 use crate::activity::What;
+use crate::edit::Timers;
 use crate::ids::{EventId, NodeId, Value};
 use crate::protocol::{Answer, Label, TimerId};
 use crate::queue::Due;
@@ -34,12 +35,21 @@ impl Cluster {
     }
 
     fn set_timers(&mut self, id: NodeId, cause: EventId) {
-        for &(after, TimerId { slot, generation }, label) in &self.effects.timers {
+        for &(mut after, TimerId { slot, generation }, label) in &self.effects.timers {
             if self.state.timers.len() <= slot as usize {
                 self.state.timers.resize(slot as usize + 1, None);
             }
-            let due = self.state.now + self.state.nodes[id.index()].clock.really(after);
-            self.state.timers[slot as usize] = Some(Timer { node: id, label, set_by: cause, due });
+            // A timer that its own handler cancels never runs, so an edit doesn't count it.
+            if !self.state.edits.timers.is_empty()
+                && !self.effects.cancelled.contains(&TimerId { slot, generation })
+            {
+                after = self.state.edits.timeout(Timers { node: id, label }, after);
+            }
+            let (set_at, number) = (self.state.now, self.state.timers_set);
+            self.state.timers_set = number.wrapping_add(1);
+            let due = set_at + self.state.nodes[id.index()].clock.really(after);
+            self.state.timers[slot as usize] =
+                Some(Timer { node: id, label, generation, number, set_by: cause, set_at, due });
             self.state.queue.push(due, Due::Timer { slot, generation });
         }
         for &timer in &self.effects.cancelled {

@@ -4,6 +4,7 @@ use std::hash::Hash;
 
 use super::Cluster;
 use crate::activity::What;
+use crate::edit::{Fate, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
@@ -87,7 +88,20 @@ impl Cluster {
             self.state.replicas.digest(letter, &mut self.state.digest);
         }
         let now = self.state.now;
-        match self.state.network.send(from, to, label.bytes, now) {
+        // The link draws even for a message that is edited, so that later messages get the same numbers.
+        let mut passage = self.state.network.send(from, to, label.bytes, now);
+        let mut fate = Fate::default();
+        if !self.state.edits.messages.is_empty() {
+            fate = self.state.edits.fate(Messages { from, to, label: label.kind });
+            passage = match passage {
+                Passage::Arrives { .. } if fate.is_dropped => Passage::Lost(DropCause::Hand),
+                Passage::Arrives { at, again } => {
+                    Passage::Arrives { at: at + fate.delay, again: again.map(|at| at + fate.delay) }
+                }
+                lost => lost,
+            };
+        }
+        match passage {
             Passage::Lost(why) => {
                 self.discard(&payload);
                 self.state.totals.dropped += 1;
@@ -110,6 +124,7 @@ impl Cluster {
                 if let Some(arrives) = again {
                     self.take_off_too(Flight { arrives, ..flight.clone() });
                 }
+                (1..=fate.copies).for_each(|nth| self.take_off_copy(&flight, nth));
                 self.take_off(flight);
             }
         }

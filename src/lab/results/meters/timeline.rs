@@ -110,7 +110,8 @@ fn is_change(action: &StepAction) -> bool {
                 | Action::DuplicateMessage(_)
                 | Action::HoldMessage(_)
                 | Action::ReleaseMessage(_)
-        )
+        ) | StepAction::EditMessage { nth: Some(_), .. }
+            | StepAction::SetTimeout { nth: Some(_), .. }
     )
 }
 

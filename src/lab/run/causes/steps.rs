@@ -4,9 +4,10 @@ use netsplit_scenario::describe::Phrasing;
 use netsplit_scenario::describe::fault_spans::{Fault as Kind, fault_spans};
 use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::sites::Together;
-use netsplit_sim::time::Time;
+use netsplit_sim::time::{Span, Time};
 
 use super::faults::{Fault, Faults};
 use super::labels::{clock_error, unreliability};
@@ -26,7 +27,13 @@ impl Run {
             StepAction::Do(action) => self.fault_of_action(step, action)?,
             StepAction::SetNetwork { quality } => self.unreliable(step, quality, None)?,
             StepAction::SetLink { between, quality } => self.unreliable(step, quality, Some(*between))?,
-            StepAction::Command { .. } | StepAction::Configure { .. } => self.as_in_script(step),
+            StepAction::EditMessage { edit: MessageEdit::Delay(Span::ZERO), .. } => return None,
+            StepAction::EditMessage { from, to, .. } => {
+                Fault { place: Some([*from, *to]), ..self.as_in_script(step) }
+            }
+            StepAction::Command { .. } | StepAction::Configure { .. } | StepAction::SetTimeout { .. } => {
+                self.as_in_script(step)
+            }
         };
         if fault.to <= self.session.now() {
             fault.text += &texts::lasting(units::span(fault.to.since(fault.from)));

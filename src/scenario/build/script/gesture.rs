@@ -2,11 +2,13 @@
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::action::Action;
+use netsplit_sim::edit::{Messages, Timers};
 use netsplit_sim::protocol::{About, Parameter};
 use netsplit_sim::sorting::gathered;
 
 use super::ScriptState;
 use crate::build::sharding;
+use crate::describe::message_kind;
 use crate::model::{Overrides, ParameterValue, Parameters, StepAction};
 use crate::problem::Problem;
 use crate::problem::texts;
@@ -20,6 +22,14 @@ impl ScriptState {
                     return Err(Problem::general(texts::no_command(about.id, command)));
                 };
                 StepAction::Command { node: *node, command: known.id.to_owned(), target: *target }
+            }
+            &Action::EditMessage(Messages { from, to, label }, nth, edit) => {
+                let kind = message_kind(label, &self.kinds(about)).to_owned();
+                StepAction::EditMessage { from, to, kind, nth, edit }
+            }
+            &Action::SetTimeout(Timers { node, label }, nth, after) => {
+                let timer = self.kinds(about).timers.get(usize::from(label)).map_or("", |kind| kind.name);
+                StepAction::SetTimeout { node, timer: timer.to_owned(), nth, after }
             }
             Action::SetLink(a, b, quality) => StepAction::SetLink {
                 between: [*a, *b],

@@ -3,14 +3,17 @@
 //! A step may state only a change, such as "loss = 0.3 on this link". [`ScriptState`] supplies the rest, by tracking link
 //! qualities and parameters through the earlier steps. It depends only on the scenario.
 
+pub(crate) mod edits;
 mod gesture;
 mod rules;
 mod sharded;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::parts::regions;
+use netsplit_protocols::sharded::with_layer;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::About;
@@ -24,6 +27,7 @@ use crate::model::limits;
 use crate::model::{Parameters, Scenario, StepAction};
 use crate::problem::texts;
 
+use edits::EditCheck;
 use rules::command;
 
 pub(crate) use rules::{affects_value_check, check_values, parameter_value};
@@ -189,6 +193,14 @@ impl ScriptState {
                 let command = command(check, field, about, id, target.is_some());
                 command.map(|command| Action::Command(*node, command, *target))
             }
+            StepAction::EditMessage { from, to, kind, nth, edit } => {
+                let about = &self.kinds(about);
+                EditCheck { check, field, about, nth: *nth }.message([*from, *to], kind, *edit)
+            }
+            StepAction::SetTimeout { node, timer, nth, after } => {
+                let about = &self.kinds(about);
+                EditCheck { check, field, about, nth: *nth }.timeout(*node, timer, *after)
+            }
             StepAction::SetLink { between: [a, b], quality } => {
                 check.quality(field, quality);
                 check.pair(&format!("{field}.between"), *a, *b);
@@ -203,6 +215,11 @@ impl ScriptState {
             }
         };
         one.into_iter().collect()
+    }
+
+    /// The description whose kinds of messages and timers the cluster uses.
+    fn kinds<'a>(&self, about: &'a About) -> Cow<'a, About> {
+        if self.layout.is_some() { Cow::Owned(with_layer(about.clone())) } else { Cow::Borrowed(about) }
     }
 
     fn link(&self, a: Endpoint, b: Endpoint) -> &LinkQuality {

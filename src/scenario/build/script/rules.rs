@@ -81,7 +81,9 @@ impl ScriptState {
             Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {
                 check.add(at("action"), texts::SETS_EVERYTHING);
             }
-            Action::Skip => check.add(at("action"), texts::NOT_A_STEP),
+            Action::Skip | Action::EditMessage(..) | Action::SetTimeout(..) => {
+                check.add(at("action"), texts::NOT_A_STEP)
+            }
             _ => {}
         }
     }

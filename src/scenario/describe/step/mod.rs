@@ -5,6 +5,7 @@ mod settings;
 mod texts;
 
 use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId};
 use netsplit_sim::protocol::About;
@@ -106,6 +107,29 @@ impl Describer<'_> {
                     if promotes { label::promote(node) } else { label::command(node) }
                 )
             }
+            StepAction::EditMessage { from, to, kind, nth, edit } => {
+                let message = texts::message(which(*nth), kind, self.endpoint(*from), self.endpoint(*to));
+                match *edit {
+                    MessageEdit::Delay(Span::ZERO) if nth.is_none() => {
+                        phrase!(self, texts::stopped_editing(message), label::restore(kind))
+                    }
+                    MessageEdit::Delay(delay) => {
+                        phrase!(self, texts::delayed(message, units::span(delay)), label::delay(kind))
+                    }
+                    MessageEdit::Drop => phrase!(self, texts::dropped_one(message), label::drop(kind)),
+                    MessageEdit::Duplicate => {
+                        phrase!(self, texts::duplicated_one(message), label::duplicate(kind))
+                    }
+                }
+            }
+            StepAction::SetTimeout { node, timer, nth, after } => {
+                let node = self.node(*node);
+                phrase!(
+                    self,
+                    texts::set_timeout(which(*nth), timer, node, units::span(*after)),
+                    label::timeout(node)
+                )
+            }
             StepAction::SetLink { between: [a, b], quality } => {
                 let link = format!("{}–{}", self.endpoint(*a), self.endpoint(*b));
                 phrase!(self, texts::set_on(settings::overrides(quality), link), label::NETWORK)
@@ -166,7 +190,7 @@ impl Describer<'_> {
 
             // A script stores these as the other variants of `StepAction`, which say what changed.
             Action::SetLink(..) | Action::SetNetwork(_) => phrase!(self, texts::CHANGED_A_SETTING, label::NETWORK),
-            Action::Command(..) | Action::Configure(..) => phrase!(self, texts::CHANGED_A_SETTING, label::SETTINGS),
+            Action::Command(..) | Action::Configure(..) | Action::EditMessage(..) | Action::SetTimeout(..) => phrase!(self, texts::CHANGED_A_SETTING, label::SETTINGS),
             Action::Skip => phrase!(self, texts::SKIPPED, label::SKIPPED, texts::SKIPPED),
         }
     }
@@ -235,6 +259,18 @@ impl Describer<'_> {
 
     fn node(&self, node: NodeId) -> &str {
         self.endpoint(node.into())
+    }
+}
+
+/// Such as `the next`, `the 3rd` or `every`.
+fn which(nth: Option<u32>) -> String {
+    let Some(nth) = nth else { return texts::EVERY.to_owned() };
+    match (nth, nth % 10, nth % 100) {
+        (1, ..) => texts::THE_NEXT.to_owned(),
+        (_, 0 | 4.., _) | (.., 11..=13) => format!("the {nth}th"),
+        (_, 1, _) => format!("the {nth}st"),
+        (_, 2, _) => format!("the {nth}nd"),
+        _ => format!("the {nth}rd"),
     }
 }
 

@@ -30,6 +30,14 @@ texts! {
     made_byzantine(node, lie) = "made {node} Byzantine: it {lie}";
     dropped(message) = "dropped message {message}";
     duplicated(message) = "duplicated message {message}";
+    THE_NEXT = "the next";
+    EVERY = "every";
+    message(which, kind, from, to) = "{which} {kind} from {from} to {to}";
+    delayed(message, delay) = "delayed {message} by {delay}";
+    dropped_one(message) = "dropped {message}";
+    duplicated_one(message) = "duplicated {message}";
+    stopped_editing(message) = "let {message} arrive normally again";
+    set_timeout(which, timer, node, after) = "set {which} {timer} timer of {node} to {after}";
     held(message) = "held message {message}";
     released(message) = "released message {message}";
     moved(endpoint) = "moved {endpoint}";
@@ -91,6 +99,10 @@ pub(super) mod label {
         restore(name) = "Restore {name}";
         slow_disk(name) = "Slow {name}’s disk";
         restore_disk(name) = "Restore {name}’s disk";
+        delay(kind) = "Delay {kind}";
+        drop(kind) = "Drop {kind}";
+        duplicate(kind) = "Duplicate {kind}";
+        timeout(name) = "Timeout of {name}";
         SKIPPED = "Skipped step";
         skew(name) = "Clock of {name}";
         byzantine(name) = "Byzantine {name}";

@@ -1,6 +1,7 @@
 //! Reads the steps of the script.
 
 use netsplit_sim::action::{Action, Lie, Reshape};
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, SiteId, Value};
 use netsplit_sim::setup::Pace;
@@ -10,7 +11,7 @@ use super::{
     SettingsReader, all_named, between, coordinates, named, named_site, overrides, owners, parameters,
     position, require_named, role_hint, unknown,
 };
-use crate::format::fields::{Fields, ms, span};
+use crate::format::fields::{Fields, ms, span, whole};
 use crate::format::tree::Value as Written;
 use crate::model::limits;
 use crate::model::names::Names;
@@ -21,8 +22,8 @@ use crate::problem::texts;
 
 /// The names of all actions, with spaces between them.
 pub const ACTIONS: &str = "cut cut-one-way heal heal-all partition isolate rejoin lose bring-back crash crash-unsynced wipe \
-    restart pause resume slow slow-disk clock lie drop-message duplicate-message hold-message release-message command move set-link \
-    set-network read write cas add insert remove scan query-all pair join leave remove-node split merge \
+    restart pause resume slow slow-disk clock lie delay-message drop-message duplicate-message hold-message release-message \
+    set-timeout command move set-link set-network read write cas add insert remove scan query-all pair join leave remove-node split merge \
     shift assign set-pace configure";
 
 /// The action that a user probably means by a name that other tools use.
@@ -36,7 +37,9 @@ fn synonym(word: &str) -> Option<&'static str> {
         "start" | "recover" => "restart",
         "freeze" => "pause",
         "continue" => "resume",
-        "delay" => "set-link",
+        "delay" => "delay-message",
+        "duplicate" => "duplicate-message",
+        "timeout" | "set-timer" => "set-timeout",
         "disk" | "slow-fsync" => "slow-disk",
         "drop" => "drop-message",
         "promote" | "force" | "transfer" => "command",
@@ -80,6 +83,8 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
     let any = 1..=limits::VALUE as i64;
     let value = |fields: &mut Fields<'_>, name| fields.integer(name, any.clone()).map_or(Value::FRESH, Value);
     let message = |fields: &mut Fields<'_>| MessageId(fields.require_integer("message", texts::A_MESSAGE));
+    let numbered =
+        |fields: &mut Fields<'_>| MessageId(fields.require_integer("message", texts::NUMBER_OR_ADDRESS));
     // Every field is read, also after a wrong one, so that all problems are reported.
     let of_client = |fields: &mut Fields<'_>, call: &dyn Fn(&mut Fields<'_>) -> Call| {
         let (client, call) = (client(fields), call(fields));
@@ -137,8 +142,24 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
             let (node, how) = (node(fields), lie(fields)?);
             node.map(|node| Action::Lie(node, how))
         }
-        "drop-message" => Some(Action::DropMessage(message(fields))),
-        "duplicate-message" => Some(Action::DuplicateMessage(message(fields))),
+        "delay-message" => {
+            let address = message_address(fields, names);
+            let delay = fields.require_value("delay_ms", texts::MESSAGE_DELAY, span);
+            return Some(address?(MessageEdit::Delay(delay?)));
+        }
+        "drop-message" if has_address(fields) => {
+            return Some(message_address(fields, names)?(MessageEdit::Drop));
+        }
+        "duplicate-message" if has_address(fields) => {
+            return Some(message_address(fields, names)?(MessageEdit::Duplicate));
+        }
+        "set-timeout" => {
+            let (node, timer) = (node(fields), fields.require_text("timer", texts::A_TIMER));
+            let (nth, after) = (ordinal(fields), fields.require_value("after_ms", texts::TIMEOUT, span));
+            return Some(StepAction::SetTimeout { node: node?, timer, nth, after: after? });
+        }
+        "drop-message" => Some(Action::DropMessage(numbered(fields))),
+        "duplicate-message" => Some(Action::DuplicateMessage(numbered(fields))),
         "hold-message" => Some(Action::HoldMessage(message(fields))),
         "release-message" => Some(Action::ReleaseMessage(message(fields))),
         "command" => {
@@ -217,6 +238,34 @@ fn known_action(fields: &mut Fields<'_>, action: &str, names: &Names) -> Option<
         },
     };
     done.map(StepAction::Do)
+}
+
+/// Whether a step names its message by sender, receiver and kind, and not by number.
+fn has_address(fields: &mut Fields<'_>) -> bool {
+    fields.get("message").is_none()
+        && ["from", "to", "kind"].into_iter().any(|name| fields.get(name).is_some())
+}
+
+/// Reads which message a step edits, and returns a function that makes the step.
+fn message_address(
+    fields: &mut Fields<'_>,
+    names: &Names,
+) -> Option<impl FnOnce(MessageEdit) -> StepAction + use<>> {
+    let [from, to] = ["from", "to"].map(|name| require_named(fields, name, names, texts::AN_ENDPOINT, Some));
+    let (kind, nth) = (fields.require_text("kind", texts::MESSAGE_KIND), ordinal(fields));
+    let (from, to) = from.zip(to)?;
+    Some(move |edit| StepAction::EditMessage { from, to, kind, nth, edit })
+}
+
+/// The fields `nth` and `every`. `None` stands for every one.
+fn ordinal(fields: &mut Fields<'_>) -> Option<u32> {
+    let nth = fields.value("nth", texts::ORDINAL, whole);
+    let is_every = fields.boolean("every") == Some(true);
+    if is_every && nth.is_some() {
+        let line = fields.get("nth").and_then(|tree| tree.line);
+        fields.reader().add(line, &fields.path("nth"), texts::only_expected(texts::NTH_OR_EVERY));
+    }
+    (!is_every).then_some(nth.unwrap_or(1))
 }
 
 /// The target of a step.

@@ -1,6 +1,7 @@
 //! Writes the steps of the script.
 
 use netsplit_sim::action::{Action, Lie, Reshape};
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, NodeId, Value};
 use netsplit_sim::sites::Together;
@@ -27,6 +28,26 @@ pub(super) fn step(names: &Names, step: &Step) -> Tree {
             fields.put("node", text(names.node(*node)));
             fields.put("command", text(command));
             fields.put_some("target", target.map(|target| text(names.node(target))));
+        }
+        StepAction::EditMessage { from, to, kind, nth, edit } => {
+            let (action, delay) = match edit {
+                MessageEdit::Delay(delay) => ("delay-message", Some(ms(*delay))),
+                MessageEdit::Drop => ("drop-message", None),
+                MessageEdit::Duplicate => ("duplicate-message", None),
+            };
+            fields.put("action", text(action));
+            fields.put("from", text(names.endpoint(*from)));
+            fields.put("to", text(names.endpoint(*to)));
+            fields.put("kind", text(kind));
+            ordinal(&mut fields, *nth);
+            fields.put_some("delay_ms", delay);
+        }
+        StepAction::SetTimeout { node, timer, nth, after } => {
+            fields.put("action", text("set-timeout"));
+            fields.put("node", text(names.node(*node)));
+            fields.put("timer", text(timer));
+            ordinal(&mut fields, *nth);
+            fields.put("after_ms", ms(*after));
         }
         StepAction::SetLink { between: ends, quality } => {
             fields.put("action", text("set-link"));
@@ -179,6 +200,8 @@ fn done(names: &Names, fields: &mut Writer, action: &Action) {
         }
         // A script never contains these, because its steps store only the changes.
         Action::Command(..) | Action::SetLink(..) | Action::SetNetwork(_) | Action::Configure(..) => {}
+        // Its steps name kinds, and these have their numbers.
+        Action::EditMessage(..) | Action::SetTimeout(..) => {}
         // Only the runner makes this one.
         Action::Skip => {}
     }
@@ -214,6 +237,15 @@ fn operate(fields: &mut Writer, call: &Call) {
 fn key(fields: &mut Writer, key: Key) {
     if key != Key(0) {
         key_of(fields, "key", key.0);
+    }
+}
+
+/// Left out for the first one.
+fn ordinal(fields: &mut Writer, nth: Option<u32>) {
+    match nth {
+        Some(1) => {}
+        Some(nth) => fields.put("nth", integer(nth)),
+        None => fields.put("every", Written::Boolean(true)),
     }
 }
 

@@ -1,0 +1,107 @@
+//! Edits of a run: changes to messages and timers that may not exist yet.
+//!
+//! A message's number shifts after any earlier change, so an edit names its target by sender, receiver, kind and ordinal.
+//! Each edit counts its own matches, from the instant of its action on, so a run without edits keeps no counters.
+
+use crate::ids::{Endpoint, NodeId};
+use crate::time::Span;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageEdit {
+    /// Added to the time that the link drew. Later messages may overtake it.
+    Delay(Span),
+    Drop,
+    /// The copy arrives a quarter of the flight time after the original.
+    Duplicate,
+}
+
+/// The messages of one kind from one endpoint to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Messages {
+    pub from: Endpoint,
+    pub to: Endpoint,
+    /// As in [`crate::trace::EventKind::Sent`].
+    pub label: u8,
+}
+
+/// The timers of one kind that a node sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timers {
+    pub node: NodeId,
+    /// An index into [`crate::protocol::About::timers`].
+    pub label: u8,
+}
+
+/// An edit that waits for its targets.
+#[derive(Clone, Copy)]
+pub(crate) struct Armed<Address, Edit> {
+    pub(crate) address: Address,
+    /// Which match from now on is the target, counted from 1. `None`: every one.
+    pub(crate) nth: Option<u32>,
+    pub(crate) edit: Edit,
+}
+
+impl<Address: PartialEq, Edit> Armed<Address, Edit> {
+    /// Counts a message or timer, and returns whether it is a target.
+    pub(crate) fn hits(&mut self, address: &Address) -> bool {
+        if self.address != *address || self.is_spent() {
+            return false;
+        }
+        self.nth = self.nth.map(|nth| nth - 1);
+        matches!(self.nth, None | Some(0))
+    }
+
+    pub(crate) fn is_spent(&self) -> bool {
+        self.nth == Some(0)
+    }
+
+    /// Whether both apply to every match of the same address. The later one then replaces the earlier one.
+    pub(crate) fn replaces(&self, earlier: &Self) -> bool {
+        self.nth.is_none() && earlier.nth.is_none() && self.address == earlier.address
+    }
+}
+
+/// The sum of the edits that hit one message.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Fate {
+    pub(crate) delay: Span,
+    pub(crate) is_dropped: bool,
+    pub(crate) copies: u32,
+}
+
+/// The armed edits, in the order of their actions.
+#[derive(Clone, Default)]
+pub(crate) struct Edits {
+    pub(crate) messages: Vec<Armed<Messages, MessageEdit>>,
+    pub(crate) timers: Vec<Armed<Timers, Span>>,
+}
+
+impl Edits {
+    /// Counts a message that is being sent.
+    pub(crate) fn fate(&mut self, address: Messages) -> Fate {
+        let mut fate = Fate::default();
+        self.messages.retain_mut(|armed| {
+            if armed.hits(&address) {
+                match armed.edit {
+                    MessageEdit::Delay(delay) => fate.delay = fate.delay + delay,
+                    MessageEdit::Drop => fate.is_dropped = true,
+                    MessageEdit::Duplicate => fate.copies += 1,
+                }
+            }
+            !armed.is_spent()
+        });
+        fate
+    }
+
+    /// Counts a timer that is being set, and returns its duration. Of several edits, the last one wins.
+    pub(crate) fn timeout(&mut self, address: Timers, drawn: Span) -> Span {
+        let mut after = drawn;
+        self.timers.retain_mut(|armed| {
+            if armed.hits(&address) {
+                after = armed.edit;
+            }
+            !armed.is_spent()
+        });
+        after
+    }
+}
