@@ -4,6 +4,7 @@
 //! Each edit counts its own matches, from the instant of its action on, so a run without edits keeps no counters.
 
 use crate::ids::{Endpoint, NodeId};
+use crate::protocol::Kind;
 use crate::time::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,10 +33,18 @@ pub struct Timers {
     pub label: u8,
 }
 
+/// The labels of the kinds that have the same name as this one. The sharding layer and the protocol inside it may both
+/// have a `Forward`, and a script can't tell them apart.
+pub(crate) fn namesakes(kinds: &[Kind], label: u8) -> Vec<u8> {
+    let Some(kind) = kinds.get(usize::from(label)) else { return vec![label] };
+    (0..=u8::MAX).zip(kinds).filter(|(_, other)| other.name == kind.name).map(|(label, _)| label).collect()
+}
+
 /// An edit that waits for its targets.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(crate) struct Armed<Address, Edit> {
-    pub(crate) address: Address,
+    /// One for each of the [`namesakes`].
+    pub(crate) addresses: Vec<Address>,
     /// Which match from now on is the target, counted from 1. `None`: every one.
     pub(crate) nth: Option<u32>,
     pub(crate) edit: Edit,
@@ -44,7 +53,7 @@ pub(crate) struct Armed<Address, Edit> {
 impl<Address: PartialEq, Edit> Armed<Address, Edit> {
     /// Counts a message or timer, and returns whether it is a target.
     pub(crate) fn hits(&mut self, address: &Address) -> bool {
-        if self.address != *address || self.is_spent() {
+        if !self.addresses.contains(address) || self.is_spent() {
             return false;
         }
         self.nth = self.nth.map(|nth| nth - 1);
@@ -57,7 +66,7 @@ impl<Address: PartialEq, Edit> Armed<Address, Edit> {
 
     /// Whether both apply to every match of the same address. The later one then replaces the earlier one.
     pub(crate) fn replaces(&self, earlier: &Self) -> bool {
-        self.nth.is_none() && earlier.nth.is_none() && self.address == earlier.address
+        self.nth.is_none() && earlier.nth.is_none() && self.addresses == earlier.addresses
     }
 }
 

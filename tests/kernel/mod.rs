@@ -2,6 +2,7 @@
 
 mod basics;
 mod determinism;
+mod edits;
 mod faults;
 mod line_marks;
 mod lost_writes;

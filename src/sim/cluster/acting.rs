@@ -7,7 +7,6 @@ use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
 use crate::activity::What;
-use crate::edit::Armed;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
 use crate::ledger::How;
 use crate::node::{Clock, Work};
@@ -87,8 +86,8 @@ impl Cluster {
                     self.release(slot, cause);
                 }
             }
-            &Action::EditMessage(address, nth, edit) => self.arm_message_edit(Armed { address, nth, edit }),
-            &Action::SetTimeout(address, nth, edit) => self.arm_timeout(Armed { address, nth, edit }),
+            &Action::EditMessage(address, nth, edit) => self.arm_message_edit(address, nth, edit),
+            &Action::SetTimeout(address, nth, edit) => self.arm_timeout(address, nth, edit),
             Action::Command(id, command, target) => {
                 let node = &mut self.state.nodes[id.index()];
                 if node.runs {

@@ -5,7 +5,7 @@
 
 use super::Cluster;
 use super::messages::{Flight, Stage};
-use crate::edit::{Armed, MessageEdit, Messages, Timers};
+use crate::edit::{Armed, MessageEdit, Messages, Timers, namesakes};
 use crate::ids::MessageId;
 use crate::queue::Due;
 use crate::sorting::InOrder;
@@ -13,7 +13,10 @@ use crate::time::Span;
 use crate::trace::{DropCause, EventKind};
 
 impl Cluster {
-    pub(super) fn arm_message_edit(&mut self, mut armed: Armed<Messages, MessageEdit>) {
+    pub(super) fn arm_message_edit(&mut self, address: Messages, nth: Option<u32>, edit: MessageEdit) {
+        let labels = namesakes(&self.about().messages, address.label).into_iter();
+        let mut armed =
+            Armed { addresses: labels.map(|label| Messages { label, ..address }).collect(), nth, edit };
         let edits = &mut self.state.edits.messages;
         let replaced = edits.iter().position(|earlier| armed.replaces(earlier)).map(|at| edits.remove(at));
         // The messages of this instant already have the delay that is being replaced.
@@ -67,7 +70,10 @@ impl Cluster {
         self.take_off_too(Flight { arrives, stage: Stage::OnItsWay, held: None, ..original.clone() });
     }
 
-    pub(super) fn arm_timeout(&mut self, mut armed: Armed<Timers, Span>) {
+    pub(super) fn arm_timeout(&mut self, address: Timers, nth: Option<u32>, edit: Span) {
+        let labels = namesakes(&self.about().timers, address.label).into_iter();
+        let mut armed =
+            Armed { addresses: labels.map(|label| Timers { label, ..address }).collect(), nth, edit };
         self.state.edits.timers.retain(|earlier| !armed.replaces(earlier));
         let pending = (0..).zip(&self.state.timers).filter_map(|(slot, timer)| Some((slot, (*timer)?)));
         let mut set_now: Vec<(u32, u32)> = pending

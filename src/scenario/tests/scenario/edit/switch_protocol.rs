@@ -34,11 +34,13 @@ proptest! {
             prop_assert_eq!(&other.links, &scenario.links);
             return Ok(());
         }
-        // What was dropped is of the three kinds that can make no sense, and everything else is there.
+        // What was dropped is of the kinds that can make no sense, and everything else is there.
         let can_go = |action: &StepAction| matches!(
             action,
             StepAction::Configure { .. }
                 | StepAction::Command { .. }
+                | StepAction::EditMessage { .. }
+                | StepAction::SetTimeout { .. }
                 | StepAction::Do(Action::DropMessage(..))
                 | StepAction::Do(Action::DuplicateMessage(..))
                 | StepAction::Do(Action::HoldMessage(..))

@@ -246,8 +246,8 @@ fn problems_name_line_field_and_what_was_expected() {
             "[[script]]\naction = \"explode\"\n[[script]]\nat_ms = -1\naction = \"heal-all\"\nnode = \"n1\"",
             "line 7: script[1].at_ms: missing; expected milliseconds since the start (0 or more)\n\
              line 8: script[1].action: expected cut, cut-one-way, heal, heal-all, partition, isolate, rejoin, lose, bring-back, crash, \
-             crash-unsynced, wipe, restart, pause, resume, slow, slow-disk, clock, lie, drop-message, duplicate-message, \
-             hold-message, release-message, command, move, set-link, set-network, read, write, cas, add, \
+             crash-unsynced, wipe, restart, pause, resume, slow, slow-disk, clock, lie, delay-message, drop-message, duplicate-message, \
+             hold-message, release-message, set-timeout, command, move, set-link, set-network, read, write, cas, add, \
              insert, remove, scan, query-all, pair, join, leave, remove-node, split, merge, shift, assign, set-pace or configure, but found \"explode\"\n\
              line 10: script[2].at_ms: expected milliseconds since the start (0 or more), but found -1\n\
              line 12: script[2].node: unknown field; expected at_ms or action",
@@ -473,7 +473,7 @@ fn faults_by_hand_are_read_and_complained_about() {
         ),
         (
             "action = \"drop-message\"; message = \"m17\"",
-            "line 14: script[1].message: expected the number of a message (0 or more), but found \"m17\"",
+            "line 14: script[1].message: expected the number of a message (0 or more), or instead the fields from, to and kind, but found \"m17\"",
         ),
         (
             "action = \"hold-message\"; message = 4294967296",

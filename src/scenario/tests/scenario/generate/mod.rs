@@ -9,6 +9,7 @@ use netsplit_scenario::model::{
     StepAction,
 };
 use netsplit_sim::action::{Action, Lie};
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, Value};
 use netsplit_sim::protocol::{About, Parameter};
@@ -374,6 +375,32 @@ fn actions(
             })
             .boxed(),
     ];
+    let nth = || option::of(1u32..1_000);
+    let span = || (1_000_000u64..=60_000_000_000).prop_map(Span);
+    if !about.messages.is_empty() {
+        let edit = prop_oneof![
+            span().prop_map(MessageEdit::Delay),
+            Just(MessageEdit::Drop),
+            Just(MessageEdit::Duplicate)
+        ];
+        let step = (node(), node(), select(about.messages.clone()), nth(), edit).prop_map(
+            |(from, to, kind, nth, edit)| StepAction::EditMessage {
+                from: from.into(),
+                to: to.into(),
+                kind: kind.name.to_owned(),
+                nth,
+                edit,
+            },
+        );
+        any.push(step.boxed());
+    }
+    if !about.timers.is_empty() {
+        let step =
+            (node(), select(about.timers.clone()), nth(), span()).prop_map(|(node, timer, nth, after)| {
+                StepAction::SetTimeout { node, timer: timer.name.to_owned(), nth, after }
+            });
+        any.push(step.boxed());
+    }
     if !about.commands.is_empty() {
         let command = (node(), select(about.commands.clone()), node()).prop_map(|(node, command, target)| {
             let target = command.target.then_some(target);

@@ -1,6 +1,7 @@
 //! Tests of playing a scenario, moving through it and inspecting it.
 
 mod code_trace;
+mod edits;
 mod inspection;
 mod live_steps;
 mod replay;
