@@ -40,7 +40,7 @@ CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools -o -path src/s
 CODE += static/examples.toml $(RUNS)
 BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
-STYLES := $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
+STYLES := static/styles/diagram.css $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
   views/nodes views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
   guarantees fallbacks print) static/styles/site/header.css
 SITE_STYLES := $(patsubst %,static/styles/site/%.css,fonts tokens header base chapters takeaways glossary teach)

@@ -29,6 +29,7 @@
 //! no two values of one tag. Writing back can be turned off, to see what it is for.
 
 mod about;
+mod captions;
 mod contract;
 mod coordinating;
 mod disk;
@@ -41,6 +42,7 @@ mod view;
 use netsplit_watch_macro::watched;
 use std::marker::PhantomData;
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
@@ -211,6 +213,10 @@ impl<F: Flaws> Protocol for Register<F> {
 
     fn label(message: &Message) -> Label {
         message.label()
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(timer: Timer) -> u8 {

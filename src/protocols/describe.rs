@@ -1,5 +1,6 @@
 //! Short ways to write down what a protocol or a scheme says of itself.
 
+use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, Value, Version};
 use netsplit_sim::protocol::{Choice, Fault, Kind, Parameter, Range, Survives, Tolerance};
@@ -60,4 +61,21 @@ pub(crate) fn call(call: Call) -> String {
         Call::Insert { value: element, .. } => format!("{key} with {}", value_name(element)),
         Call::Remove { value: element, .. } => format!("{key} without {}", value_name(element)),
     }
+}
+
+/// The caption of a message that carries log entries with these operations.
+pub(crate) fn replicated(verb: Text, calls: impl Iterator<Item = Call>) -> Caption {
+    match calls.collect::<Vec<_>>()[..] {
+        [call] => call
+            .writes()
+            .map_or_else(|| Caption::word(Topic::Plain, verb), |value| Caption::carrying(verb, value)),
+        [] => Caption::word(Topic::Plain, verb),
+        ref calls => Caption::new(Topic::Plain, format!("{verb} {} entries", calls.len()), verb),
+    }
+}
+
+/// The caption of a client's request that one node passes to another.
+pub(crate) fn forwarded(call: Call) -> Caption {
+    let verb = call.kind().name();
+    call.writes().map_or_else(|| Caption::word(Topic::Plain, verb), |value| Caption::carrying(verb, value))
 }

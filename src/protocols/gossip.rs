@@ -38,6 +38,7 @@
 //! back under a new name, so that it never gives a number twice. When the removal of an element spreads, it is not
 //! marked as visible, because no trace of it is kept.
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value};
@@ -50,6 +51,7 @@ use crate::parts::crdt::context::Context as Seen;
 use crate::texts;
 
 mod about;
+mod captions;
 mod contract;
 pub mod data;
 pub mod disk;
@@ -313,6 +315,10 @@ impl<F: Flaws> Protocol for Gossip<F> {
 
     fn label(message: &Message) -> Label {
         message.label()
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(_round: Round) -> u8 {

@@ -9,6 +9,7 @@
 //! | `contract` | its guarantees, the faults that they survive, and why it lacks the other guarantees |
 //! | `profile` | its menu entries, glossary and message costs, for the lab and the command line ([`profile`]) |
 //! | `message`, `disk` | its messages, and the state that survives a crash |
+//! | `captions` | the words on its arrows in a space-time diagram |
 //! | `view` | the state that the inspector shows |
 //! | `portable` | how its data moves between shards ([`portable`]) |
 //! | `flaws` | the bugs that the tests plant |

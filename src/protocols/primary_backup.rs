@@ -63,6 +63,7 @@
 //! (section 4.2) everything that the primary sends shows that it is alive.
 
 mod about;
+mod captions;
 mod contract;
 mod disk;
 mod flaws;
@@ -79,6 +80,7 @@ mod view;
 use netsplit_watch_macro::watched;
 use std::marker::PhantomData;
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value};
@@ -303,6 +305,10 @@ impl<F: Flaws> Protocol for PrimaryBackup<F> {
 
     fn label(message: &Message) -> Label {
         message::label(message)
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(timer: Timer) -> u8 {

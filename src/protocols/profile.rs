@@ -27,6 +27,10 @@ pub struct Profile {
     /// Choices, as parameter id and choice id, that suit a cluster with several sites better than the defaults.
     pub wide_area_choices: &'static [(&'static str, &'static str)],
     pub coordinator: Coordinator,
+    /// The timers that a space-time diagram draws, by name.
+    pub drawn_timers: &'static [&'static str],
+    /// The notes with which an election begins and ends, by name.
+    pub election_notes: Option<[&'static str; 2]>,
     /// The lab predicts a write's latency from this. The second argument is the number of replicas of the key.
     pub write_quorum: fn(ParameterLookup<'_>, usize) -> WriteQuorum,
     /// How long an acknowledged write normally waits for a timer before every replica shows it, as a time parameter and a
@@ -52,6 +56,8 @@ impl Profile {
         scaled_timeouts: &[],
         wide_area_choices: &[],
         coordinator: Coordinator::AnyReplica,
+        drawn_timers: &[],
+        election_notes: None,
         write_quorum: |_, _| WriteQuorum::Replicas { count: 1, rounds: 1 },
         propagation_delay: None,
         why_not_guaranteed: |_, _, _| None,

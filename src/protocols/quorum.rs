@@ -52,6 +52,7 @@
 //! Compare-and-set, additions and sets are refused, as quorums of this kind can't decide or merge them.
 
 mod about;
+mod captions;
 mod comparing;
 mod content;
 mod contract;
@@ -71,6 +72,7 @@ mod writing;
 use netsplit_watch_macro::watched;
 use std::marker::PhantomData;
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
@@ -312,6 +314,10 @@ impl<F: Flaws> Protocol for Leaderless<F> {
 
     fn label(message: &Message) -> Label {
         message.label()
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(timer: Timer) -> u8 {

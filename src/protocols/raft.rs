@@ -47,6 +47,7 @@
 //! counts as half of it. At most 256 nodes can be members.
 
 mod about;
+mod captions;
 mod clients;
 mod contract;
 mod disk;
@@ -66,6 +67,7 @@ use std::collections::VecDeque;
 use std::marker::PhantomData;
 use std::rc::Rc;
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::ledger::Written;
@@ -442,6 +444,10 @@ impl<F: Flaws> Protocol for Raft<F> {
 
     fn label(message: &Message) -> Label {
         message::label(message)
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(timer: Timer) -> u8 {

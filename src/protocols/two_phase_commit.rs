@@ -28,6 +28,7 @@
 //! Operations on one key need no transaction: the node that has the key carries them out, as a single copy would.
 
 mod about;
+mod captions;
 mod contract;
 mod coordinating;
 mod disk;
@@ -37,6 +38,7 @@ mod participating;
 pub(crate) mod profile;
 mod view;
 
+use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, Value, Version};
@@ -213,6 +215,10 @@ impl<F: Flaws> Protocol for TwoPhaseCommit<F> {
 
     fn label(message: &Message) -> Label {
         message.label()
+    }
+
+    fn caption(message: &Message) -> Option<Caption> {
+        captions::caption(message)
     }
 
     fn timer_label(timer: Timer) -> u8 {

@@ -20,7 +20,6 @@
 //! | [`runs`] | the scenario files in `static/runs` that terms and lessons refer to |
 //! | [`terms`] | the glossary |
 //! | [`course`] | the lesson plans |
-//! | [`markup`] | escapes text for XML and HTML |
 
 pub mod catalogue;
 pub mod chapters;
@@ -28,7 +27,6 @@ pub mod cluster;
 pub mod course;
 pub mod dialogue;
 mod drawings;
-pub mod markup;
 pub mod runs;
 pub mod scene;
 pub mod terms;
@@ -36,6 +34,7 @@ mod texts;
 pub mod theatre;
 
 pub use dialogue::{Button, Press};
+pub use netsplit_scenario::describe::markup;
 pub use scene::Scene;
 pub use theatre::bundle::Bundle;
 pub use theatre::player::Player;

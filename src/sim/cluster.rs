@@ -14,6 +14,7 @@ mod holding;
 mod looking;
 mod losing;
 mod messages;
+mod observing;
 mod thinning;
 
 use std::any::Any;
@@ -41,6 +42,7 @@ use crate::trace::{DropCause, Event, EventKind, TRACE_LIMIT, Trace};
 use crate::watch;
 use messages::{Flight, Payload};
 
+pub use observing::Observed;
 pub use thinning::Extent;
 
 #[derive(Clone)]
@@ -59,6 +61,8 @@ pub struct Cluster {
     /// Whether some node can't hold everything.
     has_limits: bool,
     revision: Revision,
+    /// `None` unless a diagram is being recorded.
+    observed: Option<Vec<Observed>>,
 }
 
 /// Everything that the rest of the run depends on.
@@ -185,6 +189,7 @@ impl Cluster {
             about,
             has_limits: setup.nodes.iter().any(|node| node.holds > 0),
             revision: setup.revision,
+            observed: None,
         };
         for n in 0..cluster.state.nodes.len() {
             let node = NodeId(n as u16);

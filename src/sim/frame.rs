@@ -129,6 +129,8 @@ pub struct ReplicaView {
     pub sharding: Option<ShardingView>,
     /// The keys that it is there for, where the protocol splits them by itself; `None`: see `sharding`.
     pub part: Option<Part>,
+    /// The keys that it has locked for a transaction.
+    pub locks: Vec<Key>,
 }
 
 /// A node's part in an election.

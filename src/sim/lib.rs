@@ -10,6 +10,7 @@
 
 pub mod action;
 pub mod activity;
+pub mod caption;
 pub mod client;
 pub mod cluster;
 pub mod contract;

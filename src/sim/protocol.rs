@@ -6,6 +6,7 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use crate::action::Reshape;
+use crate::caption::Caption;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
 use crate::history::{Call, Many, QueryId};
@@ -76,6 +77,11 @@ pub trait Protocol: Clone + Sized + 'static {
 
     /// Its kind and what it carries, for display.
     fn label(message: &Self::Message) -> Label;
+
+    /// The words on its arrow in a space-time diagram. With `None`, the arrow shows the name of its kind.
+    fn caption(_message: &Self::Message) -> Option<Caption> {
+        None
+    }
 
     /// An index into [`About::timers`].
     fn timer_label(timer: Self::Timer) -> u8;

@@ -8,6 +8,7 @@ use std::any::Any;
 use std::hash::{Hash, Hasher};
 
 use crate::action::Reshape;
+use crate::caption::Caption;
 use crate::digest::Digest;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
@@ -57,6 +58,8 @@ pub(crate) trait Replicas: Any {
     fn digest(&self, letter: MessageSlot, digest: &mut Digest);
     /// Replaces every value in a message, and returns the new label.
     fn forge(&mut self, letter: MessageSlot, value: Value) -> Label;
+    fn caption(&self, letter: MessageSlot) -> Option<Caption>;
+
     /// Copies a message.
     fn duplicate(&mut self, letter: MessageSlot) -> MessageSlot;
     /// Drops a message that will not be handled.
@@ -242,6 +245,10 @@ impl<P: Protocol> Replicas for ReplicasOf<P> {
         let message = self.letters.kept[letter.0 as usize].as_mut().expect(KEPT);
         P::forge(message, value);
         P::label(message)
+    }
+
+    fn caption(&self, letter: MessageSlot) -> Option<Caption> {
+        P::caption(self.letters.kept[letter.0 as usize].as_ref().expect(KEPT))
     }
 
     fn duplicate(&mut self, letter: MessageSlot) -> MessageSlot {

@@ -12,7 +12,7 @@ pub struct Stamp {
 }
 
 impl Stamp {
-    pub(crate) fn is(self, other: Self) -> bool {
+    pub fn is(self, other: Self) -> bool {
         (self.series, self.number) == (other.series, other.number)
     }
 }

@@ -10,12 +10,28 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("protocols", &["sim", "texts", "watch-macro"]),
     ("checkers", &["sim", "texts"]),
     ("scenario", &["sim", "texts", "protocols", "checkers"]),
-    ("scenes", &["sim", "texts", "protocols", "scenario"]),
-    ("scenes-page", &["texts", "scenes"]),
+    ("diagram", &["sim", "texts", "scenario"]),
+    ("diagram-page", &["sim", "texts", "diagram"]),
+    ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
+    ("scenes-page", &["texts", "diagram", "diagram-page", "scenes"]),
     ("site", &["scenario", "scenes", "scenes-page"]),
     ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
-    ("lab", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "experiments"]),
-    ("lab-page", &["sim", "texts", "protocols", "checkers", "scenario", "scenes", "experiments", "lab"]),
+    ("lab", &["sim", "texts", "protocols", "checkers", "scenario", "diagram", "scenes", "experiments"]),
+    (
+        "lab-page",
+        &[
+            "sim",
+            "texts",
+            "protocols",
+            "checkers",
+            "scenario",
+            "scenes",
+            "experiments",
+            "diagram",
+            "diagram-page",
+            "lab",
+        ],
+    ),
     ("cli", &["sim", "protocols", "checkers", "scenario", "scenes", "experiments"]),
     ("bindgen-tool", &[]),
 ];
@@ -45,9 +61,9 @@ fn no_arrow_points_up() {
 
 #[test]
 fn only_the_page_knows_the_web() {
-    for (crate_name, _) in
-        ALLOWED.iter().filter(|(name, _)| !["site", "scenes-page", "lab-page", "bindgen-tool"].contains(name))
-    {
+    for (crate_name, _) in ALLOWED.iter().filter(|(name, _)| {
+        !["site", "diagram-page", "scenes-page", "lab-page", "bindgen-tool"].contains(name)
+    }) {
         for web in ["yew", "gloo", "web-sys", "wasm-bindgen", "js-sys"] {
             let uses = manifest(crate_name).lines().any(|line| line.starts_with(web));
             assert!(!uses, "{crate_name} must not use {web}");

@@ -105,6 +105,7 @@ pub(crate) static PROFILE: Profile = Profile {
     reset_by_presets: &[("reads", "any")],
     scaled_timeouts: &[("suspect_after", 8), ("heartbeat", 2), ("resend", 4)],
     coordinator: Coordinator::Primary,
+    election_notes: Some(["wants to take over", "became primary"]),
     write_quorum: |parameter, _| WriteQuorum::Replicas { count: parameter("acks") + 1, rounds: 1 },
     why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT

@@ -37,6 +37,8 @@ pub(crate) static PROFILE: Profile = Profile {
     // A redirect would send a client across an ocean twice.
     wide_area_choices: &[("routing", "forward")],
     coordinator: Coordinator::ElectedLeader,
+    drawn_timers: &["Silence", "Election"],
+    election_notes: Some(["became candidate", "became leader"]),
     write_quorum: |_, replicas| WriteQuorum::Replicas { count: replicas / 2 + 1, rounds: 1 },
     // A follower applies an entry when the next heartbeat says that it is committed.
     propagation_delay: Some(("heartbeat", 1)),

@@ -21,6 +21,7 @@ pub(crate) static PROFILE: Profile = Profile {
         source: "Mohan et al. (TODS 1986): four for each participant",
     }],
     coordinator: Coordinator::KeyOwner,
+    drawn_timers: &["Votes", "Verdict"],
     why_not_guaranteed: super::contract::why_not_guaranteed,
     ..Profile::DEFAULT
 };

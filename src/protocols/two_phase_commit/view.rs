@@ -17,6 +17,8 @@ impl<F: Flaws> TwoPhaseCommit<F> {
             (true, None) => "participant",
         };
         view.part = Some(Part { first: self.me.0.into(), every: self.nodes.into() });
+        let parts = self.disk.prepared.as_map().values().flat_map(|prepared| &prepared.parts);
+        view.locks = parts.map(|(part, _)| part.call.key()).collect();
         self.disk.machine.view(view);
     }
 

@@ -2,6 +2,7 @@
 //! the command line all use these texts.
 
 pub mod fault_spans;
+pub mod markup;
 pub mod queries;
 mod step;
 pub(crate) mod texts;

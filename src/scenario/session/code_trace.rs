@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use netsplit_protocols::SOURCES;
-use netsplit_sim::cluster::Cluster;
 use netsplit_sim::ids::{EndpointKind, EventId, NodeId};
 use netsplit_sim::sorting::gathered;
+use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
 use netsplit_sim::watch::{self, Mark, Source};
 
@@ -78,9 +78,8 @@ impl Session {
         let handled = handled_event(trace, id)?;
         let event = *trace.get(handled.index())?;
         // Nodes start before the first checkpoint.
-        let mut copy = self.runner.cluster.clone();
-        let mut cursor = self.checkpoints.before(&mut copy, event.at, handled.index());
-        let marks = if copy.trace().len() > handled.index() {
+        let mut replay = self.replay_before(event.at, handled.index());
+        let marks = if replay.cluster.trace().len() > handled.index() {
             watch::watch(handled);
             let _anew = self.runner.built.new_cluster();
             watch::seen()
@@ -89,9 +88,9 @@ impl Session {
             let later = if matches!(event.kind, EventKind::Acted { .. }) { LATER } else { 0 };
             let end = trace.len().max(id.index() + 1);
             let mut past = 0;
-            while watch::seen().is_empty() && copy.trace().len() < end {
-                past += usize::from(copy.trace().len() > handled.index());
-                if past > later + 1 || !self.step_copy(&mut copy, &mut cursor) {
+            while watch::seen().is_empty() && replay.cluster.trace().len() < end {
+                past += usize::from(replay.cluster.trace().len() > handled.index());
+                if past > later + 1 || !self.step_replay(&mut replay, Time::MAX) {
                     break;
                 }
             }
@@ -100,21 +99,6 @@ impl Session {
         watch::stop();
         let functions = functions(&marks);
         (!functions.is_empty()).then_some(CodeTrace { handled, functions })
-    }
-
-    /// Like [`Session::step`], on a copy.
-    fn step_copy(&self, copy: &mut Cluster, cursor: &mut usize) -> bool {
-        let action = self.runner.built.script.get(*cursor);
-        match (copy.next_at(), action) {
-            (Some(at), action) if action.is_none_or(|action| at <= action.at) => copy.step(),
-            (_, Some(action)) => {
-                copy.run_until(action.at, 1);
-                copy.act(&action.action);
-                *cursor += 1;
-                true
-            }
-            (_, None) => false,
-        }
     }
 }
 

@@ -8,6 +8,7 @@ pub mod code_trace;
 mod excess_faults;
 mod guarantees;
 pub(crate) mod quiescence;
+mod replay;
 mod roles;
 pub mod runner;
 mod saved;
@@ -47,6 +48,7 @@ use crate::session::quiescence::is_quiescent;
 use crate::session::undo::{Affects, UndoHistory};
 use crate::{Metric, Metrics, Problem, Runner, Scenario};
 
+pub use replay::Replay;
 pub use saved::SavedSession;
 pub use stepping::Stride;
 

@@ -3,7 +3,7 @@
 use std::mem::take;
 
 use super::messages::{CLIENT_MESSAGE_BYTES, Payload};
-use super::{Cluster, Timer};
+use super::{Cluster, Observed, Timer};
 use crate::action::Lie;
 use crate::activity::What;
 use crate::edit::Timers;
@@ -51,6 +51,9 @@ impl Cluster {
             self.state.timers[slot as usize] =
                 Some(Timer { node: id, label, generation, number, set_by: cause, set_at, due });
             self.state.queue.push(due, Due::Timer { slot, generation });
+            if let Some(observed) = &mut self.observed {
+                observed.push(Observed::Timer { node: id, id: TimerId { slot, generation }, label, due });
+            }
         }
         for &timer in &self.effects.cancelled {
             if self.state.timer_slots.release(timer) {

@@ -81,6 +81,9 @@ impl Cluster {
         self.state.totals.messages += 1;
         self.state.totals.bytes += u64::from(label.bytes);
         self.activity.bytes.push(label.bytes);
+        if self.observed.is_some() {
+            self.observe_message(message, label.op, &payload);
+        }
         let sent = EventKind::Sent { message, from, to, label: label.kind };
         let sent_event = self.record(cause, sent);
         payload.hash(&mut self.state.digest);

@@ -1,0 +1,148 @@
+//! Lays out the axes, and draws the lanes' names, the time axis and the line for “now”.
+
+use netsplit_scenario::describe::units;
+use netsplit_sim::time::Time;
+
+use super::geometry::{Axes, Point, Rect};
+use super::paper::{Paper, text_width};
+use super::{Canvas, Drawing, Overlay};
+use crate::record::Recording;
+use crate::texts;
+use crate::view::View;
+
+/// Below this width, time runs down.
+const NARROW: f64 = 600.0;
+/// The least distance between lanes. With many lanes, the picture grows instead.
+const LEAST_GAP: f64 = 26.0;
+const LEAST_COLUMN: f64 = 44.0;
+const MOST_GAP: f64 = 150.0;
+pub(super) const CARD: (f64, f64) = (104.0, 44.0);
+const TITLE: f64 = 40.0;
+
+pub(super) fn lay_out(
+    recording: &Recording,
+    view: &View,
+    overlay: &Overlay,
+    canvas: Canvas,
+) -> (Axes, Paper) {
+    let count = view.lanes.len().max(1) as f64;
+    let is_narrow = canvas.width < NARROW;
+    let is_vertical = is_narrow && (canvas.width - 36.0) / count >= LEAST_COLUMN;
+    let font = if is_narrow { 13.0 } else { 15.0 };
+    let top = if overlay.title.is_empty() { 0.0 } else { TITLE };
+    let has_cards = view.has_cards && (is_vertical || !is_narrow);
+    let (height, start, end, (first, last), ruler);
+    if is_vertical {
+        height = canvas.height.max(260.0);
+        (start, end) = (top + 40.0, height - if has_cards { CARD.1 + 10.0 } else { 12.0 });
+        (first, last, ruler) = (36.0, canvas.width - 2.0, 34.0);
+    } else {
+        height = canvas.height.max(top + count * LEAST_GAP + 36.0);
+        let names = view.lanes.iter().map(|lane| text_width(&view.name(recording, *lane), font));
+        start = names.fold(34.0, f64::max).min(canvas.width / 4.0) + 36.0;
+        end = canvas.width - if has_cards { CARD.0 + 22.0 } else { 24.0 };
+        (first, last, ruler) = (top + 2.0, height - 32.0, height - 24.0);
+    }
+    // The outer lanes need less room on their outer sides, where there are no arrows.
+    let margin = ((last - first) / count / 2.0).min(if is_vertical { 38.0 } else { 34.0 });
+    let gap = ((last - first - 2.0 * margin) / (count - 1.0).max(1.0)).min(MOST_GAP);
+    let first = (first + last - gap * (count - 1.0)) / 2.0;
+    let lanes =
+        view.lanes.iter().zip(0..).map(|(lane, index)| (*lane, first + gap * f64::from(index))).collect();
+    let band = if is_vertical { (gap * 0.36).clamp(17.0, 34.0) } else { (gap * 0.36).clamp(18.0, 24.0) };
+    let (from, end) = (recording.scope.from, end.max(start + 1.0));
+    let axes =
+        Axes { is_vertical, from, to: view.to.max(Time(from.0 + 1)), start, end, lanes, gap, band, ruler };
+    (axes, Paper::new((canvas.width, height), font))
+}
+
+impl Drawing<'_> {
+    pub(super) fn frame(&mut self) {
+        if !self.overlay.title.is_empty() {
+            let title = shortened(&self.overlay.title, (self.paper.size.0 - 20.0) / 1.25, self.paper.font);
+            let size = (text_width(&title, self.paper.font * 1.25), 22.0);
+            self.paper.text(
+                "sd-title",
+                Rect::around(Point { x: self.paper.size.0 / 2.0, y: TITLE / 2.0 }, size),
+                &title,
+            );
+        }
+        self.names();
+        self.ruler();
+        let (axes, Some((_, first))) = (&self.axes, self.axes.lanes.first()) else { return };
+        if self.now < axes.end - 0.5
+            || self.overlay.grips.iter().any(|grip| grip.handle == crate::edit::Handle::Now)
+        {
+            let across = if axes.is_vertical { self.paper.size.0 } else { first - axes.band };
+            self.paper.path("sd-now", &[axes.point(self.now, axes.ruler), axes.point(self.now, across)]);
+        }
+    }
+
+    fn names(&mut self) {
+        let axes = &self.axes;
+        for &(lane, across) in &axes.lanes {
+            let (centre, size) = if axes.is_vertical {
+                (axes.point(axes.start - 24.0, across), ((axes.gap - 3.0).min(72.0), 24.0))
+            } else {
+                (axes.point(axes.start / 2.0 - 2.0, across), (axes.start - 20.0, axes.band + 3.0))
+            };
+            let name = shortened(&self.view.name(self.recording, lane), size.0, self.paper.font);
+            let place = Rect::around(centre, size);
+            let colour = self.view.colour(lane.client());
+            let class =
+                if lane.node().is_some() { "sd-node".to_owned() } else { format!("sd-client {colour}") };
+            self.paper.rect(&class, place, if lane.node().is_some() { 4.0 } else { 12.0 });
+            self.paper.text(&class, place, &name);
+            self.paper.path("sd-lane", &[axes.point(axes.start, across), axes.point(axes.end, across)]);
+        }
+    }
+
+    pub(super) fn ruler(&mut self) {
+        let axes = &self.axes;
+        let line = (axes.point(axes.start, axes.ruler), axes.point(axes.end + 8.0, axes.ruler));
+        self.paper.path("sd-axis", &[line.0, line.1]);
+        self.paper.arrowhead("", line);
+        let word =
+            if axes.is_vertical { Point { x: 17.0, y: axes.start - 24.0 } } else { line.0.moved(-32.0, 0.0) };
+        if let Some(place) = self.paper.first_free(self.paper.measure(texts::TIME), [word]) {
+            self.paper.text("sd-quiet", place, texts::TIME);
+        }
+        let wanted = axes.to.since(axes.from).0 as f64 * if axes.is_vertical { 60.0 } else { 100.0 }
+            / (axes.end - axes.start);
+        let steps = (3..14).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+        let step = steps.into_iter().find(|step| *step as f64 >= wanted).unwrap_or(u64::MAX);
+        let (zero, is_seconds) = (
+            self.view.zero.min(axes.from),
+            axes.to.since(self.view.zero).0 >= 3_000_000_000 && step >= 1_000_000,
+        );
+        let (unit, name) = if is_seconds { (1e9, "s") } else { (1e6, "ms") };
+        let first = axes.from.since(zero).0.div_ceil(step);
+        for tick in first..=axes.to.since(zero).0 / step {
+            let along = axes.along(Time(zero.0 + tick * step));
+            self.paper
+                .path("sd-axis", &[axes.point(along, axes.ruler - 3.0), axes.point(along, axes.ruler + 3.0)]);
+            let value = units::tick((tick * step) as f64 / unit);
+            // A narrow margin has room for the unit only once.
+            let text = if axes.is_vertical && tick > first { value } else { format!("{value} {name}") };
+            let size = (text_width(&text, self.paper.font * 0.88), self.paper.font);
+            let across = if axes.is_vertical {
+                (axes.ruler - 4.0 - size.0 / 2.0).max(size.0 / 2.0)
+            } else {
+                axes.ruler + 13.0
+            };
+            if let Some(place) = self.paper.first_free(size, [axes.point(along, across)]) {
+                self.paper.text("sd-quiet sd-small", place, &text);
+            }
+        }
+    }
+}
+
+/// Cuts a text off with an ellipsis if it is wider than `width`.
+pub(super) fn shortened(text: &str, width: f64, font: f64) -> String {
+    if text_width(text, font) <= width {
+        return text.to_owned();
+    }
+    let mut text = text.to_owned();
+    while text_width(&text, font) + font * 0.8 > width && text.pop().is_some() {}
+    text + "…"
+}

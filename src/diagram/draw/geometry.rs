@@ -1,0 +1,134 @@
+//! Points and rectangles, and the axes that place a time and a lane in the picture.
+
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::time::Time;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Point {
+    pub x: f64,
+    pub y: f64,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rect {
+    pub left: f64,
+    pub top: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Point {
+    pub fn distance(self, other: Self) -> f64 {
+        ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
+    }
+
+    /// The point that lies a fraction of the way to another.
+    pub(crate) fn towards(self, other: Self, fraction: f64) -> Self {
+        self.moved((other.x - self.x) * fraction, (other.y - self.y) * fraction)
+    }
+
+    pub(crate) fn moved(self, x: f64, y: f64) -> Self {
+        Self { x: self.x + x, y: self.y + y }
+    }
+
+    pub(crate) fn distance_to_line(self, (a, b): (Self, Self)) -> f64 {
+        let projected = (self.x - a.x) * (b.x - a.x) + (self.y - a.y) * (b.y - a.y);
+        self.distance(a.towards(b, (projected / a.distance(b).powi(2).max(1e-9)).clamp(0.0, 1.0)))
+    }
+}
+
+impl Rect {
+    pub(crate) fn around(centre: Point, (width, height): (f64, f64)) -> Self {
+        Self { left: centre.x - width / 2.0, top: centre.y - height / 2.0, width, height }
+    }
+
+    pub(crate) fn between(a: Point, b: Point) -> Self {
+        Self { left: a.x.min(b.x), top: a.y.min(b.y), width: (a.x - b.x).abs(), height: (a.y - b.y).abs() }
+    }
+
+    pub fn centre(self) -> Point {
+        Point { x: self.left + self.width / 2.0, y: self.top + self.height / 2.0 }
+    }
+
+    pub fn overlaps(self, other: Self) -> bool {
+        self.left < other.left + other.width
+            && other.left < self.left + self.width
+            && self.top < other.top + other.height
+            && other.top < self.top + self.height
+    }
+
+    /// How far a point is outside it.
+    pub(crate) fn distance(self, point: Point) -> f64 {
+        let outside = |at: f64, from: f64, length: f64| (from - at).max(at - from - length).max(0.0);
+        Point::default().distance(Point {
+            x: outside(point.x, self.left, self.width),
+            y: outside(point.y, self.top, self.height),
+        })
+    }
+
+    pub(crate) fn is_crossed_by(self, (a, b): (Point, Point)) -> bool {
+        let side = |x: f64, y: f64| (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x);
+        let (right, bottom) = (self.left + self.width, self.top + self.height);
+        let sides =
+            [side(self.left, self.top), side(right, self.top), side(self.left, bottom), side(right, bottom)];
+        self.overlaps(Self::between(a, b)) && sides.contains(&true) && sides.contains(&false)
+    }
+}
+
+/// “Along” is the direction of time, and “across” leads from lane to lane.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Axes {
+    /// Whether time runs down.
+    pub is_vertical: bool,
+    pub from: Time,
+    pub to: Time,
+    /// Where `from` and `to` lie along the axis.
+    pub start: f64,
+    pub end: f64,
+    pub(crate) lanes: Vec<(Endpoint, f64)>,
+    /// The distance between two lanes.
+    pub(crate) gap: f64,
+    /// The thickness of a band.
+    pub(crate) band: f64,
+    /// Where the time axis lies across the lanes.
+    pub(crate) ruler: f64,
+}
+
+impl Axes {
+    pub fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_vertical { Point { x: across, y: along } } else { Point { x: along, y: across } }
+    }
+
+    /// It lies beyond `start` or `end` for a time outside the window.
+    pub fn along(&self, at: Time) -> f64 {
+        let fraction = (at.0 as f64 - self.from.0 as f64) / self.to.since(self.from).0.max(1) as f64;
+        self.start + (self.end - self.start) * fraction
+    }
+
+    /// The time at a point, which may lie outside the window.
+    pub fn time_at(&self, point: Point) -> Time {
+        let fraction =
+            (if self.is_vertical { point.y } else { point.x } - self.start) / (self.end - self.start);
+        Time((self.from.0 as f64 + self.to.since(self.from).0 as f64 * fraction) as u64)
+    }
+
+    /// Rounds a time to a power of ten that is finer than a pixel, so that a drag leaves short numbers in the script.
+    pub fn rounded(&self, at: Time) -> Time {
+        let unit = 10_u64.pow((self.to.since(self.from).0 / 500).max(1).ilog10());
+        Time(at.0.saturating_add(unit / 2) / unit * unit)
+    }
+
+    pub fn across(&self, lane: Endpoint) -> Option<f64> {
+        self.lanes.iter().find(|(own, _)| *own == lane).map(|(_, across)| *across)
+    }
+
+    /// The rectangle of a stretch of time, centred on a line.
+    pub(crate) fn strip(&self, (from, to): (f64, f64), across: f64, thickness: f64) -> Rect {
+        Rect::between(self.point(from, across - thickness / 2.0), self.point(to, across + thickness / 2.0))
+    }
+
+    /// The extents of a width and a height along and across.
+    pub(crate) fn extents(&self, (width, height): (f64, f64)) -> (f64, f64) {
+        if self.is_vertical { (height, width) } else { (width, height) }
+    }
+}

@@ -1,0 +1,189 @@
+//! Lays a diagram out, and writes it as SVG. The page and the exported files use the same elements, and
+//! `static/styles/diagram.css` colours them.
+
+mod arrows;
+mod cards;
+mod frame;
+pub mod geometry;
+mod lanes;
+mod map;
+mod operations;
+mod overlay;
+mod paper;
+mod tears;
+
+use netsplit_scenario::describe::markup::escaped;
+use netsplit_sim::ids::{Endpoint, EventId, MessageId, OpId};
+use netsplit_sim::time::Time;
+
+use crate::edit::{Grip, Handle, Menu};
+use crate::outcomes::Stretch;
+use crate::record::Recording;
+use crate::view::View;
+use geometry::{Axes, Point, Rect};
+pub use map::draw_map;
+use paper::{Paper, number};
+
+/// The room for a picture, in its own units. Text is 15 units high, or 13 in a narrow picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Canvas {
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Canvas {
+    /// 16:9, with text that is large enough for a projector.
+    pub const SLIDE: Self = Self { width: 960.0, height: 540.0 };
+}
+
+/// What is drawn over the run: handles, the selection and results.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Overlay {
+    /// A heading in the picture itself, for exported files.
+    pub title: String,
+    pub grips: Vec<Grip>,
+    pub menus: Vec<Menu>,
+    /// The outcome strip of one of the grips.
+    pub strip: Option<(Handle, Vec<Stretch>)>,
+    pub selected: Option<Target>,
+    /// The operations that violate a guarantee.
+    pub witness: Vec<OpId>,
+    pub cones: Vec<Cone>,
+}
+
+/// The part of a lane that is in the causal past or future of the selection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cone {
+    pub lane: Endpoint,
+    pub past_until: Option<Time>,
+    pub future_from: Option<Time>,
+}
+
+/// Something that can be selected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    Message(MessageId),
+    Operation(OpId),
+    /// The sending or the receipt of a message.
+    Event(EventId),
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Picture {
+    /// It is taller than the canvas if the lanes need more room.
+    pub size: (f64, f64),
+    pub axes: Axes,
+    /// The overlay's grips and menus that are in view, with their positions.
+    pub grips: Vec<(Grip, Point)>,
+    pub menus: Vec<(Menu, Point)>,
+    /// Every text with its box.
+    pub labels: Vec<(String, Rect)>,
+    /// The number of arrows.
+    pub arrows: usize,
+    /// The lines of arrows, the middle lines of operations, and the points of events.
+    pub targets: Vec<(Target, (Point, Point))>,
+    font: f64,
+    elements: String,
+}
+
+/// What the parts of the drawing share.
+struct Drawing<'a> {
+    recording: &'a Recording,
+    view: &'a View,
+    overlay: &'a Overlay,
+    axes: Axes,
+    paper: Paper,
+    /// Where “now” lies along the axis.
+    now: f64,
+    tears: Vec<tears::Tear>,
+    targets: Vec<(Target, (Point, Point))>,
+}
+
+pub fn draw(recording: &Recording, view: &View, overlay: &Overlay, canvas: Canvas) -> Picture {
+    let (axes, paper) = frame::lay_out(recording, view, overlay, canvas);
+    let now = axes.along(view.now.min(view.to).min(recording.to));
+    let tears = tears::find(recording, view, &axes);
+    let mut drawing = Drawing { recording, view, overlay, axes, paper, now, tears, targets: Vec::new() };
+    // Labels are placed in this order, so the more important ones come first.
+    let grips = drawing.place_grips();
+    drawing.frame();
+    drawing.cones();
+    drawing.bands();
+    drawing.tears();
+    drawing.timers();
+    let arrows = drawing.arrows();
+    drawing.operations();
+    drawing.cards();
+    drawing.band_labels();
+    drawing.witness();
+    drawing.timestamps(&arrows);
+    drawing.strip(&grips);
+    let menus = drawing.place_menus(&arrows);
+    drawing.arrow_labels(&arrows);
+    drawing.tear_labels();
+    drawing.timer_labels();
+    Picture {
+        grips,
+        menus,
+        arrows: arrows.len(),
+        targets: drawing.targets,
+        ..Picture::of(drawing.paper, drawing.axes)
+    }
+}
+
+impl Drawing<'_> {
+    /// The visible part of a time span, along the axis.
+    fn visible(&self, from: Time, to: Time) -> Option<(f64, f64)> {
+        let span = (self.axes.along(from).max(self.axes.start), self.axes.along(to).min(self.now));
+        (span.0 <= span.1).then_some(span)
+    }
+}
+
+impl Picture {
+    fn of(paper: Paper, axes: Axes) -> Self {
+        Self {
+            size: paper.size,
+            axes,
+            font: paper.font,
+            elements: paper.elements(),
+            labels: paper.labels,
+            ..Self::default()
+        }
+    }
+
+    /// The `svg` element for a page that has the style sheet.
+    pub fn svg(&self) -> String {
+        self.element(r#"aria-hidden="true""#, "")
+    }
+
+    /// A complete SVG file. `styles` must define the colours, and include `diagram.css`.
+    pub fn file(&self, title: &str, styles: &str) -> String {
+        let (width, height) = (number(self.size.0), number(self.size.1));
+        let attributes =
+            format!(r#"xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" role="img""#);
+        let head = format!(
+            r#"<title>{}</title><style><![CDATA[{styles}]]></style><rect class="sd-ground" width="{width}" height="{height}"/>"#,
+            escaped(title)
+        );
+        self.element(&attributes, &head) + "\n"
+    }
+
+    fn element(&self, attributes: &str, head: &str) -> String {
+        let [width, height, font] = [self.size.0, self.size.1, self.font].map(number);
+        format!(
+            r#"<svg class="sd" viewBox="0 0 {width} {height}" font-size="{font}" {attributes}>{head}{}</svg>"#,
+            self.elements
+        )
+    }
+
+    /// The target nearest to a point, if one is within reach. An event wins over the arrow that ends there.
+    pub fn target_at(&self, point: Point, reach: f64) -> Option<Target> {
+        let distance = |(target, line): &(Target, (Point, Point))| match target {
+            Target::Event(_) => point.distance(line.0) - 4.0,
+            Target::Operation(_) => Rect::between(line.0, line.1).distance(point) - 3.0,
+            Target::Message(_) => point.distance_to_line(*line),
+        };
+        let near = self.targets.iter().filter(|target| distance(target) <= reach);
+        near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|(target, _)| *target)
+    }
+}

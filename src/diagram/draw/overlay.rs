@@ -1,0 +1,110 @@
+//! Finds the positions of handles and menus, and draws the outcome strip and the causal past and future.
+
+use netsplit_sim::time::Time;
+
+use super::Drawing;
+use super::arrows::Arrow;
+use super::geometry::{Point, Rect};
+use crate::edit::{Grip, Handle, Menu, Place};
+
+/// The size of a handle as it is drawn. Its touch target is larger.
+const HANDLE: (f64, f64) = (28.0, 28.0);
+const STRIP: f64 = 6.0;
+
+impl Drawing<'_> {
+    fn grip_across(&self, grip: &Grip) -> Option<f64> {
+        match (grip.place, &grip.handle) {
+            (Place::Axis, _) => Some(self.axes.ruler),
+            (Place::Lane(lane), Handle::Arrival(address)) => {
+                let (from, to) = (self.axes.across(address.from)?, self.axes.across(lane)?);
+                Some(to - (self.axes.band / 2.0).copysign(to - from))
+            }
+            (Place::Lane(lane), _) => self.axes.across(lane),
+            (Place::Tear, _) => self
+                .tears
+                .iter()
+                .find(|tear| tear.from == grip.at || tear.to == grip.at)
+                .map(|tear| tear.across),
+        }
+    }
+
+    /// The page draws the handles themselves, so that they keep the focus while the picture changes.
+    pub(super) fn place_grips(&mut self) -> Vec<(Grip, Point)> {
+        let place = |grip: &Grip| {
+            let along = self.axes.along(grip.at.min(self.axes.to));
+            Some((
+                grip.clone(),
+                self.axes.point(along, self.grip_across(grip).filter(|_| grip.at >= self.axes.from)?),
+            ))
+        };
+        let grips: Vec<_> = self.overlay.grips.iter().filter_map(place).collect();
+        self.paper.reserved.extend(grips.iter().map(|(_, at)| Rect::around(*at, HANDLE)));
+        grips
+    }
+
+    pub(super) fn place_menus(&mut self, arrows: &[Arrow<'_>]) -> Vec<(Menu, Point)> {
+        let mut menus = Vec::new();
+        for menu in &self.overlay.menus {
+            let Some((from, to)) =
+                arrows.iter().find(|arrow| arrow.message.id == menu.message).map(|arrow| arrow.line)
+            else {
+                continue;
+            };
+            let place = self.paper.first_free(
+                (20.0, 20.0),
+                [0.45, 0.3, 0.6, 0.2, 0.75].map(|fraction| from.towards(to, fraction)),
+            );
+            let place = place.unwrap_or_else(|| Rect::around(from.towards(to, 0.45), (20.0, 20.0)));
+            self.paper.reserved.push(place);
+            menus.push((menu.clone(), place.centre()));
+        }
+        menus
+    }
+
+    pub(super) fn strip(&mut self, grips: &[(Grip, Point)]) {
+        let Some((handle, stretches)) = &self.overlay.strip else { return };
+        let Some((grip, _)) = grips.iter().find(|(grip, _)| grip.handle == *handle) else { return };
+        let Some(own) = self.grip_across(grip) else { return };
+        let axes = &self.axes;
+        let lane = if let Place::Lane(lane) = grip.place { axes.across(lane).unwrap_or(own) } else { own };
+        // It lies on the side of the lane that the dragged arrow doesn't use, unless that is off the picture.
+        let is_last = axes.is_vertical && lane + axes.gap / 2.0 > self.paper.size.0;
+        let side = if own > lane || is_last || grip.place == Place::Axis { -1.0 } else { 1.0 };
+        let across = lane + side * (axes.band / 2.0 + STRIP);
+        for stretch in stretches {
+            let (from, to) = (axes.along(stretch.from).max(axes.start), axes.along(stretch.to).min(axes.end));
+            let (class, text) = (stretch.outcome.tone.class(), &stretch.outcome.name);
+            self.paper.rect(
+                &format!("sd-strip {class}"),
+                axes.strip((from, (to - 1.5).max(from + 1.0)), across, STRIP),
+                3.0,
+            );
+            let (width, height) = self.paper.measure(text);
+            let size = if axes.is_vertical { (height, width) } else { (width, height) };
+            let centres = [0.5, 0.3, 0.7, 0.15, 0.85].map(|fraction| {
+                let along = (from + (to - from) * fraction).min(axes.end - width / 2.0);
+                axes.point(along, across + side * (STRIP + height) / 2.0)
+            });
+            if let Some((_, place)) = self.paper.clearest(size, centres).filter(|_| to - from > width / 3.0) {
+                self.paper.text(&format!("sd-label {class}"), place, text);
+            }
+        }
+    }
+
+    pub(super) fn cones(&mut self) {
+        for cone in &self.overlay.cones {
+            let Some(across) = self.axes.across(cone.lane) else { continue };
+            let past = cone.past_until.and_then(|until| self.visible(Time::ZERO, until));
+            let future = cone.future_from.and_then(|from| self.visible(from, Time::MAX));
+            for (class, span) in [("sd-past", past), ("sd-future", future)] {
+                if let Some(span) = span {
+                    self.paper.rect(
+                        class,
+                        self.axes.strip(span, across, self.axes.gap.min(self.axes.band + 20.0)),
+                        0.0,
+                    );
+                }
+            }
+        }
+    }
+}

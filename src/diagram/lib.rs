@@ -1,0 +1,34 @@
+//! The editable space-time diagram (Lamport, 1978), shared by scenes and the lab. It knows no protocol, and nothing of the web.
+//! `docs/develop/diagram.md` describes it.
+//!
+//! ```text
+//! Session -> Recorder -> Recording --View, Overlay--> Picture -> a drag -> edit -> Scenario
+//! ```
+//!
+//! | module | purpose |
+//! |---|---|
+//! | [`record`] | replays a window of a run, and keeps its messages, states, operations and faults |
+//! | [`view`] | chooses the lanes and messages to show, and the words for values |
+//! | [`follow`] | finds the time span of an operation or an election |
+//! | [`edit`] | lists what can be dragged, and turns a drag or a tap into script steps |
+//! | [`outcomes`] | samples a handle's range for the outcome strip |
+//! | [`timestamps`] | computes Lamport and vector timestamps |
+//! | [`draw`] | lays the diagram out, and writes it as SVG |
+//! | [`narration`] | lists the same events as sentences, for screen readers |
+
+pub mod draw;
+pub mod edit;
+pub mod follow;
+pub mod narration;
+pub mod outcomes;
+pub mod record;
+mod texts;
+pub mod timestamps;
+pub mod view;
+
+pub use draw::{Canvas, Overlay, Picture, draw};
+pub use record::{Recorder, Recording, Scope};
+pub use view::View;
+
+#[cfg(test)]
+mod tests;

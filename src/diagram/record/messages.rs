@@ -1,0 +1,173 @@
+//! Builds the recording's messages from the events of a replay, and works out which operation caused each one.
+
+use std::collections::BTreeMap;
+
+use netsplit_scenario::describe;
+use netsplit_sim::caption::{Caption, Topic};
+use netsplit_sim::cluster::{Cluster, Observed};
+use netsplit_sim::ids::{Endpoint, EventId, MessageId, OpId};
+use netsplit_sim::protocol::{About, Answer};
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::{Event, EventKind, REQUEST};
+
+use super::Message;
+use crate::texts;
+
+/// The messages since the replay began, including those before the window, because they may be causes.
+#[derive(Clone, Default)]
+pub(super) struct Messages {
+    pub(super) all: Vec<Message>,
+    counts: BTreeMap<(Endpoint, Endpoint, u8), u32>,
+}
+
+impl Messages {
+    fn find(&mut self, id: MessageId) -> Option<&mut Message> {
+        let index = self.all.binary_search_by_key(&id, |message| message.id).ok()?;
+        self.all.get_mut(index)
+    }
+
+    /// `is_counted` tells whether an edit at the recording's origin could address a message that is sent now.
+    pub(super) fn follow(
+        &mut self,
+        (cluster, about): (&Cluster, &About),
+        (id, event): (EventId, &Event),
+        observed: &[Observed],
+        is_counted: bool,
+    ) {
+        match event.kind {
+            EventKind::Sent { from, to, label, .. } => {
+                let Some(mut message) = sent(cluster, about, id, observed) else { return };
+                if is_counted {
+                    let count = self.counts.entry((from, to, label)).or_default();
+                    *count += 1;
+                    message.nth = Some(*count);
+                }
+                self.inherit(&mut message, cluster, event.cause);
+                self.all.push(message);
+            }
+            EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } => {
+                // The replay began while this message was in flight.
+                if self.find(message).is_none()
+                    && let Some(earlier) = sent(cluster, about, event.cause, &[])
+                {
+                    let index = self.all.partition_point(|other| other.id < message);
+                    self.all.insert(index, Message { due: event.at, ..earlier });
+                }
+                let Some(message) = self.find(message) else { return };
+                match event.kind {
+                    EventKind::Dropped { why, .. } => message.lost = Some((event.at, why)),
+                    _ => message.deliveries.push((event.at, id)),
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Marks a delivered message as one that changed its receiver's role.
+    pub(super) fn had_effect(&mut self, id: MessageId) {
+        if let Some(message) = self.find(id) {
+            message.is_routine = false;
+        }
+    }
+
+    fn inherit(&mut self, message: &mut Message, cluster: &Cluster, cause: EventId) {
+        let (mut operations, mut is_routine, mut is_repeat) = (Vec::new(), false, false);
+        match cluster.trace().get(cause.index()).map(|event| event.kind) {
+            Some(EventKind::Delivered { message: earlier, .. }) => {
+                if let Some(earlier) = self.find(earlier) {
+                    operations.clone_from(&earlier.operations);
+                    is_routine = earlier.is_routine;
+                    is_repeat = earlier.is_repeat
+                        && earlier.from == message.to
+                        && message.caption.topic != Topic::Plain;
+                }
+            }
+            Some(EventKind::Asked { query }) => {
+                operations.extend(cluster.history().queries.get(query.0 as usize).map(|query| query.first));
+            }
+            Some(EventKind::TimerFired { .. }) if message.caption.topic != Topic::Routine => {
+                let is_same = |other: &&Message| {
+                    (other.from, other.to, other.kind) == (message.from, message.to, message.kind)
+                };
+                let last = self.all.iter().rev().take(LOOK_BACK).find(is_same);
+                if let Some(last) = last.filter(|last| last.caption == message.caption) {
+                    operations.clone_from(&last.operations);
+                    is_repeat = true;
+                }
+            }
+            _ => {}
+        }
+        if message.operations.is_empty() {
+            message.operations = operations;
+        }
+        message.is_repeat = is_repeat;
+        message.is_routine = match message.caption.topic {
+            Topic::Routine => message.operations.is_empty(),
+            Topic::Acknowledgement => is_routine,
+            Topic::Plain | Topic::Vote | Topic::Refusal => false,
+        };
+    }
+}
+
+/// How many messages are searched for an earlier copy of a request.
+const LOOK_BACK: usize = 200;
+
+/// The message that an event sent. `None` for any other event.
+fn sent(cluster: &Cluster, about: &About, id: EventId, observed: &[Observed]) -> Option<Message> {
+    let event = cluster.trace().get(id.index())?;
+    let EventKind::Sent { message, from, to, label } = event.kind else { return None };
+    let details = observed.iter().find_map(|one| match one {
+        Observed::Message { message: own, op, caption, answer } if *own == message => {
+            Some((*op, caption.clone().or_else(|| answer.as_ref().map(response))))
+        }
+        _ => None,
+    });
+    let (op, caption) = details.unwrap_or_default();
+    let kind = describe::message_kind(label, about);
+    let caption = caption.or_else(|| request(cluster, op.filter(|_| label == REQUEST)?));
+    let caption = caption.unwrap_or_else(|| Caption::word(Topic::Plain, kind));
+    // A message that is lost immediately has no arrival time, so its arrow gets the slope of the link.
+    let fastest = || event.at + cluster.link(from, to).map(|link| link.floor).unwrap_or_default();
+    let due: Time = cluster.arrivals(message).min().unwrap_or_else(fastest);
+    Some(Message {
+        id: message,
+        from,
+        to,
+        kind,
+        nth: None,
+        operations: caption.operations.iter().copied().chain(op).collect(),
+        caption,
+        is_routine: false,
+        is_repeat: false,
+        sent: event.at,
+        sent_event: id,
+        due,
+        deliveries: Vec::new(),
+        lost: None,
+    })
+}
+
+fn request(cluster: &Cluster, op: OpId) -> Option<Caption> {
+    let call = cluster.history().operations.get(op.index())?.call;
+    let verb = call.kind().name();
+    Some(
+        call.writes()
+            .map_or_else(|| Caption::word(Topic::Plain, verb), |value| Caption::carrying(verb, value)),
+    )
+}
+
+fn response(answer: &Answer) -> Caption {
+    let word = |text: &str| Caption::word(Topic::Plain, text);
+    match answer {
+        Answer::Read(Some((value, _))) => Caption { value: Some(*value), ..word(&describe::value(*value)) },
+        Answer::Read(None) => word(texts::EMPTY),
+        Answer::Values(values) => {
+            word(&describe::values(&values.iter().map(|(value, _)| *value).collect::<Vec<_>>()))
+        }
+        Answer::Written(_) | Answer::Swapped(_) => word(texts::OK),
+        Answer::NotSwapped => word(texts::FAILED),
+        Answer::Refused(_) => word(texts::REFUSED),
+        Answer::Unknown(_) => word(texts::UNKNOWN),
+        Answer::Redirect(_) | Answer::Moved(_) => word(texts::REDIRECT),
+    }
+}

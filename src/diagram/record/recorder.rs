@@ -1,0 +1,263 @@
+//! Replays a window of a session's run on a copy, and records it. A recorder can follow a playing run, a little at a time.
+
+use netsplit_scenario::session::Replay;
+use netsplit_scenario::{Session, describe};
+use netsplit_sim::cluster::{Cluster, Observed};
+use netsplit_sim::history::{self, Call, History, Many, Outcome};
+use netsplit_sim::ids::{NodeId, Value};
+use netsplit_sim::protocol::TimerId;
+use netsplit_sim::reasons;
+use netsplit_sim::stamp::Stamp;
+use netsplit_sim::time::Time;
+use netsplit_sim::trace::EventKind;
+
+use super::messages::Messages;
+use super::{LogEntry, Operation, OperationResult, Recording, Role, Scope, State, Timer, cuts};
+use crate::texts;
+
+/// The recorder stops after this many messages, so that a very long window can't freeze the page.
+const MOST_MESSAGES: usize = 20_000;
+/// The most entries of a log that fit on a state card.
+const LOG_ENTRIES: usize = 4;
+
+/// It is valid until the session's scenario changes.
+#[derive(Clone)]
+pub struct Recorder {
+    replay: Replay,
+    recording: Recording,
+    messages: Messages,
+    /// By node: the stamp of its last recorded state.
+    stamps: Vec<Option<Stamp>>,
+    /// The timers that are running, with their indices in the recording.
+    running: Vec<(TimerId, usize)>,
+    /// Whether the replay has passed the point at which edits are applied.
+    is_counting: bool,
+}
+
+impl Recorder {
+    pub fn new(session: &Session, scope: Scope) -> Self {
+        let mut replay = session.replay_from(Time(scope.from.0.saturating_sub(1)));
+        replay.cluster.take_observed();
+        let names = session.names().clone();
+        let nodes = names.nodes.len();
+        let recording = Recording {
+            scope,
+            to: scope.from,
+            names,
+            messages: Vec::new(),
+            states: vec![Vec::new(); nodes],
+            operations: Vec::new(),
+            timers: Vec::new(),
+            partitions: Vec::new(),
+            is_full: false,
+            writers: Vec::new(),
+        };
+        let (messages, stamps) = (Messages::default(), vec![None; nodes]);
+        let mut recorder =
+            Self { replay, recording, messages, stamps, running: Vec::new(), is_counting: false };
+        recorder.follow_states(None);
+        recorder
+    }
+
+    pub fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
+    /// Records a whole window.
+    pub fn record(session: &Session, scope: Scope, to: Time) -> Recording {
+        let mut recorder = Self::new(session, scope);
+        recorder.advance(session, to);
+        recorder.recording
+    }
+
+    /// Continues up to an instant, but not past the session's playhead.
+    pub fn advance(&mut self, session: &Session, to: Time) {
+        let to = to.min(session.now()).max(self.recording.to);
+        self.recording.to = to;
+        loop {
+            let before = self.replay.cluster.trace().len();
+            if self.messages.all.len() >= MOST_MESSAGES {
+                (self.recording.is_full, self.recording.to) = (true, self.replay.cluster.now());
+                break;
+            }
+            if !session.step_replay(&mut self.replay, to) {
+                break;
+            }
+            self.follow(session, before);
+        }
+        let (recording, history) = (&mut self.recording, self.replay.cluster.history());
+        let from = recording.scope.from;
+        let is_inside = |message: &&super::Message| message.lost.map_or(message.end(), |(at, _)| at) >= from;
+        recording.messages = self.messages.all.iter().filter(is_inside).cloned().collect();
+        recording.operations = operations(history, from, session.scenario().keys > 1);
+        recording.partitions =
+            cuts::partitions(&session.played_scenario(), &recording.names.endpoints(), from);
+        recording.writers = writers(recording, history);
+    }
+
+    /// Takes in one step of the replay, whose events begin at `first`.
+    fn follow(&mut self, session: &Session, first: usize) {
+        let observed = self.replay.cluster.take_observed();
+        let (cluster, origin) = (&self.replay.cluster, self.recording.origin());
+        let mut delivered = None;
+        for (id, event) in cluster.trace().numbered(first) {
+            self.is_counting |= event.at >= origin;
+            self.messages.follow((cluster, session.about()), (id, event), &observed, self.is_counting);
+            if let EventKind::Delivered { message, .. } = event.kind {
+                delivered = Some(message);
+            }
+        }
+        self.follow_timers(session, &observed);
+        self.follow_states(delivered);
+    }
+
+    fn follow_timers(&mut self, session: &Session, observed: &[Observed]) {
+        let (cluster, timers) = (&self.replay.cluster, &mut self.recording.timers);
+        let now = cluster.now();
+        for one in observed {
+            let Observed::Timer { node, id, label, due } = *one else { continue };
+            let name = session.about().timers.get(usize::from(label)).map_or("", |kind| kind.name);
+            if session.profile().drawn_timers.contains(&name) {
+                let earlier = timers.iter().rfind(|timer| (timer.node, timer.name) == (node, name));
+                let nth = self.is_counting.then(|| earlier.and_then(|timer| timer.nth).unwrap_or(0) + 1);
+                self.running.push((id, timers.len()));
+                timers.push(Timer { node, name, nth, set: now, due, cancelled: None });
+            }
+        }
+        self.running.retain(|&(id, index)| {
+            let runs = cluster.timer_due_at(id).is_some();
+            if !runs && now < timers[index].due {
+                timers[index].cancelled = Some(now);
+            }
+            runs
+        });
+    }
+
+    fn follow_states(&mut self, delivered: Option<netsplit_sim::ids::MessageId>) {
+        let (cluster, scope) = (&self.replay.cluster, self.recording.scope);
+        for ((node, states), known) in (0..).map(NodeId).zip(&mut self.recording.states).zip(&mut self.stamps)
+        {
+            let (status, stamp) = cluster.status(node);
+            let last = states.last();
+            if known.is_some_and(|known| known.is(stamp)) && last.is_some_and(|last| last.status == status) {
+                continue;
+            }
+            *known = Some(stamp);
+            let mut state = State {
+                status,
+                since: last.map_or(Time::ZERO, |last| last.since),
+                ..state(cluster, node, scope)
+            };
+            if last == Some(&state) {
+                continue;
+            }
+            if let Some(message) = delivered.filter(|_| last.is_some_and(|last| last.role != state.role)) {
+                self.messages.had_effect(message);
+            }
+            state.since = cluster.now().max(scope.from);
+            states.pop_if(|last| last.since >= state.since);
+            states.push(state);
+        }
+    }
+}
+
+fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
+    let (view, history) = (cluster.view(node), cluster.history());
+    let term = view.term.map(|term| if view.is_epoch { texts::epoch(term) } else { texts::term(term) });
+    let values = view.keys.iter().filter(|held| held.key == scope.key);
+    let log = scope.has_logs.then(|| cluster.inspect(node).log).flatten().unwrap_or_default();
+    let entries = log.entries[log.entries.len().saturating_sub(LOG_ENTRIES)..].iter().map(|entry| LogEntry {
+        number: entry.term.unwrap_or(entry.index),
+        client: entry.op.and_then(|op| history.operations.get(op.index())).map(|operation| operation.client),
+        is_committed: entry.index <= log.committed,
+    });
+    State {
+        role: Role {
+            name: view.role,
+            leads: view.leads,
+            term,
+            votes: view.ballot.and_then(|ballot| ballot.votes),
+        },
+        values: values
+            .map(|held| (describe::stored_value(history, held.key, held.value), held.value))
+            .collect(),
+        has_key: view.part.is_none_or(|part| part.has(scope.key)),
+        log: entries.collect(),
+        locks: view.locks,
+        ..State::default()
+    }
+}
+
+fn operations(history: &History, from: Time, names_keys: bool) -> Vec<Operation> {
+    let inside = history.operations.iter().filter(|operation| operation.returned.is_none_or(|at| at >= from));
+    let bar = |operation: &history::Operation| {
+        let query = operation.query.and_then(|query| history.queries.get(query.0 as usize));
+        if query.is_some_and(|query| query.first != operation.id) {
+            return None;
+        }
+        let text = match query.map(|query| query.many) {
+            Some(Many::Pair { first, second }) => {
+                texts::write_both(describe::key(first), describe::key(second))
+            }
+            Some(_) => texts::READ_SEVERAL.to_owned(),
+            None => call_text(operation.call, names_keys),
+        };
+        Some(Operation {
+            id: operation.id,
+            parts: query.map_or(1, |query| query.parts),
+            client: operation.client,
+            call: operation.call,
+            text,
+            invoked: operation.invoked,
+            result: operation.returned.map(|at| result(history, operation, at)),
+        })
+    };
+    inside.filter_map(bar).collect()
+}
+
+fn call_text(call: Call, names_key: bool) -> String {
+    let key = names_key.then(|| describe::key(call.key()));
+    let argument = match call {
+        Call::Add { amount, .. } => Some(amount.to_string()),
+        Call::Remove { value, .. } => Some(describe::value(value)),
+        _ => call.writes().map(describe::value),
+    };
+    let equals = (names_key && matches!(call, Call::Write { .. } | Call::Cas { .. })).then(|| "=".to_owned());
+    [Some(call.kind().name().to_owned()), key, equals, argument]
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn result(history: &History, operation: &history::Operation, at: Time) -> OperationResult {
+    let (text, value) = match operation.outcome {
+        outcome if outcome.is_success() && operation.query.is_some() => {
+            (texts::OK.to_owned(), operation.call.writes())
+        }
+        Outcome::Read(Some(value)) => {
+            (describe::stored_value(history, operation.call.key(), value), Some(value))
+        }
+        Outcome::Read(None) => (texts::EMPTY.to_owned(), None),
+        Outcome::Values(values) => (describe::values(history.values(values)), None),
+        Outcome::Written | Outcome::Swapped => (texts::OK.to_owned(), operation.call.writes()),
+        Outcome::NotSwapped => (texts::FAILED.to_owned(), None),
+        Outcome::Refused(_) => (texts::REFUSED.to_owned(), None),
+        Outcome::Unknown(reasons::CLIENT_TIMEOUT) => (texts::TIMED_OUT.to_owned(), None),
+        Outcome::Unknown(_) | Outcome::Pending => (texts::UNKNOWN.to_owned(), None),
+    };
+    OperationResult { at, text, value, is_failure: !operation.outcome.is_success() }
+}
+
+/// The writers of the values that nodes held when the window began, and of those written since.
+fn writers(recording: &Recording, history: &History) -> Vec<(Value, netsplit_sim::ids::ClientId)> {
+    let held = recording.states.iter().flat_map(|states| &states[0].values);
+    let old = held.filter_map(|(_, value)| {
+        history.operations.iter().rfind(|operation| operation.call.writes() == Some(*value))
+    });
+    let new = recording
+        .operations
+        .iter()
+        .flat_map(|bar| history.operations.iter().skip(bar.id.index()).take(bar.parts as usize));
+    old.chain(new).filter_map(|operation| Some((operation.call.writes()?, operation.client))).collect()
+}

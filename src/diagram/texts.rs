@@ -1,0 +1,57 @@
+//! The words in a space-time diagram, and those that describe it.
+
+use netsplit_texts::texts;
+
+texts! {
+    EMPTY = "empty";
+    OK = "ok";
+    FAILED = "failed";
+    REFUSED = "refused";
+    TIMED_OUT = "timed out";
+    UNKNOWN = "unknown";
+    WAITING = "waiting";
+    REDIRECT = "redirect";
+    CRASHED = "crashed";
+    DOWN = "down";
+    PAUSED = "paused";
+    LOCKED = "locked";
+    TIMEOUT = "timeout";
+    PARTITION = "network partition";
+    PARTITION_SHORT = "partition";
+    CUT = "cut";
+    STARTS_LATER = "starts later";
+    TIME = "time";
+    locked(keys) = "{keys} locked";
+    link_cut(a, b) = "{a}–{b} cut";
+    term(number) = "term {number}";
+    epoch(number) = "epoch {number}";
+    votes(received, needed) = "{received} of {needed} votes";
+    write_both(first, second) = "write {first} and {second}";
+    READ_SEVERAL = "read several keys";
+    too_many(shown, all) = "Showing the first {shown} of {all} messages";
+}
+
+// The names of handles and menu items.
+texts! {
+    NOW_HANDLE = "Current time";
+    message(text, from, to) = "“{text}” from {from} to {to}";
+    arrival_of(message) = "Arrival of {message}";
+    timeout_of(node) = "Timeout of {node}";
+    time_of(step) = "Time of “{step}”";
+    DROP = "Drop";
+    DUPLICATE = "Duplicate";
+    RESTORE = "Restore";
+}
+
+// The list of events for screen readers.
+texts! {
+    at(time, event) = "{time}: {event}";
+    sends(from, text, to) = "{from} sends “{text}” to {to}.";
+    receives(to, text, from) = "{to} receives “{text}” from {from}.";
+    is_lost(text, from, to) = "“{text}” from {from} to {to} is lost.";
+    calls(client, call) = "{client} starts: {call}.";
+    returns(client, call, result) = "{client} finishes: {call}, {result}.";
+    state_is(node, state) = "{node}: {state}.";
+    partition_begins(what) = "The network fails: {what}.";
+    HEALS = "The network heals.";
+}

@@ -1,0 +1,200 @@
+//! Chooses what a diagram shows of a recording, and in which words.
+
+use netsplit_sim::caption::Topic;
+use netsplit_sim::frame::Status;
+use netsplit_sim::ids::{ClientId, Endpoint, OpId, Value};
+use netsplit_sim::time::Time;
+
+use crate::record::{Message, Operation, Recording, State};
+use crate::texts;
+use crate::timestamps::Timestamps;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct View {
+    /// The end of the time axis. It begins where the recording does.
+    pub to: Time,
+    /// Nothing later is drawn.
+    pub now: Time,
+    /// The time that the axis calls 0.
+    pub zero: Time,
+    /// In order. A message is drawn only if both of its ends have a lane.
+    pub lanes: Vec<Endpoint>,
+    /// The kinds of messages to leave out, by name.
+    pub hidden: Vec<String>,
+    pub routine: Routine,
+    /// Whether to leave out resent requests and their responses.
+    pub hides_repeats: bool,
+    pub follow: Follow,
+    pub bands: Bands,
+    pub has_timers: bool,
+    pub has_cards: bool,
+    pub timestamps: Option<Timestamps>,
+    /// Replacements for single words or whole labels, such as `v1` and `sold`. They also apply to the names of lanes.
+    pub words: Vec<(String, String)>,
+    /// The clients in the order of the palette. Others get the colour of their own index.
+    pub colours: Vec<Option<ClientId>>,
+}
+
+/// How heartbeats and their acknowledgements are drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Routine {
+    #[default]
+    Ticks,
+    Arrows,
+    Hidden,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Follow {
+    #[default]
+    Everything,
+    /// Only this operation, and the messages that it caused.
+    Operation(OpId),
+    /// Only the votes, and the messages that belong to no operation.
+    Election,
+}
+
+/// What a node's lane shows, besides crashes, pauses and locks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Bands {
+    #[default]
+    Values,
+    Roles,
+}
+
+/// A node's state in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Band {
+    pub(crate) class: String,
+    /// From the longest to the shortest.
+    pub(crate) texts: Vec<String>,
+}
+
+/// The number of colours in `diagram.css`.
+const PALETTE: usize = 6;
+
+impl View {
+    /// The first client, then the nodes, then the other clients, so that few arrows cross a client's lane.
+    pub fn lanes_for(recording: &Recording) -> Vec<Endpoint> {
+        let mut lanes = recording.names.endpoints();
+        let nodes = recording.names.nodes.len();
+        if lanes.len() > nodes {
+            lanes[..=nodes].rotate_right(1);
+        }
+        lanes
+    }
+
+    /// The messages that are drawn as arrows.
+    pub fn arrows<'a>(&'a self, recording: &'a Recording) -> impl Iterator<Item = &'a Message> {
+        self.messages(recording).filter(|message| !message.is_routine || self.routine == Routine::Arrows)
+    }
+
+    /// The arrows, and the routine messages.
+    pub(crate) fn messages<'a>(&'a self, recording: &'a Recording) -> impl Iterator<Item = &'a Message> {
+        let followed =
+            self.operations(recording).next().filter(|_| matches!(self.follow, Follow::Operation(_)));
+        recording.messages.iter().filter(move |message| {
+            let is_followed = match self.follow {
+                Follow::Everything => true,
+                Follow::Operation(op) => message
+                    .operations
+                    .iter()
+                    .any(|own| *own == op || followed.is_some_and(|bar| bar.includes(*own))),
+                Follow::Election => {
+                    matches!(message.caption.topic, Topic::Vote | Topic::Refusal)
+                        || message.operations.is_empty()
+                }
+            };
+            is_followed
+                && message.sent <= self.now.min(self.to)
+                && [message.from, message.to].iter().all(|end| self.lanes.contains(end))
+                && !(self.hides_repeats && message.is_repeat)
+                && !self.hidden.iter().any(|kind| kind.eq_ignore_ascii_case(message.kind))
+        })
+    }
+
+    pub fn operations<'a>(&'a self, recording: &'a Recording) -> impl Iterator<Item = &'a Operation> {
+        recording.operations.iter().filter(|operation| {
+            let is_followed = match self.follow {
+                Follow::Everything => true,
+                Follow::Operation(op) => operation.includes(op),
+                Follow::Election => false,
+            };
+            is_followed
+                && operation.invoked <= self.now.min(self.to)
+                && self.lanes.contains(&operation.client.into())
+        })
+    }
+
+    /// Applies [`View::words`].
+    pub fn say(&self, text: &str) -> String {
+        let replace = |old: &str| self.words.iter().find(|(from, _)| from == old).map(|(_, to)| to.clone());
+        let word = |word: &str| replace(word).unwrap_or_else(|| word.to_owned());
+        replace(text).unwrap_or_else(|| text.split(' ').map(word).collect::<Vec<_>>().join(" "))
+    }
+
+    pub fn name(&self, recording: &Recording, endpoint: Endpoint) -> String {
+        self.say(recording.names.endpoint(endpoint))
+    }
+
+    /// A time as the axis counts it, such as `48 ms`.
+    pub fn time(&self, at: Time) -> String {
+        netsplit_scenario::describe::units::span(at.since(self.zero))
+    }
+
+    /// The class that gives something a client's colour.
+    pub(crate) fn colour(&self, client: Option<ClientId>) -> String {
+        let index = |client: ClientId| {
+            self.colours.iter().position(|own| *own == Some(client)).unwrap_or(client.index())
+        };
+        client.map_or_else(String::new, |client| format!("sd-c{}", index(client) % PALETTE))
+    }
+
+    pub(crate) fn value_colour(&self, recording: &Recording, value: Option<Value>) -> String {
+        self.colour(value.and_then(|value| recording.writer(value)))
+    }
+
+    pub(crate) fn band(&self, recording: &Recording, state: &State) -> Band {
+        let band = |class: &str, texts: &[&str]| Band {
+            class: class.to_owned(),
+            texts: texts.iter().map(|text| self.say(text)).collect(),
+        };
+        match state.status {
+            Status::Down => band("sd-down", &[texts::CRASHED, texts::DOWN]),
+            Status::Paused => band("sd-paused", &[texts::PAUSED]),
+            Status::Up if !state.locks.is_empty() => {
+                let keys: Vec<_> =
+                    state.locks.iter().map(|key| netsplit_scenario::describe::key(*key)).collect();
+                band("sd-locked", &[&texts::locked(keys.join(", ")), texts::LOCKED])
+            }
+            Status::Up if self.bands == Bands::Roles => self.role(state),
+            Status::Up => self.value(recording, state),
+        }
+    }
+
+    pub(crate) fn value(&self, recording: &Recording, state: &State) -> Band {
+        let names: Vec<_> = state.values.iter().map(|(text, _)| self.say(text)).collect();
+        let text = if names.is_empty() { self.say(texts::EMPTY) } else { names.join(", ") };
+        Band {
+            class: self.value_colour(recording, state.values.last().map(|(_, value)| *value)),
+            texts: Some(text).filter(|_| state.has_key).into_iter().collect(),
+        }
+    }
+
+    pub(crate) fn role(&self, state: &State) -> Band {
+        let (role, name) = (&state.role, self.say(state.role.name));
+        let long = role.term.as_ref().map(|term| format!("{name}, {term}"));
+        let votes = role
+            .votes
+            .zip(long.as_ref())
+            .map(|((has, needs), long)| format!("{long}: {}", texts::votes(has, needs)));
+        let class = if role.leads {
+            "sd-leader"
+        } else if role.votes.is_some() {
+            "sd-vote"
+        } else {
+            ""
+        };
+        Band { class: class.to_owned(), texts: [votes, long, Some(name)].into_iter().flatten().collect() }
+    }
+}

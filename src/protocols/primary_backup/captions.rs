@@ -1,0 +1,32 @@
+//! The words on the arrows of a space-time diagram.
+
+use netsplit_sim::caption::{Caption, Topic};
+
+use super::message::Message;
+use crate::describe::{forwarded, replicated};
+
+pub(super) fn caption(message: &Message) -> Option<Caption> {
+    Some(match message {
+        Message::Append(append) if append.entries.is_empty() => Caption::word(Topic::Routine, "heartbeat"),
+        Message::Append(append) => {
+            let commands = append.entries.iter().filter_map(|entry| entry.command);
+            let caption = replicated("copy", commands.clone().map(|(_, call)| call));
+            Caption { operations: commands.map(|(op, _)| op).collect(), ..caption }
+        }
+        Message::Ack { .. } => Caption::word(Topic::Acknowledgement, "ack"),
+        Message::Forward { request, .. } => forwarded(request.call),
+        Message::Heartbeat { .. } | Message::NoPrimary { .. } => Caption::word(Topic::Routine, "heartbeat"),
+        Message::Prepare { epoch } => {
+            Caption::new(Topic::Vote, format!("vote for me, epoch {}", epoch.number), "vote?")
+        }
+        Message::Promise { epoch, .. } => {
+            Caption::new(Topic::Vote, format!("yes, epoch {}", epoch.number), "yes")
+        }
+        Message::Stale { .. } => Caption::new(Topic::Refusal, "old epoch", "old"),
+        Message::Confirm { .. } => Caption::new(Topic::Plain, "still primary?", "primary?"),
+        Message::Confirmed { .. } => Caption::word(Topic::Acknowledgement, "yes"),
+        Message::Snapshot { .. } | Message::Fetch { .. } | Message::Hello | Message::StandDown => {
+            return None;
+        }
+    })
+}

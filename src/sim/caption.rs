@@ -1,0 +1,47 @@
+//! What a space-time diagram writes on a message's arrow. A caption is only for display, and is no part of the run hash.
+
+use crate::ids::{OpId, Value};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caption {
+    /// Such as `RequestVote, term 2`.
+    pub text: String,
+    /// Used where the text doesn't fit.
+    pub short: String,
+    pub topic: Topic,
+    /// The value that it carries, which gives the arrow its colour.
+    pub value: Option<Value>,
+    /// The operations that it belongs to, if there are more than its [`crate::protocol::Label`] can name.
+    pub operations: Vec<OpId>,
+}
+
+/// What a message is for. It decides how the arrow is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topic {
+    Plain,
+    /// It asks for a vote or a promise, or grants one.
+    Vote,
+    /// It denies a vote or a promise.
+    Refusal,
+    /// It is sent periodically, such as a heartbeat. It is drawn as a tick, unless it has an effect.
+    Routine,
+    /// It acknowledges another message, and is routine if that one is.
+    Acknowledgement,
+}
+
+impl Caption {
+    pub fn new(topic: Topic, text: impl Into<String>, short: impl Into<String>) -> Self {
+        Self { text: text.into(), short: short.into(), topic, value: None, operations: Vec::new() }
+    }
+
+    /// A caption that is short already.
+    pub fn word(topic: Topic, text: &str) -> Self {
+        Self::new(topic, text, text)
+    }
+
+    /// Such as `store v7`, or just `v7` where there is little room.
+    pub fn carrying(verb: &str, value: Value) -> Self {
+        let name = if value.is_forged() { "forged".to_owned() } else { format!("v{}", value.0) };
+        Self { value: Some(value), ..Self::new(Topic::Plain, format!("{verb} {name}"), name) }
+    }
+}
