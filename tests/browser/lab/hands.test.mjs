@@ -207,7 +207,8 @@ test('while one holds a node, another presses pause', async () => {
   await touch('touchStart', { ...from, id: 1 });
   await touch('touchMove', held);
   // The first gesture replaces the hint under the map, which moves the time bar.
-  await page.locator('#stage', { hasText: 'estimate' }).waitFor();
+  await page.getByText('Action: moved n3').first().waitFor();
+  await settled(page);
   const pause = await centre(control(page, 'play'));
   for (const playing of [false, true, false]) {
     await touch('touchStart', { ...pause, id: 2 });

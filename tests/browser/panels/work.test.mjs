@@ -101,7 +101,7 @@ test('the run is judged by every model, as the command line judges it', async ()
     await page.keyboard.press('Enter');
     await page.locator(`[data-card="${model}"]`).waitFor();
     assert.ok((await card.locator('.tiny .op').count()) >= 2, model);
-    assert.match(await card.locator('.tiny + .small').innerText(), /\w+ .*\w+/, `${model} says how it is broken`);
+    assert.match(await card.locator('.scroll:has(.tiny) + .small').innerText(), /\w+ .*\w+/, `${model} says how it is broken`);
   }
   await assertGoodAtAnyWidth(page, '#panel');
   // The witness leads back to its moment, and the run there is judged anew.
