@@ -23,7 +23,7 @@ UNPACKED := target/unpacked
 PACKAGES := target/packages
 PROBE := target/netsplit-probe.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
-SCENE_MODULES := netsplit-front netsplit-chapter1 netsplit-search
+SCENE_MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-search
 MODULES := $(SCENE_MODULES) netsplit-lab-page netsplit-worker
 # The glossary, checked and packed by the command line, because replaying its runs takes seconds. Both sites use it.
 PACKED := target/packs
@@ -38,7 +38,7 @@ RUNS := $(call content,static/runs)
 CODE := Cargo.toml Cargo.lock $(shell find src \( -path src/tools -o -path src/site \) -prune -o -not -name '*.md' -print)
 # The lab's examples are compiled in.
 CODE += static/examples.toml $(RUNS)
-BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/scenes src/experiments src/cli)
+BELOW_THE_PAGE := Cargo.toml Cargo.lock $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/diagram src/scenes src/experiments src/cli)
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := static/styles/diagram.css $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
   views/nodes views/events views/replicas views/code charts compare present share assignments map-marks map shell panels setup map-keys results meters \
@@ -257,10 +257,11 @@ assets: $(if $(INTO),$(INTO)/index.html)
 	@cat $(STYLES) > $(OUT)/style.css
 	@cat $(SITE_STYLES) > $(OUT)/site.css
 	@cat $(SCENE_STYLES) > $(OUT)/scene.css
+	@cat static/styles/diagram.css static/styles/scene/diagram.css > $(OUT)/diagram-scene.css
 	@cp -R static/pages/* static/styles/*.css static/styles/drawings static/images/*.png $(TERMS) $(OUT)/
 
 # index.html stands for all the generated pages. The covers among them have these style sheets built in.
-COVER_STYLES := static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
+COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(call content,static/course) static/examples.toml $(RUNS) $(COVER_STYLES)
 	@$(GENERATOR) static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 
@@ -287,7 +288,7 @@ $(CLI): $(BELOW_THE_PAGE) | have-rust
 	@cargo build $(LOCKED) $(NATIVE_TOOLS)
 	@touch "$@"
 
-$(GENERATOR): $(CLI) index.html $(shell find src/site src/scenes-page) | have-rust
+$(GENERATOR): $(CLI) index.html $(shell find src/site src/scenes-page src/diagram-page) | have-rust
 	@cargo build $(LOCKED) $(NATIVE_TOOLS)
 	@touch "$@"
 

@@ -53,6 +53,8 @@ pub struct Grip {
     step: Option<usize>,
     /// The time of a new step.
     origin: Time,
+    /// The links on which a drag delays every message of the handle's kind, instead of one message.
+    links: Vec<(Endpoint, Endpoint)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,6 +140,20 @@ impl<'a> Editor<'a> {
         Some(Grip { base, step: delay.map(|(step, _)| step), range: (base, self.view.to.max(base)), ..grip })
     }
 
+    /// Like [`Editor::arrival`], but a drag delays every message of this kind between nodes by the same time.
+    pub fn every_arrival(&self, message: &Message) -> Option<Grip> {
+        let grip = self.arrival(message)?;
+        let mut script = self.session.scenario().script.iter();
+        let delay =
+            script.find_map(|step| delay_of_every(step, grip.origin, message.kind)).unwrap_or_default();
+        let nodes = || self.recording.names.endpoints().into_iter().filter(|end| end.node().is_some());
+        let links = nodes()
+            .flat_map(|from| nodes().filter(move |to| *to != from).map(move |to| (from, to)))
+            .collect();
+        let base = message.due - delay;
+        Some(Grip { base, range: (base, grip.range.1), links, ..grip })
+    }
+
     /// The tip of a timer's wedge.
     pub fn timer(&self, timer: &Timer) -> Option<Grip> {
         let (node, nth) = (timer.node, timer.nth?);
@@ -214,7 +230,7 @@ impl<'a> Editor<'a> {
 
     fn grip(&self, handle: Handle, at: Time, place: Place, icon: Icon, name: String) -> Grip {
         let (range, origin) = ((self.recording.scope.from, self.view.to), self.recording.origin());
-        Grip { handle, at, range, place, icon, name, base: Time::ZERO, step: None, origin }
+        Grip { handle, at, range, place, icon, name, base: Time::ZERO, step: None, origin, links: Vec::new() }
     }
 
     fn message_name(&self, message: &Message) -> String {
@@ -232,6 +248,17 @@ impl Grip {
         let script = &mut scenario.script;
         let old = self.step.filter(|step| *step < script.len());
         match (&self.handle, old) {
+            (Handle::Arrival(Address { kind, .. }), _) if !self.links.is_empty() => {
+                script.retain(|step| delay_of_every(step, self.origin, kind).is_none());
+                for &(from, to) in self.links.iter().filter(|_| span > Span::ZERO) {
+                    let edit = MessageEdit::Delay(span);
+                    insert(
+                        script,
+                        self.origin,
+                        StepAction::EditMessage { from, to, kind: kind.clone(), nth: None, edit },
+                    );
+                }
+            }
             (Handle::Now, _) | (Handle::Step(..), None) => {}
             (Handle::Step(..), Some(index)) if script[index].at == to => {}
             (Handle::Step(..), Some(index)) => {
@@ -304,6 +331,15 @@ fn address(message: &Message) -> Option<Address> {
 /// Puts an edit before the other steps of its instant, so that it also counts the messages that those send.
 fn insert(script: &mut Vec<Step>, at: Time, action: StepAction) {
     script.insert(script.partition_point(|step| step.at < at), Step { at, action });
+}
+
+/// The delay, if this is a step at `at` that delays every message of a kind on some link.
+fn delay_of_every(step: &Step, at: Time, kind: &str) -> Option<Span> {
+    let StepAction::EditMessage { kind: own, nth: None, edit: MessageEdit::Delay(delay), .. } = &step.action
+    else {
+        return None;
+    };
+    (step.at == at && own.eq_ignore_ascii_case(kind)).then_some(*delay)
 }
 
 fn is_operation(action: &StepAction) -> bool {

@@ -5,15 +5,13 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use netsplit_scenes::theatre::picture::picture;
 use netsplit_scenes::theatre::playthrough::Playthrough;
-use netsplit_scenes::{Bundle, Press, Scene};
+use netsplit_scenes::{Bundle, Performer, Press, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::stage::Stage;
 use crate::steps::Steps;
 use crate::strip::{Strip, people};
 
@@ -33,8 +31,29 @@ impl PartialEq for Props {
     }
 }
 
-pub(crate) struct App {
-    playthrough: Playthrough,
+/// A scene's player, with the picture that it shows and the gestures on that picture.
+pub trait Staged: Performer {
+    type Input: 'static;
+
+    fn stage(&self, is_tall: bool, press: Callback<Press>, input: Callback<Self::Input>) -> Html;
+
+    /// `hand` keeps the pointer's position from one input to the next.
+    fn react(&mut self, input: Self::Input, hand: &mut Option<(f64, f64)>) -> Reaction;
+
+    /// A press that the reader made on the first picture, before the program had loaded.
+    fn early_press(&self) -> Option<Press> {
+        None
+    }
+}
+
+pub enum Reaction {
+    Nothing,
+    Redraw,
+    Press(Press),
+}
+
+pub(crate) struct App<P> {
+    playthrough: Playthrough<P>,
     /// Whether the screen is black, so that a class looks at its teacher.
     is_black: bool,
     tall: bool,
@@ -51,7 +70,7 @@ enum Next {
     Timer(#[expect(dead_code, reason = "held, not read")] Timeout),
 }
 
-pub(crate) enum Msg {
+pub(crate) enum Msg<I> {
     Resized,
     Key(KeyboardEvent),
     /// Time for a picture.
@@ -59,14 +78,13 @@ pub(crate) enum Msg {
     /// Seconds have passed in which nothing moved.
     Later(f64),
     Press(Press),
-    /// Where a pressed hand is; `None` when it lets go.
-    Hand(Option<(f64, f64)>),
+    Input(I),
     Back,
     Restart,
 }
 
-impl Component for App {
-    type Message = Msg;
+impl<P: Staged> Component for App<P> {
+    type Message = Msg<P::Input>;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -89,14 +107,14 @@ impl Component for App {
         });
         let Props { scene, bundle } = ctx.props();
         let mut playthrough =
-            Playthrough::resume(Rc::clone(scene), bundle, &browser::saved_presses(&scene.slug));
+            Playthrough::<P>::resume(Rc::clone(scene), bundle, &browser::saved_presses(&scene.slug));
         // A reader who opens a finished scene again wants to replay it.
-        if playthrough.player().is_over() && !browser::is_revisit() {
+        if playthrough.player().dialogue().is_over() && !browser::is_revisit() {
             playthrough.restart();
         }
         browser::mark_visit();
-        if playthrough.player().cable_to_cut().is_some() && browser::was_cut() {
-            playthrough.press(Press::Go);
+        if let Some(press) = playthrough.player().early_press() {
+            playthrough.press(press);
         }
         let mut app = Self {
             playthrough,
@@ -111,20 +129,18 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, message: Self::Message) -> bool {
         match message {
             Msg::Resized => {
                 self.tall = browser::is_tall();
                 return true;
             }
             Msg::Key(key) => return self.key(ctx, &key),
-            Msg::Hand(hand) => {
-                let stroke = std::mem::replace(&mut self.hand, hand).zip(hand);
-                let Some(press) = stroke.and_then(|(from, to)| browser::swiped(from, to)) else {
-                    return false;
-                };
-                self.playthrough.press(press);
-            }
+            Msg::Input(input) => match self.playthrough.player_mut().react(input, &mut self.hand) {
+                Reaction::Nothing => return false,
+                Reaction::Redraw => return true,
+                Reaction::Press(press) => self.playthrough.press(press),
+            },
             // The start page has no end card.
             Msg::Press(Press::Next) if browser::element(browser::END_CARD).is_none() => {
                 browser::open_next_scene();
@@ -146,6 +162,8 @@ impl Component for App {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (link, playthrough) = (ctx.link(), &self.playthrough);
         let player = playthrough.player();
+        let (dialogue, buttons) = (player.dialogue(), player.buttons());
+        let is_through = dialogue.is_finished(&buttons);
         let (step, steps) = playthrough.step();
         let steps = html! {
             <Steps {step} {steps} is_done={playthrough.is_at_end_card()} can_go_back={playthrough.can_go_back()}
@@ -153,15 +171,15 @@ impl Component for App {
         };
         html! {
             <>
-                <Stage picture={picture(player, self.tall)} press={link.callback(Msg::Press)} hand={link.callback(Msg::Hand)} />
+                { player.stage(self.tall, link.callback(Msg::Press), link.callback(Msg::Input)) }
                 <Strip
                     sentence={player.sentence()}
-                    people={people(player.scene())}
-                    buttons={player.buttons()}
-                    card={if player.is_over() && browser::is_slide() { takeaway(player.scene()) } else { String::new() }}
-                    is_through={player.is_finished()}
+                    people={people(dialogue.scene)}
+                    {buttons}
+                    card={if dialogue.is_over() && browser::is_slide() { takeaway(dialogue.scene) } else { String::new() }}
+                    {is_through}
                     press={link.callback(Msg::Press)}
-                    lab={if player.has_won() { self.lab() } else { None }}
+                    lab={if dialogue.has_won() { self.lab() } else { None }}
                 />
                 { browser::element(browser::STEPS).map(|place| create_portal(steps, place)) }
                 if self.is_black { <div class="black"></div> }
@@ -176,7 +194,7 @@ fn takeaway(scene: &Scene) -> String {
     format!("{} {}", scene.card, netsplit_scenes::terms::plain(name)).trim().to_owned()
 }
 
-impl App {
+impl<P: Staged> App<P> {
     /// The address of the shown run in the lab.
     fn lab(&self) -> Option<String> {
         self.playthrough.player().link().map(|link| browser::lab_address(&link))
@@ -215,7 +233,9 @@ impl App {
         // The focused element takes Enter for itself.
         let is_free = browser::let_go_of_focus(is_clicker);
         let advances = is_clicker || is_free && matches!(name.as_str(), "Enter" | " ");
-        if let Some(press) = number.map(|button| button.press).or(player.next_press().filter(|_| advances)) {
+        if let Some(press) =
+            number.map(|button| button.press).or(player.dialogue().next_press(&buttons).filter(|_| advances))
+        {
             ctx.link().send_message(Msg::Press(press));
         }
         false

@@ -1,10 +1,11 @@
-//! Plays a drawn scene in the browser.
+//! Plays a drawn scene or a diagram scene in the browser.
 //!
 //! [`netsplit_scenes`] decides what is shown, and these components draw it and pass on presses. The page around them is
 //! written by the `site` crate, which also renders [`FirstPicture`], so that it is visible before the program has loaded.
 
 mod app;
 mod browser;
+mod diagram;
 mod stage;
 mod steps;
 mod strip;
@@ -20,15 +21,17 @@ use netsplit_scenes::theatre::picture::picture;
 use netsplit_scenes::{Bundle, Player, Scene};
 use yew::prelude::*;
 
+pub use app::Staged;
+pub use diagram::FirstDiagram;
 pub use stage::{Stage, shapes};
 
 /// Fetches the scene that the page names, and plays it.
-pub fn start(bundle: &'static Bundle) {
+pub fn start<P: Staged>(bundle: &'static Bundle) {
     yew::platform::spawn_local(async move {
         let Some(root) = browser::element(browser::ROOT) else { return };
         match scene(&root.get_attribute("data-scene").unwrap_or_default(), bundle).await {
             Ok(scene) => {
-                _ = yew::Renderer::<app::App>::with_root_and_props(root, app::Props { scene, bundle })
+                _ = yew::Renderer::<app::App<P>>::with_root_and_props(root, app::Props { scene, bundle })
                     .render();
             }
             Err(problem) => browser::say(&problem),

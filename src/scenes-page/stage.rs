@@ -1,9 +1,10 @@
-//! Paints a picture, whatever it shows.
+//! The stage of a drawn scene. It paints a picture, whatever that shows.
 
+use crate::app::{Reaction, Staged};
 use crate::{browser, texts};
-use netsplit_scenes::Press;
-use netsplit_scenes::theatre::picture::Picture;
+use netsplit_scenes::theatre::picture::{Picture, picture};
 use netsplit_scenes::theatre::shape::{At, SWIPE, Shape};
+use netsplit_scenes::{Player, Press};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -16,6 +17,24 @@ pub struct Props {
     /// Where a pressed hand is on the screen; `None` when it lets go.
     #[prop_or_default]
     pub hand: Callback<Option<(f64, f64)>>,
+}
+
+impl Staged for Player {
+    /// Where a pressed pointer is; `None` when it lets go.
+    type Input = Option<(f64, f64)>;
+
+    fn stage(&self, is_tall: bool, press: Callback<Press>, hand: Callback<Self::Input>) -> Html {
+        html! { <Stage picture={picture(self, is_tall)} {press} {hand} /> }
+    }
+
+    fn react(&mut self, input: Self::Input, hand: &mut Option<(f64, f64)>) -> Reaction {
+        let stroke = std::mem::replace(hand, input).zip(input);
+        stroke.and_then(|(from, to)| browser::swiped(from, to)).map_or(Reaction::Nothing, Reaction::Press)
+    }
+
+    fn early_press(&self) -> Option<Press> {
+        (self.cable_to_cut().is_some() && browser::was_cut()).then_some(Press::Go)
+    }
 }
 
 #[component]

@@ -59,7 +59,7 @@ pub(crate) fn Strip(props: &Props) -> Html {
 }
 
 pub(crate) fn people(scene: &Scene) -> Vec<String> {
-    scene.people.iter().map(|person| person.name.clone()).collect()
+    scene.names.clients.iter().map(|name| name.to_lowercase()).collect()
 }
 
 /// The sentence, with coloured names.

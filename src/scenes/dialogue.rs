@@ -1,10 +1,10 @@
-//! Decides a scene's current sentence and buttons. Drawn scenes ([`crate::theatre::player`]) and guided runs in the lab
-//! ([`crate::cluster`]) share this logic.
+//! Decides a scene's current sentence and buttons. Drawn scenes ([`crate::theatre::player`]), diagram scenes
+//! ([`crate::diagram`]) and guided runs in the lab ([`crate::cluster`]) share this logic.
 
 use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::claims::template::{Measured, Phrase, Value, render};
 
-use netsplit_sim::time::Span;
+use netsplit_sim::time::{Span, Time};
 
 use crate::scene::{Answer, BET, Beat, Caption, Cue, Scene, Setting, Stage};
 use crate::texts;
@@ -27,10 +27,22 @@ pub enum Press {
     /// Starts the game on this stage.
     Play,
     Next,
+    /// Moves one of a diagram's handles.
+    Move(usize, Time),
+    /// Makes a choice in the menu of one of a diagram's arrows.
+    Edit(usize, usize),
+    /// Takes back the last edit of a diagram.
+    Undo,
 }
 
-const SIMPLE: [(&str, Press); 5] =
-    [("g", Press::Go), ("o", Press::Other), ("s", Press::Spend), ("p", Press::Play), ("n", Press::Next)];
+const SIMPLE: [(&str, Press); 6] = [
+    ("g", Press::Go),
+    ("o", Press::Other),
+    ("s", Press::Spend),
+    ("p", Press::Play),
+    ("n", Press::Next),
+    ("u", Press::Undo),
+];
 
 impl Press {
     /// A short form for browser storage and attributes. It is empty for [`Press::Again`], which changes nothing.
@@ -39,6 +51,8 @@ impl Press {
             Self::Answer(number) => format!("a{number}"),
             Self::Knob(number) => format!("k{number}"),
             Self::Try(number) => format!("t{number}"),
+            Self::Move(handle, to) => format!("m{handle}:{}", to.0),
+            Self::Edit(arrow, choice) => format!("e{arrow}:{choice}"),
             _ => SIMPLE.iter().find(|(_, other)| *other == self).map_or("", |(word, _)| word).to_owned(),
         }
     }
@@ -49,6 +63,15 @@ impl Press {
             "a" => number.parse().ok().map(Self::Answer),
             "k" => number.parse().ok().map(Self::Knob),
             "t" => number.parse().ok().map(Self::Try),
+            "m" | "e" => {
+                let (index, second) = number.split_once(':')?;
+                let (index, second) = (index.parse().ok()?, second.parse().ok()?);
+                Some(if letter == "m" {
+                    Self::Move(index, Time(second))
+                } else {
+                    Self::Edit(index, second as usize)
+                })
+            }
             _ => SIMPLE.iter().find(|(other, _)| *other == word).map(|(_, press)| *press),
         }
     }
@@ -98,7 +121,7 @@ impl<'a> Dialogue<'a> {
     }
 
     /// The answers of the last bet.
-    fn answers(&self) -> &'a [Answer] {
+    pub(crate) fn answers(&self) -> &'a [Answer] {
         let bet =
             |beat: &'a Beat| if let Cue::Bet(answers) = &beat.cue { Some(answers.as_slice()) } else { None };
         self.scene.beats[..=self.beat].iter().rev().find_map(bet).unwrap_or_default()
@@ -203,6 +226,7 @@ impl<'a> Dialogue<'a> {
                         .collect()
                 }
                 Cue::Try => self.settings(),
+                Cue::Goal(_) => own,
                 Cue::Last | Cue::Cut(..) | Cue::Slide(_) | Cue::Spend(_) => Vec::new(),
             };
         }
@@ -233,7 +257,7 @@ impl<'a> Dialogue<'a> {
             None if next.is_none() && !self.scene.next.is_empty() => {
                 buttons.push(Button::new(&self.scene.next, Press::Next, is_first));
             }
-            None if next.is_none() && self.scene.stage == Stage::Theatre => {
+            None if next.is_none() && self.scene.stage != Stage::Cluster => {
                 buttons.push(Button::new(texts::FINISH, Press::Next, is_first));
             }
             _ => {}

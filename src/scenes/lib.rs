@@ -1,8 +1,8 @@
 //! The teaching content without the web: scenes, the glossary and lesson plans.
 //!
 //! A scene is a file in `static/chapters` with a run and a list of **beats**. A beat waits for a cue, acts on the run, lets it
-//! continue until a condition holds, and shows one sentence. A scene is either drawn, with shops and people, or played on the
-//! lab's cluster as a guided run. Both use the real simulator and protocols.
+//! continue until a condition holds, and shows one sentence. A scene is drawn with shops and people, or played on a
+//! space-time diagram, or played on the lab's cluster as a guided run. All use the real simulator and protocols.
 //!
 //! ```text
 //! press -> Player -> Recorder -> Recording (snapshots) -> drawing -> Picture (shapes)
@@ -12,9 +12,10 @@
 //! |---|---|
 //! | [`scene`] | a scene as plain data; reading, validating and packing scene files |
 //! | [`chapters`] | the chapters, their sections, and each scene's card and address |
-//! | [`dialogue`] | the current sentence and buttons, for both kinds of scenes |
+//! | [`dialogue`] | the current sentence and buttons, for all kinds of scenes |
 //! | [`theatre`] | plays a drawn scene, records it, and lays out its picture |
 //! | `drawings` | turn a snapshot into shapes, one file each |
+//! | [`diagram`] | plays a scene on the editable space-time diagram |
 //! | [`cluster`] | plays a guided run on the lab's cluster |
 //! | [`catalogue`] | thumbnails, progress, a presenter's slides and embedding snippets |
 //! | [`runs`] | the scenario files in `static/runs` that terms and lessons refer to |
@@ -25,6 +26,7 @@ pub mod catalogue;
 pub mod chapters;
 pub mod cluster;
 pub mod course;
+pub mod diagram;
 pub mod dialogue;
 mod drawings;
 pub mod runs;
@@ -38,6 +40,7 @@ pub use netsplit_scenario::describe::markup;
 pub use scene::Scene;
 pub use theatre::bundle::Bundle;
 pub use theatre::player::Player;
+pub use theatre::playthrough::Performer;
 
 #[cfg(test)]
 mod tests;

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use netsplit_scenes::Scene;
-use netsplit_scenes::catalogue::cover::cover;
+use netsplit_scenes::catalogue::cover::{cover, diagram_cover};
+use netsplit_scenes::scene::Stage;
 use netsplit_scenes::terms::slug;
 
 use crate::content::{Content, read_file};
@@ -14,18 +15,25 @@ pub(crate) fn path(scene: &str) -> String {
 }
 
 pub(crate) fn draw(content: &Content, scene: &Scene) -> Result<String, String> {
+    let styles_of = |names: &mut dyn Iterator<Item = String>| {
+        names
+            .map(|name| read_file(&content.folder.join(format!("styles/{name}.css"))))
+            .collect::<Result<String, _>>()
+    };
+    if scene.stage == Stage::Diagram {
+        let styles = styles_of(&mut ["site/tokens", "diagram"].map(str::to_owned).into_iter())?;
+        return Ok(diagram_cover(Rc::new(scene.clone())).file(&scene.title, &styles));
+    }
     let picture = cover(&Rc::new(scene.clone()));
     let shapes = to_text(netsplit_scenes_page::shapes(&picture));
     // An image can't use its page's style sheets.
     let drawings = scene.below.styles.iter().map(|name| format!("drawings/{name}"));
-    let sheets = ["site/tokens", "scene/stage"]
+    let mut sheets = ["site/tokens", "scene/stage"]
         .map(str::to_owned)
         .into_iter()
         .chain(drawings)
         .chain(["scene/cover".to_owned()]);
-    let styles = sheets
-        .map(|name| read_file(&content.folder.join(format!("styles/{name}.css"))))
-        .collect::<Result<String, _>>()?;
+    let styles = styles_of(&mut sheets)?;
     let (width, height) = picture.size;
     Ok(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {width} {height}\"><style><![CDATA[{styles}]]></style>{shapes}</svg>\n"

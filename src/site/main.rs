@@ -57,8 +57,8 @@ fn files(content: &Content, address: Option<&str>) -> Result<Files, String> {
     let mut files: Files = pages.iter().map(|page| (page.file(), document::render(page, address))).collect();
     for one in &content.book.scenes {
         files.insert(covers::path(&one.scene.slug), covers::draw(content, &one.scene)?);
-        if one.scene.stage == Stage::Theatre {
-            files.insert(pages::scene::file(&one.scene), pack::for_stage([&**one], Stage::Theatre));
+        if one.scene.stage != Stage::Cluster {
+            files.insert(pages::scene::file(&one.scene), pack::for_stage([&**one], one.scene.stage));
         }
     }
     files.insert(

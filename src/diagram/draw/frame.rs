@@ -111,10 +111,8 @@ impl Drawing<'_> {
             / (axes.end - axes.start);
         let steps = (3..14).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
         let step = steps.into_iter().find(|step| *step as f64 >= wanted).unwrap_or(u64::MAX);
-        let (zero, is_seconds) = (
-            self.view.zero.min(axes.from),
-            axes.to.since(self.view.zero).0 >= 3_000_000_000 && step >= 1_000_000,
-        );
+        let (zero, is_seconds) =
+            (self.view.zero, axes.to.since(self.view.zero).0 >= 3_000_000_000 && step >= 1_000_000);
         let (unit, name) = if is_seconds { (1e9, "s") } else { (1e6, "ms") };
         let first = axes.from.since(zero).0.div_ceil(step);
         for tick in first..=axes.to.since(zero).0 / step {

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use netsplit_scenario::format::tree::{Value, field};
 
+use crate::Performer;
+use crate::diagram::DiagramPlayer;
 use crate::scene::{Scene, Stage};
 use crate::theatre::bundle;
 use crate::theatre::picture::{Picture, picture};
@@ -53,6 +55,16 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
             .map(|(x, y)| path("map-client", format!("M{x:.0} {:.0}l28 28l-28 28l-28 -28z", y - 28.0))),
     );
     Picture { size: SIZE, shapes }
+}
+
+/// The whole run of a diagram scene's first beat.
+pub fn diagram_cover(scene: Rc<Scene>) -> netsplit_diagram::Picture {
+    let mut player = DiagramPlayer::new(scene, &bundle::DIAGRAMS);
+    player.settle();
+    player
+        .sheet()
+        .without_controls()
+        .draw(netsplit_diagram::Canvas { width: SIZE.0 * 0.6, height: SIZE.1 * 0.6 })
 }
 
 /// Removes the touch targets, because a thumbnail isn't interactive.

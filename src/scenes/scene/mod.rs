@@ -84,6 +84,8 @@ pub struct Scene {
     pub meters: Vec<String>,
     /// A suggestion for experimenting with this run in the lab.
     pub task: String,
+    /// On the diagram stage: the `[diagram]` table. Only that stage's program reads it ([`crate::diagram::setup`]).
+    pub diagram: Option<Tree>,
     /// Every measure that it names, with its beat.
     pub measures: Vec<Measure>,
 }
@@ -100,6 +102,8 @@ pub enum Stage {
     Theatre,
     /// A guided run in the lab.
     Cluster,
+    /// An editable space-time diagram.
+    Diagram,
 }
 
 /// The goods in the shops' windows.
@@ -181,6 +185,8 @@ pub struct Beat {
     pub place: Place,
     /// Conditions that must hold at its end; the tests check them.
     pub claims: Vec<Condition>,
+    /// On the diagram stage: how it differs from the scene's `[diagram]` table.
+    pub diagram: Option<Tree>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -201,6 +207,8 @@ pub enum Cue {
     Slide([String; 2]),
     /// Coins, each of which turns a knob one further.
     Spend(u32),
+    /// Edits of the diagram that make this condition hold.
+    Goal(Condition),
 }
 
 impl Beat {

@@ -56,8 +56,12 @@ fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static D
     let mut fields = reader.table("", tree);
     let title = fields.require_text("title", texts::TITLE);
     let run = fields.require("run", texts::RUN).cloned().unwrap_or_else(|| Value::Table(Table::new()).into());
-    let stage = choice(&mut fields, "stage", &[("theatre", Stage::Theatre), ("cluster", Stage::Cluster)]);
-    let clients = if stage == Stage::Cluster { named_in(&run, "clients") } else { Vec::new() };
+    let stage = choice(
+        &mut fields,
+        "stage",
+        &[("theatre", Stage::Theatre), ("cluster", Stage::Cluster), ("diagram", Stage::Diagram)],
+    );
+    let clients = if stage == Stage::Theatre { Vec::new() } else { named_in(&run, "clients") };
     let names = Names { nodes: named_in(&run, "nodes"), clients, sites: named_in(&run, "sites") };
     let (seats, free) = hall(&mut fields);
     let mut names = SceneReader { stage, names, seats, measures: RefCell::default() };
@@ -119,6 +123,7 @@ fn read_scene(slug: String, reader: &Reader, tree: &Tree, drawings: &[&'static D
         table: fields.get("table").map(|tree| table::read(reader, tree, &|measure| names.note(measure))),
         meters: meters(&mut fields),
         task: fields.text("task"),
+        diagram: names.diagram(&mut fields),
         stage,
         measures: Vec::new(),
         next: fields.text("next"),
@@ -210,6 +215,7 @@ impl SceneReader {
             change: fields.get("change").cloned(),
             given: self.actions(fields, "given"),
             fog: fields.boolean("fog").unwrap_or_default(),
+            diagram: self.diagram(fields),
             act: self.act(fields),
             meanwhile: items(fields, "meanwhile", |fields| self.act(fields)),
             say: items_of(fields, "say", |reader, path, tree| self.caption(reader, path, tree)),
@@ -225,7 +231,15 @@ impl SceneReader {
         }
     }
 
+    /// On other stages, the field is unknown.
+    fn diagram(&self, fields: &mut Fields<'_>) -> Option<Tree> {
+        (self.stage == Stage::Diagram).then(|| fields.get("diagram").cloned()).flatten()
+    }
+
     fn cue(&self, fields: &mut Fields<'_>) -> Cue {
+        if self.stage == Stage::Diagram && fields.get("goal").is_some() {
+            return Cue::Goal(self.require_condition(fields, "goal"));
+        }
         let (press, turn) = (fields.text("press"), fields.text("turn"));
         let cut = fields.get("cut").and_then(|tree| self.cable(fields.reader(), &fields.path("cut"), tree));
         let bet = items(fields, "bet", |fields| Answer {
@@ -412,7 +426,7 @@ impl SceneReader {
 }
 
 /// The index of a name; reports an unknown one.
-fn one(reader: &Reader, path: &str, tree: &Tree, names: &[String]) -> Option<usize> {
+pub(crate) fn one(reader: &Reader, path: &str, tree: &Tree, names: &[String]) -> Option<usize> {
     let name = reader.text(path, tree)?;
     let place = names.iter().position(|other| *other == name);
     if place.is_none() {
@@ -423,7 +437,11 @@ fn one(reader: &Reader, path: &str, tree: &Tree, names: &[String]) -> Option<usi
 }
 
 /// One of several words; the default if it is missing.
-fn choice<T: Copy + Default>(fields: &mut Fields<'_>, name: &'static str, known: &[(&str, T)]) -> T {
+pub(crate) fn choice<T: Copy + Default>(
+    fields: &mut Fields<'_>,
+    name: &'static str,
+    known: &[(&str, T)],
+) -> T {
     let Some(tree) = fields.get(name) else { return T::default() };
     let names: Vec<String> = known.iter().map(|(name, _)| (*name).to_owned()).collect();
     one(fields.reader(), &fields.path(name), tree, &names).map_or_else(T::default, |place| known[place].1)

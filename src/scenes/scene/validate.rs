@@ -18,6 +18,7 @@ pub(crate) fn scene(scene: &Scene, tree: &Tree) -> Result<(), Vec<Problem>> {
     let began = match scene.stage {
         Stage::Theatre => bundle::for_scene(scene).map(|_| ()),
         Stage::Cluster => cluster(scene),
+        Stage::Diagram => return crate::diagram::validate::scene(scene, tree),
     };
     began.map_err(|mut problems| {
         for problem in problems.iter_mut().filter(|problem| !problem.field.starts_with("beats")) {

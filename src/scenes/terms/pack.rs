@@ -86,7 +86,7 @@ impl Places {
             reader.add(tree.line, &path, texts::nothing_is_called(format_args!("{slug:?}"), near));
             return None;
         };
-        let page = if scene.stage == Stage::Theatre { DRAWN } else { GUIDED };
+        let page = if scene.stage == Stage::Cluster { GUIDED } else { DRAWN };
         Some(See { address: format!("{page}{slug}"), say: scene.title.clone() })
     }
 

@@ -1,11 +1,11 @@
 //! The protocols and drawings that are compiled into one WebAssembly module. A scene's page loads only the first bundle that
 //! can play it, so a new chapter adds nothing to the pages of the others.
 
-use netsplit_protocols::{ATOMIC_REGISTER, Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, SINGLE_COPY};
+use netsplit_protocols::{ATOMIC_REGISTER, Entry, GOSSIP, PRIMARY_BACKUP, QUORUM, RAFT, SINGLE_COPY};
 use netsplit_scenario::Problem;
 
 use crate::drawings::chapter1;
-use crate::scene::Scene;
+use crate::scene::{Scene, Stage};
 use crate::theatre::drawing::Drawing;
 use crate::theatre::recorder::Recorder;
 
@@ -25,6 +25,17 @@ pub static CHAPTER_1: Bundle = Bundle {
     drawings: chapter1::DRAWINGS,
 };
 
+/// For every scene on the diagram stage.
+pub static DIAGRAMS: Bundle = Bundle {
+    module: "netsplit-diagrams",
+    protocols: &[
+        Entry { sharded: None, ..SINGLE_COPY },
+        Entry { sharded: None, ..PRIMARY_BACKUP },
+        Entry { sharded: None, ..RAFT },
+    ],
+    drawings: &[],
+};
+
 /// The smallest first. Only the command line and the site's generator may use this list, because it links everything.
 static ALL: [&Bundle; 2] = [&START_PAGE, &CHAPTER_1];
 
@@ -34,6 +45,9 @@ pub fn all_drawings() -> Vec<&'static Drawing> {
 
 /// The first bundle that can play a drawn scene, or the reasons why the last one can't.
 pub fn for_scene(scene: &Scene) -> Result<&'static Bundle, Vec<Problem>> {
+    if scene.stage == Stage::Diagram {
+        return Ok(&DIAGRAMS);
+    }
     let mut problems = Vec::new();
     for bundle in
         ALL.iter().filter(|bundle| scene.below.draw.is_none() || bundle.drawings.contains(&scene.below))

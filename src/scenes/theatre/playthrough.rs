@@ -1,9 +1,9 @@
-//! A reader's way through a drawn scene. It keeps the presses, so that it can go a step back, or resume after a reload, by
+//! A reader's way through a drawn scene or a diagram scene. It keeps the presses, so that it can go a step back, or resume after a reload, by
 //! replaying them.
 
 use std::rc::Rc;
 
-use crate::dialogue::Press;
+use crate::dialogue::{Button, Dialogue, Press};
 use crate::scene::Scene;
 use crate::theatre::bundle::Bundle;
 use crate::theatre::player::Player;
@@ -11,20 +11,84 @@ use crate::theatre::player::Player;
 /// Whether it is the scene's game, the beat, whether that waits for its cue, and whether the end card is shown.
 type Position = (bool, usize, bool, bool);
 
-pub struct Playthrough {
+/// Plays a scene on one of the stages that a scene's own page has.
+pub trait Performer: 'static {
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self;
+
+    fn dialogue(&self) -> Dialogue<'_>;
+
+    fn sentence(&self) -> String;
+
+    fn buttons(&self) -> Vec<Button>;
+
+    /// Returns false, and does nothing, if the press isn't possible now.
+    fn press(&mut self, press: Press) -> bool;
+
+    /// Lets time pass. Returns in how many seconds something changes by itself: 0 while something moves.
+    fn tick(&mut self, seconds: f64) -> Option<f64>;
+
+    /// Shows the end of the beat immediately, for people who prefer no motion.
+    fn skip(&mut self);
+
+    /// Jumps to the next moment at which the scene waits for the reader.
+    fn settle(&mut self);
+
+    /// The payload that opens the shown run in the lab.
+    fn link(&self) -> Option<String>;
+}
+
+impl Performer for Player {
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        Self::new(scene, bundle)
+    }
+
+    fn dialogue(&self) -> Dialogue<'_> {
+        self.dialogue()
+    }
+
+    fn sentence(&self) -> String {
+        self.sentence()
+    }
+
+    fn buttons(&self) -> Vec<Button> {
+        self.buttons()
+    }
+
+    fn press(&mut self, press: Press) -> bool {
+        self.press(press)
+    }
+
+    fn tick(&mut self, seconds: f64) -> Option<f64> {
+        self.tick(seconds)
+    }
+
+    fn skip(&mut self) {
+        self.skip();
+    }
+
+    fn settle(&mut self) {
+        self.settle();
+    }
+
+    fn link(&self) -> Option<String> {
+        self.link()
+    }
+}
+
+pub struct Playthrough<P = Player> {
     scene: Rc<Scene>,
     bundle: &'static Bundle,
-    player: Player,
+    player: P,
     /// The presses that changed something, each with the position before it.
     presses: Vec<(Position, Press)>,
     is_at_end_card: bool,
     prediction: Option<(String, bool)>,
 }
 
-impl Playthrough {
+impl<P: Performer> Playthrough<P> {
     pub fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
         Self {
-            player: Player::new(Rc::clone(&scene), bundle),
+            player: P::new(Rc::clone(&scene), bundle),
             scene,
             bundle,
             presses: Vec::new(),
@@ -44,11 +108,16 @@ impl Playthrough {
         self.presses.iter().map(|(_, press)| press.word()).collect::<Vec<_>>().join(" ")
     }
 
-    pub fn player(&self) -> &Player {
+    pub fn player(&self) -> &P {
         &self.player
     }
 
-    /// See [`Player::tick`]. With `is_still`, the result is shown without any motion.
+    /// For input that isn't a press yet, such as a drag in progress.
+    pub fn player_mut(&mut self) -> &mut P {
+        &mut self.player
+    }
+
+    /// See [`Performer::tick`]. With `is_still`, the result is shown without any motion.
     pub fn tick(&mut self, seconds: f64, is_still: bool) -> Option<f64> {
         let changes = self.player.tick(seconds);
         if !is_still {
@@ -70,24 +139,26 @@ impl Playthrough {
     /// The current step, from 1, and the number of steps. The scene's game counts as its last step.
     pub fn step(&self) -> (usize, usize) {
         let steps = self.scene.beats.len();
-        (if self.player.scene().is_play { steps } else { self.player.beat_index() + 1 }, steps)
+        let dialogue = self.player.dialogue();
+        (if dialogue.scene.is_play { steps } else { dialogue.beat + 1 }, steps)
     }
 
     pub fn press(&mut self, press: Press) {
         let before = self.position();
+        let dialogue = self.player.dialogue();
         if self.prediction.is_none() {
-            self.prediction =
-                self.player.answer().map(|answer| answer.say.clone()).zip(self.player.bet_won());
+            self.prediction = dialogue.answer().map(|answer| answer.say.clone()).zip(dialogue.bet_won());
         }
-        let is_over = self.player.is_over();
-        let has_effect = match (press, self.player.scene().play.clone()) {
+        let (is_over, game) = (dialogue.is_over(), dialogue.scene.play.clone());
+        drop(dialogue);
+        let has_effect = match (press, game) {
             _ if self.is_at_end_card => false,
             (Press::Next, _) => {
                 self.is_at_end_card = is_over;
                 is_over
             }
             (Press::Play, Some(game)) if is_over => {
-                self.player = Player::new(game, self.bundle);
+                self.player = P::new(game, self.bundle);
                 true
             }
             _ => self.player.press(press),
@@ -119,7 +190,8 @@ impl Playthrough {
     }
 
     fn position(&self) -> Position {
-        (self.player.scene().is_play, self.player.beat_index(), self.player.is_waiting(), self.is_at_end_card)
+        let dialogue = self.player.dialogue();
+        (dialogue.scene.is_play, dialogue.beat, dialogue.waits, self.is_at_end_card)
     }
 
     fn replay(&mut self, presses: Vec<Press>) {

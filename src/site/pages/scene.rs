@@ -1,6 +1,6 @@
 //! A scene's page: the frame around it, its end card, and the snippets that embed it.
 //!
-//! A drawn scene plays in `#front` (the `scenes-page` crate). A scene on the lab's cluster, which includes every “Go deeper”
+//! A drawn scene or a diagram scene plays in `#front` (the `scenes-page` crate). A scene on the lab's cluster, which includes every “Go deeper”
 //! part, plays in a frame that `static/scripts/site/part.js` adds on demand.
 
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use netsplit_scenes::chapters::Placed;
 use netsplit_scenes::scene::{LAB, Stage};
 use netsplit_scenes::terms::{plain, slug};
 use netsplit_scenes::theatre::bundle;
-use netsplit_scenes_page::FirstPicture;
+use netsplit_scenes_page::{FirstDiagram, FirstPicture};
 use yew::prelude::*;
 
 use super::chapter::{cards_of, on_short_path};
@@ -31,7 +31,10 @@ pub(crate) fn file(scene: &Scene) -> String {
 /// Adds the styles, the program and the file that a scene needs.
 pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
     page.styles.push("scene.css".to_owned());
-    if scene.stage == Stage::Theatre {
+    if scene.stage == Stage::Diagram {
+        page.styles.push("diagram-scene.css".to_owned());
+    }
+    if scene.stage != Stage::Cluster {
         page.styles.extend(scene.below.styles.iter().map(|name| format!("drawings/{name}.css")));
         page.module = bundle::for_scene(scene).ok().map(|bundle| bundle.module);
         page.head = html! {
@@ -45,11 +48,16 @@ pub(super) fn with_player(mut page: Page, scene: &Scene) -> Page {
 }
 
 pub(super) fn player(scene: &Scene) -> Html {
-    let Some(bundle) = (scene.stage == Stage::Theatre).then(|| bundle::for_scene(scene).ok()).flatten()
+    let Some(bundle) = (scene.stage != Stage::Cluster).then(|| bundle::for_scene(scene).ok()).flatten()
     else {
         return Html::default();
     };
-    html! { <div id="front" data-scene={file(scene)}><FirstPicture scene={Rc::new(scene.clone())} {bundle} /></div> }
+    let (file, scene) = (file(scene), Rc::new(scene.clone()));
+    html! {
+        <div id="front" data-scene={file}>
+            if scene.stage == Stage::Diagram { <FirstDiagram {scene} {bundle} /> } else { <FirstPicture {scene} {bundle} /> }
+        </div>
+    }
 }
 
 pub(super) fn page(content: &Content, one: Placed<'_>) -> Page {

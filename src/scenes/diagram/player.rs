@@ -1,0 +1,471 @@
+//! Plays a diagram scene beat by beat. Every edit of the reader replays the run.
+
+use std::rc::Rc;
+
+use netsplit_diagram::draw::draw_map;
+use netsplit_diagram::edit::{Choice, Grip, Handle, Menu};
+use netsplit_diagram::outcomes::{self, Stretch};
+use netsplit_diagram::{Canvas, Overlay, Picture, View, draw, narration};
+use netsplit_scenario::claims::condition::Measure;
+use netsplit_scenario::claims::template::Value;
+use netsplit_scenario::format::read;
+use netsplit_scenario::link::{self, SharedRun};
+use netsplit_scenario::model::Step;
+use netsplit_scenario::{Problem, Scenario};
+use netsplit_sim::time::{Span, Time};
+
+use super::run::{Context, Run, Values, value};
+use super::setup::{self, Outcome, Setup, Switch};
+use super::texts;
+use crate::dialogue::{Button, Dialogue, Press};
+use crate::scene::{Beat, Cue, Scene};
+use crate::theatre::bundle::Bundle;
+use crate::theatre::playthrough::Performer;
+
+/// The seconds that “now” takes to cross the whole window.
+const CROSSING_S: f64 = 3.5;
+
+#[derive(Clone)]
+pub struct DiagramPlayer {
+    scene: Rc<Scene>,
+    bundle: &'static Bundle,
+    setups: Rc<[Setup]>,
+    beat: usize,
+    /// The beat that began the current run, and that run's script.
+    first_beat: usize,
+    first_script: Rc<[Step]>,
+    waits: bool,
+    bet: Option<usize>,
+    version: Version,
+    /// The earlier versions in this beat, for Undo.
+    earlier: Vec<Version>,
+    /// How far the animation has got.
+    shown: Time,
+    is_map: bool,
+    drag: Option<Drag>,
+    strip: Option<(Handle, Vec<Stretch>)>,
+    /// The measures at the end of each named beat.
+    kept: Vec<(String, Values)>,
+    /// If the scene asks for something that can't be done.
+    pub(super) problems: Vec<Problem>,
+}
+
+/// The run as the reader has edited it.
+#[derive(Clone)]
+struct Version {
+    run: Rc<Run>,
+    /// The index of the knob's option.
+    option: usize,
+}
+
+#[derive(Clone)]
+struct Drag {
+    handle: usize,
+    before: Version,
+    to: Option<Time>,
+}
+
+/// Everything that is needed to draw the stage, at any size.
+#[derive(Clone)]
+pub struct Sheet {
+    run: Rc<Run>,
+    pub view: View,
+    overlay: Overlay,
+    is_map: bool,
+}
+
+impl Sheet {
+    pub fn draw(&self, canvas: Canvas) -> Picture {
+        let Run { recording, scenario, .. } = &*self.run;
+        if !self.is_map {
+            return draw(recording, &self.view, &self.overlay, canvas);
+        }
+        let positions = scenario
+            .nodes
+            .iter()
+            .map(|node| node.position)
+            .chain(scenario.clients.iter().map(|client| client.position));
+        let places: Vec<_> = recording.names.endpoints().into_iter().zip(positions).collect();
+        draw_map(recording, &self.view, &self.overlay, canvas, &places)
+    }
+
+    /// The plain diagram, even where the scene shows the map.
+    #[must_use]
+    pub fn without_controls(self) -> Self {
+        Self { overlay: Overlay::default(), is_map: false, ..self }
+    }
+
+    pub fn events(&self) -> Vec<String> {
+        narration::events(&self.run.recording, &self.view)
+    }
+}
+
+impl DiagramPlayer {
+    pub fn start(scene: Rc<Scene>, bundle: &'static Bundle) -> Result<Self, Vec<Problem>> {
+        let setups: Rc<[Setup]> = setup::read(&scene)?.into();
+        let setup = setups.first().ok_or_else(|| vec![Problem::at("beats", texts::NO_BEATS)])?;
+        let context = Context { protocols: bundle.protocols, setup, measures: &[], first_script: &[] };
+        let run = Rc::new(context.play(scenario(&scene, 0, 0)?, setup.view.now)?);
+        let mut player = Self {
+            beat: 0,
+            first_beat: 0,
+            first_script: Rc::default(),
+            waits: true,
+            bet: None,
+            version: Version { run, option: 0 },
+            earlier: Vec::new(),
+            shown: Time::ZERO,
+            is_map: false,
+            drag: None,
+            strip: None,
+            kept: Vec::new(),
+            problems: Vec::new(),
+            scene,
+            bundle,
+            setups,
+        };
+        player.prepare(0);
+        Ok(player)
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.setups[self.beat]
+    }
+
+    fn beat(&self) -> &Beat {
+        &self.scene.beats[self.beat]
+    }
+
+    pub(super) fn grips(&self) -> &[Option<Grip>] {
+        &self.version.run.grips
+    }
+
+    pub(super) fn menus(&self) -> &[Option<Menu>] {
+        &self.version.run.menus
+    }
+
+    /// Where the animation stops.
+    fn target(&self) -> Time {
+        self.setup().wait.filter(|_| self.waits).unwrap_or(self.version.run.view.now)
+    }
+
+    pub fn is_moving(&self) -> bool {
+        self.shown < self.target()
+    }
+
+    fn can_edit(&self) -> bool {
+        !self.is_moving() && (!self.waits || matches!(self.beat().cue, Cue::Goal(_)))
+    }
+
+    pub fn sheet(&self) -> Sheet {
+        let run = Rc::clone(&self.version.run);
+        let mut overlay =
+            Overlay { witness: run.witness.clone(), strip: self.strip.clone(), ..Overlay::default() };
+        if self.can_edit() {
+            overlay.grips = run.grips.iter().flatten().cloned().collect();
+            overlay.menus = run.menus.iter().flatten().cloned().collect();
+        }
+        Sheet {
+            view: View { now: self.shown.min(self.target()), ..run.view.clone() },
+            run,
+            overlay,
+            is_map: self.is_map,
+        }
+    }
+
+    /// The result line, with its text filled in. There is none until the whole run is shown.
+    pub fn result(&self) -> Option<Outcome> {
+        let result =
+            self.result_of(&self.version.run.values).filter(|_| self.shown >= self.version.run.view.now)?;
+        Some(Outcome { text: self.dialogue().render(&result.text), ..result.clone() })
+    }
+
+    fn result_of(&self, values: &Values) -> Option<&Outcome> {
+        let number = |measure: &Measure| value(values, &measure.name)?.number();
+        self.setup()
+            .results
+            .iter()
+            .find(|result| result.when.as_ref().is_none_or(|when| when.holds(&number) == Some(true)))
+    }
+
+    /// Begins a drag, and samples the handle's outcome strip.
+    pub fn grab(&mut self, grip: &Grip) {
+        let handle =
+            self.grips().iter().position(|own| own.as_ref().is_some_and(|own| own.handle == grip.handle));
+        let Some(handle) = handle.filter(|_| self.can_edit()) else { return };
+        let has_strip = !self.setup().results.is_empty() && grip.handle != Handle::Now;
+        if has_strip && self.strip.as_ref().is_none_or(|(own, _)| *own != grip.handle) {
+            let run = &self.version.run;
+            let stretches = outcomes::sample(grip.range, &mut |to| {
+                let values =
+                    self.context().results(grip.moved(&run.scenario, to), run.view.now).unwrap_or_default();
+                let outcome =
+                    |result: &Outcome| outcomes::Outcome { name: result.label.clone(), tone: result.tone };
+                self.result_of(&values).map(outcome).unwrap_or_default()
+            });
+            self.strip = Some((grip.handle.clone(), stretches));
+        }
+        self.drag = Some(Drag { handle, before: self.version.clone(), to: None });
+    }
+
+    /// Shows the run with the grabbed handle at another time. The caption changes only when the drag ends.
+    pub fn drag(&mut self, to: Time) {
+        let Some(drag) = &mut self.drag else { return };
+        let handle = drag.handle;
+        (drag.to, self.version) = (Some(to), drag.before.clone());
+        self.move_handle(handle, to);
+    }
+
+    /// Ends a drag. Returns the press that makes its edit.
+    pub fn release(&mut self) -> Option<Press> {
+        let drag = self.drag.take()?;
+        self.version = drag.before;
+        self.shown = self.target();
+        Some(Press::Move(drag.handle, drag.to?))
+    }
+
+    /// The press for a choice in an arrow's menu.
+    pub fn choose(&self, menu: &Menu, choice: Choice) -> Option<Press> {
+        let arrow = self
+            .menus()
+            .iter()
+            .position(|own| own.as_ref().is_some_and(|own| own.address == menu.address))?;
+        Some(Press::Edit(arrow, choice as usize))
+    }
+
+    fn context(&self) -> Context<'_> {
+        let (protocols, first_script) = (self.bundle.protocols, &*self.first_script);
+        Context { protocols, setup: self.setup(), measures: &self.scene.measures, first_script }
+    }
+
+    fn replay(&mut self, scenario: Result<Scenario, Vec<Problem>>, now: Time) {
+        match scenario.and_then(|scenario| self.context().play(scenario, now)) {
+            Ok(run) => self.version.run = Rc::new(run),
+            Err(problems) => self.problems = problems,
+        }
+    }
+
+    /// The current run under an option of the knob, with the reader's script.
+    fn with_option(&self, option: usize) -> Result<Scenario, Vec<Problem>> {
+        let script = self.version.run.scenario.script.clone();
+        scenario(&self.scene, self.first_beat, option).map(|scenario| Scenario { script, ..scenario })
+    }
+
+    fn move_handle(&mut self, handle: usize, to: Time) -> bool {
+        let run = Rc::clone(&self.version.run);
+        let Some(Some(grip)) = run.grips.get(handle) else { return false };
+        let now =
+            if grip.handle == Handle::Now { to.min(grip.range.1).max(grip.range.0) } else { run.view.now };
+        self.replay(Ok(grip.moved(&run.scenario, to)), now);
+        self.shown = now;
+        true
+    }
+
+    /// Makes an edit. Returns false, and does nothing, if it isn't possible.
+    pub(super) fn edit(&mut self, press: Press) -> bool {
+        let before = self.version.clone();
+        let (run, options) = (&before.run, self.scene.knobs.first().map_or(0, |knob| knob.options.len()));
+        match press {
+            Press::Move(handle, to) if self.move_handle(handle, to) => {}
+            Press::Edit(arrow, choice) => {
+                let menu = run.menus.get(arrow).and_then(Option::as_ref);
+                let chosen =
+                    menu.zip(Choice::ALL.get(choice)).filter(|(menu, choice)| menu.choices.contains(choice));
+                let Some((menu, choice)) = chosen else { return false };
+                self.replay(Ok(menu.chosen(&run.scenario, *choice)), run.view.now);
+            }
+            Press::Try(option) if self.setup().switch == Switch::Knob && option < options => {
+                self.replay(self.with_option(option), run.view.now);
+                self.version.option = option;
+            }
+            _ => return false,
+        }
+        // A strip stays true only while nothing but its own handle moves.
+        let moved = if let Press::Move(handle, _) = press { run.grips[handle].as_ref() } else { None };
+        self.strip.take_if(|(own, _)| moved.is_none_or(|grip| grip.handle != *own));
+        self.earlier.push(before);
+        true
+    }
+
+    /// Shows the whole edited run. A goal can be met, and unmet again, so that its caption is never false.
+    pub(super) fn check_goal(&mut self) {
+        self.shown = self.version.run.view.now;
+        if let Cue::Goal(goal) = &self.beat().cue {
+            let is_met = self.dialogue().holds(goal);
+            self.waits = !is_met;
+        }
+    }
+
+    fn solve(&mut self) {
+        if let Some(first) = self.earlier.drain(..).next() {
+            self.version = first;
+        }
+        for press in self.setup().solution.clone() {
+            self.edit(press);
+        }
+        self.check_goal();
+    }
+
+    fn next(&mut self) {
+        if !self.beat().name.is_empty() {
+            self.kept.push((self.beat().name.clone(), self.version.run.values.clone()));
+        }
+        self.prepare(self.beat + 1);
+    }
+
+    /// Goes on to a beat. It begins immediately unless it has a question or a goal.
+    fn prepare(&mut self, index: usize) {
+        let scene = Rc::clone(&self.scene);
+        let (beat, from) = (&scene.beats[index], self.setups[index].scope.from);
+        (self.beat, self.strip, self.is_map) = (index, None, self.setups[index].is_map);
+        self.earlier.clear();
+        if let Some((_, option)) = scene.option(&beat.option) {
+            self.version.option = option;
+        }
+        let begins_run = index == 0 || beat.again || beat.change.is_some();
+        let run = if begins_run {
+            scenario(&scene, index, self.version.option)
+        } else {
+            self.with_option(self.version.option)
+        };
+        if let Some(run) = run.as_ref().ok().filter(|_| begins_run) {
+            (self.first_beat, self.first_script) = (index, run.script.clone().into());
+        }
+        self.replay(run, self.setups[index].view.now);
+        self.waits = !beat.ask.is_empty() || matches!(beat.cue, Cue::Bet(_) | Cue::Goal(_));
+        self.shown = if begins_run || !beat.option.is_empty() {
+            from
+        } else {
+            self.shown.min(self.target()).max(from)
+        };
+        if let Cue::Bet(_) = beat.cue {
+            self.bet = None;
+        }
+    }
+
+    fn measured(&self, measure: &Measure) -> Option<Value> {
+        let version = self.drag.as_ref().filter(|_| self.setup().measures.iter().all(|own| own != measure));
+        let version = version.map_or(&self.version, |drag| &drag.before);
+        if let Some((_, option)) =
+            measure.name.strip_prefix("chosen.").and_then(|name| self.scene.option(name))
+        {
+            return Some(Value::Number(f64::from(option == version.option)));
+        }
+        let kept = self.kept.iter().rfind(|(name, _)| *name == measure.beat).map(|(_, values)| values);
+        let is_current = measure.beat.is_empty() || measure.beat == self.beat().name;
+        value(if is_current { &version.run.values } else { kept? }, &measure.name)
+    }
+}
+
+/// The run that a beat begins, under an option of the knob.
+fn scenario(scene: &Scene, beat: usize, option: usize) -> Result<Scenario, Vec<Problem>> {
+    let mut tree = scene.run.clone();
+    let setting = scene.knobs.first().and_then(|knob| knob.options.get(option)?.change.as_ref());
+    scene.beats[beat].change.iter().chain(setting).for_each(|change| tree.merge(change.clone()));
+    read::scenario(&tree).map(|scenario| Scenario {
+        title: scene.title.clone(),
+        note: scene.task.clone(),
+        ..scenario
+    })
+}
+
+impl Performer for DiagramPlayer {
+    /// Panics if the scene can't begin; packing has checked that.
+    fn new(scene: Rc<Scene>, bundle: &'static Bundle) -> Self {
+        Self::start(scene, bundle).unwrap_or_else(|problems| panic!("{problems:?}"))
+    }
+
+    fn dialogue(&self) -> Dialogue<'_> {
+        Dialogue {
+            scene: &self.scene,
+            beat: self.beat,
+            waits: self.waits,
+            ended: !self.waits && !self.is_moving(),
+            bet: self.bet,
+            tried: Vec::new(),
+            measured: Box::new(|measure| self.measured(measure)),
+        }
+    }
+
+    fn sentence(&self) -> String {
+        self.problems.first().map_or_else(|| self.dialogue().sentence(), ToString::to_string)
+    }
+
+    fn buttons(&self) -> Vec<Button> {
+        let mut own = Vec::new();
+        if self.can_edit() {
+            match self.setup().switch {
+                Switch::None => {}
+                Switch::View => own.push(Button::new(
+                    if self.is_map { texts::SHOW_DIAGRAM } else { texts::SHOW_MAP },
+                    Press::Other,
+                    false,
+                )),
+                Switch::Knob => {
+                    let others = self.scene.knobs[0]
+                        .options
+                        .iter()
+                        .enumerate()
+                        .filter(|(index, _)| *index != self.version.option);
+                    own.extend(
+                        others.map(|(index, option)| Button::new(&option.say, Press::Try(index), self.waits)),
+                    );
+                }
+            }
+            own.extend((!self.earlier.is_empty()).then(|| Button::new(texts::UNDO, Press::Undo, false)));
+            own.extend(
+                (self.waits && self.setup().switch != Switch::Knob)
+                    .then(|| Button::new(texts::SHOW_ME, Press::Go, false)),
+            );
+        }
+        self.dialogue().buttons(own)
+    }
+
+    fn press(&mut self, press: Press) -> bool {
+        let (has_ended, cue) = (self.dialogue().ended, &self.scene.beats[self.beat].cue);
+        let is_last = self.beat + 1 == self.scene.beats.len();
+        match press {
+            _ if self.drag.is_some() => return false,
+            Press::Go if self.waits && matches!(cue, Cue::Goal(_)) => self.solve(),
+            Press::Go | Press::Answer(_) if self.waits && !matches!(cue, Cue::Goal(_)) => {
+                if let Press::Answer(answer) = press {
+                    self.bet = Some(answer);
+                }
+                self.waits = false;
+                if self.beat().say.is_empty() && !is_last {
+                    self.next();
+                }
+            }
+            Press::Go if has_ended && !is_last => self.next(),
+            Press::Other if self.setup().switch == Switch::View => self.is_map = !self.is_map,
+            Press::Undo => {
+                let Some(earlier) = self.earlier.pop() else { return false };
+                (self.version, self.strip) = (earlier, None);
+                self.check_goal();
+            }
+            _ if self.can_edit() && self.edit(press) => self.check_goal(),
+            _ => return false,
+        }
+        true
+    }
+
+    fn tick(&mut self, seconds: f64) -> Option<f64> {
+        let window = self.setup().view.to.since(self.setup().scope.from);
+        self.shown =
+            (self.shown + Span::from_ms_f64(window.as_ms() * seconds / CROSSING_S)).min(self.target());
+        self.is_moving().then_some(0.0)
+    }
+
+    fn skip(&mut self) {
+        self.shown = self.target();
+    }
+
+    fn settle(&mut self) {
+        self.skip();
+    }
+
+    fn link(&self) -> Option<String> {
+        let Run { scenario, hash, view, .. } = &*self.version.run;
+        link::encode(&SharedRun { scenario: scenario.clone(), until: view.to, hash: Some(*hash) }).ok()
+    }
+}

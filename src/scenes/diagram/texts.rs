@@ -1,0 +1,32 @@
+//! The buttons of a diagram scene, and the errors in its file.
+
+use netsplit_texts::texts;
+
+texts! {
+    SHOW_ME = "Show me";
+    UNDO = "Undo";
+    SHOW_MAP = "Show the map";
+    SHOW_DIAGRAM = "Show the diagram";
+}
+
+texts! {
+    A_LANE = "the name of a node or a client";
+    A_KIND = "the name of a kind of message or timer, such as Append";
+    A_LABEL = "a word or two for the result";
+    A_WINDOW = "expected to_ms to be later than from_ms";
+    A_MOVE = "expected handle and to_ms, or arrow and choice, or option";
+    A_NODE = "expected a node, but found a client";
+    NEEDS_A_KNOB = "a switch needs exactly one knob";
+    NO_BEATS = "expected at least one beat";
+    UNSUPPORTED_CUE = "a diagram scene’s beat waits for press, bet or goal, and for nothing else";
+    MET_AT_START = "the goal is already met when the beat begins";
+    NOT_SOLVED = "the solution doesn’t meet the goal";
+    NOT_IN_RUN = "the run has nothing like this in the diagram’s window";
+    CANT_BE_DONE = "this move isn’t possible at that point";
+    ONE_RIGHT_ANSWER = "expected exactly one answer to be right when the result is revealed";
+    NO_CAPTION = "expected a caption that applies at the end of the beat";
+    not_measured(caption) = "a value in this caption can’t be measured: {caption}";
+    FALSE_CLAIM = "this claim doesn’t hold";
+    with_handle(number, ms) = " (with handle {number} at {ms} ms, which meets an earlier goal)";
+    with_arrow(number, choice) = " (after “{choice}” on arrow {number}, which meets an earlier goal)";
+}
