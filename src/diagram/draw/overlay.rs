@@ -69,7 +69,9 @@ impl Drawing<'_> {
         let lane = if let Place::Lane(lane) = grip.place { axes.across(lane).unwrap_or(own) } else { own };
         // It lies on the side of the lane that the dragged arrow doesn't use, unless that is off the picture.
         let is_last = axes.is_vertical && lane + axes.gap / 2.0 > self.paper.size.0;
-        let side = if own > lane || is_last || grip.place == Place::Axis { -1.0 } else { 1.0 };
+        let has_room_before = lane > axes.band / 2.0 + 32.0;
+        let side =
+            if own > lane && has_room_before || is_last || grip.place == Place::Axis { -1.0 } else { 1.0 };
         let across = lane + side * (axes.band / 2.0 + STRIP);
         for stretch in stretches {
             let (from, to) = (axes.along(stretch.from).max(axes.start), axes.along(stretch.to).min(axes.end));
