@@ -25,8 +25,7 @@ const DEFAULT_FONT: f64 = 16.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Gesture {
     Window(WindowIntent),
-    /// The position, and whether it was a touch.
-    Pressed(Point, bool),
+    Pressed(Point),
     Sized(Size),
 }
 
@@ -79,10 +78,16 @@ pub(crate) fn scale() -> f64 {
         .map_or(1.0, |size: f64| size / DEFAULT_FONT)
 }
 
-/// In the diagram's units.
+/// In the diagram's units, with `x` along the time axis.
 fn place_in_diagram(ground: &Element, event: &MouseEvent) -> Point {
     let (at, scale) = (place(ground, event), scale());
-    Point::new(at.x / scale, at.y / scale)
+    let (x, y) = if is_vertical(ground) { (at.y, at.x) } else { (at.x, at.y) };
+    Point::new(x / scale, y / scale)
+}
+
+/// Whether time runs down.
+pub(crate) fn is_vertical(ground: &Element) -> bool {
+    matches!(ground.query_selector(".sd-vertical"), Ok(Some(_)))
 }
 
 pub(crate) fn place(ground: &Element, event: &MouseEvent) -> Point {
@@ -135,9 +140,14 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
     let ground = &plot.ground;
     [
         listen(ground, "wheel", plot, |plot, event: &WheelEvent| {
+            let zooms = event.ctrl_key() || event.meta_key();
+            // In an embed the wheel scrolls the page around it.
+            if !zooms && matches!(plot.ground.closest("[data-embed]"), Ok(Some(_))) {
+                return;
+            }
             event.prevent_default();
             let by = scrolled(event);
-            plot.on.emit(Gesture::Window(if event.ctrl_key() || event.meta_key() {
+            plot.on.emit(Gesture::Window(if zooms {
                 let at = Some(place_in_diagram(&plot.ground, event).x);
                 WindowIntent::Zoomed { factor: libm::exp(by.y * WHEEL), at }
             } else {
@@ -145,7 +155,10 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
             }));
         }),
         listen(ground, "pointerdown", plot, |plot, event: &PointerEvent| {
-            if event.button() == 0 {
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            let is_on_handle =
+                target.is_some_and(|target| matches!(target.closest("[data-handle]"), Ok(Some(_))));
+            if event.button() == 0 && !is_on_handle {
                 let (at, pointers) =
                     (place_in_diagram(&plot.ground, event), &mut *plot.pointers.borrow_mut());
                 if pointers.down.is_empty() {
@@ -173,7 +186,7 @@ fn listeners(plot: &Rc<Plot>) -> [EventListener; 6] {
                 && pointers.down.is_empty()
                 && at.distance(pointers.start) <= DRAG_THRESHOLD
             {
-                plot.on.emit(Gesture::Pressed(at, event.pointer_type() != "mouse"));
+                plot.on.emit(Gesture::Pressed(at));
             }
         }),
         listen(ground, "pointercancel", plot, |plot, event: &PointerEvent| {

@@ -1,18 +1,15 @@
-//! Paints the canvases on every frame, bypassing the virtual DOM: the messages on the map, and the space-time diagram.
+//! Paints the messages on the map on every frame, bypassing the virtual DOM.
 
 use std::f64::consts::TAU;
 
 use gloo::utils::window;
 use netsplit_lab::geometry::{Point, Size};
 use netsplit_lab::map::flights::Flight;
-use netsplit_lab::views::spacetime::drawing::{BAD, COLOURS, Colour, INK, PAPER, Pen};
-use wasm_bindgen::{JsCast, JsValue};
+use netsplit_lab::map::pen::{BAD, COLOURS, Colour, INK, PAPER, Pen};
+use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::browser::platform;
-
-/// The width of a name at the left edge, in pixels.
-const NAME: f64 = 38.0;
 
 pub(crate) struct Painter {
     pub(crate) canvas: HtmlCanvasElement,
@@ -20,22 +17,14 @@ pub(crate) struct Painter {
     size: Size,
     ratio: f64,
     colours: Vec<String>,
-    font: String,
 }
 
 impl Painter {
     pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let context = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
-        let (size, font) = (Size::default(), String::new());
-        let mut brush = Self { canvas, context, size, ratio: 0.0, colours: Vec::new(), font };
+        let mut brush = Self { canvas, context, size: Size::default(), ratio: 0.0, colours: Vec::new() };
         brush.read_colours();
         Some(brush)
-    }
-
-    /// Until the next [`Self::read_colours`].
-    pub(crate) fn with_font_size(mut self, pixels: u8) -> Self {
-        self.font = format!("{pixels}px {}", self.font.split_once(' ').map_or("", |(_, family)| family));
-        self
     }
 
     pub(crate) fn read_colours(&mut self) {
@@ -48,11 +37,10 @@ impl Painter {
             value("color")
         };
         self.colours = COLOURS.iter().map(colour).collect();
-        self.font = format!("12px {}", value("font-family"));
     }
 
     /// Resizing is slower than clearing, so the canvas is resized only if its size has changed.
-    pub(crate) fn begin(&mut self, size: Size, ratio: f64) -> &CanvasRenderingContext2d {
+    fn begin(&mut self, size: Size, ratio: f64) -> &CanvasRenderingContext2d {
         if size != self.size || (ratio - self.ratio).abs() > 1e-9 {
             (self.size, self.ratio) = (size, ratio);
             self.canvas.set_width((size.width * ratio) as u32);
@@ -60,7 +48,6 @@ impl Painter {
         }
         let _ = self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
         self.context.clear_rect(0.0, 0.0, size.width, size.height);
-        self.context.set_font(&self.font);
         self.context.begin_path();
         &self.context
     }
@@ -83,10 +70,6 @@ impl Pen for Painter {
         }
     }
 
-    fn rect(&mut self, left: f64, top: f64, width: f64, height: f64) {
-        self.context.rect(left, top, width, height);
-    }
-
     fn circle(&mut self, Point { x, y }: Point, radius: f64) {
         self.context.move_to(x + radius, y);
         let _ = self.context.arc(x, y, radius, 0.0, TAU);
@@ -106,22 +89,6 @@ impl Pen for Painter {
         }
         context.set_global_alpha(1.0);
         context.begin_path();
-    }
-
-    fn dash(&mut self, on: bool) {
-        let dashes: &[f64] = if on { &[2.0, 3.0] } else { &[] };
-        let dashes: js_sys::Array = dashes.iter().copied().map(JsValue::from_f64).collect();
-        let _ = self.context.set_line_dash(&dashes);
-    }
-
-    fn write(&mut self, text: &str, Point { x, y }: Point, around: bool, colour: Colour) {
-        self.context.set_fill_style_str(&self.colours[colour]);
-        self.context.set_text_align(if around { "center" } else { "left" });
-        let _ = if around {
-            self.context.fill_text(text, x, y)
-        } else {
-            self.context.fill_text_with_max_width(text, x, y, NAME)
-        };
     }
 }
 

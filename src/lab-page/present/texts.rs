@@ -65,7 +65,8 @@ texts! {
     median_write(client) = "{client}’s median write";
 }
 
-pub(crate) const VIEW_NAMES: [&str; 4] = ["Cluster", "Logs", "Keys", "Timers and votes"];
+pub(crate) const VIEW_NAMES: [&str; 5] =
+    ["Cluster", "Logs", "Keys", "Timers and votes", "Space-time diagram"];
 
 pub(crate) const HIDDEN: [&str; 3] = ["The outcome", "The whole run", "Nothing"];
 

@@ -9,9 +9,10 @@ pub(crate) mod texts;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use netsplit_experiments::files;
+use netsplit_lab::page::route::Embedded;
 use netsplit_lab::share::embed::{Host, whole_page};
 use netsplit_lab::share::qr_code::Code;
-use netsplit_lab::share::{self, Card, local_address_warning, pictures};
+use netsplit_lab::share::{self, Card, local_address_warning};
 use netsplit_lab::workspace::locks::title;
 use netsplit_lab::{Effect, Route};
 use netsplit_scenario::metrics::Series;
@@ -38,11 +39,7 @@ pub(crate) fn ShareCard(HandleProps { handle }: &HandleProps) -> Html {
     let lab = handle.read();
     let Some(card) = lab.share.card() else { return html! {} };
     let save_map = |form: &'static str| handle.press(move |lab, side| lab.save_map(side, form, picture::svg));
-    let diagram = |form: &'static str| {
-        handle.press(move |lab, side| {
-            pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, form);
-        })
-    };
+    let diagram = |form: &'static str| handle.press(move |lab, side| lab.save_diagram(side, form));
     html! {
         <section class="share" role="dialog" aria-label={texts::SHARE_THIS_RUN}>
             <div class="share-head">
@@ -126,6 +123,15 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
                 onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select()} />
         }
     };
+    let view = |control: &'static str, label: &'static str, view: Embedded| {
+        html! {
+            <label class="check">
+                <input type="checkbox" data-control={control} checked={card.embed.view == view}
+                    onchange={handle.on(move |lab, _, _| lab.share.choose_embed(|embed| embed.toggle(view)))} />
+                <span>{ label }</span>
+            </label>
+        }
+    };
     html! {
         <details class="share-part" name="share">
             <summary data-control="share-embed">{ texts::EMBED }</summary>
@@ -133,11 +139,8 @@ fn embed(lab: &Lab, card: &Card, snippet: &str, handle: &Handle) -> Html {
                 { options(Host::ALL.map(|host| (host.name(), host.name())), host.name()) }
             </select>
             if !lab.page().route.is_chapter() {
-                <label class="check">
-                    <input type="checkbox" data-control="embed-clients" checked={card.embed.shows_clients}
-                        onchange={handle.on(|lab, _, _| lab.share.choose_embed(|embed| embed.shows_clients ^= true))} />
-                    <span>{ texts::EMBED_CLIENTS }</span>
-                </label>
+                { view("embed-clients", texts::EMBED_CLIENTS, Embedded::Meters) }
+                { view("embed-diagram", texts::EMBED_DIAGRAM, Embedded::Diagram) }
             }
             <p class="small">{ host.instructions() }</p>
             { field("embed", texts::EMBED_HTML, snippet.to_owned()) }

@@ -3,9 +3,9 @@
 
 use netsplit_lab::geometry::Size;
 use netsplit_lab::map::flights::Flight;
+use netsplit_lab::map::pen::{COLOURS, PAPER, drawn};
 use netsplit_lab::map::picture::MapPicture;
 use netsplit_lab::markup::escaped;
-use netsplit_lab::views::spacetime::drawing::{COLOURS, PAPER, drawn};
 use yew::virtual_dom::VNode;
 
 use super::texts;
@@ -19,8 +19,18 @@ const MARKS: &str = include_str!("../../../static/styles/lab/map-marks.css");
 const STYLE: &str = "svg{font-family:'Source Serif 4',Charter,Georgia,serif}.reach,.halo{display:none}\
 .move-arrow{stroke:var(--ink);stroke-width:5;opacity:.5}.move-head{fill:var(--ink)}\
 .area{fill:var(--paper);stroke:var(--ink-3)}.come{fill:var(--ink);opacity:.25}.stage-block text{font-size:11px;font-weight:600}";
-/// The light theme's colours that the space-time diagram doesn't have.
-const MAP_COLOURS: [(&str, &str); 12] = [
+/// The light theme's colours that the messages don't use.
+const MAP_COLOURS: [(&str, &str); 22] = [
+    ("--ink-3", "#6d695f"),
+    ("--rule", "#ddd7ca"),
+    ("--accent", "#0b5a8c"),
+    ("--version-0", "#0072b2"),
+    ("--version-1", "#e69f00"),
+    ("--version-2", "#009e73"),
+    ("--version-3", "#cc79a7"),
+    ("--version-4", "#56b4e9"),
+    ("--version-5", "#d55e00"),
+    ("--version-6", "#f0e442"),
     ("--ink-2", "#55524b"),
     ("--latency", "#0b64a0"),
     ("--good", "#00694d"),
@@ -100,7 +110,7 @@ mod tests {
             include_str!("../../../static/styles/lab/map.css"),
         ]
         .concat();
-        for (name, light) in MAP_COLOURS {
+        for (name, light) in COLOURS.into_iter().chain(MAP_COLOURS) {
             let is_it =
                 |line: &str| line.trim_start().starts_with(&format!("{name}:")) && line.contains(light);
             assert!(sheets.lines().any(is_it), "{name}");

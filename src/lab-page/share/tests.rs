@@ -127,12 +127,7 @@ fn pictures_and_tables_are_saved_under_the_name_of_the_run() {
         "netsplit-asynchronous-replication.svg"
     );
     assert_eq!(
-        name(|lab| pictures::save_diagram(
-            &mut lab.workspace,
-            Side::A,
-            &mut lab.views[Side::A].spacetime,
-            "png"
-        )),
+        name(|lab| lab.save_diagram(Side::A, "png")),
         "netsplit-asynchronous-replication-space-time.png"
     );
     let effects = shared().dispatch(To::A, &|lab, _| {

@@ -15,6 +15,7 @@ texts! {
     EMBED = "Embed";
     EMBED_HOST = "Platform";
     EMBED_CLIENTS = "Include the meters’ charts";
+    EMBED_DIAGRAM = "Show the space-time diagram instead of the map";
     EMBED_HTML = "Snippet";
     EMBED_FILE = "Shortcode file (save it once)";
     COPY_HTML = "Copy the snippet";

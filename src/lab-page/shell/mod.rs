@@ -20,6 +20,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use netsplit_lab::geometry::Size;
 use netsplit_lab::page::effect::Effect;
 use netsplit_lab::page::outbox::Tone;
+use netsplit_lab::page::route::Embedded;
 use netsplit_lab::present::STORED_SCREEN;
 use netsplit_lab::{Route, setup};
 use netsplit_scenario::Session;
@@ -141,12 +142,14 @@ impl Component for Shell {
         let has_panel = has_tools && tabs::open(&lab).is_some();
         let (route, shares) = (lab.page().route.clone(), lab.share.card().is_some());
         let embedded = embed_foot(&lab);
+        let embeds_diagram = matches!(route, Route::Embed(_, Embedded::Diagram));
         let class = classes!(
             "lab",
             route.is_chapter().then_some("guided"),
             lab.guided.is_crowded(&lab.workspace).then_some("crowd"),
             route.is_embed().then_some("in-embed"),
-            matches!(route, Route::Embed(_, true)).then_some("with-strips"),
+            matches!(route, Route::Embed(_, Embedded::Meters)).then_some("with-strips"),
+            embeds_diagram.then_some("with-diagram"),
             titles.is_some().then_some("comparing"),
             lab.present.has_other_view().then_some("other-view"),
             lab.present.hides_run().then_some("hides-run"),
@@ -182,6 +185,7 @@ impl Component for Shell {
                                 host.view(handle, titles.as_ref().map(|titles| &titles[side]))
                             }) }
                         </div>
+                        if embeds_diagram { { lazy::show(|tools| tools.diagram, &page) } }
                         if lab.present.is_on() { { lazy::show(|tools| tools.presentation, &page) } }
                         <div class="caption-row" hidden={route.is_chapter() && lab.workspace.out.notices().is_empty()}>
                             <StatusLine handle={page.clone()} />
@@ -384,12 +388,10 @@ impl Shell {
 
     fn paint(&mut self) {
         self.maps.iter_mut().for_each(MapHost::paint);
-        self.services.iter_mut().for_each(|services| services.paint());
     }
 
     fn read_colours(&mut self) {
         self.maps.iter_mut().for_each(MapHost::read_colours);
-        self.services.iter_mut().for_each(|services| services.read_colours());
     }
 
     /// Updates the run's address, which is used for printing, on the panic card, and when the user comes back.

@@ -12,7 +12,6 @@ use crate::jobs::evidence;
 use crate::jobs::workers::Workers;
 use crate::present::views;
 use crate::shell::{dialogs, panels};
-use crate::views::spacetime::Diagram;
 use crate::widgets::lazy::{self, Services, State, Tools};
 use crate::widgets::panel::view;
 use crate::widgets::prelude::*;
@@ -26,6 +25,7 @@ pub(crate) static TOOLS: Tools = Tools {
     present: view::<present::PresentView>,
     presentation: view::<views::PresentationView>,
     assignment: |handle| student::card(&handle.read(), handle),
+    diagram: view::<crate::views::spacetime::Diagram>,
     strip: view::<guided::Strip>,
     evidence: view::<evidence::EvidenceView>,
     history: view::<history_check::HistoryView>,
@@ -35,11 +35,7 @@ pub(crate) static TOOLS: Tools = Tools {
     present_key: |lab, key, event| present::key(lab, key, event).and_then(crate::widgets::handle::act),
     try_again: |lab, side| lab.retry_jobs(side),
     services: |handle| {
-        Box::new(ToolServices {
-            workers: Workers::new(handle.clone()),
-            diagram: Diagram::default(),
-            handle: handle.clone(),
-        })
+        Box::new(ToolServices { workers: Workers::new(handle.clone()), handle: handle.clone() })
     },
 };
 
@@ -74,7 +70,6 @@ pub(crate) fn fetch(is_pressed: bool, ended: impl FnOnce() + 'static) {
 
 struct ToolServices {
     workers: Workers,
-    diagram: Diagram,
     handle: Handle,
 }
 
@@ -93,13 +88,5 @@ impl Services for ToolServices {
             }
             _ => {}
         }
-    }
-
-    fn paint(&mut self) {
-        self.diagram.show(&self.handle);
-    }
-
-    fn read_colours(&mut self) {
-        self.diagram.read_colours();
     }
 }

@@ -7,19 +7,23 @@ pub(crate) use crate::widgets::texts::{KEYS_OF_SHARD, PAGES, WHAT_TO_SHOW, and_m
 
 texts! {
     BEFORE = "before";
-    HIDE_HEARTBEATS_HINT = "Hide heartbeats and other routine timers (H)";
     HIDE_HEARTBEATS = "Hide heartbeats";
-    SPACE_TIME_LEGEND = "Time runs from left to right. Arrows are messages, and a cross marks a lost one. ";
-    SPACE_TIME_SHAPES = "▲ request ▼ response ○ timer ■ write applied ◆ protocol event";
-    SPACE_TIME_HINT = ". Click an event to see what [happened before](happened-before) it.";
+    SPACE_TIME_HINT = "Click an arrow to drop or duplicate it, and to see what [happened before](happened-before) it. Drag an arrowhead to delay its message.";
+    EVERYTHING = "Everything";
+    SHOW = "Show";
+    LANES = "Lanes";
+    SELECTION = "Selection";
+    TIMESTAMPS = "Timestamps";
+    NO_TIMESTAMPS = "No timestamps";
+    LAMPORT_TIMESTAMPS = "Lamport timestamps";
+    VECTOR_TIMESTAMPS = "Vector timestamps";
+    SAVE_FOR_A_SLIDE = "Save for a slide";
     AFTER = "after";
     DIAGRAM = "diagram";
     SPACE_TIME_DIAGRAM = "Space-time diagram";
-    SPACE_TIME_KEYS = "Use the arrow keys to move between events. Enter moves the playhead to the selected event. Hold Shift with the arrow keys to scroll through time. Plus and minus zoom, F follows the playhead, and H hides heartbeats.";
-    EVENTS_IN_VIEW = "Events in view";
+    SPACE_TIME_KEYS = "Use the arrow keys to move between events. Enter moves the playhead to the selected event. Hold Shift with the arrow keys to scroll through time. Plus and minus zoom, F follows the playhead, and H hides heartbeats. Tab reaches the handles, and the arrow keys move them.";
     hidden(count) = " ({count} hidden)";
     MESSAGE_TYPES = "Message types";
-    MESSAGES_TO_SHOW = "Messages to show";
 
     STATE_OF_NODES = "State of each node";
     NODE = "Node";
@@ -198,12 +202,13 @@ texts! {
     ALL = "Fit";
     KEEP_PLAYHEAD = "Keep the playhead in view (F)";
     FOLLOW = "Follow";
+    PLAYHEAD = "Playhead";
 }
 
 pub(crate) const NODES_TAB: PanelTexts = ["Nodes", "Each node’s state, and the messages in flight."];
 
 pub(crate) const SPACE_TIME_TAB: PanelTexts =
-    ["Messages", "Each node is a line and each message is an arrow."];
+    ["Messages", "Each node is a lane and each message is an arrow."];
 
 pub(crate) const OPERATIONS_TAB: PanelTexts =
     ["Operations", "Each client’s requests, from start to response."];

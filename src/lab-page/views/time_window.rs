@@ -34,7 +34,7 @@ pub(crate) fn window_buttons(follows: bool, on: &Callback<WindowIntent>) -> Html
             <button type="button" data-control="window-all" title={texts::SHOW_WHOLE_RUN}
                 onclick={mean(WindowIntent::ShowedAll)}>{ texts::ALL }</button>
             <button type="button" data-control="window-follow" aria-pressed={follows.to_string()}
-                title={texts::KEEP_PLAYHEAD} onclick={mean(WindowIntent::ToggledFollow)}>{ texts::FOLLOW }</button>
+                title={texts::KEEP_PLAYHEAD} onclick={mean(WindowIntent::ToggledFollow)}>{ texts::PLAYHEAD }</button>
         </>
     }
 }

@@ -19,6 +19,8 @@ pub(crate) struct Tools {
     pub(crate) present: View,
     pub(crate) presentation: View,
     pub(crate) assignment: View,
+    /// The space-time diagram, in place of an embed's map.
+    pub(crate) diagram: View,
     pub(crate) strip: View,
     pub(crate) evidence: View,
     pub(crate) history: View,
@@ -34,8 +36,6 @@ pub(crate) struct Tools {
 pub(crate) trait Services {
     /// Performs an effect that the shell doesn't handle itself.
     fn perform(&mut self, effect: Effect);
-    fn paint(&mut self);
-    fn read_colours(&mut self);
 }
 
 #[derive(Clone, Copy)]

@@ -11,6 +11,7 @@ pub mod keys;
 pub mod layout;
 pub mod menu;
 pub mod messages;
+pub mod pen;
 pub mod picture;
 pub(crate) mod round_trip;
 mod selection;

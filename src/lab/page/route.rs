@@ -8,8 +8,8 @@ pub enum Route {
     Run(String),
     /// The lab with two runs side by side, both still encoded.
     Compare(String, String),
-    /// The run of a link, embedded in another page; and whether the clients' results are shown too.
-    Embed(String, bool),
+    /// The run of a link, embedded in another page.
+    Embed(String, Embedded),
     /// A prepared list for a class, still encoded.
     Present(String),
     /// An assignment and the student's run, both still encoded. Without a run, the assignment's own run is opened.
@@ -25,6 +25,17 @@ pub enum Route {
         number: u8,
         slug: Option<String>,
     },
+}
+
+/// How an embedded run is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Embedded {
+    #[default]
+    Map,
+    /// The map, and the meters with their charts.
+    Meters,
+    /// The space-time diagram in place of the map.
+    Diagram,
 }
 
 /// The tools that other pages link to.
@@ -51,8 +62,9 @@ impl Route {
         match (parts.next(), parts.next(), parts.next()) {
             (Some("lab"), Some(code), _) => Self::Run(code.to_owned()),
             (Some("compare"), Some(a), Some(b)) => Self::Compare(a.to_owned(), b.to_owned()),
-            (Some("embed"), Some("clients"), Some(code)) => Self::Embed(code.to_owned(), true),
-            (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), false),
+            (Some("embed"), Some("clients"), Some(code)) => Self::Embed(code.to_owned(), Embedded::Meters),
+            (Some("embed"), Some("diagram"), Some(code)) => Self::Embed(code.to_owned(), Embedded::Diagram),
+            (Some("embed"), Some(code), _) => Self::Embed(code.to_owned(), Embedded::Map),
             (Some("present"), Some(codes), _) => Self::Present(codes.to_owned()),
             (Some("task"), Some(assignment), run) => {
                 Self::Assignment(assignment.to_owned(), run.map(str::to_owned))
@@ -80,8 +92,9 @@ impl Route {
             Self::Lab => "#/lab".to_owned(),
             Self::Run(code) => format!("#/lab/{code}"),
             Self::Compare(a, b) => format!("#/compare/{a}/{b}"),
-            Self::Embed(code, false) => format!("#/embed/{code}"),
-            Self::Embed(code, true) => format!("#/embed/clients/{code}"),
+            Self::Embed(code, Embedded::Map) => format!("#/embed/{code}"),
+            Self::Embed(code, Embedded::Meters) => format!("#/embed/clients/{code}"),
+            Self::Embed(code, Embedded::Diagram) => format!("#/embed/diagram/{code}"),
             Self::Present(codes) => format!("#/present/{codes}"),
             Self::Assignment(assignment, None) => format!("#/task/{assignment}"),
             Self::Assignment(assignment, Some(run)) => format!("#/task/{assignment}/{run}"),
@@ -129,8 +142,9 @@ mod tests {
             Route::Lab,
             Route::Run("1.abc-_".to_owned()),
             Route::Compare("1.abc-_".to_owned(), "1.def".to_owned()),
-            Route::Embed("1.abc-_".to_owned(), false),
-            Route::Embed("3.abc-_".to_owned(), true),
+            Route::Embed("1.abc-_".to_owned(), Embedded::Map),
+            Route::Embed("3.abc-_".to_owned(), Embedded::Meters),
+            Route::Embed("3.abc-_".to_owned(), Embedded::Diagram),
             Route::Present("1.abc~Two words~1.de".to_owned()),
             Route::Example("two-shops".to_owned()),
             Route::Evidence,

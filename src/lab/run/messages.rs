@@ -3,7 +3,6 @@
 use netsplit_sim::frame::FlightFrame;
 use netsplit_sim::ids::{MessageId, NodeId};
 use netsplit_sim::sorting::InOrder;
-use netsplit_sim::trace::{REQUEST, RESPONSE};
 
 use super::{Run, texts};
 use crate::{describe, units};
@@ -52,18 +51,5 @@ impl Run {
 
     pub(crate) fn is_in_flight(&self, message: MessageId) -> bool {
         self.frame.flights.iter().any(|flight| flight.message == message)
-    }
-}
-
-/// How many colours the space-time diagram has for the kinds of a protocol's messages.
-const OUTLINES: u8 = 5;
-
-/// The colour of a kind in the space-time diagram: 0 for requests, 1 for responses, then the protocol's own. The style
-/// sheet names them `--kind-0` and so on.
-pub fn outline(label: u8) -> u8 {
-    match label {
-        REQUEST => 0,
-        RESPONSE => 1,
-        kind => 2 + (kind % OUTLINES + kind / OUTLINES) % OUTLINES,
     }
 }

@@ -5,7 +5,7 @@ use netsplit_scenes::catalogue::embed::EMBED_QUERY;
 
 use super::{Share, texts};
 use crate::page::Page;
-use crate::page::route::Route;
+use crate::page::route::{Embedded, Route};
 use crate::run::Run;
 
 pub use netsplit_scenes::catalogue::embed::Host;
@@ -14,7 +14,14 @@ pub use netsplit_scenes::catalogue::embed::Host;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Embed {
     pub host: Host,
-    pub shows_clients: bool,
+    pub view: Embedded,
+}
+
+impl Embed {
+    /// Chooses a view, or goes back to the plain map if it was already chosen.
+    pub fn toggle(&mut self, view: Embedded) {
+        self.view = if self.view == view { Embedded::Map } else { view };
+    }
 }
 
 impl Share {
@@ -34,7 +41,7 @@ impl Share {
                 (format!("{page}{EMBED_QUERY}{}", route.print()), &scene.title)
             }
             None => {
-                let route = Route::Embed(card.run.clone()?, card.embed.shows_clients);
+                let route = Route::Embed(card.run.clone()?, card.embed.view);
                 (format!("{base}{}", route.print()), &run.session.scenario().title)
             }
         };

@@ -5,7 +5,7 @@ use netsplit_scenario::link::percent_encoded;
 use netsplit_sim::time::Time;
 
 use super::files::file_name;
-use super::pictures::{DrawMap, diagram_svg};
+use super::pictures::DrawMap;
 use super::qr_code::code;
 use crate::map::MapState;
 use crate::map::picture::MapPicture;
@@ -49,14 +49,16 @@ impl Handout<'_> {
         meters.invalidate(Side::A, &run);
         meters.update(Side::A, &run);
         let picture = map.read_run(&run, workspace).picture(meters.latencies_ms(Side::A));
-        Some(self.of_run(&run, &picture, &mut SpaceTime::default()))
+        let mut diagram = SpaceTime::default();
+        diagram.update(&run, workspace.watched(), false);
+        Some(self.of_run(&run, &picture, &diagram))
     }
 
-    pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &mut SpaceTime) -> Effect {
+    pub(crate) fn of_run(self, run: &Run, map: &MapPicture, spacetime: &SpaceTime) -> Effect {
         let Self { lines, address, draw, key } = self;
         let words = lines.iter().map(|line| escaped(line)).collect::<Vec<_>>().join("<br>");
         // As images, so that their style sheets stay separate.
-        let [map_image, diagram] = [draw(map, &[]), diagram_svg(run, spacetime).0]
+        let [map_image, diagram] = [draw(map, &[]), spacetime.slide(Vec::new(), super::texts::DIAGRAM).0]
             .map(|svg| format!("<img alt=\"\" src=\"data:image/svg+xml,{}\">", percent_encoded(&svg)));
         let key: String = key.iter().map(|(mark, means)| format!("<b>{mark}:</b> {means}<br>")).collect();
         let squares = code(&address).map(|code| {

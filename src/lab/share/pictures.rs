@@ -1,5 +1,7 @@
 //! Makes a picture with a caption of the map or the space-time diagram, to save or to copy.
 
+use netsplit_sim::ids::OpId;
+
 use super::captioned::captioned;
 use super::files::file_name;
 use super::texts;
@@ -12,23 +14,21 @@ use crate::run::Run;
 use crate::run::side::Side;
 use crate::setup::headline::sentence;
 use crate::units;
-use crate::views::spacetime::{SpaceTime, drawing, narration};
+use crate::views::spacetime::SpaceTime;
 use crate::workspace::Workspace;
 
 /// Draws the map and its messages as SVG. The page provides it, because the page has the styles.
 pub type DrawMap = fn(&MapPicture, &[Flight]) -> String;
 
-/// The diagram as SVG, with its description, and its size.
-pub(super) fn diagram_svg(run: &Run, spacetime: &mut SpaceTime) -> (String, Size) {
-    let picture = spacetime.picture(run);
-    (drawing::svg(&picture, &narration::whole(run, spacetime, &picture)), picture.size)
-}
-
-/// `format` is `svg` or `png`.
-pub fn save_diagram(workspace: &mut Workspace, side: Side, spacetime: &mut SpaceTime, format: &str) {
-    let (svg, size) = diagram_svg(&workspace.runs[side], spacetime);
-    let picture = Picture::new(workspace, side, &svg, size);
-    workspace.out.push(picture.save(&format!("-space-time.{format}")));
+/// The diagram as it was last updated, as a slide. `witness` are the operations to mark.
+pub(crate) fn of_diagram(run: &Run, spacetime: &SpaceTime, witness: Vec<OpId>) -> Picture {
+    let moment = || {
+        let title = texts::step_at(run.title(), units::playhead(run.session.now()));
+        run.bookmark_here().map_or(title.clone(), |caption| format!("{title}: {caption}"))
+    };
+    let title = spacetime.followed_title(run).unwrap_or_else(moment);
+    let (svg, size) = spacetime.slide(witness, &title);
+    Picture { svg, size, title, name: file_name(run) }
 }
 
 /// A self-contained picture with its title and caption.

@@ -22,6 +22,7 @@ texts! {
     COPY_IT_YOURSELF = "Your browser blocked access to the clipboard. Select the text and copy it yourself.";
     ONLY_HERE = "This link works only on this computer. To share it, host Netsplit on a web server (see its README) and create the link there.";
 
+    DIAGRAM = "Space-time diagram";
     UNTITLED = "A Netsplit run";
 
     too_long_for_a_code(length, most) = "This link has {length} characters, but a QR code holds at most {most}. You can save the scenario as a file below and share that. Or shorten the link: fork the run (F) to drop the rest of the script, or undo changes that the class doesn’t need.";

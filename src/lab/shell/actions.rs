@@ -17,9 +17,11 @@ use crate::setup::headline::Phrase;
 use crate::setup::{protocol, settings, topology};
 use crate::share::handout::{self, Handout};
 use crate::share::pictures::{self, DrawMap};
+use crate::views::spacetime::follow::witness;
 use crate::workspace::Workspace;
 use crate::workspace::runs::Sides;
 use crate::{compare, playback};
+use netsplit_sim::ids::OpId;
 
 impl Lab {
     /// A pointer went down on a map.
@@ -164,6 +166,36 @@ impl Lab {
         self.workspace.out.push(picture.save(&format!(".{format}")));
     }
 
+    /// Brings the space-time diagram up to the playhead.
+    pub fn update_diagram(&mut self, side: Side) {
+        let workspace = &self.workspace;
+        self.views[side].spacetime.update(
+            &workspace.runs[side],
+            workspace.watched(),
+            workspace.clock.playing,
+        );
+        if workspace.shows_results(side) {
+            self.views[side].spacetime.sample_outcomes(&workspace.runs[side]);
+        }
+    }
+
+    /// The violated guarantee that the diagram marks, and its witness. `None` while results are hidden.
+    pub fn violation(&mut self, side: Side) -> Option<(&'static str, Vec<OpId>)> {
+        self.workspace.shows_results(side).then(|| witness(&mut self.workspace.runs[side])).flatten()
+    }
+
+    /// Saves the space-time diagram as a slide. `format` is `svg` or `png`.
+    pub fn save_diagram(&mut self, side: Side, format: &str) {
+        self.update_diagram(side);
+        let witness = self.violation(side).map(|(_, witness)| witness).unwrap_or_default();
+        let picture = pictures::of_diagram(&self.workspace.runs[side], &self.views[side].spacetime, witness);
+        self.workspace.out.push(picture.save(&format!("-space-time.{format}")));
+    }
+
+    pub fn pause(&mut self) {
+        self.workspace.clock.playing = false;
+    }
+
     /// The map with its meters.
     pub fn map_picture(&mut self, side: Side, draw: DrawMap) -> pictures::Picture {
         let (picture, mut flights) = (self.picture(side), Vec::new());
@@ -179,6 +211,7 @@ impl Lab {
 
     /// `key` has each mark on the map, and its meaning.
     pub fn save_handout(&mut self, side: Side, draw: DrawMap, key: &[(&str, &str)]) {
+        self.update_diagram(side);
         let (picture, workspace) = (self.picture(side), &self.workspace);
         let (run, page) = (&workspace.runs[side], &workspace.page);
         let effect = if let Some(assignment) = self.assignments.current(page) {
@@ -192,7 +225,7 @@ impl Lab {
         } else {
             let (lines, address) =
                 (handout::describe_run(run, page), workspace.address().unwrap_or_default());
-            Some(Handout { lines, address, draw, key }.of_run(run, &picture, &mut self.views[side].spacetime))
+            Some(Handout { lines, address, draw, key }.of_run(run, &picture, &self.views[side].spacetime))
         };
         self.workspace.out.extend(effect);
     }

@@ -257,6 +257,7 @@ impl Lab {
     /// The side has a different run.
     fn reset(&mut self, side: Side) {
         self.maps[side] = self.maps[Side::A].same_view(side);
+        self.views[side].spacetime.reset();
         self.setup.reset(side);
         self.meters.reset(side);
     }

@@ -141,6 +141,13 @@ impl Causality {
         }
     }
 
+    /// The last event of the past and the first event of the future on a line other than the anchor's.
+    pub fn frontiers(&self, line: u16) -> [Option<EventId>; 2] {
+        let past = self.past.get(usize::from(line)).and_then(|bound| bound.checked_sub(1));
+        let future = self.future.get(usize::from(line)).copied().filter(|first| *first != u32::MAX);
+        [past, future].map(|event| event.map(EventId))
+    }
+
     pub fn relation(&self, event: EventId, line: u16) -> Relation {
         let line = usize::from(line);
         let is_outside = || self.outside.binary_search(&event.0).is_ok();

@@ -104,6 +104,12 @@ impl Window {
         self.from = anchor - (x - self.left) / self.width * self.span;
     }
 
+    /// Shows exactly this time span, and stops following the playhead.
+    pub fn show(&mut self, from: Time, to: Time) {
+        (self.from, self.span) = (from.0 as f64, (to.since(from).0 as f64).max(LEAST_SPAN));
+        (self.follow, self.chosen) = (false, true);
+    }
+
     /// Moves the window only if the instant is not well inside.
     pub fn reveal(&mut self, at: Time) {
         let share = (at.0 as f64 - self.from) / self.span;

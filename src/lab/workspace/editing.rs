@@ -128,6 +128,17 @@ impl Workspace {
         true
     }
 
+    /// Like [`Self::edit`] for a scenario that differs only in its script. A short replay finishes immediately, so that a
+    /// drag sees its result in the same frame.
+    pub(crate) fn edit_script(&mut self, side: Side, scenario: Scenario) -> bool {
+        let is_done = self.edit(side, scenario);
+        if is_done {
+            self.resume(SEEK);
+            self.refresh(side);
+        }
+        is_done
+    }
+
     /// Like [`Self::edit`], and announces that the run is replayed from its start.
     pub(crate) fn edit_from_start(&mut self, side: Side, scenario: Scenario) -> bool {
         if scenario == *self.runs[side].session.scenario() {

@@ -53,6 +53,7 @@ pub enum View {
     Logs,
     Keys,
     Votes,
+    Diagram,
 }
 
 /// The part that the class doesn't see until the reveal.
@@ -65,10 +66,10 @@ pub enum Hidden {
 }
 
 impl View {
-    pub const ALL: [Self; 4] = [Self::Cluster, Self::Logs, Self::Keys, Self::Votes];
+    pub const ALL: [Self; 5] = [Self::Cluster, Self::Logs, Self::Keys, Self::Votes, Self::Diagram];
 
     pub fn name(self) -> &'static str {
-        ["cluster", "logs", "keys", "votes"][self as usize]
+        ["cluster", "logs", "keys", "votes", "diagram"][self as usize]
     }
 
     pub fn find(name: &str) -> Option<Self> {

@@ -13,6 +13,7 @@ use super::texts;
 use crate::compare::gist;
 use crate::share::squares;
 use crate::views::node_state::table::{hue, log_legend, table};
+use crate::views::spacetime::Diagram;
 use crate::views::texts::TIMER_LEGEND;
 use crate::widgets::prelude::*;
 use crate::widgets::shapes::px;
@@ -82,6 +83,10 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
         View::Logs => logs,
         View::Keys => keys,
         View::Votes => votes,
+        View::Diagram => {
+            let targets = [To::A, To::B].into_iter().take(lab.workspace.runs.sides().len());
+            return html! { <div class="wall-diagrams">{ for targets.map(|to| html! { <Diagram handle={handle.to(to)} /> }) }</div> };
+        }
         View::Cluster => {
             let figures = |titles| html! { <div class="wall-gist">if !lab.present.hides() { { gist(&compare::table(&mut lab.workspace.runs, lab.percentiles.quantity()), &titles) } }</div> };
             return titles.map(figures).unwrap_or_default();

@@ -10,7 +10,6 @@ use crate::page::panels::Panel;
 use crate::run::selection::Selected;
 use crate::shell::tests::driver::Driver;
 use crate::views::operations::card::explained;
-use crate::views::spacetime::narration;
 
 const CHATTY: &str = r#"
     protocol = { name = "raft", heartbeat_ms = 1 }
@@ -23,10 +22,13 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     let session = Session::new(text::parse(CHATTY).expect("a scenario")).expect("valid");
     let mut lab = page(&format!("#/lab/{}", session.link().expect("short")));
     play_on(&mut lab, 2_000);
-    let (early, arrows) = (
-        lab.run(Side::A).session.hash(),
-        lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows,
-    );
+    let arrows = |lab: &mut Lab| {
+        lab.update_diagram(Side::A);
+        let (recording, view) = lab.views[Side::A].spacetime.shown().expect("recorded");
+        view.arrows(recording).map(|message| message.id).collect::<Vec<_>>()
+    };
+    lab.views[Side::A].spacetime.filter.shows_heartbeats = true;
+    let early = (lab.run(Side::A).session.hash(), arrows(&mut lab));
     let card = |lab: &Lab| {
         explained(lab.run(Side::A), &lab.run(Side::A).session.cluster().history().operations[0]).0
     };
@@ -35,9 +37,7 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
     play_on(&mut lab, 220_000);
     assert!(lab.run(Side::A).thinning_notice(Time::ZERO).is_some() && !lab.run(Side::A).session.is_full());
     assert_eq!(card(&lab), told);
-    lab.views[Side::A].spacetime.toggle_routine();
-    assert!(!lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows.is_empty());
-    lab.views[Side::A].spacetime.toggle_routine();
+    assert!(!arrows(&mut lab).is_empty());
     lab.views[Side::A].charts.choose_chart(ChartKind::Traffic);
     assert!(
         lab.views[Side::A]
@@ -54,22 +54,13 @@ fn views_say_what_was_cleared_and_show_it_again_in_the_past() {
         lab.run(Side::A).session.cluster().trace().kept().len()
     );
     lab.run_mut(Side::A).select(Some(Selected::Operation(OpId(0))));
-    let picture = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    assert!(
-        picture.arrows.is_empty()
-            && narration::note(lab.run(Side::A), &lab.views[Side::A].spacetime, &picture).contains("cleared")
-    );
+    assert!(!arrows(&mut lab).is_empty(), "the diagram replays the part that was cleared");
 
     lab.run_mut(Side::A).select(None);
     lab.scrub(Time(2_000_000_000));
     settle(&mut lab);
     lab.views[Side::A].spacetime = Default::default();
-    assert_eq!(
-        (
-            lab.run(Side::A).session.hash(),
-            lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).arrows
-        ),
-        (early, arrows)
-    );
+    lab.views[Side::A].spacetime.filter.shows_heartbeats = true;
+    assert_eq!((lab.run(Side::A).session.hash(), arrows(&mut lab)), early);
     assert_eq!(lab.run(Side::A).thinning_notice(Time::ZERO), None);
 }

@@ -13,7 +13,6 @@ use crate::run::replication_modes;
 use crate::run::selection::Target;
 use crate::run::side::Side;
 use crate::setup::headline;
-use crate::share::pictures;
 use crate::shell::To;
 use crate::shell::tests::driver::Driver;
 use crate::{Effect, Lab, compare};
@@ -178,13 +177,10 @@ fn a_saved_picture_says_what_it_shows() {
     let now = lab.run(Side::A).session.now();
     lab.apply(|lab| bookmarks::set_caption(&mut lab.workspace, now, "Before <the> cut"));
     let effects = lab.dispatch(To::A, &|lab, side| {
-        pictures::save_diagram(&mut lab.workspace, side, &mut lab.views[side].spacetime, "svg");
+        lab.save_diagram(side, "svg");
     });
     let Some(Effect::Save { text, .. }) = effects.last() else { panic!("{effects:?}") };
-    assert!(
-        text.contains(">Raft over three continents at 7.700 s</text>")
-            && text.contains("Before &lt;the&gt; cut")
-    );
+    assert!(text.contains(">Raft over three continents at 7.700 s: Before &lt;the&gt; cut</text>"));
 }
 
 #[test]

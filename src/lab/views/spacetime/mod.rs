@@ -1,59 +1,51 @@
-//! The space-time diagram (Lamport, 1978): a line for every node and client with time to the right, an arrow for every message,
-//! and a dot for every event. Selecting an event shows what could have influenced it, what may depend on it, and what is
-//! concurrent.
+//! The lab's space-time diagram. [`netsplit_diagram`] records and draws it; this module decides which part of the run it
+//! shows, and connects it to the lab's selection, undo and locks.
 //!
-//! The picture is plain data in pixels ([`picture`]). It is drawn on a canvas in every frame, or into a file ([`drawing`]). An
-//! index of the trace ([`index`]) also decides what is routine and can be hidden. The timeline of the operations shows the same
-//! window of time ([`crate::views::time_window`]).
-//!
-//! The trace ends at the playhead, so the future of an event is its future so far. From the viewpoint of a node, only its own
-//! events are shown, without arrows: a node does not know where its messages go.
+//! The timeline of the operations shows the same window of time ([`crate::views::time_window`]). The diagram ends at the
+//! playhead, so the future of an event is its future so far. From the viewpoint of a node, only its own lane is shown.
 
-pub mod drawing;
+mod editing;
+pub mod filter;
+pub mod follow;
 pub mod narration;
+mod outcomes;
 pub mod picture;
-pub(crate) mod select;
+pub mod select;
 
-mod bands;
-mod index;
-mod input;
-
-use std::collections::BTreeSet;
-
-use netsplit_scenario::Session;
-use netsplit_sim::frame::Frame;
-use netsplit_sim::ids::EventId;
+use netsplit_diagram::{Recorder, Recording, Scope, View};
+use netsplit_sim::ids::{Endpoint, Key};
+use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::Trace;
 
-use self::bands::EndpointFault;
-use self::index::Index;
-use crate::geometry::Size;
 use crate::run::Run;
 use crate::run::large_cluster::longest_delay;
-use crate::run::selection::{Selected, Target};
-use crate::views::causality::Causality;
-use crate::views::time_window::Window;
+use crate::run::selection::Selected;
+use crate::views::time_window::{Window, WindowIntent};
+use editing::Drag;
+use filter::Filter;
+use follow::Followed;
+use select::Relations;
 
 pub const NAMES: f64 = 46.0;
 pub const MARGIN: f64 = 8.0;
-/// The size until the page has measured the view.
-const DEFAULT_SIZE: Size = Size { width: 600.0, height: 190.0 };
 /// The initial window is this many times the delay of the longest link.
 const WINDOW_IN_DELAYS: f64 = 12.0;
+/// Where the playhead is after the window has turned a page, in tenths of the width.
+const KEPT_TENTHS: u64 = 3;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct SpaceTime {
-    index: Index,
+    pub filter: Filter,
     window: Window,
-    /// `None` until the page has measured it.
-    size: Option<Size>,
-    unfolded: bool,
-    hidden: BTreeSet<u8>,
-    faults: Vec<EndpointFault>,
-    faults_of: Option<[usize; 2]>,
-    /// The past and future of the selection: one for an event, two for an operation that has returned.
-    causality: Vec<Causality>,
+    followed: Option<Followed>,
+    recorder: Option<Recorder>,
+    /// The view of the recorder's recording.
+    view: View,
+    relations: Relations,
     revealed: Option<Selected>,
+    drag: Option<Drag>,
+    /// Where each lane was last drawn, across the time axis.
+    names: Vec<(Endpoint, f64)>,
 }
 
 impl SpaceTime {
@@ -61,91 +53,101 @@ impl SpaceTime {
         &self.window
     }
 
-    pub fn causality(&self) -> &[Causality] {
-        &self.causality
+    /// What the last [`SpaceTime::update`] has recorded, and how it is shown.
+    pub fn shown(&self) -> Option<(&Recording, &View)> {
+        Some((self.recorder.as_ref()?.recording(), &self.view))
     }
 
-    pub fn shows_routine(&self) -> bool {
-        self.unfolded
+    /// Records the window up to the playhead. The lanes show the values of `watched`, unless an operation is followed.
+    pub fn update(&mut self, run: &Run, watched: Key, is_playing: bool) {
+        self.place_window(run);
+        let (from, to) = self.axis(run, is_playing);
+        let follow = self.followed.and_then(|followed| followed.find(run));
+        let scope = Scope { from, key: follow::key(run, follow).unwrap_or(watched), has_logs: false };
+        let (session, now) = (&run.session, run.session.now());
+        let is_valid = |recorder: &Recorder| {
+            recorder.recording().scope == scope && recorder.recording().to <= now.min(to).max(from)
+        };
+        let recorder = self.recorder.take().filter(is_valid);
+        let recorder = self.recorder.insert(recorder.unwrap_or_else(|| Recorder::new(session, scope)));
+        recorder.advance(session, to);
+        self.view = self.filter.view(run, recorder.recording(), follow.unwrap_or_default(), to);
+        self.relations.follow(run);
     }
 
-    pub fn hidden(&self) -> &BTreeSet<u8> {
-        &self.hidden
+    /// A window that follows the playhead turns pages instead of sliding, because moving labels can't be read.
+    fn axis(&self, run: &Run, is_playing: bool) -> (Time, Time) {
+        let (wanted, now) = ((self.window.from(), self.window.to()), run.session.seek_target());
+        let Some((recording, view)) = self.shown().filter(|_| self.window.follow) else { return wanted };
+        let (span, old) = (wanted.1.since(wanted.0), (recording.scope.from, view.to));
+        if old.1.since(old.0).0.abs_diff(span.0) > 2 || now < view.now {
+            wanted
+        } else if now <= old.1 {
+            old
+        } else if is_playing {
+            let from = now - Span(span.0 / 10 * KEPT_TENTHS);
+            (from, from + span)
+        } else {
+            wanted
+        }
+    }
+
+    pub fn change_window(&mut self, run: &Run, intent: WindowIntent) {
+        self.window.update(intent, run.session.seek_target());
+        if self.window.follow {
+            self.followed = None;
+        }
+    }
+
+    /// Like [`SpaceTime::change_window`], for a gesture in the diagram, whose page may differ from the window.
+    pub fn move_axis(&mut self, run: &Run, intent: WindowIntent) {
+        self.hold_axis(matches!(intent, WindowIntent::Moved(_) | WindowIntent::Dragged(_)));
+        self.change_window(run, intent);
+    }
+
+    /// Stops following the playhead, and keeps the axis where it is.
+    fn hold_axis(&mut self, holds: bool) {
+        let axis = self.shown().map(|(recording, view)| (recording.scope.from, view.to));
+        if let Some((from, to)) = axis.filter(|_| holds && self.window.follow) {
+            self.window.show(from, to);
+        }
     }
 
     pub(crate) fn truncate(&mut self, trace: &Trace) {
-        self.index.truncate(trace.len());
+        self.relations.truncate(trace);
     }
 
+    /// The run has a different past.
     pub(crate) fn invalidate(&mut self) {
-        self.index = Index::default();
-        self.causality.clear();
-        self.faults_of = None;
+        (self.recorder, self.relations) = Default::default();
     }
 
-    fn follow(&mut self, run: &Run) {
-        let Run { session, frame, selected, viewpoint, .. } = run;
-        let selected = *selected;
-        let (scenario, trace, history) =
-            (session.scenario(), session.cluster().trace(), session.cluster().history());
-        if self.index.follow(trace, history, scenario.nodes.len(), scenario.clients.len()) {
-            self.causality.clear();
-        }
-        let steps = Some([scenario.script.len(), session.resolved_count()]);
-        if self.faults_of != steps {
-            self.faults = bands::faults(&session.played_scenario());
-            self.faults_of = steps;
-        }
-        self.follow_window(session, frame, selected);
-
-        let mut anchors: Vec<EventId> = match selected {
-            _ if viewpoint.is_some() => Vec::new(),
-            Some(Selected::Event(event)) => vec![event],
-            Some(Selected::Message(message) | Selected::Target(Target::Message(message))) => {
-                self.index.sent(message).into_iter().collect()
-            }
-            Some(Selected::Operation(op)) => {
-                let operation = history.operations.get(op.index());
-                operation.map_or_else(Vec::new, |op| vec![op.invoked_event, op.returned_event])
-            }
-            _ => Vec::new(),
-        };
-        anchors.retain(|anchor| (trace.whole_from()..trace.len()).contains(&anchor.index()));
-        if !self.causality.iter().map(|known| known.anchor).eq(anchors.iter().copied()) {
-            let count = self.index.of_line.len();
-            self.causality = anchors.into_iter().map(|anchor| Causality::new(anchor, count)).collect();
-        }
-        self.causality.iter_mut().for_each(|causality| causality.follow(trace, &self.index.lines));
+    /// There is a different run, with other lanes and operations.
+    pub(crate) fn reset(&mut self) {
+        self.window.follow = true;
+        (self.followed, self.drag) = (None, None);
+        self.filter.show_all();
     }
 
-    /// Updates only the window, which the timeline of the operations shares.
-    fn follow_window(&mut self, session: &Session, frame: &Frame, selected: Option<Selected>) {
-        let longest = longest_delay(session, frame).0 as f64;
-        self.window.lay_out(NAMES, self.size.unwrap_or(DEFAULT_SIZE).width - NAMES - MARGIN);
+    /// Moves the window to the playhead, or to a new selection.
+    fn place_window(&mut self, run: &Run) {
+        let longest = longest_delay(&run.session, &run.frame).0 as f64;
         self.window.set_default_span((longest * WINDOW_IN_DELAYS).clamp(20e6, 4e9));
-        self.window.place(session.now());
-        if self.revealed == selected {
+        // During a replay the playhead is still on its way back to where it was.
+        self.window.place(run.session.seek_target());
+        if std::mem::replace(&mut self.revealed, run.selected) == run.selected {
             return;
         }
-        self.revealed = selected;
-        let cluster = session.cluster();
-        let at = match selected {
-            Some(Selected::Event(event)) => cluster.trace().get(event.index()).map(|event| event.at),
-            Some(Selected::Operation(op)) => {
-                cluster.history().operations.get(op.index()).map(|op| op.invoked)
-            }
-            _ => None,
-        };
-        if let Some(at) = at {
+        let event = run.selected_event().map(|(_, event)| event.at);
+        if let Some(at) = event.or_else(|| Some(run.selected_operation()?.invoked)) {
             self.window.reveal(at);
         }
     }
 
     /// Lays out the time window for the timeline of the operations, which shares it.
     pub(super) fn lay_out_window(&mut self, run: &Run, width: f64) {
-        self.follow_window(&run.session, &run.frame, run.selected);
         self.window.lay_out(NAMES, width - NAMES - MARGIN);
-        self.window.place(run.session.now());
+        self.place_window(run);
     }
 }
 

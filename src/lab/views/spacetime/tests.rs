@@ -1,163 +1,209 @@
-//! The space-time diagram, checked against runs.
+//! The lab's space-time diagram, checked against runs.
 
-use netsplit_scenario::describe::fault_spans::FaultCategory;
-use netsplit_scenario::model::{Step, StepAction};
+use netsplit_diagram::edit::{Choice, Grip, Handle};
+use netsplit_diagram::outcomes::Tone;
+use netsplit_diagram::record::Message;
+use netsplit_scenario::Session;
+use netsplit_scenario::format::text;
+use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::Action;
+use netsplit_sim::edit::MessageEdit;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::time::Time;
-use netsplit_sim::trace::EventKind;
 
-use super::drawing::{COLOURS, svg};
-use super::picture::{Arrow, Picture, Tip};
+use super::select::Move;
 use super::*;
-use crate::run::side::Side;
+use crate::run::side::Side::A;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
 use crate::shell::tests::{play_on, played};
-use crate::views::time_window::WindowIntent;
 
-fn whole(lab: &mut Lab) -> Picture {
-    let now = lab.run(Side::A).session.now();
-    lab.views[Side::A].spacetime.window.update(WindowIntent::ShowedAll, now);
-    lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A])
+/// The read at n2 is stale if the write takes long enough to get there.
+const RACE: &str = r#"
+    protocol = { name = "primary-backup", acks = 0, reads = "any" }
+    nodes = [{ name = "n1" }, { name = "n2", x_km = 2000 }]
+    clients = [{ name = "c1", pace = { kind = "silent" } }, { name = "c2", x_km = 2000, pace = { kind = "silent" } }]
+    script = [{ at_ms = 10, action = "write", client = "c1" }, { at_ms = 40, action = "read", client = "c2" }]
+"#;
+
+const RAFT: &str = r#"
+    protocol = { name = "raft" }
+    nodes = [{ name = "n1" }, { name = "n2", x_km = 900 }, { name = "n3", y_km = 900 }]
+    clients = [{ name = "c1" }, { name = "c2" }]
+"#;
+
+fn opened(file: &str, ms: u64) -> Lab {
+    let mut lab = played(0);
+    assert!(lab.load(text::parse(file).expect("valid")));
+    lab.scrub(Time(ms * 1_000_000));
+    crate::shell::tests::settle(&mut lab);
+    lab.update_diagram(A);
+    lab
 }
 
-fn count(lab: &Lab, wanted: impl Fn(EventKind) -> bool) -> usize {
-    lab.run(Side::A).session.cluster().trace().kept().iter().filter(|event| wanted(event.kind)).count()
+/// Does something as the page does: in a dispatch, and followed by a render.
+fn with(lab: &mut Lab, action: impl Fn(&mut SpaceTime, &mut crate::workspace::Workspace)) {
+    lab.dispatch(crate::shell::To::A, &|lab, side| {
+        action(&mut lab.views[side].spacetime, &mut lab.workspace)
+    });
+    lab.update_diagram(A);
+}
+
+fn state(lab: &Lab) -> &SpaceTime {
+    &lab.views[A].spacetime
+}
+
+fn arrows(lab: &Lab) -> Vec<Message> {
+    let (recording, view) = state(lab).shown().expect("recorded");
+    view.arrows(recording).cloned().collect()
+}
+
+fn replication(lab: &Lab) -> Message {
+    let is_it = |message: &Message| message.to == NodeId(1).into() && message.from.node().is_some();
+    arrows(lab).into_iter().find(is_it).expect("the write is replicated")
+}
+
+fn arrowhead(lab: &Lab, message: &Message) -> Grip {
+    let is_it = |grip: &Grip| matches!(&grip.handle, Handle::Arrival(address) if address.matches(message));
+    state(lab).grips(lab.run(A)).into_iter().find(is_it).expect("it has a handle")
+}
+
+fn script(lab: &Lab) -> Vec<StepAction> {
+    lab.run(A).session.scenario().script.iter().map(|step| step.action.clone()).collect()
 }
 
 #[test]
-fn every_message_in_view_is_an_arrow_between_its_lines() {
-    let mut lab = played(400);
-    lab.views[Side::A].spacetime.unfolded = true;
-    let picture = whole(&mut lab);
-    let ended = count(&lab, |kind| matches!(kind, EventKind::Delivered { .. } | EventKind::Dropped { .. }));
-    let (under, arrows): (Vec<&Arrow>, Vec<&Arrow>) =
-        picture.arrows.iter().partition(|arrow| arrow.tip == Tip::Under);
-    assert!(picture.left_out == 0 && ended > 20);
-    assert_eq!(arrows.len(), ended);
-    assert!(under.len() >= lab.run(Side::A).frame.flights.len());
-    for arrow in &picture.arrows {
-        assert!(arrow.from.x <= arrow.to.x, "time goes to the right: {arrow:?}");
-        assert!(picture.lines.iter().any(|line| line.y == arrow.from.y), "{arrow:?}");
+fn a_drag_is_one_step_and_one_unit_of_undo_and_travels_in_the_link() {
+    let mut lab = opened(RACE, 100);
+    let (before, message) = (lab.run(A).session.hash(), replication(&lab));
+    let handle = arrowhead(&lab, &message).handle;
+    with(&mut lab, |state, workspace| state.grab(workspace, A, &handle));
+    for ms in [30, 50, 60] {
+        with(&mut lab, |state, workspace| state.drag(workspace, A, Time(ms * 1_000_000)));
+        assert_eq!(replication(&lab).end(), Time(ms * 1_000_000));
     }
+    let (_, strip) = state(&lab).dragged().expect("it is dragged");
+    assert_eq!(strip.iter().map(|stretch| stretch.outcome.tone).collect::<Vec<_>>(), [Tone::Good, Tone::Bad]);
+    assert!(strip[1].from.0.abs_diff(40_000_000) < 1_000_000, "the read is at 40 ms: {strip:?}");
+    with(&mut lab, |state, _| state.release());
+    assert_eq!(script(&lab).len(), 3);
+    let link = lab.run(A).session.link().expect("short");
+    let mut shared = Session::open(&link).expect("valid").0;
+    shared.resume(u64::MAX);
+    assert_eq!(shared.hash(), lab.run(A).session.hash());
+    lab.workspace.undo();
+    crate::shell::tests::settle(&mut lab);
+    assert_eq!(lab.run(A).session.hash(), before);
 }
 
 #[test]
-fn changing_the_past_leaves_nothing_of_the_old_trace() {
+fn a_message_is_dropped_and_restored() {
+    let mut lab = opened(RACE, 100);
+    let (before, id) = (script(&lab), replication(&lab).id);
+    with(&mut lab, |state, workspace| state.choose(workspace, A, id, Choice::Drop));
+    assert!(replication(&lab).lost.is_some());
+    assert!(matches!(script(&lab)[0], StepAction::EditMessage { edit: MessageEdit::Drop, .. }));
+    assert_eq!(state(&lab).menu(lab.run(A)).expect("it is still selected").choices, [Choice::Restore]);
+    with(&mut lab, |state, workspace| state.choose(workspace, A, id, Choice::Restore));
+    assert_eq!(script(&lab), before);
+}
+
+#[test]
+fn locks_take_the_handles_away() {
+    let is_operation =
+        |grip: &Grip| matches!(grip.handle, Handle::Step(StepAction::Do(Action::Operate(..)), _));
+    let grips = |lock: Option<Lock>| {
+        let locked = lock.map(|lock| format!("locked = [{:?}]", lock.id())).unwrap_or_default();
+        let lab = opened(&format!("{locked}\n{RACE}"), 100);
+        state(&lab).grips(lab.run(A))
+    };
+    assert!(grips(None).iter().any(is_operation));
+    let without_workload = grips(Some(Lock::Workload));
+    assert!(!without_workload.is_empty() && !without_workload.iter().any(is_operation));
+    assert!(grips(Some(Lock::Faults)).is_empty());
+}
+
+#[test]
+fn following_gets_from_a_whole_run_to_a_few_messages() {
+    let mut lab = opened(RAFT, 5_000);
+    assert!(lab.run(A).session.cluster().totals().messages > 1_000);
+    let menu = state(&lab).follow_menu(lab.run(A), None);
+    assert!(menu[0].0 == Followed::Election(0) && menu[0].1.ends_with("wins"), "{menu:?}");
+
+    with(&mut lab, |state, workspace| state.follow(&mut workspace.runs[A], Some(Followed::Election(0))));
+    assert!((4..=24).contains(&arrows(&lab).len()), "{}", arrows(&lab).len());
+    assert_eq!(state(&lab).view.lanes.len(), 3);
+
+    let followed = Some(Followed::Operation(ClientId(1), 20));
+    with(&mut lab, |state, workspace| state.follow(&mut workspace.runs[A], followed));
+    assert!((2..=14).contains(&arrows(&lab).len()), "{}", arrows(&lab).len());
+    assert_eq!(
+        state(&lab).view.lanes.iter().filter_map(|lane| lane.client()).collect::<Vec<_>>(),
+        [ClientId(1)]
+    );
+    assert!(narration::share(lab.run(A), state(&lab)).starts_with(&format!("{} of ", arrows(&lab).len())));
+
+    with(&mut lab, |state, workspace| state.follow(&mut workspace.runs[A], None));
+    assert!(state(&lab).window.follow && state(&lab).view.lanes.len() == 5);
+}
+
+#[test]
+fn hidden_lanes_and_kinds_take_their_messages_with_them() {
+    let mut lab = opened(RACE, 100);
+    with(&mut lab, |state, _| state.filter.toggle_lane(NodeId(1).into()));
+    assert_eq!(arrows(&lab).iter().map(|message| message.kind).collect::<Vec<_>>(), ["request", "response"]);
+    with(&mut lab, |state, _| state.filter.toggle_kind("response"));
+    assert_eq!(arrows(&lab).len(), 1);
+}
+
+#[test]
+fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
     let mut lab = played(500);
-    let _ = whole(&mut lab);
-    // The view is not updated while the trace is shorter.
+    lab.update_diagram(A);
     lab.scrub(Time(100_000_000));
     lab.act(Action::Crash(NodeId(1)));
-    play_on(&mut lab, 900);
-    let after = whole(&mut lab);
-    lab.views[Side::A].spacetime.invalidate();
-    assert_eq!(after, whole(&mut lab));
-    assert!(after.bands.iter().any(|band| band.trouble == FaultCategory::Down));
-}
-
-#[test]
-fn heartbeats_are_hidden_but_messages_of_operations_are_not() {
-    let mut lab = played(0);
-    lab.switch_protocol("raft");
-    for client in 0..lab.run(Side::A).names.clients.len() as u16 {
-        lab.act(Action::SetPace(ClientId(client), netsplit_sim::setup::Pace::Silent));
+    for _ in 0..20 {
+        play_on(&mut lab, 10);
+        lab.update_diagram(A);
     }
-    play_on(&mut lab, 8_000);
-    let now = lab.run(Side::A).session.now();
-    let _ = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    lab.views[Side::A].spacetime.window.update(WindowIntent::Zoomed { factor: 10.0, at: None }, now);
-    let folded = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    lab.views[Side::A].spacetime.unfolded = true;
-    let unfolded = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    assert!(unfolded.arrows.len() > 10, "{}", unfolded.arrows.len());
-    assert!(folded.arrows.len() * 10 < unfolded.arrows.len(), "{}", folded.arrows.len());
-    // When clients send requests, every response stays visible.
-    let mut lab = played(600);
-    let _ = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    for (id, event) in lab.run(Side::A).session.cluster().trace().kept().iter().enumerate() {
-        if let EventKind::Returned { .. } | EventKind::Visible { .. } | EventKind::Noted { .. } = event.kind {
-            assert!(!lab.views[Side::A].spacetime.index.is_routine(id as u32), "{event:?}");
-        }
-    }
+    with(&mut lab, |state, _| state.hold_axis(true));
+    let grown = arrows(&lab);
+    lab.views[A].spacetime.invalidate();
+    lab.update_diagram(A);
+    let ids =
+        |arrows: &[Message]| arrows.iter().map(|message| (message.id, message.end())).collect::<Vec<_>>();
+    assert!(!grown.is_empty() && ids(&grown) == ids(&arrows(&lab)));
 }
 
 #[test]
-fn a_long_run_is_thinned_and_says_so() {
-    let mut lab = played(0);
-    while lab.run(Side::A).session.cluster().trace().len() < 30_000 {
-        play_on(&mut lab, 2_000);
-    }
-    lab.views[Side::A].spacetime.unfolded = true;
-    let picture = whole(&mut lab);
-    assert!(picture.arrows.len() < 1_500, "{}", picture.arrows.len());
-    assert!(picture.dots.len() < picture.lines.len() * 620, "{}", picture.dots.len());
-    let sent = count(&lab, |kind| matches!(kind, EventKind::Sent { .. }));
-    let told = picture.left_out + picture.arrows.len();
-    assert!(told.abs_diff(sent) < sent / 10 + 100, "{told} of {sent}");
-    let note = narration::note(lab.run(Side::A), &lab.views[Side::A].spacetime, &picture);
-    assert!(note.contains("not shown"), "{note}");
-}
-
-#[test]
-fn the_file_is_markup_that_is_well_formed() {
-    let mut lab = played(400);
-    lab.run_mut(Side::A).select(Some(Selected::Event(EventId(40))));
-    let picture = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]);
-    let text = svg(&picture, "n1 < n2");
-    assert!(text.starts_with("<svg xmlns=") && text.trim_end().ends_with("</svg>"));
-    assert!(
-        text.contains("<title>") && text.contains("<desc>n1 &lt; n2</desc>") && text.contains(">n1</text>")
-    );
-    assert_eq!(text.matches('<').count(), text.matches('>').count(), "no text breaks the markup");
-    assert!(["NaN", "Minf", "\"inf", " inf "].iter().all(|bad| !text.contains(bad)));
-}
-
-#[test]
-fn the_colours_of_the_file_are_those_of_the_light_theme() {
-    let sheet = include_str!("../../../../static/styles/lab/base.css");
-    for (name, colour) in COLOURS {
-        assert!(sheet.contains(&format!("{name}: var(--if-light, {colour}) ")), "{name}");
-    }
-}
-
-#[test]
-fn a_crash_is_a_band_on_its_line() {
-    let mut lab = played(0);
-    let mut scenario = lab.run(Side::A).session.scenario().clone();
-    let node = NodeId(1);
-    let step = |ms: u64, action| Step { at: Time(ms * 1_000_000), action };
-    scenario.script = vec![
-        step(100, StepAction::Do(Action::Crash(node))),
-        step(200, StepAction::Do(Action::Restart(node))),
-    ];
-    assert!(lab.load(scenario));
-    play_on(&mut lab, 400);
-    let picture = whole(&mut lab);
-    let [band] = picture.bands.as_slice() else { panic!("{:?}", picture.bands) };
-    let span = [100, 200].map(|ms| lab.views[Side::A].spacetime.window.x(Time(ms * 1_000_000)));
-    assert_eq!((band.trouble, band.y, [band.from, band.to]), (FaultCategory::Down, picture.lines[1].y, span));
-}
-
-#[test]
-fn keys_walk_along_a_line_and_across() {
-    let mut lab = played(400);
-    let mut go = |key: &str| -> (EventId, f64) {
-        lab.views[Side::A].spacetime.move_selection(
-            &mut lab.workspace.runs[Side::A],
-            key,
-            &mut lab.workspace.out,
-        );
-        let Some(Selected::Event(event)) = lab.run(Side::A).selected else { panic!("an event is selected") };
-        let dots = lab.views[Side::A].spacetime.picture(&lab.workspace.runs[Side::A]).dots;
-        (event, dots.iter().find(|dot| dot.event == event).expect("it is brought into view").at.y)
+fn an_election_timer_is_dragged() {
+    let mut lab = opened(RAFT, 1_000);
+    with(&mut lab, |state, workspace| state.follow(&mut workspace.runs[A], Some(Followed::Election(0))));
+    let timer = |lab: &Lab| {
+        state(lab).grips(lab.run(A)).into_iter().find(|grip| matches!(grip.handle, Handle::Timer { .. }))
     };
-    let (first, line) = go("ArrowRight");
-    let (back, same) = go("ArrowLeft");
-    assert!(back < first && same == line);
-    assert_eq!(go("ArrowRight"), (first, line));
-    assert!(go("Home").0 < back);
-    let (up, down) = (go("ArrowUp").1, go("ArrowDown").1);
-    assert!(up <= line && down > up);
+    let grip = timer(&lab).expect("a timer fires");
+    let earlier = Time(grip.range.0.0.midpoint(grip.at.0));
+    with(&mut lab, |state, workspace| state.grab(workspace, A, &grip.handle));
+    with(&mut lab, |state, workspace| state.drag(workspace, A, earlier));
+    assert_eq!(timer(&lab).map(|moved| (moved.handle, moved.at)), Some((grip.handle, earlier)));
+    assert!(matches!(script(&lab)[..], [StepAction::SetTimeout { .. }]));
+}
+
+#[test]
+fn keys_walk_along_a_lane_and_across() {
+    let mut lab = opened(RACE, 100);
+    let mut go = |step| {
+        with(&mut lab, |state, workspace| {
+            state.move_selection(&mut workspace.runs[A], step, &mut workspace.out)
+        });
+        let (event, _) = lab.run(A).selected_event().expect("an event is selected");
+        let one = &state(&lab).causality()[0];
+        assert_eq!(one.anchor, event);
+        state(&lab).ends().into_iter().find(|end| end.event == event).expect("it is drawn")
+    };
+    let (last, earlier) = (go(Move::Later), go(Move::Earlier));
+    assert!(earlier.event < last.event && earlier.lane == last.lane);
+    assert_eq!(go(Move::Last), last);
+    assert_ne!(go(Move::PreviousLane).lane, last.lane);
+    assert_eq!(go(Move::NextLane).lane, last.lane);
 }

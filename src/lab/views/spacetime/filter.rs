@@ -1,0 +1,105 @@
+//! The user's choice of lanes, kinds of messages and timestamps.
+
+use netsplit_diagram::timestamps::Timestamps;
+use netsplit_diagram::view::{Bands, Follow, Routine};
+use netsplit_diagram::{Recording, View};
+use netsplit_sim::ids::Endpoint;
+use netsplit_sim::time::Time;
+
+use crate::run::Run;
+
+/// With more lanes than this, arrows cross too many of them to be read.
+pub(super) const MOST_LANES: usize = 24;
+
+#[derive(Clone, Debug, Default)]
+pub struct Filter {
+    pub shows_heartbeats: bool,
+    pub timestamps: Option<Timestamps>,
+    hidden_kinds: Vec<String>,
+    hidden_lanes: Vec<Endpoint>,
+}
+
+fn toggle<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    match list.iter().position(|other| *other == item) {
+        Some(index) => _ = list.remove(index),
+        None => list.push(item),
+    }
+}
+
+impl Filter {
+    pub fn shows_kind(&self, kind: &str) -> bool {
+        self.hidden_kinds.iter().all(|hidden| hidden != kind)
+    }
+
+    pub fn shows_lane(&self, lane: Endpoint) -> bool {
+        !self.hidden_lanes.contains(&lane)
+    }
+
+    pub fn hidden_count(&self) -> usize {
+        self.hidden_kinds.len() + self.hidden_lanes.len()
+    }
+
+    pub fn toggle_kind(&mut self, kind: &str) {
+        toggle(&mut self.hidden_kinds, kind.to_owned());
+    }
+
+    pub fn toggle_lane(&mut self, lane: Endpoint) {
+        toggle(&mut self.hidden_lanes, lane);
+    }
+
+    pub fn show_all(&mut self) {
+        self.hidden_kinds.clear();
+        self.hidden_lanes.clear();
+    }
+
+    pub(super) fn view(&self, run: &Run, recording: &Recording, follow: Follow, to: Time) -> View {
+        let is_operation = matches!(follow, Follow::Operation(_));
+        let has_roles = !is_operation && run.session.profile().election_notes.is_some();
+        let mut view = View {
+            to,
+            now: run.session.now(),
+            lanes: View::lanes_for(recording),
+            hidden: self.hidden_kinds.clone(),
+            routine: match (self.shows_heartbeats, is_operation) {
+                (true, _) => Routine::Arrows,
+                (false, true) => Routine::Hidden,
+                (false, false) => Routine::Ticks,
+            },
+            follow,
+            bands: if has_roles { Bands::Roles } else { Bands::Values },
+            has_timers: follow == Follow::Election,
+            timestamps: self.timestamps,
+            ..View::default()
+        };
+        view.lanes = self.lanes(run, recording, &view);
+        view
+    }
+
+    /// `view` has every lane.
+    fn lanes(&self, run: &Run, recording: &Recording, view: &View) -> Vec<Endpoint> {
+        if let Some(node) = run.viewpoint {
+            return vec![node.into()];
+        }
+        let mut lanes = view.lanes.clone();
+        match view.follow {
+            Follow::Everything => {}
+            Follow::Election => lanes.retain(|lane| lane.node().is_some()),
+            Follow::Operation(_) => {
+                let client =
+                    view.operations(recording).next().map(|operation| Endpoint::from(operation.client));
+                lanes.retain(|lane| lane.node().is_some());
+                // A replica that the operation never reached is worth seeing, unless there are many.
+                if lanes.len() > MOST_LANES / 3 {
+                    let ends: Vec<_> =
+                        view.arrows(recording).flat_map(|message| [message.from, message.to]).collect();
+                    lanes.retain(|lane| ends.contains(lane));
+                }
+                lanes.splice(0..0, client);
+            }
+        }
+        let first = lanes.first().copied();
+        lanes.retain(|lane| self.shows_lane(*lane));
+        lanes.truncate(MOST_LANES);
+        if lanes.is_empty() { first.into_iter().collect() } else { lanes }
+    }
+}
