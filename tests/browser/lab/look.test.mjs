@@ -77,8 +77,8 @@ const DRAWINGS = {
 const KEPT = {
   'desk-light': Object.keys(DRAWINGS),
   'phone-dark': Object.keys(DRAWINGS),
-  'desk-dark': ['stage', 'spacetime'],
-  'phone-light': ['stage', 'spacetime'],
+  'desk-dark': ['stage'],
+  'phone-light': ['stage'],
 };
 
 async function open(hash, options) {

@@ -2,10 +2,11 @@
 // with a finger on a phone; in both themes.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
-import { control, drag, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
+import { centre, control, drag, linkOf, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
 
 const site = useSite();
 
@@ -49,6 +50,15 @@ action = "cut"
 between = ["n1", "n2"]
 `;
 
+/** The read at n2 is stale if the write takes long enough to get there. */
+const RACE = `
+protocol = { name = "primary-backup", acks = 0, reads = "any" }
+nodes = [{ name = "n1" }, { name = "n2", x_km = 2000 }]
+clients = [{ name = "c1", pace = { kind = "silent" } }, { name = "c2", x_km = 2000, pace = { kind = "silent" } }]
+script = [{ at_ms = 10, action = "write", client = "c1" }, { at_ms = 40, action = "read", client = "c2" }]
+`;
+const REPLICATION = '[data-handle^="n1>n2:"]';
+
 const DESK = { viewport: { width: 1280, height: 720 } };
 const DARK_PHONE = { viewport: { width: 360, height: 740 }, touch: true, colorScheme: 'dark' };
 
@@ -59,7 +69,7 @@ async function open(view, options, ms = 10_000) {
   const page = await openLab(site.browser, site.url, CLUSTER, options);
   await playUntil(page, ms);
   await openTool(page, view);
-  await page.locator(view === 'spacetime' ? '#spacetime canvas' : '#operations svg').waitFor();
+  await page.locator(view === 'spacetime' ? '#spacetime .sd' : '#operations svg').waitFor();
   return page;
 }
 
@@ -68,44 +78,45 @@ const changes = (page, selector, name, from) => page.waitForFunction(
   ([selector, name, from]) => document.querySelector(selector)?.getAttribute(name) !== from, [selector, name, from],
 );
 
-/** How many pixels of the canvas are not empty. */
-const inked = (page) => page.evaluate(() => {
-  const canvas = document.querySelector('canvas#spacetime-canvas');
-  const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
-  let count = 0;
-  for (let pixel = 3; pixel < data.length; pixel += 4) count += data[pixel] > 0 ? 1 : 0;
-  return count;
-});
+const arrows = async (page) => Number(await page.locator('.sd-view').getAttribute('data-arrows'));
+const hashChanges = (page, hash) => changes(page, '[data-run-hash]', 'data-run-hash', hash);
+const hashIs = (page, hash) => page.locator(`[data-run-hash="${hash}"]`).waitFor({ state: 'attached' });
 
-test('an event is pressed, its past and future light up and are counted, and Enter goes there', async () => {
-  // Tall enough that the diagram keeps its size when the text about an event comes and goes.
-  const page = await open('spacetime', { viewport: { width: 1280, height: 1400 } });
-  assert.ok((await told(page, 'arrows')) > 5 && (await inked(page)) > 2_000);
+async function openRace(route, options) {
+  const page = await openPage(site.browser, `${site.url}#/${route}/${linkOf(RACE, 100)}`, options);
+  await waitForApp(page);
+  if (route === 'lab') await openTool(page, 'spacetime');
+  await page.locator(REPLICATION).waitFor();
+  await settled(page);
+  return page;
+}
+
+test('an event is selected, its past and future are shaded and counted, and Enter goes there', async () => {
+  const page = await open('spacetime', DESK);
+  assert.ok((await arrows(page)) > 5);
   const ground = page.locator('#spacetime');
   await ground.focus();
   await page.keyboard.press('ArrowLeft');
   await changes(page, '#spacetime', 'data-event', null);
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Home');
+  await page.locator('.sd-past').first().waitFor();
+  await page.locator('.sd-future').first().waitFor();
   await settled(page);
   const event = await ground.getAttribute('data-event');
-  const [x, y] = [await told(page, 'x'), await told(page, 'y')];
   const counts = [await told(page, 'before'), await told(page, 'after'), await told(page, 'concurrent')];
   assert.ok(counts[0] > 0, String(counts));
   const words = await page.locator('.st-causes').textContent();
   assert.ok(words.includes('could have influenced it') && words.includes('concurrent with it'), words);
-  // The same event by the mouse.
+  // The same place by the mouse.
+  const { x, y } = await centre(page.locator('.sd-event.sd-selected'));
   await page.keyboard.press('Escape');
   await changes(page, '#spacetime', 'data-event', event);
-  await ground.scrollIntoViewIfNeeded();
-  const box = await ground.boundingBox();
-  await page.mouse.click(box.x + x, box.y + y);
+  await page.mouse.click(x, y);
   await changes(page, '#spacetime', 'data-before', null);
   const again = [await told(page, 'before'), await told(page, 'after'), await told(page, 'concurrent')];
   assert.equal(again.reduce((a, b) => a + b), counts.reduce((a, b) => a + b), 'every other event is one of the three');
   const { ns } = await run(page);
   await ground.focus();
-  await page.keyboard.press('Home');
   await page.keyboard.press('Enter');
   await page.waitForFunction((ns) => BigInt(document.querySelector('[data-run-hash]').dataset.runTimeNs) < BigInt(ns), String(ns));
   assertClean(page);
@@ -113,7 +124,7 @@ test('an event is pressed, its past and future light up and are counted, and Ent
 });
 
 test('the window is dragged, zoomed by wheel and keys, and follows the playhead again', async () => {
-  const page = await open('spacetime', DESK);
+  const page = await open('spacetime', DESK, 2_000);
   const ground = page.locator('#spacetime');
   assert.equal(await ground.getAttribute('data-follows'), 'true');
   const window = async () => (await page.locator('#st-summary').textContent()).split(':')[0];
@@ -122,24 +133,90 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   await drag(page, { x: box.x + 200, y: box.y + 30 }, { x: box.x + 380, y: box.y + 30 });
   await changes(page, '#spacetime', 'data-follows', 'true');
   assert.notEqual(await window(), before);
-  assert.equal(await ground.getAttribute('data-event'), null, 'a drag is no press');
-  const arrows = await told(page, 'arrows');
+  assert.equal(await ground.getAttribute('data-before'), null, 'a drag selects nothing');
+  const drawn = await arrows(page);
   await page.keyboard.down('Control');
   await page.mouse.move(box.x + 300, box.y + 40);
   await page.mouse.wheel(0, 500);
   await page.keyboard.up('Control');
-  await changes(page, '#spacetime', 'data-arrows', String(arrows));
-  assert.ok((await told(page, 'arrows')) > arrows, 'a longer time has more messages');
+  await page.waitForFunction((drawn) => Number(document.querySelector('.sd-view').dataset.arrows) > drawn, drawn);
   await ground.focus();
   await page.keyboard.press('0');
   await changes(page, '#spacetime', 'data-follows', 'false');
-  assert.ok((await told(page, 'bands')) >= 3, 'the crash and the cut are bands');
+  assert.ok((await page.locator('.sd-down').count()) > 0 && (await page.locator('.sd-tear').count()) > 0, 'the crash and the cut');
   await control(page, 'spacetime-kinds').locator('summary').click();
-  const [drawn, left] = [await told(page, 'arrows'), await told(page, 'left-out')];
-  assert.ok(left > 0 && (await page.locator('.st-note').textContent()).includes('not shown'), 'what is left out is told');
-  await page.locator('.st-list input').first().uncheck();
-  await changes(page, '#spacetime', 'data-left-out', String(left));
-  assert.ok((await told(page, 'arrows')) + (await told(page, 'left-out')) < drawn + left);
+  const count = await page.locator('.st-count').textContent();
+  await control(page, 'lane-c2').uncheck();
+  await page.waitForFunction((count) => document.querySelector('.st-count').textContent !== count, count);
+  assert.equal(await page.locator('.sd text.sd-client').count(), 1);
+  assertClean(page);
+  await closePage(page);
+});
+
+test('following an operation leaves its few messages, and saves them as a slide', async () => {
+  const page = await open('spacetime', DESK, 2_000);
+  const entry = await control(page, 'spacetime-follow').locator('option[value^="operation-1-"]').first().getAttribute('value');
+  await control(page, 'spacetime-follow').selectOption(entry);
+  await changes(page, '#spacetime', 'data-follows', 'true');
+  assert.match(await page.locator('.st-count').textContent(), /^\d of [\d,]{3,} messages$/);
+  assert.deepEqual(await page.locator('.sd text.sd-client').allTextContents(), ['c1']);
+  const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'spacetime-svg').click()]);
+  const file = await readFile(await download.path(), 'utf8');
+  assert.ok(file.includes('viewBox="0 0 960.0 540.0"') && file.includes('client c1') && !file.includes('data-handle'), file.slice(0, 300));
+  assertClean(page);
+  await closePage(page);
+});
+
+test('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
+  const page = await openRace('lab', DESK);
+  const { hash } = await run(page);
+  const from = await centre(page.locator(REPLICATION));
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + 300, from.y, { steps: 6 });
+  await page.locator('.sd-strip.sd-bad').waitFor();
+  assert.equal(await page.locator('.sd-strip.sd-good').count(), 1);
+  await page.mouse.up();
+  await page.locator('option[value="witness"]').waitFor({ state: 'attached' });
+  await control(page, 'undo').click();
+  await hashIs(page, hash);
+  assert.ok(await control(page, 'undo').isDisabled());
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the keyboard delays a message, and drops and restores it', async () => {
+  const page = await openRace('lab', DESK);
+  const { hash } = await run(page);
+  await page.locator(REPLICATION).focus();
+  await page.keyboard.press('ArrowRight');
+  await hashChanges(page, hash);
+  await control(page, 'message-drop').press('Enter');
+  await page.locator('.sd-cross').first().waitFor();
+  await control(page, 'message-restore').press('Enter');
+  await hashIs(page, hash);
+  await assertGood(page, '#panel');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('an embedded diagram takes the place of the map, and a finger edits it', async () => {
+  const page = await openRace('embed/diagram', DARK_PHONE);
+  assert.ok(await page.locator('.sd-vertical').isVisible() && !(await page.locator('#stage').isVisible()));
+  const [{ hash }, from] = [await run(page), await centre(page.locator(REPLICATION))];
+  await touchDrag(page, from, { x: from.x, y: from.y + 90 });
+  await hashChanges(page, hash);
+  await assertGood(page, 'main');
+  assertClean(page);
+  await closePage(page);
+});
+
+test('the diagram is a projector view', async () => {
+  const page = await openPage(site.browser, `${site.url}#/present/${linkOf(RACE, 100)}~Race~~2~diagram`, DESK);
+  await control(page, 'present-list').click();
+  await page.locator(`.wall-diagrams ${REPLICATION}`).waitFor();
+  assert.ok(!(await page.locator('#stage').isVisible()));
+  await assertGood(page, 'main');
   assertClean(page);
   await closePage(page);
 });
@@ -171,7 +248,7 @@ test('on a phone in the dark, by finger', async () => {
   await ground.scrollIntoViewIfNeeded();
   await page.evaluate(() => document.querySelector('#panel').scrollIntoView());
   const box = await ground.boundingBox();
-  await touchDrag(page, { x: box.x + 120, y: box.y + 30 }, { x: box.x + 260, y: box.y + 34 });
+  await touchDrag(page, { x: box.x + 20, y: box.y + 80 }, { x: box.x + 24, y: box.y + 200 });
   await changes(page, '#spacetime', 'data-follows', 'true');
   // No taps: soon after a drag the browser may take one for the second of a double tap.
   await control(page, 'window-follow').click();
@@ -185,24 +262,13 @@ test('on a phone in the dark, by finger', async () => {
   await closePage(page);
 });
 
-test('the diagram is painted while the run plays, and its axis and words are there for everybody', async () => {
+test('the diagram grows while the run plays, and its axis and words are there for everybody', async () => {
   const page = await open('spacetime', { ...DESK, colorScheme: 'dark' }, 200);
   await assertGood(page, '#panel');
   assert.ok((await page.locator('.spacetime ol li').count()) > 5, 'some events in words');
   await play(page, true);
-  const frames = await page.evaluate(() => new Promise((done) => {
-    const canvas = document.querySelector('canvas#spacetime-canvas');
-    const seen = new Set();
-    let count = 0;
-    const look = () => {
-      seen.add(canvas.toDataURL().length);
-      count += 1;
-      if (count < 12) requestAnimationFrame(look);
-      else done(seen.size);
-    };
-    requestAnimationFrame(look);
-  }));
-  assert.ok(frames > 3, `${frames} different pictures in 12 frames`);
+  const count = await page.locator('.st-count').textContent();
+  await page.waitForFunction((count) => document.querySelector('.st-count').textContent !== count, count);
   await play(page, false);
   assertClean(page);
   await closePage(page);
