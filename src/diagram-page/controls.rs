@@ -51,8 +51,11 @@ pub(crate) fn handles(picture: &Picture, zero: Time, link: &Scope<DiagramView>) 
             Icon::Dot => ("", if is_vertical { "M-4 -2h8M-4 2h8" } else { "M-2 -4v8M2 -4v8" }),
         };
         // Steps change places in the script while they are dragged, but their names stay.
-        let key =
-            if matches!(grip.handle, Handle::Step(_, _)) { step_key(grip) } else { id(&grip.handle, index) };
+        let namesakes = picture.grips[..index].iter().filter(|(other, _)| other.name == grip.name).count();
+        let key = match grip.handle {
+            Handle::Step(..) => format!("{} {namesakes}", grip.name),
+            _ => id(&grip.handle, index),
+        };
         html! {
             <g {key} class={classes!("sd-control", class)} transform={translate(*at)} role="slider" tabindex="0"
                 data-handle={id(&grip.handle, index)} aria-label={grip.name.clone()}
@@ -67,11 +70,6 @@ pub(crate) fn handles(picture: &Picture, zero: Time, link: &Scope<DiagramView>) 
         }
     };
     picture.grips.iter().enumerate().map(handle).collect()
-}
-
-fn step_key(grip: &Grip) -> String {
-    let Handle::Step(_, earlier) = grip.handle else { return String::new() };
-    format!("{} {earlier}", grip.name)
 }
 
 /// Where a key moves a handle to. Down means later, as it does in the vertical picture.

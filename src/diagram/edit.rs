@@ -28,6 +28,7 @@ pub enum Handle {
     /// Changes the view, and not the run.
     Now,
     Arrival(Address),
+    /// `nth` is 0 for a timer that was set before the window.
     Timer {
         node: NodeId,
         name: &'static str,
@@ -156,11 +157,13 @@ impl<'a> Editor<'a> {
 
     /// The tip of a timer's wedge.
     pub fn timer(&self, timer: &Timer) -> Option<Grip> {
-        let (node, nth) = (timer.node, timer.nth?);
+        // A timer that was set before the window has no ordinal in it, so its step comes just before it is set.
+        let (node, nth) = (timer.node, timer.nth.unwrap_or(0));
+        let origin = if nth == 0 { timer.set - Span(1) } else { self.recording.origin() };
         let is_own = |step: &Step| {
-            step.at == self.recording.origin()
+            step.at == origin
                 && matches!(&step.action, StepAction::SetTimeout { node: of, timer: name, nth: number, .. }
-                    if (*of, *number) == (node, Some(nth)) && name.eq_ignore_ascii_case(timer.name))
+                    if (*of, *number) == (node, Some(nth.max(1))) && name.eq_ignore_ascii_case(timer.name))
         };
         let step = self.session.scenario().script.iter().rposition(is_own);
         let name = texts::timeout_of(self.view.name(self.recording, node.into()));
@@ -171,8 +174,8 @@ impl<'a> Editor<'a> {
             Icon::Ring,
             name,
         );
-        let earliest = timer.set + Span::from_ms(1);
-        Some(Grip { base: timer.set, step, range: (earliest, self.view.to.max(earliest)), ..grip })
+        let earliest = (timer.set + Span::from_ms(1)).max(self.recording.scope.from);
+        Some(Grip { base: timer.set, step, origin, range: (earliest, self.view.to.max(earliest)), ..grip })
     }
 
     /// The scripted crashes, restarts, pauses, operations and partitions in the window.
@@ -186,12 +189,10 @@ impl<'a> Editor<'a> {
                 return None;
             }
             let earlier = script[..index].iter().filter(|other| other.action == step.action).count();
-            let text = describe::step(
-                self.session.names(),
-                self.session.about(),
-                played,
-                Phrasing::Label(self.session.scenario()),
-            );
+            // An operation has no label of its own.
+            let phrasing =
+                if is_operation(played) { Phrasing::Past } else { Phrasing::Label(self.session.scenario()) };
+            let text = describe::step(self.session.names(), self.session.about(), played, phrasing);
             let name = texts::time_of(self.view.say(&text));
             let grip = self.grip(Handle::Step(step.action.clone(), earlier), step.at, place, icon, name);
             // A repair can't move before its fault, and equal steps keep their order.
@@ -279,7 +280,7 @@ impl Grip {
                 let action = StepAction::SetTimeout {
                     node: *node,
                     timer: (*name).to_owned(),
-                    nth: Some(*nth),
+                    nth: Some((*nth).max(1)),
                     after: span,
                 };
                 insert(script, self.origin, action);
