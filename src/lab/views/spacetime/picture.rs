@@ -28,7 +28,8 @@ impl SpaceTime {
         let strip = self.dragged().map(|(handle, strip)| (handle.clone(), strip.to_vec()));
         let overlay = Overlay {
             grips: self.grips(run),
-            cones: self.cones(run),
+            // The shading would hide what the drag changes.
+            cones: if strip.is_some() { Vec::new() } else { self.cones(run) },
             strip,
             selected,
             witness,
