@@ -13,6 +13,10 @@ texts! {
     SHOW = "Show";
     LANES = "Lanes";
     SELECTION = "Selection";
+    BANDS = "Bands on the nodes’ lanes";
+    VALUES_OR_ROLES = "Values, or roles in an election";
+    VALUES_ON_LANES = "Values";
+    ROLES_ON_LANES = "Roles";
     TIMESTAMPS = "Timestamps";
     NO_TIMESTAMPS = "No timestamps";
     LAMPORT_TIMESTAMPS = "Lamport timestamps";

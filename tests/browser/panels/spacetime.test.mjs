@@ -160,6 +160,10 @@ test('following an operation leaves its few messages, and saves them as a slide'
   await changes(page, '#spacetime', 'data-follows', 'true');
   assert.match(await page.locator('.st-count').textContent(), /^\d of [\d,]{3,} messages$/);
   assert.deepEqual(await page.locator('.sd text.sd-client').allTextContents(), ['c1']);
+  await control(page, 'spacetime-kinds').locator('summary').click();
+  await control(page, 'spacetime-timestamps').selectOption('vector');
+  await page.locator('.sd-stamp', { hasText: '[1,0,0,0]' }).waitFor();
+  await control(page, 'spacetime-kinds').locator('summary').click();
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'spacetime-svg').click()]);
   const file = await readFile(await download.path(), 'utf8');
   assert.ok(file.includes('viewBox="0 0 960.0 540.0"') && file.includes('client c1') && !file.includes('data-handle'), file.slice(0, 300));

@@ -1,6 +1,8 @@
 //! The controls above the diagram: what it follows, its window, what it shows, and saving it.
 
 use netsplit_diagram::timestamps::Timestamps;
+use netsplit_diagram::view::Bands;
+use netsplit_lab::views::spacetime::filter::Filter;
 use netsplit_lab::views::spacetime::narration;
 use netsplit_sim::trace::{REQUEST, RESPONSE};
 
@@ -16,6 +18,28 @@ const TIMESTAMPS: [(&str, &str, Option<Timestamps>); 3] = [
     ("lamport", texts::LAMPORT_TIMESTAMPS, Some(Timestamps::Lamport)),
     ("vector", texts::VECTOR_TIMESTAMPS, Some(Timestamps::Vector)),
 ];
+
+const BANDS: [(&str, &str, Option<Bands>); 3] = [
+    ("automatic", texts::VALUES_OR_ROLES, None),
+    ("values", texts::VALUES_ON_LANES, Some(Bands::Values)),
+    ("roles", texts::ROLES_ON_LANES, Some(Bands::Roles)),
+];
+
+/// A dropdown for one setting of the filter. Each choice has an id, a text and a value.
+fn setting<T: Copy + PartialEq + 'static>(
+    [control, label]: [&'static str; 2],
+    choices: [(&'static str, &'static str, T); 3],
+    (now, set): (T, fn(&mut Filter, T)),
+    handle: &Handle,
+) -> Html {
+    let onchange = handle.enter(move |lab, side, id| {
+        if let Some((.., value)) = choices.into_iter().find(|(own, ..)| *own == id) {
+            set(&mut lab.views[side].spacetime.filter, value);
+        }
+    });
+    let chosen = choices.into_iter().find(|(.., value)| *value == now).map_or("", |(id, ..)| id);
+    html! { <select data-control={control} aria-label={label} {onchange}>{ options(choices.map(|(id, text, _)| (id, text)), chosen) }</select> }
+}
 
 /// `violation` is the title of the guarantee whose witness is drawn.
 pub(super) fn toolbar(lab: &Lab, handle: &Handle, violation: Option<&str>) -> Html {
@@ -69,12 +93,6 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
         );
         check(format!("lane-{name}"), name, filter.shows_lane(lane), toggle)
     });
-    let stamp = handle.enter(|lab, side, id| {
-        lab.views[side].spacetime.filter.timestamps =
-            TIMESTAMPS.into_iter().find(|(own, ..)| *own == id).and_then(|(.., kind)| kind);
-    });
-    let stamped =
-        TIMESTAMPS.into_iter().find(|(.., kind)| *kind == filter.timestamps).map_or("", |(id, ..)| id);
     let hidden = filter.hidden_count();
     html! {
         <details class="st-kinds" data-control="spacetime-kinds">
@@ -83,9 +101,8 @@ fn filters(lab: &Lab, handle: &Handle) -> Html {
                 <div>
                     { check("spacetime-fold".to_owned(), texts::HIDE_HEARTBEATS, !filter.shows_heartbeats,
                         handle.on(|lab, side, _| lab.views[side].spacetime.filter.shows_heartbeats ^= true)) }
-                    <select data-control="spacetime-timestamps" aria-label={texts::TIMESTAMPS} onchange={stamp}>
-                        { options(TIMESTAMPS.map(|(id, text, _)| (id, text)), stamped) }
-                    </select>
+                    { setting(["spacetime-timestamps", texts::TIMESTAMPS], TIMESTAMPS, (filter.timestamps, |filter, kind| filter.timestamps = kind), handle) }
+                    { setting(["spacetime-bands", texts::BANDS], BANDS, (filter.bands, |filter, bands| filter.bands = bands), handle) }
                     if hidden > 0 { { press("spacetime-show-all", texts::SHOW_ALL, handle.press(|lab, side| lab.views[side].spacetime.filter.show_all())) } }
                 </div>
                 <fieldset><legend>{ texts::LANES }</legend>{ for lanes }</fieldset>

@@ -47,6 +47,7 @@ impl SpaceTime {
         };
         let mut grips = editor.steps();
         grips.retain(|grip| !matches!(&grip.handle, Handle::Step(StepAction::Do(action), _) if run.is_locked(lock_of(action))));
+        let steps = grips.len();
         let timers = recording
             .timers
             .iter()
@@ -54,6 +55,8 @@ impl SpaceTime {
         grips
             .extend(timers.filter(|timer| timer.cancelled.is_none()).filter_map(|timer| editor.timer(timer)));
         grips.extend(view.arrows(recording).filter(has_handle).filter_map(|message| editor.arrival(message)));
+        // Later handles lie on top, and an operation would otherwise be hidden by the arrowheads beside it.
+        grips.rotate_left(steps);
         grips.retain(|grip| (recording.scope.from..=view.to).contains(&grip.at));
         grips
     }

@@ -1,5 +1,6 @@
 //! The user's choice of lanes, kinds of messages and timestamps.
 
+use netsplit_diagram::record::State;
 use netsplit_diagram::timestamps::Timestamps;
 use netsplit_diagram::view::{Bands, Follow, Routine};
 use netsplit_diagram::{Recording, View};
@@ -15,6 +16,8 @@ pub(super) const MOST_LANES: usize = 24;
 pub struct Filter {
     pub shows_heartbeats: bool,
     pub timestamps: Option<Timestamps>,
+    /// `None`: roles where they change, and values elsewhere.
+    pub bands: Option<Bands>,
     hidden_kinds: Vec<String>,
     hidden_lanes: Vec<Endpoint>,
 }
@@ -54,7 +57,12 @@ impl Filter {
 
     pub(super) fn view(&self, run: &Run, recording: &Recording, follow: Follow, to: Time) -> View {
         let is_operation = matches!(follow, Follow::Operation(_));
-        let has_roles = !is_operation && run.session.profile().election_notes.is_some();
+        let changes_role = |states: &Vec<State>| {
+            states.windows(2).any(|pair| pair[0].role != pair[1].role && pair[1].status == pair[0].status)
+        };
+        let has_elections = run.session.profile().election_notes.is_some();
+        let has_roles = follow == Follow::Election
+            || !is_operation && has_elections && recording.states.iter().any(changes_role);
         let mut view = View {
             to,
             now: run.session.now(),
@@ -66,7 +74,7 @@ impl Filter {
                 (false, false) => Routine::Ticks,
             },
             follow,
-            bands: if has_roles { Bands::Roles } else { Bands::Values },
+            bands: self.bands.unwrap_or(if has_roles { Bands::Roles } else { Bands::Values }),
             has_timers: follow == Follow::Election,
             timestamps: self.timestamps,
             ..View::default()
