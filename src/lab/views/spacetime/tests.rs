@@ -15,7 +15,7 @@ use super::*;
 use crate::run::side::Side::A;
 use crate::shell::Lab;
 use crate::shell::tests::driver::Driver;
-use crate::shell::tests::{play_on, played};
+use crate::shell::tests::{play_on, played, settle};
 
 /// The read at n2 is stale if the write takes long enough to get there.
 const RACE: &str = r#"
@@ -34,8 +34,7 @@ const RAFT: &str = r#"
 fn opened(file: &str, ms: u64) -> Lab {
     let mut lab = played(0);
     assert!(lab.load(text::parse(file).expect("valid")));
-    lab.scrub(Time(ms * 1_000_000));
-    crate::shell::tests::settle(&mut lab);
+    play_on(&mut lab, ms);
     lab.update_diagram(A);
     lab
 }
@@ -88,10 +87,10 @@ fn a_drag_is_one_step_and_one_unit_of_undo_and_travels_in_the_link() {
     assert_eq!(script(&lab).len(), 3);
     let link = lab.run(A).session.link().expect("short");
     let mut shared = Session::open(&link).expect("valid").0;
-    shared.resume(u64::MAX);
+    shared.seek(lab.run(A).session.now(), u64::MAX);
     assert_eq!(shared.hash(), lab.run(A).session.hash());
     lab.workspace.undo();
-    crate::shell::tests::settle(&mut lab);
+    settle(&mut lab);
     assert_eq!(lab.run(A).session.hash(), before);
 }
 
@@ -124,7 +123,7 @@ fn locks_take_the_handles_away() {
 
 #[test]
 fn following_gets_from_a_whole_run_to_a_few_messages() {
-    let mut lab = opened(RAFT, 5_000);
+    let mut lab = opened(RAFT, 15_000);
     assert!(lab.run(A).session.cluster().totals().messages > 1_000);
     let menu = state(&lab).follow_menu(lab.run(A), None);
     assert!(menu[0].0 == Followed::Election(0) && menu[0].1.ends_with("wins"), "{menu:?}");
@@ -157,10 +156,9 @@ fn hidden_lanes_and_kinds_take_their_messages_with_them() {
 
 #[test]
 fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
-    let mut lab = played(500);
-    lab.update_diagram(A);
-    lab.scrub(Time(100_000_000));
-    lab.act(Action::Crash(NodeId(1)));
+    let mut lab = opened(RAFT, 1_500);
+    lab.scrub(Time(1_000_000_000));
+    lab.act(Action::Slow(NodeId(1), 2));
     for _ in 0..20 {
         play_on(&mut lab, 10);
         lab.update_diagram(A);
@@ -171,7 +169,8 @@ fn a_diagram_that_has_followed_the_run_equals_a_fresh_one() {
     lab.update_diagram(A);
     let ids =
         |arrows: &[Message]| arrows.iter().map(|message| (message.id, message.end())).collect::<Vec<_>>();
-    assert!(!grown.is_empty() && ids(&grown) == ids(&arrows(&lab)));
+    assert!(!grown.is_empty());
+    assert_eq!(ids(&grown), ids(&arrows(&lab)));
 }
 
 #[test]
