@@ -179,6 +179,7 @@ bench: build $(NODE_MODULES) $(CHROMIUM) ## Measure the simulator, natively and 
 	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
 	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/page.bench.mjs
 	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/frames.bench.mjs
+	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/diagram.bench.mjs
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)
 	@cargo run $(LOCKED) --release -p netsplit-tests --bin swarm -- $(or $(SEEDS),10000)

@@ -33,10 +33,7 @@ pub(crate) fn handles(picture: &Picture, zero: Time, link: &Scope<DiagramView>) 
     let is_vertical = picture.axes.is_vertical;
     let handle = |(index, (grip, at)): (usize, &(Grip, Point))| {
         let (own, keyed) = (grip.clone(), grip.clone());
-        let onpointerdown = link.callback(move |event: PointerEvent| {
-            event.stop_propagation();
-            Message::Down(event, own.clone())
-        });
+        let onpointerdown = link.callback(move |event| Message::Down(event, own.clone()));
         let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
             let to = key_target(&event, &keyed, step)?;
             event.prevent_default();

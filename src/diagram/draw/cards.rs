@@ -33,6 +33,10 @@ impl Drawing<'_> {
         let state = self.recording.state(node, self.view.now.min(self.view.to));
         self.paper.rect("sd-card", card, 5.0);
         let (mut first, value) = (self.view.role(state), self.view.value(self.recording, state));
+        // A term means nothing to a reader whose diagram is about values.
+        if self.view.bands == Bands::Values && state.log.is_empty() {
+            first.texts.drain(..first.texts.len() - 1);
+        }
         if state.status != Status::Up || !state.locks.is_empty() {
             first = Band { class: "sd-bad".to_owned(), ..self.view.band(self.recording, state) };
         }

@@ -84,12 +84,12 @@ impl Drawing<'_> {
         }
     }
 
-    /// The timers that ran for at least half their time. Heartbeats reset most timers long before that.
+    /// The timers that ran for at least two thirds of their time. Heartbeats reset most timers before that.
     fn each_timer(&self) -> Vec<(&Timer, (f64, f64), f64)> {
         let timers = self.recording.timers.iter().filter(|_| self.view.has_timers);
         let drawn = |timer: &'_ Timer| {
             let end = timer.cancelled.unwrap_or(timer.due).min(self.recording.to);
-            let has_run = end.since(timer.set).0 * 2 >= timer.due.since(timer.set).0;
+            let has_run = end.since(timer.set).0 * 3 >= timer.due.since(timer.set).0 * 2;
             Some((self.visible(timer.set, end).filter(|_| has_run)?, self.axes.across(timer.node.into())?))
         };
         timers.filter_map(|timer| drawn(timer).map(|(span, across)| (timer, span, across))).collect()

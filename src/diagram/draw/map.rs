@@ -39,12 +39,13 @@ impl Drawing<'_> {
             if least == most { 0.5 } else { f64::from(pick(place) - least) / f64::from(most - least) }
         };
         let (first, last) =
-            if axes.is_vertical { (100.0, self.paper.size.0 - 62.0) } else { (40.0, axes.ruler - 84.0) };
+            if axes.is_vertical { (150.0, self.paper.size.0 - 62.0) } else { (40.0, axes.ruler - 84.0) };
         let point = |endpoint: Endpoint| {
             let (_, place) = places.iter().find(|(own, _)| *own == endpoint)?;
             let along = axes.start + (axes.end - axes.start - 16.0) * fraction(*place, |place| place.x_km);
             Some(axes.point(along, first + (last - first) * fraction(*place, |place| place.y_km)))
         };
+        self.paper.circle("sd-event", axes.point(self.now, axes.ruler), 5.0);
         let whole = View { now: view.to, ..view.clone() };
         for message in whole.arrows(recording) {
             let Some((from, to)) = point(message.from).zip(point(message.to)) else { continue };
@@ -62,7 +63,14 @@ impl Drawing<'_> {
             self.paper.rect(&class, place, if lane.node().is_some() { 4.0 } else { 14.0 });
             self.paper.text(&class, place, &name);
             if let Some(node) = lane.node() {
-                self.card(node, Rect::around(at.moved(0.0, 16.0 + CARD.1 / 2.0), (place.width, CARD.1)));
+                // On a narrow screen, links lead down and to the right.
+                let is_beside = axes.is_vertical && at.x < self.paper.size.0 / 2.0;
+                let centre = if is_beside {
+                    at.moved(-place.width - 2.0, 0.0)
+                } else {
+                    at.moved(0.0, 16.0 + CARD.1 / 2.0)
+                };
+                self.card(node, Rect::around(centre, (place.width, CARD.1)));
             }
         }
         for message in

@@ -70,7 +70,7 @@ impl Drawing<'_> {
             [call, end].map(|size| axes.extents(size));
         let centres = |inside: Option<f64>, outside: f64, direction: f64, thickness: f64, beside: f64| {
             // A handle may sit on the end of the bar, and the outer lanes may be close to the picture's edge.
-            let shifts = [0.0, 14.0, 26.0];
+            let shifts = [0.0, 12.0, 21.0, 34.0];
             let inside =
                 inside.into_iter().flat_map(move |along| shifts.map(|shift| along - direction * shift));
             let outside = shifts.map(|shift| outside + direction * shift).into_iter().filter(|_| !is_crowded);

@@ -7,8 +7,8 @@ use super::arrows::Arrow;
 use super::geometry::{Point, Rect};
 use crate::edit::{Grip, Handle, Menu, Place};
 
-/// The size of a handle as it is drawn. Its touch target is larger.
-const HANDLE: (f64, f64) = (28.0, 28.0);
+/// The length and thickness of a handle with its chevrons.
+const HANDLE: (f64, f64) = (44.0, 27.0);
 const STRIP: f64 = 6.0;
 
 impl Drawing<'_> {
@@ -38,7 +38,7 @@ impl Drawing<'_> {
             ))
         };
         let grips: Vec<_> = self.overlay.grips.iter().filter_map(place).collect();
-        self.paper.reserved.extend(grips.iter().map(|(_, at)| Rect::around(*at, HANDLE)));
+        self.paper.reserved.extend(grips.iter().map(|(_, at)| Rect::around(*at, self.axes.extents(HANDLE))));
         grips
     }
 

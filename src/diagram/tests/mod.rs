@@ -1,1 +1,160 @@
-//! Tests of the diagram.
+//! Records, draws and edits runs of every protocol.
+
+mod drawing;
+mod editing;
+
+use netsplit_scenario::format::{read, toml_tree};
+use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::ids::{Key, OpId};
+use netsplit_sim::time::{Span, Time};
+
+use crate::outcomes::{Outcome, sample};
+use crate::timestamps::stamp;
+use crate::view::{Bands, Follow};
+use crate::{Recorder, Recording, Scope, View, follow, narration};
+
+const PROTOCOLS: [&str; 8] =
+    ["single", "primary-backup", "quorum", "abd", "gossip", "raft", "masking", "two-phase-commit"];
+const WRITE: &str = r#"{ at_ms = 1010, action = "write", client = "Ada", value = 1 }"#;
+const READ: &str = r#"{ at_ms = 1200, action = "read", client = "Bo" }"#;
+
+fn ms(ms: u64) -> Time {
+    Time::ZERO + Span::from_ms(ms)
+}
+
+fn scenario(protocol: &str, script: &[&str]) -> Scenario {
+    let text = format!(
+        r#"keys = 3
+        protocol = {{ name = "{protocol}" }}
+        nodes = [{{ name = "London" }}, {{ name = "Cairo", y_km = 3000 }}, {{ name = "Rome", x_km = 1500 }}]
+        clients = [{{ name = "Ada", x_km = -900, pace = {{ kind = "silent" }} }}, {{ name = "Bo", y_km = 4000, pace = {{ kind = "silent" }} }}]
+        script = [{}]"#,
+        script.join(", ")
+    );
+    toml_tree::read(&text).and_then(|tree| read::scenario(&tree)).expect("a valid scenario")
+}
+
+/// A run with a diagram of its time from 1,000 to 1,400 ms, or of another window.
+struct Shown {
+    session: Session,
+    recording: Recording,
+    view: View,
+}
+
+impl Shown {
+    fn new(scenario: Scenario) -> Self {
+        Self::between(scenario, ms(1000), ms(1400))
+    }
+
+    fn between(scenario: Scenario, from: Time, to: Time) -> Self {
+        let mut session = Session::new(scenario).expect("a valid scenario");
+        session.advance(to, u64::MAX);
+        let recording = Recorder::record(&session, Scope { from, key: Key(0), has_logs: true }, to);
+        let view = View {
+            to,
+            now: to,
+            zero: from,
+            lanes: View::lanes_for(&recording),
+            has_cards: true,
+            has_timers: true,
+            ..View::default()
+        };
+        Self { session, recording, view }
+    }
+
+    fn captions(&self) -> Vec<&str> {
+        self.view.arrows(&self.recording).map(|message| message.caption.text.as_str()).collect()
+    }
+}
+
+#[test]
+fn recording_in_pieces_gives_the_same_and_leaves_the_run_alone() {
+    for protocol in PROTOCOLS {
+        let shown = Shown::new(scenario(protocol, &[WRITE, READ]));
+        let hash = shown.session.hash();
+        let mut recorder = Recorder::new(&shown.session, shown.recording.scope);
+        (1000..=1400).step_by(25).for_each(|at| recorder.advance(&shown.session, ms(at)));
+        assert_eq!(recorder.recording(), &shown.recording, "{protocol}");
+        assert!(shown.captions().contains(&"write v1"), "{protocol}");
+        assert_eq!(shown.session.hash(), hash);
+    }
+}
+
+#[test]
+fn following_an_operation_leaves_only_its_messages() {
+    let mut shown = Shown::new(scenario("abd", &[WRITE, READ]));
+    shown.view.follow = Follow::Operation(OpId(1));
+    assert_eq!(shown.captions()[..5], ["read", "read", "read", "has v1", "has v1"]);
+    assert!(!shown.captions().contains(&"write v1"));
+    let (from, to) = follow::operation_window(&shown.session, OpId(1)).expect("it was called");
+    assert!(from < ms(1200) && shown.view.arrows(&shown.recording).all(|message| message.end() < to));
+}
+
+#[test]
+fn a_transaction_is_one_bar_with_its_votes_and_locks() {
+    let pair = r#"{ at_ms = 1010, action = "pair", client = "Ada", first = 2, second = 3 }"#;
+    let mut shown = Shown::new(scenario("two-phase-commit", &[pair]));
+    shown.view.follow = Follow::Operation(OpId(1));
+    assert_eq!(shown.recording.operations.len(), 1);
+    for caption in ["prepare", "vote yes", "commit", "ack"] {
+        assert_eq!(shown.captions().iter().filter(|own| **own == caption).count(), 2, "{caption}");
+    }
+    let locks: Vec<_> = shown.recording.states[1].iter().map(|state| state.locks.len()).collect();
+    assert_eq!(locks, [0, 1, 0]);
+}
+
+#[test]
+fn an_election_shows_its_votes_and_roles_and_heartbeats_are_no_arrows() {
+    let whole = Shown::new(scenario("raft", &[]));
+    assert!(whole.captions().is_empty() && !whole.recording.messages.is_empty());
+    let [election] = follow::elections(&whole.session)[..] else { panic!("expected one election") };
+    let (from, to) = follow::election_window(&whole.session, election);
+    let mut shown = Shown::between(scenario("raft", &[]), from, to);
+    (shown.view.follow, shown.view.bands) = (Follow::Election, Bands::Roles);
+    assert!(shown.captions().contains(&"vote for me, term 1") && shown.captions().contains(&"yes, term 1"));
+    let events = narration::events(&shown.recording, &shown.view).join("\n");
+    let place = |words| events.find(words).unwrap_or_else(|| panic!("{words} in {events}"));
+    assert!(place(": candidate, term 1") < place("receives “yes, term 1”"));
+    assert!(place("receives “yes, term 1”") < place(": leader, term 1"));
+}
+
+#[test]
+fn vectors_order_events_as_the_arrows_do_and_lamport_timestamps_agree() {
+    let shown = Shown::new(scenario("quorum", &[WRITE, &READ.replace("1200", "1012")]));
+    let messages: Vec<_> = shown.view.arrows(&shown.recording).collect();
+    let events = stamp(&messages, &shown.view.lanes);
+    let mut concurrent = 0;
+    for (index, first) in events.iter().enumerate() {
+        let mut reached = vec![first];
+        for later in &events[index + 1..] {
+            let received = messages
+                .iter()
+                .find(|message| message.deliveries.iter().any(|(_, event)| *event == later.event));
+            let follows = reached.iter().any(|one| {
+                one.lane == later.lane || received.is_some_and(|message| message.sent_event == one.event)
+            });
+            assert_eq!(follows, first.vector.iter().zip(&later.vector).all(|(a, b)| a <= b));
+            if follows {
+                assert!(first.lamport < later.lamport);
+                reached.push(later);
+            } else {
+                concurrent += 1;
+            }
+        }
+    }
+    assert!(concurrent > 0);
+}
+
+#[test]
+fn a_strip_finds_each_change_to_within_a_five_hundredth_of_its_range() {
+    let name =
+        |at: Time| ["abort", "blocked", "commit"][usize::from(at >= ms(301)) + usize::from(at >= ms(322))];
+    let stretches =
+        sample((ms(0), ms(1000)), &mut |at| Outcome { name: name(at).to_owned(), ..Outcome::default() });
+    let names: Vec<_> = stretches.iter().map(|stretch| stretch.outcome.name.as_str()).collect();
+    assert_eq!(names, ["abort", "blocked", "commit"]);
+    assert!(
+        (ms(301)..ms(303)).contains(&stretches[1].from) && (ms(322)..ms(324)).contains(&stretches[2].from)
+    );
+    assert_eq!(stretches[2].to, ms(1000));
+}

@@ -193,6 +193,12 @@ impl DiagramPlayer {
         let handle =
             self.grips().iter().position(|own| own.as_ref().is_some_and(|own| own.handle == grip.handle));
         let Some(handle) = handle.filter(|_| self.can_edit()) else { return };
+        self.sample_strip(handle);
+        self.drag = Some(Drag { handle, before: self.version.clone(), to: None });
+    }
+
+    fn sample_strip(&mut self, handle: usize) {
+        let Some(Some(grip)) = self.grips().get(handle).cloned() else { return };
         let has_strip = !self.setup().results.is_empty() && grip.handle != Handle::Now;
         if has_strip && self.strip.as_ref().is_none_or(|(own, _)| *own != grip.handle) {
             let run = &self.version.run;
@@ -205,7 +211,6 @@ impl DiagramPlayer {
             });
             self.strip = Some((grip.handle.clone(), stretches));
         }
-        self.drag = Some(Drag { handle, before: self.version.clone(), to: None });
     }
 
     /// Shows the run with the grabbed handle at another time. The caption changes only when the drag ends.
@@ -296,12 +301,20 @@ impl DiagramPlayer {
         }
     }
 
+    /// A move that was no drag, such as a solution's, shows its strip too.
+    fn show_strip(&mut self, press: Press) {
+        if let Press::Move(handle, _) = press {
+            self.sample_strip(handle);
+        }
+    }
+
     fn solve(&mut self) {
         if let Some(first) = self.earlier.drain(..).next() {
             self.version = first;
         }
         for press in self.setup().solution.clone() {
             self.edit(press);
+            self.show_strip(press);
         }
         self.check_goal();
     }
@@ -412,11 +425,11 @@ impl Performer for DiagramPlayer {
                     );
                 }
             }
-            own.extend((!self.earlier.is_empty()).then(|| Button::new(texts::UNDO, Press::Undo, false)));
+            let has_knob = self.setup().switch == Switch::Knob;
             own.extend(
-                (self.waits && self.setup().switch != Switch::Knob)
-                    .then(|| Button::new(texts::SHOW_ME, Press::Go, false)),
+                (!self.earlier.is_empty() && !has_knob).then(|| Button::new(texts::UNDO, Press::Undo, false)),
             );
+            own.extend((self.waits && !has_knob).then(|| Button::new(texts::SHOW_ME, Press::Go, false)));
         }
         self.dialogue().buttons(own)
     }
@@ -443,7 +456,10 @@ impl Performer for DiagramPlayer {
                 (self.version, self.strip) = (earlier, None);
                 self.check_goal();
             }
-            _ if self.can_edit() && self.edit(press) => self.check_goal(),
+            _ if self.can_edit() && self.edit(press) => {
+                self.show_strip(press);
+                self.check_goal();
+            }
             _ => return false,
         }
         true

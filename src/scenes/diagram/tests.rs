@@ -1,1 +1,131 @@
-//! Tests.
+//! Plays every diagram scene, and checks that packing rejects a scene whose goals or claims are wrong.
+
+use std::path::Path;
+use std::rc::Rc;
+
+use netsplit_diagram::Canvas;
+use netsplit_scenario::format::toml_tree;
+use netsplit_scenario::{Session, link};
+use netsplit_sim::time::{Span, Time};
+
+use super::DiagramPlayer;
+use crate::scene::{Stage, pack, read, validate};
+use crate::theatre::bundle::DIAGRAMS;
+use crate::theatre::playthrough::Playthrough;
+use crate::{Performer, Press, Scene};
+
+const MOST_WORDS: usize = 25;
+const MOST_ARROWS: usize = 14;
+
+fn example() -> &'static str {
+    let (_, rest) = include_str!("../../../docs/author/write-a-diagram-scene.md")
+        .split_once("late-news.toml\n")
+        .expect("it is shown");
+    rest.split("```").next().expect("it ends")
+}
+
+fn read_text(text: &str) -> Result<Rc<Scene>, String> {
+    let scene = toml_tree::read(text).and_then(|tree| {
+        let scene = read::scene("late-news.toml", &tree, &[])?;
+        validate::scene(&scene, &tree).map(|()| Rc::new(scene))
+    });
+    scene.map_err(|problems| problems[0].to_string())
+}
+
+fn at_goal() -> Playthrough<DiagramPlayer> {
+    Playthrough::resume(read_text(example()).expect("the example is valid"), &DIAGRAMS, "g")
+}
+
+#[test]
+fn a_clicker_leads_through_every_scene_with_little_to_read_and_the_lab_opens_each_run() {
+    let files = pack::read_content(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static"))
+        .expect("valid scenes");
+    let scenes = pack::unpack(&pack::for_stage(&files, Stage::Diagram), &[]).expect("what was packed");
+    let scenes: Vec<_> = scenes.into_iter().filter(|scene| scene.stage == Stage::Diagram).collect();
+    assert!(scenes.len() >= 7);
+    for scene in scenes {
+        let mut player = DiagramPlayer::new(Rc::new(scene), &DIAGRAMS);
+        for presses in 0.. {
+            player.settle();
+            let (sentence, buttons) = (player.sentence(), player.buttons());
+            assert!(
+                presses < 30 && sentence.split_whitespace().count() <= MOST_WORDS && buttons.len() <= 4,
+                "{sentence}"
+            );
+            let arrows = player.sheet().draw(Canvas::SLIDE).arrows;
+            assert!(arrows <= MOST_ARROWS, "{arrows} arrows at {sentence}");
+            let shared = link::decode(&player.link().expect("short enough")).expect("a link");
+            let mut session = Session::new(shared.scenario).expect("it was played");
+            session.seek(shared.until, u64::MAX);
+            assert_eq!(Some(session.hash()), shared.hash);
+            if player.dialogue().is_finished(&buttons) {
+                break;
+            }
+            let press = player.dialogue().next_press(&buttons).expect("a way on");
+            assert!(player.press(press), "{sentence}");
+        }
+    }
+}
+
+#[test]
+fn a_goal_is_met_by_a_drag_and_unmet_by_undo() {
+    let mut playthrough = at_goal();
+    let player = playthrough.player_mut();
+    let (question, grip) = (player.sentence(), player.grips()[0].clone().expect("a handle"));
+    player.grab(&grip);
+    player.drag(Time::ZERO + Span::from_ms(1150));
+    let picture = player.sheet().draw(Canvas::SLIDE);
+    assert!(["Fresh", "Stale"].iter().all(|name| picture.labels.iter().any(|(text, _)| text == name)));
+    assert_eq!(
+        (player.sentence(), player.result().expect("a result").label),
+        (question.clone(), "Stale".to_owned())
+    );
+    let press = player.release().expect("a move");
+    playthrough.press(press);
+    let explanation = playthrough.player().sentence();
+    assert_ne!(explanation, question);
+    let scene = read_text(example()).expect("the example is valid");
+    assert_eq!(
+        Playthrough::<DiagramPlayer>::resume(scene, &DIAGRAMS, &playthrough.save()).player().sentence(),
+        explanation
+    );
+    playthrough.press(Press::Undo);
+    assert_eq!(playthrough.player().sentence(), question);
+}
+
+#[test]
+fn presses_that_dont_fit_are_ignored() {
+    let mut playthrough = at_goal();
+    [Press::Move(7, Time::MAX), Press::Edit(0, 9), Press::Try(3), Press::Undo, Press::Answer(4)]
+        .into_iter()
+        .for_each(|press| playthrough.press(press));
+    assert_eq!(playthrough.save(), "g");
+}
+
+#[test]
+fn packing_rejects_wrong_goals_solutions_and_claims() {
+    for (old, new, expected) in [
+        ("goal = \"told.Chie = 0\"", "goal = \"told.Chie = 1\"", "beats[2].goal: the goal is already met"),
+        ("to_ms = 1150 }", "to_ms = 1070 }", "beats[2].goal: the solution doesn’t meet the goal"),
+        ("handle = 1", "handle = 2", "beats[2].diagram.solution[1]: this move isn’t possible"),
+        (
+            "claims = \"broken.linearizable\"",
+            "claims = \"visible.Tokyo.max_ms > 135\"",
+            "this claim doesn’t hold (with handle 1 at 11",
+        ),
+        (
+            "claims = \"told.Chie = 1\"",
+            "claims = \"told.Chie = 2\"",
+            "beats[1].claims[1]: this claim doesn’t hold",
+        ),
+        ("to = \"Tokyo\"", "to = \"Oslo\"", "diagram.handles.to: expected London, Tokyo, Ada or Chie"),
+        ("lanes", "lane", "diagram.lane: unknown field; did you mean \"lanes\"?"),
+        ("to_ms = 1200", "to_ms = 900", "expected to_ms to be later than from_ms"),
+        ("Chie reads the old value.", "It took {nothing.ms}.", "can’t be measured"),
+        ("primary-backup", "gossip", "run.protocol.name: expected a protocol"),
+    ] {
+        assert!(example().contains(old), "{old}");
+        let problem = read_text(&example().replace(old, new)).expect_err(new);
+        assert!(problem.contains(expected), "{problem}");
+    }
+}

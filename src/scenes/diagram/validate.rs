@@ -144,7 +144,9 @@ fn explore(player: &DiagramPlayer) -> Result<(), Vec<Problem>> {
     }
     for (press, detour) in edits {
         let mut other = player.clone();
-        if other.press(press) && !other.dialogue().waits {
+        let is_possible = other.edit(press);
+        other.check_goal();
+        if is_possible && !other.dialogue().waits {
             play(other, Some(&detour))?;
         }
     }

@@ -29,13 +29,13 @@ async function onEach(screens, page, problems, step, find) {
 
 /** The captions and buttons that need scrolling. */
 const offScreen = (page) =>
-  page.locator('.say, .strip button, #front .stage').evaluateAll((parts) => parts.filter((part) => {
+  page.locator('.say, .strip button, #front .stage, #front .sd-view').evaluateAll((parts) => parts.filter((part) => {
     const { top, bottom, left, right } = part.getBoundingClientRect();
     return top < 0 || left < 0 || bottom > innerHeight + 1 || right > innerWidth + 1;
   }).map((part) => `“${part.textContent.slice(0, 30)}” is off the screen`));
 
 test('the site has its scenes', () => {
-  assert.ok(having('id="front"').length >= 26 && having('data-deeper=').length >= 14);
+  assert.ok(having('id="front"').length >= 33 && having('data-deeper=').length >= 14);
 });
 
 for (const file of having('id="front"')) {

@@ -1,11 +1,11 @@
-// Helpers for the pages of drawn scenes.
+// Helpers for the pages of drawn scenes and diagram scenes.
 
 /** Waits for a caption that contains these words. */
 export const says = (page, words) =>
   page.waitForFunction((words) => document.querySelector('p.say')?.textContent.includes(words), words);
 
 /** Waits until the scene's program has replaced the first picture. */
-export const started = (page) => page.waitForSelector('#front .stage:not(.wide, .tall)');
+export const started = (page) => page.waitForSelector('#front :is(.stage:not(.wide, .tall), .sd-view .sd)');
 
 /** Waits for two frames. With reduced motion, a press has had its whole effect by then. */
 export const drawn = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));

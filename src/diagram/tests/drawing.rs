@@ -1,0 +1,89 @@
+//! Tests the layout and the SVG.
+
+use super::*;
+use crate::draw::Target;
+use crate::timestamps::Timestamps;
+use crate::{Canvas, Overlay, Picture, draw};
+
+const PHONE: Canvas = Canvas { width: 352.0, height: 330.0 };
+const CUT: &str =
+    r#"{ at_ms = 1005, action = "partition", groups = [["Ada", "London", "Cairo"], ["Rome"]] }"#;
+const CRASH: &str = r#"{ at_ms = 1300, action = "crash", node = "Cairo" }"#;
+
+fn picture(shown: &Shown, canvas: Canvas) -> Picture {
+    draw(&shown.recording, &shown.view, &Overlay::default(), canvas)
+}
+
+fn has(picture: &Picture, text: &str) -> bool {
+    picture.labels.iter().any(|(own, _)| own == text)
+}
+
+#[test]
+fn labels_never_overlap_or_leave_the_picture() {
+    for (protocol, canvas) in
+        PROTOCOLS.into_iter().flat_map(|protocol| [(protocol, PHONE), (protocol, Canvas::SLIDE)])
+    {
+        let mut shown = Shown::new(scenario(protocol, &[CUT, WRITE, READ, CRASH]));
+        for (now, bands, timestamps) in [
+            (1020, Bands::Values, None),
+            (1230, Bands::Roles, None),
+            (1400, Bands::Values, Some(Timestamps::Vector)),
+        ] {
+            shown.view = View { now: ms(now), bands, timestamps, ..shown.view };
+            let Picture { labels, size, .. } = picture(&shown, canvas);
+            for (index, (text, place)) in labels.iter().enumerate() {
+                let is_inside = place.left >= 0.0
+                    && place.top >= 0.0
+                    && place.left + place.width <= size.0
+                    && place.top + place.height <= size.1;
+                assert!(is_inside, "{protocol}: {text} at {place:?}");
+                let other = labels[..index].iter().find(|(_, other)| other.overlaps(*place));
+                assert_eq!(other, None, "{protocol}: {text} at {place:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn faults_values_and_results_are_labelled() {
+    let shown = Shown::new(scenario("quorum", &[CUT, WRITE, READ, CRASH]));
+    let picture = picture(&shown, Canvas::SLIDE);
+    for text in ["London", "network partition", "crashed", "write k1 = v1", "v1", "ok"] {
+        assert!(has(&picture, text), "{text} in {:?}", picture.labels);
+    }
+    assert!(picture.svg().contains("sd-cross"));
+}
+
+#[test]
+fn a_single_cut_link_is_not_called_a_partition() {
+    let shown =
+        Shown::new(scenario("quorum", &[r#"{ at_ms = 900, action = "cut", between = ["London", "Rome"] }"#]));
+    let picture = picture(&shown, Canvas::SLIDE);
+    assert!(has(&picture, "London–Rome cut") && !has(&picture, "network partition"));
+}
+
+#[test]
+fn time_runs_down_on_a_phone_and_nothing_after_now_is_drawn() {
+    let mut shown = Shown::new(scenario("quorum", &[WRITE, READ]));
+    assert_eq!([PHONE, Canvas::SLIDE].map(|canvas| picture(&shown, canvas).axes.is_vertical), [true, false]);
+    shown.view.now = ms(1012);
+    let early = picture(&shown, Canvas::SLIDE);
+    assert!(early.arrows == 1 && !has(&early, "ok") && !has(&early, "v1"));
+}
+
+#[test]
+fn a_tap_finds_the_arrow_under_it() {
+    let picture = picture(&Shown::new(scenario("single", &[WRITE])), Canvas::SLIDE);
+    let &(arrow, (from, to)) =
+        picture.targets.iter().find(|(target, _)| matches!(target, Target::Message(_))).expect("an arrow");
+    assert_eq!(picture.target_at(from.towards(to, 0.5), 14.0), Some(arrow));
+    assert_eq!(picture.target_at(from.moved(400.0, 0.0), 14.0), None);
+}
+
+#[test]
+fn a_name_stays_text() {
+    let mut shown = Shown::new(scenario("single", &[WRITE]));
+    shown.view.words = vec![("Ada".to_owned(), "<b>".to_owned())];
+    let file = picture(&shown, Canvas::SLIDE).file("<i>&", "");
+    assert!(file.contains("&lt;b&gt;") && !file.contains("<b>") && !file.contains("<i>"));
+}

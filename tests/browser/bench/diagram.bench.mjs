@@ -1,0 +1,52 @@
+// Drags every handle of chapter 2, and measures the time from a pointer event until the new picture is laid out.
+
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { closePage, dist, launch, openPage, startServer } from '../support/harness.mjs';
+import { centre } from '../support/lab.mjs';
+import { finish } from '../support/scenes.mjs';
+
+const MOVES = 60;
+
+/** Runs in the page. Yew renders in a microtask, so the picture has changed before the event's last listener runs. */
+function watch() {
+  window.durations = { pointerdown: [], pointermove: [] };
+  for (const type of Object.keys(window.durations)) {
+    let began = 0;
+    addEventListener(type, () => { began = performance.now(); }, true);
+    addEventListener(type, (event) => {
+      if (event.buttons === 0) return;
+      document.querySelector('.sd-view .sd').getBBox();
+      window.durations[type].push(performance.now() - began);
+    });
+  }
+}
+
+async function measure(page) {
+  const [from, stage] = [await centre(page.locator('[data-handle]').first()), await page.locator('.sd-view').boundingBox()];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(stage.x + stage.width * 0.1, from.y, { steps: MOVES / 3 });
+  await page.mouse.move(stage.x + stage.width * 0.8, from.y, { steps: MOVES / 3 });
+  await page.mouse.move(from.x, from.y, { steps: MOVES / 3 });
+  await page.mouse.up();
+}
+
+const [server, browser] = [await startServer(), await launch()];
+const pages = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
+console.log('\nDiagram scenes: a pointer move (median, slowest), and the slowest outcome strip');
+for (const file of pages.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes('diagram-stage'))) {
+  const page = await openPage(browser, `${server.url}book/${file}`, { viewport: { width: 1280, height: 720 } });
+  await page.evaluate(watch);
+  await finish(page, async () => {
+    if (await page.locator('[data-handle]').count() > 0 && await page.getByRole('button', { name: 'Show me' }).isVisible()) await measure(page);
+  });
+  const { pointerdown, pointermove } = await page.evaluate(() => window.durations);
+  const moves = pointermove.sort((a, b) => a - b);
+  const figures = [moves[moves.length >> 1], moves.at(-1), Math.max(...pointerdown)];
+  console.log(file.replace('/index.html', '').padEnd(34), figures.map((ms) => `${ms.toFixed(1)} ms`.padStart(10)).join(''));
+  await closePage(page);
+}
+await browser.close();
+await server.close();

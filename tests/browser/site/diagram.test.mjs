@@ -1,0 +1,107 @@
+// Edits the diagrams of chapter 2 with a mouse, a finger and the keyboard.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
+import { centre, drag, touchDrag } from '../support/lab.mjs';
+import { drawn, says, started } from '../support/scenes.mjs';
+
+const site = useSite({ page: 'book/2/' });
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+
+/** Opens a scene, and presses the clicker until the caption has these words. */
+async function openAt(scene, words, options) {
+  const page = await openPage(site.browser, `${site.url}${scene}/`, options);
+  await started(page);
+  for (let presses = 0; await drawn(page), !(await page.textContent('.say')).includes(words); presses += 1) {
+    assert.ok(presses < 12, `no caption says “${words}”`);
+    await page.keyboard.press('PageDown');
+  }
+  return page;
+}
+
+const result = (page, label) => page.locator('.sd-outcome b', { hasText: label }).waitFor();
+
+async function close(page) {
+  assertClean(page);
+  await closePage(page);
+}
+
+test('the future is redrawn during a drag, the strip appears, and the edit survives a reload and opens in the lab', async () => {
+  const page = await openAt('monotonic-reads', 'Drag the arrowhead');
+  await result(page, 'Monotonic');
+  const from = await centre(page.locator('[data-handle]'));
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + 450, from.y, { steps: 5 });
+  await result(page, 'Goes backwards');
+  assert.equal(await page.locator('.sd-strip').count(), 2);
+  assert.ok(Math.abs((await centre(page.locator('[data-handle]'))).x - from.x - 450) < 2, 'the handle stays under the pointer');
+  assert.match(await page.textContent('.say'), /Drag the arrowhead/);
+  await page.mouse.up();
+  await says(page, 'You did it');
+  await page.reload();
+  await says(page, 'You did it');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await result(page, 'Monotonic');
+  await drag(page, from, { x: from.x + 450, y: from.y });
+  for (const name of ['Next step', 'Keep Bo on London', 'Show the takeaway']) await page.getByRole('button', { name }).click();
+  await page.click('#open-in-lab');
+  await page.waitForSelector('[data-run-hash][data-replaying="false"]');
+  await close(page);
+});
+
+test('on a phone, time runs down and a finger drags a handle without scrolling', async () => {
+  const page = await openAt('consistency-or-availability', 'Drag its end', PHONE);
+  const handle = page.locator('[data-handle]');
+  assert.equal(await handle.getAttribute('aria-orientation'), 'vertical');
+  assert.ok((await handle.boundingBox()).width >= 43.5);
+  const from = await centre(handle);
+  await touchDrag(page, from, { x: from.x, y: from.y + 200 });
+  await says(page, 'Chie times out');
+  const to = await centre(handle);
+  await touchDrag(page, to, { x: to.x, y: to.y - 180 });
+  await says(page, 'Drag its end');
+  assert.equal(await page.evaluate(() => scrollY), 0);
+  await close(page);
+});
+
+test('a tap on an arrow opens its menu, and drops nothing by itself', async () => {
+  const page = await openAt('partial-failure', 'Tap an arrow', PHONE);
+  await page.locator('[data-arrow*="request"]').tap();
+  await page.locator('.sd-menu').waitFor();
+  await result(page, 'Confirmed');
+  await page.locator('[data-control="message-drop"]').tap();
+  await result(page, 'Not sold');
+  await page.locator('[data-arrow*="request"]').tap();
+  await page.locator('[data-control="message-restore"]').tap();
+  await says(page, 'Tap an arrow');
+  await close(page);
+});
+
+test('keys move a handle and drop a message, and screen readers get the events in order', async () => {
+  const page = await openAt('partial-failure', 'Now make her time out');
+  const events = () => page.locator('.sd-events li').allTextContents();
+  assert.match((await events()).join('\n'), /Chie starts: buy[^]*London receives[^]*London: sold[^]*Chie finishes: buy, ok/);
+  await page.locator('[data-handle]').focus();
+  for (let presses = 0; presses < 3; presses += 1) await page.keyboard.press('Shift+ArrowRight');
+  await says(page, 'You did it');
+  await page.keyboard.press('Home');
+  await says(page, 'Now make her time out');
+  await page.locator('[data-arrow*="response"]').focus();
+  await page.keyboard.press('Enter');
+  await page.waitForSelector('[data-control="message-drop"]:focus');
+  await page.keyboard.press('Enter');
+  await says(page, 'You did it');
+  await page.waitForSelector('[data-arrow*="response"]:focus');
+  assert.match((await events()).join('\n'), /“ok” from London to Chie is lost/);
+  await close(page);
+});
+
+test('with motion, the run is drawn from left to right before its result appears', async () => {
+  const page = await openPage(site.browser, `${site.url}linearizability/`, { reducedMotion: 'no-preference' });
+  await page.waitForFunction(() => document.querySelector('[data-moving="true"] .sd-now') && !document.querySelector('.sd-outcome b'));
+  await result(page, 'Linearizable');
+  await close(page);
+});
