@@ -128,7 +128,7 @@ fn words(lab: &Lab, handle: &Handle) -> Html {
         let message = menu.message;
         menu.choices.into_iter().map(move |choice| {
             let choose = handle.press(move |lab, side| {
-                lab.views[side].spacetime.choose(&mut lab.workspace, side, message, choice)
+                lab.views[side].spacetime.choose(&mut lab.workspace, side, message, choice);
             });
             press(format!("message-{}", choice.id()), choice.label(), choose)
         })
@@ -189,7 +189,7 @@ fn key_action(
         _ => return None,
     };
     act(move |lab, side| {
-        lab.views[side].spacetime.move_selection(&mut lab.workspace.runs[side], step, &mut lab.workspace.out)
+        lab.views[side].spacetime.move_selection(&mut lab.workspace.runs[side], step, &mut lab.workspace.out);
     })
 }
 

@@ -42,7 +42,7 @@ fn opened(file: &str, ms: u64) -> Lab {
 /// Does something as the page does: in a dispatch, and followed by a render.
 fn with(lab: &mut Lab, action: impl Fn(&mut SpaceTime, &mut crate::workspace::Workspace)) {
     lab.dispatch(crate::shell::To::A, &|lab, side| {
-        action(&mut lab.views[side].spacetime, &mut lab.workspace)
+        action(&mut lab.views[side].spacetime, &mut lab.workspace);
     });
     lab.update_diagram(A);
 }
@@ -193,7 +193,7 @@ fn keys_walk_along_a_lane_and_across() {
     let mut lab = opened(RACE, 100);
     let mut go = |step| {
         with(&mut lab, |state, workspace| {
-            state.move_selection(&mut workspace.runs[A], step, &mut workspace.out)
+            state.move_selection(&mut workspace.runs[A], step, &mut workspace.out);
         });
         let (event, _) = lab.run(A).selected_event().expect("an event is selected");
         let one = &state(&lab).causality()[0];

@@ -82,7 +82,7 @@ impl ScriptState {
                 check.add(at("action"), texts::SETS_EVERYTHING);
             }
             Action::Skip | Action::EditMessage(..) | Action::SetTimeout(..) => {
-                check.add(at("action"), texts::NOT_A_STEP)
+                check.add(at("action"), texts::NOT_A_STEP);
             }
             _ => {}
         }
