@@ -167,7 +167,7 @@ impl View {
                     state.locks.iter().map(|key| netsplit_scenario::describe::key(*key)).collect();
                 band("sd-locked", &[&texts::locked(keys.join(", ")), texts::LOCKED])
             }
-            Status::Up if self.bands == Bands::Roles => self.role(state),
+            Status::Up if self.bands == Bands::Roles || !state.has_key => self.role(state),
             Status::Up => self.value(recording, state),
         }
     }

@@ -45,7 +45,7 @@ impl Drawing<'_> {
         let (upper, lower) = (row(-1.0), row(1.0));
         if has_two_rows && !state.log.is_empty() {
             self.card_text(&first, upper, card.width);
-            self.log(state, lower, card.width);
+            self.log(state, lower.moved(0.0, 1.5), card.width);
         } else if has_two_rows && !value.texts.is_empty() {
             self.card_text(&first, upper, card.width);
             self.card_text(&Band { class: format!("sd-value {}", value.class), ..value }, lower, card.width);

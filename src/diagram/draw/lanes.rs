@@ -99,9 +99,11 @@ impl Drawing<'_> {
         let wedges: Vec<_> = (self.each_timer().into_iter())
             .map(|(timer, (from, to), across)| {
                 let (axes, set, due) = (&self.axes, self.axes.along(timer.set), self.axes.along(timer.due));
-                let half = |along: f64| axes.band / 2.0 * (due - along) / (due - set).max(1e-9);
-                [(from, -1.0), (to, -1.0), (to, 1.0), (from, 1.0)]
-                    .map(|(along, side)| axes.point(along, across + side * half(along)))
+                // It lies along one edge of the band, because a thin tip in the middle would strike through the band's label.
+                let edge = across + axes.band / 2.0;
+                let slope = |along: f64| edge - axes.band * (due - along) / (due - set).max(1e-9);
+                [(from, slope(from)), (to, slope(to)), (to, edge), (from, edge)]
+                    .map(|(along, across)| axes.point(along, across))
             })
             .collect();
         wedges.iter().for_each(|wedge| self.paper.path("sd-timer", wedge));

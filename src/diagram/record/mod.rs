@@ -78,7 +78,7 @@ pub struct State {
     pub role: Role,
     /// The values of [`Scope::key`], as text, each with the value that gives it its colour.
     pub values: Vec<(String, Value)>,
-    /// Whether the node stores that key at all.
+    /// False if the node has no value because the key may belong to other nodes.
     pub has_key: bool,
     pub locks: Vec<Key>,
     /// The last entries.

@@ -3,6 +3,7 @@
 use netsplit_scenario::session::Replay;
 use netsplit_scenario::{Session, describe};
 use netsplit_sim::cluster::{Cluster, Observed};
+use netsplit_sim::frame::KeyView;
 use netsplit_sim::history::{self, Call, History, Many, Outcome};
 use netsplit_sim::ids::{NodeId, Value};
 use netsplit_sim::protocol::TimerId;
@@ -164,7 +165,14 @@ impl Recorder {
 fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
     let (view, history) = (cluster.view(node), cluster.history());
     let term = view.term.map(|term| if view.is_epoch { texts::epoch(term) } else { texts::term(term) });
-    let values = view.keys.iter().filter(|held| held.key == scope.key);
+    // Where each node has keys of its own, a transaction involves several, so a lane shows its most recently written key.
+    let own_key = view.part.and_then(|_| view.keys.iter().max_by_key(|held| held.op)).map(|held| held.key);
+    let text = |held: &KeyView| {
+        let value = describe::stored_value(history, held.key, held.value);
+        if own_key.is_some() { format!("{} = {value}", describe::key(held.key)) } else { value }
+    };
+    let values = view.keys.iter().filter(|held| held.key == own_key.unwrap_or(scope.key));
+    let values: Vec<_> = values.map(|held| (text(held), held.value)).collect();
     let log = scope.has_logs.then(|| cluster.inspect(node).log).flatten().unwrap_or_default();
     let entries = log.entries[log.entries.len().saturating_sub(LOG_ENTRIES)..].iter().map(|entry| LogEntry {
         number: entry.term.unwrap_or(entry.index),
@@ -178,10 +186,8 @@ fn state(cluster: &Cluster, node: NodeId, scope: Scope) -> State {
             term,
             votes: view.ballot.and_then(|ballot| ballot.votes),
         },
-        values: values
-            .map(|held| (describe::stored_value(history, held.key, held.value), held.value))
-            .collect(),
-        has_key: view.part.is_none_or(|part| part.has(scope.key)),
+        has_key: !values.is_empty() || view.part.is_none() && view.sharding.is_none(),
+        values,
         log: entries.collect(),
         locks: view.locks,
         ..State::default()

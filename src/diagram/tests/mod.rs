@@ -99,19 +99,25 @@ fn a_transaction_is_one_bar_with_its_votes_and_locks() {
     for caption in ["prepare", "vote yes", "commit", "ack"] {
         assert_eq!(shown.captions().iter().filter(|own| **own == caption).count(), 2, "{caption}");
     }
+    let last = |node: usize| {
+        shown.view.band(&shown.recording, shown.recording.states[node].last().expect("a state")).texts
+    };
+    assert!(last(1)[0].starts_with("k2 = v") && last(2)[0].starts_with("k3 = v"));
     let locks: Vec<_> = shown.recording.states[1].iter().map(|state| state.locks.len()).collect();
     assert_eq!(locks, [0, 1, 0]);
 }
 
 #[test]
 fn an_election_shows_its_votes_and_roles_and_heartbeats_are_no_arrows() {
-    let whole = Shown::new(scenario("raft", &[]));
+    let first = r#"{ at_ms = 0, action = "set-timeout", node = "London", timer = "Election", after_ms = 1 }"#;
+    let whole = Shown::new(scenario("raft", &[first]));
     assert!(whole.captions().is_empty() && !whole.recording.messages.is_empty());
     let [election] = follow::elections(&whole.session)[..] else { panic!("expected one election") };
     let (from, to) = follow::election_window(&whole.session, election);
-    let mut shown = Shown::between(scenario("raft", &[]), from, to);
+    let mut shown = Shown::between(scenario("raft", &[first]), from, to);
     (shown.view.follow, shown.view.bands) = (Follow::Election, Bands::Roles);
-    assert!(shown.captions().contains(&"vote for me, term 1") && shown.captions().contains(&"yes, term 1"));
+    let captions = shown.captions();
+    assert!(captions.contains(&"vote for me, term 1") && captions.contains(&"yes, term 1"), "{captions:?}");
     let events = narration::events(&shown.recording, &shown.view).join("\n");
     let place = |words| events.find(words).unwrap_or_else(|| panic!("{words} in {events}"));
     assert!(place(": candidate, term 1") < place("receives “yes, term 1”"));

@@ -135,3 +135,16 @@ fn glossary_entries_and_write_costs_have_their_texts() {
         }
     }
 }
+
+#[test]
+fn a_profile_names_only_timers_and_notes_that_exist() {
+    for entry in crate::ALL {
+        let (about, profile) = ((entry.about)(), entry.profile());
+        for timer in profile.drawn_timers {
+            assert!(about.timers.iter().any(|kind| kind.name == *timer), "{}: {timer}", about.id);
+        }
+        for note in profile.election_notes.iter().flatten() {
+            assert!(about.notes.iter().any(|kind| kind.name == *note), "{}: {note}", about.id);
+        }
+    }
+}
