@@ -130,7 +130,7 @@ impl Component for DiagramView {
                 input.emit(Input::Grab(grip));
             }
             Message::Move(event) => {
-                self.drag_to(&event).into_iter().for_each(|to| input.emit(Input::Move(to)))
+                self.drag_to(&event).into_iter().for_each(|to| input.emit(Input::Move(to)));
             }
             Message::Up(event) if self.drag.take_if(|drag| drag.pointer == event.pointer_id()).is_some() => {
                 input.emit(Input::Release);

@@ -274,7 +274,7 @@ impl Grip {
             },
             (Handle::Arrival(_), None) if span == Span::ZERO => {}
             (Handle::Arrival(address), None) => {
-                insert(script, self.origin, address.step(MessageEdit::Delay(span)))
+                insert(script, self.origin, address.step(MessageEdit::Delay(span)));
             }
             (Handle::Timer { node, name, nth }, None) => {
                 let action = StepAction::SetTimeout {
@@ -297,7 +297,7 @@ impl Menu {
         match choice {
             Choice::Drop => insert(&mut scenario.script, self.origin, self.address.step(MessageEdit::Drop)),
             Choice::Duplicate => {
-                insert(&mut scenario.script, self.origin, self.address.step(MessageEdit::Duplicate))
+                insert(&mut scenario.script, self.origin, self.address.step(MessageEdit::Duplicate));
             }
             Choice::Restore => {
                 let mut indices = 0..;

@@ -32,7 +32,7 @@ impl Drawing<'_> {
                             && last.0.texts.iter().rev().take(2).eq(band.texts.iter().rev().take(2))
                             || last.1.1 - last.1.0 < 1.0 =>
                     {
-                        (last.0, last.1.1) = (band, span.1)
+                        (last.0, last.1.1) = (band, span.1);
                     }
                     _ => bands.push((band, span, across)),
                 }

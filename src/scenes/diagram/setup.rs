@@ -87,13 +87,14 @@ pub(super) fn read(scene: &Scene) -> Result<Vec<Setup>, Vec<Problem>> {
         let mut fields = reader.table("diagram", &tree);
         let setup = setup(&mut fields, scene);
         fields.finish();
-        if setup.view.to <= setup.scope.from {
-            reader.add(tree.line, "diagram.to_ms", texts::A_WINDOW.to_owned());
+        // A time that couldn't be read is 0, and is already reported.
+        let mut problems = reader.problems();
+        if problems.is_empty() && setup.view.to <= setup.scope.from {
+            problems.push(Problem::at("diagram.to_ms", texts::A_WINDOW));
         }
         if setup.switch == Switch::Knob && scene.knobs.len() != 1 {
-            reader.add(tree.line, "diagram.switch", texts::NEEDS_A_KNOB.to_owned());
+            problems.push(Problem::at("diagram.switch", texts::NEEDS_A_KNOB));
         }
-        let problems = reader.problems();
         if problems.is_empty() { Ok(setup) } else { Err(problems) }
     };
     scene.beats.iter().map(read_beat).collect()

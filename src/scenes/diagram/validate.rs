@@ -42,7 +42,7 @@ fn play(mut player: DiagramPlayer, detour: Option<&str>) -> Result<(), Vec<Probl
         }
         let problem = |field: &str, message: &str| {
             vec![Problem::at(
-                &format!("beats[{}]{field}", index + 1),
+                format!("beats[{}]{field}", index + 1),
                 [message, detour.unwrap_or_default()].concat(),
             )]
         };
