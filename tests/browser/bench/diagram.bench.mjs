@@ -9,18 +9,18 @@ import { finish } from '../support/scenes.mjs';
 
 const MOVES = 60;
 
-/** Runs in the page. Yew renders in a microtask, so the picture has changed before the event's last listener runs. */
+/** Runs in the page. Yew renders in a microtask, so the picture has changed when the event reaches the window again. */
 function watch() {
   window.durations = { pointerdown: [], pointermove: [] };
-  for (const type of Object.keys(window.durations)) {
-    let began = 0;
-    addEventListener(type, () => { began = performance.now(); }, true);
-    addEventListener(type, (event) => {
-      if (event.buttons === 0) return;
-      document.querySelector('.sd-view .sd').getBBox();
-      window.durations[type].push(performance.now() - began);
-    });
-  }
+  let began = 0;
+  const record = (type) => {
+    document.querySelector('.sd-view .sd').getBBox();
+    window.durations[type].push(performance.now() - began);
+  };
+  for (const type of Object.keys(window.durations)) addEventListener(type, () => { began = performance.now(); }, true);
+  addEventListener('pointermove', (event) => event.buttons !== 0 && record('pointermove'));
+  // A handle stops its event, so this figure may include a frame.
+  addEventListener('pointerdown', () => setTimeout(() => record('pointerdown')), true);
 }
 
 async function measure(page) {
