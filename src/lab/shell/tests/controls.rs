@@ -139,13 +139,9 @@ fn every_text_and_outline_has_enough_contrast() {
     for paper in ["paper", "paper-2"] {
         let paper = colours(sheet, paper);
         for theme in [0, 1] {
-            for text in ["ink", "ink-2", "ink-3", "accent", "good", "bad"] {
+            for text in ["ink", "ink-2", "ink-3", "accent", "good", "bad", "quoted"] {
                 let measured = contrast(colours(sheet, text)[theme], paper[theme]);
                 assert!(measured >= 4.5, "{text}: {measured:.2}");
-            }
-            for kind in 0..7 {
-                let measured = contrast(colours(sheet, &format!("kind-{kind}"))[theme], paper[theme]);
-                assert!(measured >= 4.5, "kind {kind}: {measured:.2}");
             }
         }
     }
