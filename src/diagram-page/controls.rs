@@ -45,7 +45,7 @@ pub(crate) fn handles(picture: &Picture, zero: Time, link: &Scope<DiagramView>) 
             Icon::Ring => ("sd-ring", ""),
             Icon::Bolt => ("sd-bad", "M2 -8l-7 9h4l-1 7l7 -10h-4z"),
             Icon::Scissors => ("", "M7 -5L-3 2.5a2.3 2.3 0 1 0 .1 .1M7 5L-3 -2.5a2.3 2.3 0 1 1 .1 -.1"),
-            Icon::Dot => ("", if is_vertical { "M-4 -2h8M-4 2h8" } else { "M-2 -4v8M2 -4v8" }),
+            Icon::Dot => ("", "M-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0"),
         };
         // Steps change places in the script while they are dragged, but their names stay.
         let namesakes = picture.grips[..index].iter().filter(|(other, _)| other.name == grip.name).count();

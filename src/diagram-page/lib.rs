@@ -183,7 +183,7 @@ impl Component for DiagramView {
                         }
                     </div>
                 </div>
-                { open.map(|(menu, _)| controls::menu(menu, &self.first_choice, link)) }
+                if let Some((menu, _)) = open { { controls::menu(menu, &self.first_choice, link) } }
                 if !props.events.is_empty() {
                     <ol class="sd-events" aria-label={texts::EVENTS}>{ for props.events.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
                 }

@@ -21,11 +21,12 @@ texts! {
     CUT = "cut";
     STARTS_LATER = "starts later";
     TIME = "time";
+    clock(time) = "Time: {time}";
     locked(keys) = "{keys} locked";
     link_cut(a, b) = "{a}–{b} cut";
     term(number) = "term {number}";
     epoch(number) = "epoch {number}";
-    votes(received, needed) = "{received} of {needed} votes";
+    votes(received, needed) = "{received} of the {needed} votes needed";
     write_both(first, second) = "write {first} and {second}";
     READ_SEVERAL = "read several keys";
     too_many(shown, all) = "Showing the first {shown} of {all} messages";

@@ -164,7 +164,7 @@ impl<'a> Drawing<'a> {
                 let (one, own) = (other.message, arrow.message);
                 (one.from, one.sent, &one.caption) == (own.from, own.sent, &own.caption)
                     && other.line.0 == arrow.line.0
-                    && other.line.1.distance_to_line(arrow.line) < 60.0
+                    && other.line.1.distance_to_line(arrow.line) < 160.0
             };
             if !labelled.iter().any(is_sibling) && self.label(arrow) {
                 labelled.push(arrow);

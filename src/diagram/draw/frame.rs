@@ -97,7 +97,7 @@ impl Drawing<'_> {
         }
     }
 
-    pub(super) fn ruler(&mut self) {
+    fn ruler(&mut self) {
         let axes = &self.axes;
         let line = (axes.point(axes.start, axes.ruler), axes.point(axes.end + 8.0, axes.ruler));
         self.paper.path("sd-axis", &[line.0, line.1]);

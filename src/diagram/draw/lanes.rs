@@ -46,6 +46,8 @@ impl Drawing<'_> {
             let axes = &self.axes;
             if band.class == "sd-down" {
                 self.paper.path("sd-down", &[axes.point(span.0, across), axes.point(span.1, across)]);
+                // A label next to this lane would seem to come from the crashed node.
+                self.paper.areas.push(axes.strip(span, across, 1.5 * axes.band));
                 if span.0 > axes.start {
                     self.paper.icon("sd-bolt", axes.point(span.0, across), BOLT);
                     self.paper.reserved.push(Rect::around(axes.point(span.0, across), (14.0, 18.0)));

@@ -6,28 +6,24 @@ use netsplit_sim::setup::Position;
 use super::frame::{self, CARD};
 use super::geometry::{Point, Rect};
 use super::{Canvas, Drawing, Overlay, Picture};
-use crate::edit::Handle;
 use crate::record::Recording;
+use crate::texts;
 use crate::view::View;
 
-/// The places are stretched to fill the picture, and turned on a narrow screen. Only the handle for “now” is shown.
+/// The places are stretched to fill the picture, and turned on a narrow screen.
 pub fn draw_map(
     recording: &Recording,
     view: &View,
-    overlay: &Overlay,
     canvas: Canvas,
     places: &[(Endpoint, Position)],
 ) -> Picture {
-    let grips = overlay.grips.iter().filter(|grip| grip.handle == Handle::Now).cloned().collect();
-    let overlay = &Overlay { grips, ..Overlay::default() };
+    let overlay = &Overlay::default();
     let (axes, paper) = frame::lay_out(recording, view, overlay, canvas);
     let now = axes.along(view.now.min(view.to));
     let mut drawing =
         Drawing { recording, view, overlay, axes, paper, now, tears: Vec::new(), targets: Vec::new() };
-    let grips = drawing.place_grips();
-    drawing.ruler();
     drawing.map(places);
-    Picture { grips, ..Picture::of(drawing.paper, drawing.axes) }
+    Picture::of(drawing.paper, drawing.axes)
 }
 
 impl Drawing<'_> {
@@ -45,7 +41,16 @@ impl Drawing<'_> {
             let along = axes.start + (axes.end - axes.start - 16.0) * fraction(*place, |place| place.x_km);
             Some(axes.point(along, first + (last - first) * fraction(*place, |place| place.y_km)))
         };
-        self.paper.circle("sd-event", axes.point(self.now, axes.ruler), 5.0);
+        // A time axis next to the map would be read as a scale of distances.
+        if view.now >= view.zero {
+            let clock = texts::clock(view.time(view.now));
+            let (size, (width, height)) = (self.paper.measure(&clock), self.paper.size);
+            self.paper.text(
+                "sd-value",
+                Rect::around(Point { x: width - size.0 / 2.0 - 16.0, y: height - 20.0 }, size),
+                &clock,
+            );
+        }
         let whole = View { now: view.to, ..view.clone() };
         for message in whole.arrows(recording) {
             let Some((from, to)) = point(message.from).zip(point(message.to)) else { continue };

@@ -86,7 +86,7 @@ impl Sheet {
             .map(|node| node.position)
             .chain(scenario.clients.iter().map(|client| client.position));
         let places: Vec<_> = recording.names.endpoints().into_iter().zip(positions).collect();
-        draw_map(recording, &self.view, &self.overlay, canvas, &places)
+        draw_map(recording, &self.view, canvas, &places)
     }
 
     /// The plain diagram, even where the scene shows the map.
@@ -173,10 +173,12 @@ impl DiagramPlayer {
         }
     }
 
-    /// The result line, with its text filled in. There is none until the whole run is shown.
+    /// The result line, with its text filled in. There is none during a prediction, or until the whole window is shown.
     pub fn result(&self) -> Option<Outcome> {
-        let result =
-            self.result_of(&self.version.run.values).filter(|_| self.shown >= self.version.run.view.now)?;
+        let is_asking = self.waits && matches!(self.beat().cue, Cue::Bet(_));
+        let result = self
+            .result_of(&self.version.run.values)
+            .filter(|_| self.shown >= self.setup().view.to && !is_asking)?;
         Some(Outcome { text: self.dialogue().render(&result.text), ..result.clone() })
     }
 

@@ -69,8 +69,11 @@ test('on a phone, time runs down and a finger drags a handle without scrolling',
 
 test('a tap on an arrow opens its menu, and drops nothing by itself', async () => {
   const page = await openAt('partial-failure', 'Tap an arrow', PHONE);
+  const size = await page.getAttribute('.sd', 'viewBox');
   await page.locator('[data-arrow*="request"]').tap();
   await page.locator('.sd-menu').waitFor();
+  await drawn(page);
+  assert.equal(await page.getAttribute('.sd', 'viewBox'), size, 'the menu leaves the picture as it is');
   await result(page, 'Confirmed');
   await page.locator('[data-control="message-drop"]').tap();
   await result(page, 'Not sold');
