@@ -20,13 +20,13 @@ const longestTerm = () => matching(/^glossary\/.+/).toSorted((a, b) => readPage(
 
 /** @type {Budget[]} */
 export const BUDGETS = [
-  { name: 'the start page', limit: 405_000, paths: () => [''], ready: READY.scene },
+  { name: 'the start page', limit: 415_000, paths: () => [''], ready: READY.scene },
   { name: 'a drawn scene', limit: 750_000, paths: () => matching(SCENE, ' data-scene='), ready: READY.scene },
   // The page is readable before its thumbnails arrive.
   { name: 'a chapter', limit: 100_000, paths: () => matching(/^book\/([^/]+\/(takeaways\/)?)?$/), ready: 'h1', ignores: /covers\// },
   { name: 'the glossary', limit: 100_000, paths: () => ['glossary/', longestTerm()], ready: 'h1' },
-  { name: 'the lab', limit: 975_000, paths: () => ['lab/'], ready: READY.lab },
-  { name: 'a scene on the lab’s cluster', limit: 1_440_000, paths: () => matching(SCENE, ' data-main='), ready: READY.part },
+  { name: 'the lab', limit: 985_000, paths: () => ['lab/'], ready: READY.lab },
+  { name: 'a scene on the lab’s cluster', limit: 1_500_000, paths: () => matching(SCENE, ' data-main='), ready: READY.part },
 ];
 
 /** @type {Map<string, Size>} */

@@ -13,7 +13,7 @@ export const deployed = fileURLToPath(new URL('../../../dist/', import.meta.url)
 export const unpacked = fileURLToPath(new URL('../../../target/unpacked/', import.meta.url));
 
 /** What a page shows once its program has started. */
-export const READY = { scene: '#front .stage:not(.wide, .tall)', lab: '[data-run-hash]', part: '#part-steps [data-step]' };
+export const READY = { scene: '#front :is(.stage:not(.wide, .tall), .sd-view .sd)', lab: '[data-run-hash]', part: '#part-steps [data-step]' };
 
 /** @param {string} path such as `book/1/` */
 export const readPage = (path) => readFileSync(join(deployed, path, 'index.html'), 'utf8');
