@@ -13,7 +13,7 @@
 //! | [`edit`] | lists what can be dragged, and turns a drag or a tap into script steps |
 //! | [`outcomes`] | samples a handle's range for the outcome strip |
 //! | [`timestamps`] | computes Lamport and vector timestamps |
-//! | [`draw`] | lays the diagram out, and writes it as SVG |
+//! | [`mod@draw`] | lays the diagram out, and writes it as SVG |
 //! | [`narration`] | lists the same events as sentences, for screen readers |
 
 pub mod draw;
