@@ -72,6 +72,7 @@ texts! {
     NO_VIOLATION = "no violation";
     leads(node) = "{node} leads";
     NO_LEADER = "no leader";
+    BLOCKED = "blocked";
     SUCCEEDS = "succeeds";
     FAILS = "fails";
     STILL_WAITS = "still waiting";

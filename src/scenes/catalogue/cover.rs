@@ -59,8 +59,7 @@ pub fn cover(scene: &Rc<Scene>) -> Picture {
 
 /// The whole run of a diagram scene's first beat.
 pub fn diagram_cover(scene: Rc<Scene>) -> netsplit_diagram::Picture {
-    let mut player = DiagramPlayer::new(scene, &bundle::DIAGRAMS);
-    player.settle();
+    let player = DiagramPlayer::new(scene, &bundle::DIAGRAMS);
     player
         .sheet()
         .without_controls()

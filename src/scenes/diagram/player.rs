@@ -89,10 +89,15 @@ impl Sheet {
         draw_map(recording, &self.view, canvas, &places)
     }
 
-    /// The plain diagram, even where the scene shows the map.
+    /// The plain diagram of the whole window, even where the scene shows the map.
     #[must_use]
     pub fn without_controls(self) -> Self {
-        Self { overlay: Overlay::default(), is_map: false, ..self }
+        Self {
+            overlay: Overlay::default(),
+            is_map: false,
+            view: View { now: self.view.to, ..self.view },
+            ..self
+        }
     }
 
     pub fn events(&self) -> Vec<String> {

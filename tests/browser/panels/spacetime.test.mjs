@@ -189,6 +189,34 @@ test('dragging an arrowhead shows the outcomes, makes a read stale, and is undon
   await closePage(page);
 });
 
+test('a crash, an operation and the ends of a partition are dragged, and each changes the run', async () => {
+  const script = `keys = 3
+protocol = { name = "two-phase-commit" }
+nodes = [{ name = "n1" }, { name = "n2", x_km = 1500 }, { name = "n3", y_km = 2400 }]
+clients = [{ name = "c1", x_km = -900, pace = { kind = "silent" } }]
+script = [
+  { at_ms = 20, action = "pair", client = "c1", first = 2, second = 3 },
+  { at_ms = 70, action = "crash", node = "n1" },
+  { at_ms = 85, action = "cut", between = ["n2", "n3"] },
+  { at_ms = 110, action = "heal-all" },
+]`;
+  const page = await openPage(site.browser, `${site.url}#/lab/${linkOf(script, 140)}`, DESK);
+  await waitForApp(page);
+  await openTool(page, 'spacetime');
+  const handles = page.locator('[data-handle^="step"]');
+  await handles.nth(3).waitFor();
+  for (const name of await handles.evaluateAll((all) => all.map((handle) => handle.getAttribute('aria-label')))) {
+    const handle = page.getByRole('slider', { name, exact: true });
+    const [{ hash }, from] = [await run(page), await centre(handle)];
+    await drag(page, from, { x: from.x - 40, y: from.y });
+    await hashChanges(page, hash);
+    await settled(page);
+    assert.ok(Math.abs((await centre(handle)).x - (from.x - 40)) < 2, name);
+  }
+  assertClean(page);
+  await closePage(page);
+});
+
 test('the keyboard delays a message, and drops and restores it', async () => {
   const page = await openRace('lab', DESK);
   const { hash } = await run(page);

@@ -4,7 +4,7 @@ use netsplit_checkers::Verdict;
 use netsplit_diagram::edit::Grip;
 use netsplit_diagram::outcomes::{Outcome, Stretch, Tone, sample};
 use netsplit_scenario::{Scenario, Session};
-use netsplit_sim::frame::Frame;
+use netsplit_sim::frame::{Frame, Leaderless};
 use netsplit_sim::time::Time;
 
 use super::follow::Followed;
@@ -35,8 +35,10 @@ pub(super) fn strip(
     })
 }
 
-/// A violated guarantee matters most. Otherwise it is the result of whatever is followed.
+/// A violated guarantee matters most, and then a blocked transaction. Otherwise it is the result of whatever is followed.
 fn outcome(session: &mut Session, followed: Option<Followed>) -> Outcome {
+    let mut frame = Frame::default();
+    session.frame(&mut frame);
     let results = session.check_results().iter();
     let violated: Vec<_> = results.filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_))).collect();
     let (name, tone) = match (&violated[..], followed) {
@@ -44,14 +46,13 @@ fn outcome(session: &mut Session, followed: Option<Followed>) -> Outcome {
             (texts::is_violated(netsplit_checkers::title(checker).unwrap_or(checker)), Tone::Bad)
         }
         ([_, ..], _) => (texts::several_violated(violated.len()), Tone::Bad),
-        ([], Some(Followed::Election(_))) => {
-            let mut frame = Frame::default();
-            session.frame(&mut frame);
-            match frame.leader() {
-                Some(node) => (texts::leads(session.names().node(node)), Tone::Good),
-                None => (texts::NO_LEADER.to_owned(), Tone::Neutral),
-            }
+        ([], _) if matches!(frame.leaderless, Some(Leaderless::InDoubt { .. })) => {
+            (texts::BLOCKED.to_owned(), Tone::Bad)
         }
+        ([], Some(Followed::Election(_))) => match frame.leader() {
+            Some(node) => (texts::leads(session.names().node(node)), Tone::Good),
+            None => (texts::NO_LEADER.to_owned(), Tone::Neutral),
+        },
         ([], Some(Followed::Operation(client, earlier))) => {
             let mut own = session.cluster().history().operations.iter().filter(|one| one.client == client);
             match own.nth(earlier).filter(|one| one.returned.is_some()) {

@@ -95,6 +95,27 @@ fn a_drag_is_one_step_and_one_unit_of_undo_and_travels_in_the_link() {
 }
 
 #[test]
+fn the_strip_of_a_coordinators_crash_shows_when_the_participants_block() {
+    let commit = r#"
+        keys = 3
+        protocol = { name = "two-phase-commit" }
+        nodes = [{ name = "n1" }, { name = "n2", x_km = 2000 }, { name = "n3", y_km = 2000 }]
+        clients = [{ name = "c1", pace = { kind = "silent" } }]
+        script = [{ at_ms = 20, action = "pair", client = "c1", first = 2, second = 3 }, { at_ms = 70, action = "crash", node = "n1" }]
+    "#;
+    let mut lab = opened(commit, 100);
+    let crash = Handle::Step(StepAction::Do(Action::Crash(NodeId(0))), 0);
+    with(&mut lab, |state, workspace| state.grab(workspace, A, &crash));
+    with(&mut lab, |state, workspace| state.drag(workspace, A, Time(60_000_000)));
+    let (_, strip) = state(&lab).dragged().expect("it is dragged");
+    let names: Vec<_> = strip.iter().map(|stretch| stretch.outcome.name.as_str()).collect();
+    assert_eq!(names, ["no violation", "blocked", "no violation"]);
+    assert!(
+        strip[1].from.0.abs_diff(20_000_000) < 1_000_000 && strip[1].to.0.abs_diff(40_000_000) < 1_000_000
+    );
+}
+
+#[test]
 fn a_message_is_dropped_and_restored() {
     let mut lab = opened(RACE, 100);
     let (before, id) = (script(&lab), replication(&lab).id);
