@@ -102,6 +102,15 @@ test('keys move a handle and drop a message, and screen readers get the events i
   await close(page);
 });
 
+test('an embedded scene fits its frame', async () => {
+  const page = await openPage(site.browser, `${site.url}consensus/?embed`, { viewport: { width: 720, height: 480 } });
+  await started(page);
+  await drawn(page);
+  const overflow = await page.locator('html, .sd-sheet').evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
+  assert.deepEqual(overflow, [0, 0]);
+  await close(page);
+});
+
 test('with motion, the run is drawn from left to right before its result appears', async () => {
   const page = await openPage(site.browser, `${site.url}linearizability/`, { reducedMotion: 'no-preference' });
   await page.waitForFunction(() => document.querySelector('[data-moving="true"] .sd-now') && !document.querySelector('.sd-outcome b'));
