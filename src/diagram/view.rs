@@ -1,4 +1,4 @@
-//! Chooses what a diagram shows of a recording, and in which words.
+//! Chooses the lanes and messages that a diagram shows, and the words for them.
 
 use netsplit_sim::caption::Topic;
 use netsplit_sim::frame::Status;
@@ -54,7 +54,7 @@ pub enum Follow {
     Election,
 }
 
-/// What a node's lane shows, besides crashes, pauses and locks.
+/// The state that a node's lane shows, besides crashes, pauses and locks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Bands {
     #[default]

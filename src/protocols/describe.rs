@@ -73,9 +73,3 @@ pub(crate) fn replicated(verb: Text, calls: impl Iterator<Item = Call>) -> Capti
         ref calls => Caption::new(Topic::Plain, format!("{verb} {} entries", calls.len()), verb),
     }
 }
-
-/// The caption of a client's request that one node passes to another.
-pub(crate) fn forwarded(call: Call) -> Caption {
-    let verb = call.kind().name();
-    call.writes().map_or_else(|| Caption::word(Topic::Plain, verb), |value| Caption::carrying(verb, value))
-}

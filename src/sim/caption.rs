@@ -1,5 +1,6 @@
-//! What a space-time diagram writes on a message's arrow. A caption is only for display, and is no part of the run hash.
+//! The label on a message's arrow in a space-time diagram. A caption is only for display, and isn't part of the run hash.
 
+use crate::history::Call;
 use crate::ids::{OpId, Value};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +16,7 @@ pub struct Caption {
     pub operations: Vec<OpId>,
 }
 
-/// What a message is for. It decides how the arrow is drawn.
+/// The purpose of a message, which decides how the arrow is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Plain,
@@ -37,6 +38,12 @@ impl Caption {
     /// A caption that is short already.
     pub fn word(topic: Topic, text: &str) -> Self {
         Self::new(topic, text, text)
+    }
+
+    /// The caption of a client's request, also when one node forwards it to another.
+    pub fn request(call: Call) -> Self {
+        let verb = call.kind().name();
+        call.writes().map_or_else(|| Self::word(Topic::Plain, verb), |value| Self::carrying(verb, value))
     }
 
     /// Such as `store v7`, or just `v7` where there is little room.

@@ -36,7 +36,7 @@ impl Canvas {
     pub const SLIDE: Self = Self { width: 960.0, height: 540.0 };
 }
 
-/// What is drawn over the run: handles, the selection and results.
+/// The handles, the selection and the results that are drawn over the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Overlay {
     /// A heading in the picture itself, for exported files.
@@ -86,7 +86,7 @@ pub struct Picture {
     elements: String,
 }
 
-/// What the parts of the drawing share.
+/// The state that all parts of the drawing share.
 struct Drawing<'a> {
     recording: &'a Recording,
     view: &'a View,

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use netsplit_scenario::describe;
 use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::cluster::{Cluster, Observed};
-use netsplit_sim::ids::{Endpoint, EventId, MessageId, OpId};
+use netsplit_sim::history::History;
+use netsplit_sim::ids::{Endpoint, EventId, Key, MessageId};
 use netsplit_sim::protocol::{About, Answer};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind, REQUEST};
@@ -118,13 +119,16 @@ fn sent(cluster: &Cluster, about: &About, id: EventId, observed: &[Observed]) ->
     let EventKind::Sent { message, from, to, label } = event.kind else { return None };
     let details = observed.iter().find_map(|one| match one {
         Observed::Message { message: own, op, caption, answer } if *own == message => {
-            Some((*op, caption.clone().or_else(|| answer.as_ref().map(response))))
+            Some((*op, caption.clone(), answer.as_ref()))
         }
         _ => None,
     });
-    let (op, caption) = details.unwrap_or_default();
+    let (op, caption, answer) = details.unwrap_or_default();
+    let history = cluster.history();
+    let call = op.and_then(|op| history.operations.get(op.index())).map(|operation| operation.call);
     let kind = describe::message_kind(label, about);
-    let caption = caption.or_else(|| request(cluster, op.filter(|_| label == REQUEST)?));
+    let caption = caption.or_else(|| call.filter(|_| label == REQUEST).map(Caption::request));
+    let caption = caption.or_else(|| Some(response(answer?, history, call?.key())));
     let caption = caption.unwrap_or_else(|| Caption::word(Topic::Plain, kind));
     // A message that is lost immediately has no arrival time, so its arrow gets the slope of the link.
     let fastest = || event.at + cluster.link(from, to).map(|link| link.floor).unwrap_or_default();
@@ -147,19 +151,12 @@ fn sent(cluster: &Cluster, about: &About, id: EventId, observed: &[Observed]) ->
     })
 }
 
-fn request(cluster: &Cluster, op: OpId) -> Option<Caption> {
-    let call = cluster.history().operations.get(op.index())?.call;
-    let verb = call.kind().name();
-    Some(
-        call.writes()
-            .map_or_else(|| Caption::word(Topic::Plain, verb), |value| Caption::carrying(verb, value)),
-    )
-}
-
-fn response(answer: &Answer) -> Caption {
+fn response(answer: &Answer, history: &History, key: Key) -> Caption {
     let word = |text: &str| Caption::word(Topic::Plain, text);
     match answer {
-        Answer::Read(Some((value, _))) => Caption { value: Some(*value), ..word(&describe::value(*value)) },
+        Answer::Read(Some((value, _))) => {
+            Caption { value: Some(*value), ..word(&describe::stored_value(history, key, *value)) }
+        }
         Answer::Read(None) => word(texts::EMPTY),
         Answer::Values(values) => {
             word(&describe::values(&values.iter().map(|(value, _)| *value).collect::<Vec<_>>()))

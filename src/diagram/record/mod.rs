@@ -7,7 +7,6 @@ mod recorder;
 use netsplit_scenario::model::names::Names;
 use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::Status;
-use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, MessageId, NodeId, OpId, Value};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
@@ -15,7 +14,7 @@ use netsplit_sim::trace::DropCause;
 pub use cuts::Partition;
 pub use recorder::Recorder;
 
-/// What to record.
+/// The start of a recording, and the details that it keeps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scope {
     pub from: Time,
@@ -107,10 +106,9 @@ pub struct LogEntry {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Operation {
     pub id: OpId,
-    /// The number of operations, from `id` on, that it stands for.
+    /// The number of operations in the history, from `id` on, that this bar represents.
     pub parts: u32,
     pub client: ClientId,
-    pub call: Call,
     /// Such as `write v7`.
     pub text: String,
     pub invoked: Time,
@@ -143,10 +141,6 @@ impl Recording {
     /// nodes have started, because a replay doesn't see them start.
     pub fn origin(&self) -> Time {
         Time(self.scope.from.0.saturating_sub(1).max(1))
-    }
-
-    pub fn message(&self, id: MessageId) -> Option<&Message> {
-        self.messages.iter().find(|message| message.id == id)
     }
 
     pub fn state(&self, node: NodeId, at: Time) -> &State {

@@ -212,7 +212,6 @@ fn operations(history: &History, from: Time, names_keys: bool) -> Vec<Operation>
             id: operation.id,
             parts: query.map_or(1, |query| query.parts),
             client: operation.client,
-            call: operation.call,
             text,
             invoked: operation.invoked,
             result: operation.returned.map(|at| result(history, operation, at)),

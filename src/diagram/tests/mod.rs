@@ -91,6 +91,13 @@ fn following_an_operation_leaves_only_its_messages() {
 }
 
 #[test]
+fn the_response_to_a_read_of_a_counter_shows_its_number() {
+    let add = r#"{ at_ms = 1010, action = "add", client = "Ada", amount = 5 }"#;
+    let shown = Shown::new(scenario("single", &[add, READ]));
+    assert_eq!(shown.captions().last(), Some(&"5"));
+}
+
+#[test]
 fn a_transaction_is_one_bar_with_its_votes_and_locks() {
     let pair = r#"{ at_ms = 1010, action = "pair", client = "Ada", first = 2, second = 3 }"#;
     let mut shown = Shown::new(scenario("two-phase-commit", &[pair]));

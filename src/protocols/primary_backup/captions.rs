@@ -3,7 +3,7 @@
 use netsplit_sim::caption::{Caption, Topic};
 
 use super::message::Message;
-use crate::describe::{forwarded, replicated};
+use crate::describe::replicated;
 
 pub(super) fn caption(message: &Message) -> Option<Caption> {
     Some(match message {
@@ -14,7 +14,7 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
             Caption { operations: commands.map(|(op, _)| op).collect(), ..caption }
         }
         Message::Ack { .. } => Caption::word(Topic::Acknowledgement, "ack"),
-        Message::Forward { request, .. } => forwarded(request.call),
+        Message::Forward { request, .. } => Caption::request(request.call),
         Message::Heartbeat { .. } | Message::NoPrimary { .. } => Caption::word(Topic::Routine, "heartbeat"),
         Message::Prepare { epoch } => {
             Caption::new(Topic::Vote, format!("vote for me, epoch {}", epoch.number), "vote?")

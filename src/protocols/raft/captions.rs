@@ -23,7 +23,7 @@ pub(super) fn caption(message: &Message) -> Option<Caption> {
             Caption::word(Topic::Acknowledgement, "ack")
         }
         Message::Appended { .. } => Caption::new(Topic::Acknowledgement, "log differs", "no"),
-        Message::Forward { request, .. } => crate::describe::forwarded(request.call),
+        Message::Forward { request, .. } => Caption::request(request.call),
         Message::InstallSnapshot { .. } | Message::TimeoutNow { .. } | Message::Command { .. } => {
             return None;
         }

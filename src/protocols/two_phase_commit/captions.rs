@@ -6,7 +6,7 @@ use super::message::Message;
 
 pub(super) fn caption(message: &Message) -> Option<Caption> {
     Some(match message {
-        Message::Forward(request) => crate::describe::forwarded(request.call),
+        Message::Forward(request) => Caption::request(request.call),
         Message::Prepare(_) => Caption::word(Topic::Plain, "prepare"),
         Message::Vote { vote: Ok(_), .. } => Caption::new(Topic::Vote, "vote yes", "yes"),
         Message::Vote { .. } => Caption::new(Topic::Refusal, "vote no", "no"),

@@ -34,7 +34,7 @@ pub(super) struct Run {
     pub(super) menus: Vec<Option<Menu>>,
 }
 
-/// What is the same for all versions of a beat's run.
+/// The settings that all versions of a beat's run share.
 #[derive(Clone, Copy)]
 pub(super) struct Context<'a> {
     pub(super) protocols: &'static [Entry],

@@ -30,7 +30,7 @@ pub enum Observed {
 }
 
 impl Cluster {
-    /// What was observed since the last call. The first call starts the observation.
+    /// Returns the messages and timers since the last call. The first call starts the observation.
     pub fn take_observed(&mut self) -> Vec<Observed> {
         self.observed.replace(Vec::new()).unwrap_or_default()
     }

@@ -53,7 +53,7 @@ impl SpaceTime {
         &self.window
     }
 
-    /// What the last [`SpaceTime::update`] has recorded, and how it is shown.
+    /// The recording and the view from the last [`SpaceTime::update`].
     pub fn shown(&self) -> Option<(&Recording, &View)> {
         Some((self.recorder.as_ref()?.recording(), &self.view))
     }
@@ -133,7 +133,7 @@ impl SpaceTime {
     fn place_window(&mut self, run: &Run) {
         let longest = longest_delay(&run.session, &run.frame).0 as f64;
         self.window.set_default_span((longest * WINDOW_IN_DELAYS).clamp(20e6, 4e9));
-        // During a replay the playhead is still on its way back to where it was.
+        // During a replay the playhead hasn't reached its target yet.
         self.window.place(run.session.seek_target());
         if std::mem::replace(&mut self.revealed, run.selected) == run.selected {
             return;

@@ -257,7 +257,7 @@ fn message_address(
     Some(move |edit| StepAction::EditMessage { from, to, kind, nth, edit })
 }
 
-/// The fields `nth` and `every`. `None` stands for every one.
+/// Reads the fields `nth` and `every`. `None` means every matching message or timer.
 fn ordinal(fields: &mut Fields<'_>) -> Option<u32> {
     let nth = fields.value("nth", texts::ORDINAL, whole);
     let is_every = fields.boolean("every") == Some(true);

@@ -34,7 +34,7 @@ proptest! {
             prop_assert_eq!(&other.links, &scenario.links);
             return Ok(());
         }
-        // What was dropped is of the kinds that can make no sense, and everything else is there.
+        // Only steps that depend on the old protocol may be dropped. All other steps are kept.
         let can_go = |action: &StepAction| matches!(
             action,
             StepAction::Configure { .. }
