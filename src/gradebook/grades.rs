@@ -109,7 +109,9 @@ impl<'a> Gradebook<'a> {
         });
         let token = counted.map(|(_, token)| *token);
         let (status, grade, details) = match token.map(|token| &marks[token]) {
-            None => (Status::NoToken, None, student.entries.iter().find_map(unreadable).unwrap_or_default()),
+            None => {
+                (Status::NoToken, None, student.entries.iter().find_map(without_token).unwrap_or_default())
+            }
             Some(mark) if mark.is_damaged() => (Status::Damaged, None, texts::IS_DAMAGED.to_owned()),
             Some(mark) if mark.is_solved() => (Status::Solved, Some(self.points), details(mark)),
             Some(mark) => (Status::NotSolved, Some(0.0), details(mark)),
@@ -193,8 +195,10 @@ fn maximum(class: &Class) -> Option<f64> {
     })
 }
 
-fn unreadable(entry: &Entry) -> Option<String> {
-    Some(texts::in_file(entry.source.0.rsplit('/').next()?, entry.problem.as_ref()?) + ".")
+/// Why a submitted file gave no token. `None` for a row of an export, which doesn't mean that anything was submitted.
+fn without_token(entry: &Entry) -> Option<String> {
+    let problem = entry.problem.as_deref().or(entry.row.is_none().then_some(texts::NO_TOKEN_IN_TEXT))?;
+    Some(texts::in_file(entry.source.0.rsplit('/').next()?, problem) + ".")
 }
 
 fn details(mark: &Mark) -> String {

@@ -101,6 +101,17 @@ fn canvas_gets_its_own_header_and_no_other_columns() {
 }
 
 #[test]
+fn a_submission_without_a_token_is_told_apart_from_a_missing_one() {
+    let roster =
+        "Student,ID,SIS User ID,SIS Login ID,Section\n\"Aho, Kim\",11,,kim,A\n\"Lind, Ola\",12,,ola,A\n";
+    let graded =
+        grade(&[document("grades.csv", roster), document("ahokim_11_901_essay.txt", "I ran out of time")]);
+    let rows: Vec<_> = graded.rows.iter().map(|row| (row.status, &*row.details)).collect();
+    let essay = "ahokim_11_901_essay.txt: no token was found. A token begins with “netsplit:”.";
+    assert_eq!(rows, [(Status::NoToken, essay), (Status::NoToken, "")]);
+}
+
+#[test]
 fn files_in_a_folder_are_students_even_without_a_token() {
     let mail = |token: &str| format!("From: \"Kim Aho\" <Kim@uni.example>\nSubject: Lab\n\nHello\n{token}\n");
     let graded = grade(&[
