@@ -232,10 +232,19 @@ impl Curve {
     }
 
     pub(crate) fn crosses(self, from: Point, to: Point) -> bool {
+        self.pieces().any(|(start, end)| cross(start, end, from, to))
+    }
+
+    pub(crate) fn meets(self, area: &Rect) -> bool {
+        self.pieces().any(|(start, end)| area.meets(start, end))
+    }
+
+    /// Straight lines that approximate the curve.
+    fn pieces(self) -> impl Iterator<Item = (Point, Point)> {
         // An odd number, so that a swipe through the very middle doesn't pass between two pieces.
         let pieces = if self.control.is_some() { 7 } else { 1 };
-        let at = |piece: u32| self.at(f64::from(piece) / f64::from(pieces));
-        (0..pieces).any(|piece| cross(at(piece), at(piece + 1), from, to))
+        let at = move |piece: u32| self.at(f64::from(piece) / f64::from(pieces));
+        (0..pieces).map(move |piece| (at(piece), at(piece + 1)))
     }
 }
 

@@ -81,8 +81,10 @@ fn limit_label(limit: &LimitMark, opener: Option<&dyn Fn(bool, Html) -> Html>) -
     let Some(Rect { centre, half_width, half_height }) = limit.area else { return Html::default() };
     let baseline = limit.font_size * 0.85 + 5.0 - half_height;
     let dots = Point::new(half_width - 10.0, baseline - limit.font_size * 0.33);
+    let pointer = format!("M0 0L{:.1} {:.1}", limit.anchor.x - centre.x, limit.anchor.y - centre.y);
     html! {
         <g class="limit" transform={translate(centre)}>
+            <path class="pointer" d={pointer} />
             { rect("", Rect::around(Point::default(), half_width, half_height), 7.0) }
             { fitted("time", baseline, &limit.time, limit.font_size, f64::MAX) }
             { fitted("", half_height - 8.0, limit.caption, 13.5, f64::MAX) }

@@ -48,6 +48,8 @@ pub struct LinkMark {
 pub struct LimitMark {
     /// `None` if the label would hide a node.
     pub area: Option<Rect>,
+    /// The point on the link that a line joins the label to.
+    pub anchor: Point,
     /// Such as `109 ms`, or `109 → 155 ms` during a drag and just after it.
     pub time: String,
     pub font_size: f64,
@@ -74,8 +76,8 @@ pub(super) fn links(map: Map<'_>, shows_limit: bool) -> Vec<LinkMark> {
     let mut taken = obstacles(map);
     taken.extend(map.fault_tags().into_iter().map(|tag| tag.area));
     if let Some((place, trip)) = limit {
+        let limit = limit_mark(map, trip, &marks, place, &taken);
         let mark = &mut marks[place];
-        let limit = limit_mark(map, trip, mark.curve, &taken);
         mark.spoken.push_str(texts::LIMITS_WRITES);
         mark.label.take_if(|_| !mark.is_partly_cut && limit.area.is_some());
         taken.extend(limit.area);
@@ -153,8 +155,9 @@ pub(super) fn covered(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
-/// The largest form of the label that fits on the link or beside it.
-fn limit_mark(map: Map<'_>, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> LimitMark {
+/// The largest form of the label that fits on the link at `place`, or beside it.
+fn limit_mark(map: Map<'_>, trip: RoundTrip, marks: &[LinkMark], place: usize, taken: &[Rect]) -> LimitMark {
+    let curve = marks[place].curve;
     let (is_estimate, now) = (map.drag().is_some(), ms(trip.ms));
     let before = map.recent_drag().and_then(|drag| map.limiting_trip(Some(drag))).map(|trip| ms(trip.ms));
     let time = match before.filter(|before| *before != now) {
@@ -168,21 +171,31 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> Li
         (false, true) => texts::CLIENT_TRIP_ESTIMATE,
     };
     let brief = if is_estimate { texts::ESTIMATE } else { "" };
-    let mut best = (f64::MAX, Rect::default(), 0.0, "");
-    'forms: for (font_size, caption, lifts) in [
-        (23.0, caption, &[0.0, -1.0][..]),
-        (20.0, brief, &[0.0]),
-        (16.0, brief, &[0.0, -1.0, 1.0, -2.5, 2.5, -4.0, 4.0, -5.5, 5.5]),
+    // Off its own link, a label must not be on another link or beyond one, or it would be read as that link's.
+    let misleads = |area: &Rect, on: Point| {
+        let mut others = marks.iter().map(|mark| mark.curve).filter(|other| *other != curve);
+        !curve.meets(area) && others.any(|other| other.meets(area) || other.crosses(on, area.centre))
+    };
+    let mut best = (f64::MAX, Rect::default(), 0.0, "", Point::default());
+    let near = &[0.0, -1.0, 1.0, -2.5, 2.5, -4.0, 4.0, -5.5, 5.5][..];
+    'forms: for (font_size, caption, shift, lifts) in [
+        (23.0, caption, 0.0, &[0.0, -1.0][..]),
+        (20.0, brief, 0.0, &[0.0]),
+        (16.0, brief, 0.0, near),
+        (16.0, brief, 0.8, near),
+        (16.0, brief, -0.8, near),
     ] {
         // The button for the link's menu is at the right end.
         let half_width = (text_width(&time, font_size) + 40.0).max(text_width(caption, 13.5) + 18.0) / 2.0;
         let half_height = (font_size + if caption.is_empty() { 11.0 } else { 27.0 }) / 2.0;
         for lift in lifts {
             for on in SPOTS.map(|share| curve.at(share)) {
-                let area = Rect::around(Point::new(on.x, on.y + lift * half_height), half_width, half_height);
-                let cost = covered(&area, taken) + if area.inside(map.state.size) { 0.0 } else { 1e6 };
+                let centre = Point::new(on.x + shift * half_width, on.y + lift * half_height);
+                let area = Rect::around(centre, half_width, half_height);
+                let is_usable = area.inside(map.state.size) && !misleads(&area, on);
+                let cost = covered(&area, taken) + if is_usable { 0.0 } else { 1e6 };
                 if cost < best.0 {
-                    best = (cost, area, font_size, caption);
+                    best = (cost, area, font_size, caption, on);
                 }
                 if cost == 0.0 {
                     break 'forms;
@@ -190,8 +203,9 @@ fn limit_mark(map: Map<'_>, trip: RoundTrip, curve: Curve, taken: &[Rect]) -> Li
             }
         }
     }
-    let is_shown = is_estimate || best.0 < best.1.half_width * best.1.half_height;
-    LimitMark { area: is_shown.then_some(best.1), time, font_size: best.2, caption: best.3 }
+    let (cost, area, font_size, caption, anchor) = best;
+    let is_shown = is_estimate || cost < area.half_width * area.half_height;
+    LimitMark { area: is_shown.then_some(area), anchor, time, font_size, caption }
 }
 
 /// Finds places for the labels, first for links of the selected endpoint, then for links between nodes. If a label has no

@@ -244,3 +244,31 @@ fn each_fault_has_a_tag_beside_its_node_or_link_and_a_flag_on_the_meters() {
         assert!(flags.iter().any(|one| one.title.starts_with(flag)), "{flags:?}");
     }
 }
+
+#[test]
+fn the_label_of_the_limiting_round_trip_is_not_moved_onto_another_link() {
+    use netsplit_scenario::edit::templates::{THREE_CONTINENTS, round_robin};
+
+    let mut labels = 0;
+    for nodes in 3..=7 {
+        let mut lab = crate::map::health::tests::running(round_robin("raft", THREE_CONTINENTS, nodes));
+        for width in (440..=800).step_by(20) {
+            lab.resize(Size { width: f64::from(width), height: 423.0 });
+            let links = lab.picture(Side::A).links;
+            let Some((own, area)) = links.iter().find_map(|link| Some((link, link.limit.as_ref()?.area?)))
+            else {
+                continue;
+            };
+            labels += 1;
+            let grown = Rect::around(area.centre, area.half_width + 1.0, area.half_height + 1.0);
+            let on = |link: &LinkMark, area: Rect| {
+                (0..=100).map(|step| link.curve.at(f64::from(step) / 100.0)).any(|at| area.meets(at, at))
+            };
+            let anchor = own.limit.as_ref().expect("it has the label").anchor;
+            let is_in_the_way = |link: &LinkMark| on(link, area) || link.curve.crosses(anchor, area.centre);
+            let mut others = links.iter().filter(|link| link.id != own.id);
+            assert!(on(own, grown) || !others.any(is_in_the_way), "{nodes} nodes at {width}");
+        }
+    }
+    assert!(labels > 50, "{labels}");
+}
