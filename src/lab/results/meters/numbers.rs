@@ -153,7 +153,7 @@ pub(super) fn headlines(
             (number.text, number.tone) = (units::NO_SAMPLE.to_owned(), "none");
         }
         let status = match kind {
-            _ if is_measuring => texts::MEASURING,
+            _ if is_measuring && reading.window.to.0 > 0 => texts::MEASURING,
             _ if number.tone != "none" => "",
             Kind::Latency { of_writes: true } => texts::NO_WRITES,
             Kind::Latency { of_writes: false } => texts::NO_READS,

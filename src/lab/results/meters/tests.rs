@@ -138,6 +138,16 @@ fn a_change_within_the_noise_gets_no_arrow() {
 }
 
 #[test]
+fn a_run_that_has_not_started_is_not_being_measured() {
+    let mut lab = lab();
+    assert!(lab.load(three_cities("raft", &[])));
+    let statuses = |lab: &mut Lab| lab.meters_view().meters.map(|meter| meter.headline.status);
+    assert_eq!(statuses(&mut lab), ["no writes yet", "no reads to check", "no requests yet"]);
+    play_on(&mut lab, 100);
+    assert_eq!(statuses(&mut lab), ["measuring…"; 3]);
+}
+
+#[test]
 fn an_outage_of_writes_is_stalled_and_not_fast() {
     let mut lab = synchronous();
     let cut = Action::Cut(NodeId(0).into(), NodeId(1).into());
