@@ -67,8 +67,9 @@ fn design_goals(lab: &Lab, assignment: &Assignment, handle: &Handle) -> Html {
                     { press("task-start", texts::START_FROM_MAP, handle.press(|lab, _| lab.assignments.start_from_map(&mut lab.workspace))) }</p>
             }
             <h3>{ texts::GOALS_AND_VALUES }</h3>
-            { goals::list(lab, &|index, goal| goal_controls(index, goal, count > 1, handle)) }
+            // Above the list, because a low window shows only the first few goals.
             if count < GOALS { <NewGoal handle={handle.clone()} /> }
+            { goals::list(lab, &|index, goal| goal_controls(index, goal, count, handle)) }
             { guesses(lab.assignments.batch(Batch::Guesses), count, handle) }
         </>
     }
@@ -82,7 +83,7 @@ fn trial_named(words: &str) -> Trial {
     Trial::ALL.into_iter().find(|trial| trial.words() == words).unwrap_or_default()
 }
 
-fn goal_controls(index: usize, goal: &Goal, can_remove: bool, handle: &Handle) -> Html {
+fn goal_controls(index: usize, goal: &Goal, count: usize, handle: &Handle) -> Html {
     let set = |set: fn(&mut Goal, &str)| {
         handle.enter(move |lab, _, text: String| {
             change(lab, &|terms| terms.goals.get_mut(index).map_or((), |goal| set(goal, &text)));
@@ -100,8 +101,8 @@ fn goal_controls(index: usize, goal: &Goal, can_remove: bool, handle: &Handle) -
             if let Some((unit, value)) = limit {
                 <label>{ texts::LIMIT }{ typed(html! { <input type="number" min="0" step="any" data-control="goal-limit" value={value.to_string()} onchange={set_limit} /> }) }{ unit }</label>
             }
-            <select data-control="goal-trial" aria-label={texts::trial_of_goal(index + 1)} onchange={set(|goal, words| goal.trial = trial_named(words))}>{ trials(goal.trial) }</select>
-            if can_remove { { link("goal-remove", texts::REMOVE_GOAL, handle.press(move |lab, _| change(lab, &remove))) } }
+            <select id={(index + 1 == count).then_some("last-goal")} data-control="goal-trial" aria-label={texts::trial_of_goal(index + 1)} onchange={set(|goal, words| goal.trial = trial_named(words))}>{ trials(goal.trial) }</select>
+            if count > 1 { { link("goal-remove", texts::REMOVE_GOAL, handle.press(move |lab, _| change(lab, &remove))) } }
             if goal.kind().is_none() { <code>{ goal.condition.clone() }</code> }
         </p>
     }

@@ -38,7 +38,7 @@ texts! {
     START_FROM_MAP = "Make this the starting cluster";
     LIMIT = "Limit";
     trial_of_goal(number) = "Failure scenario of goal {number}";
-    CHOOSE_A_GOAL = "Choose another goal";
+    CHOOSE_A_GOAL = "Choose a goal to add";
     CUSTOM_GOAL = "Custom condition";
     ADD_GOAL = "Add";
     GOAL_IN_WORDS = "Description for students";

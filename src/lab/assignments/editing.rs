@@ -7,6 +7,7 @@ use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;
 
 use super::Assignments;
+use crate::page::effect::Effect;
 use crate::page::route::Route;
 use crate::run::Run;
 use crate::run::side::Side;
@@ -30,6 +31,7 @@ impl Assignments {
         self.change_terms(workspace, &|terms| {
             terms.goals.extend((terms.goals.len() < GOALS).then(|| goal.clone()));
         });
+        workspace.out.push(Effect::Show("last-goal"));
         true
     }
 

@@ -29,6 +29,14 @@ async function saved(page, name) {
   return readFileSync(await file.path(), 'utf8');
 }
 
+/** Waits until the element can be seen without scrolling. */
+async function unobscured(locator) {
+  await locator.page().waitForFunction((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return document.elementFromPoint(x + width / 2, y + height / 2) === element;
+  }, await locator.elementHandle());
+}
+
 async function tokenOf(page, name) {
   await control(page, 'student').fill(name);
   await page.waitForFunction((name) => document.querySelector('[data-control="token"]')?.value.includes(`:${name}:`), name);
@@ -103,6 +111,8 @@ function canvasExport([unsolved, ...solved]) {
 
 test('an assignment goes from the Teach page to a Canvas gradebook for eighty students', async () => {
   const page = await fromTeach('Create an assignment');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await unobscured(control(page, 'goal-kind'));
   await control(page, 'goal-kind').selectOption('custom');
   await control(page, 'goal-says').fill('Fast reads');
   await control(page, 'goal-condition').fill('raed.p99_ms < 900');
@@ -112,6 +122,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   await control(page, 'goal-kind').selectOption('Reads continue');
   await control(page, 'goal-add').click();
   await page.locator('.goals > li', { hasText: 'can still read' }).getByText('Now: successful reads').waitFor();
+  await unobscured(page.locator('.goals > li:last-child select:focus'));
   await control(page, 'goal-limit').fill('160');
   await control(page, 'goal-limit').blur();
   await page.getByText('under 160 ms').waitFor();
