@@ -204,6 +204,9 @@ fn without_token(entry: &Entry) -> Option<String> {
 fn details(mark: &Mark) -> String {
     match &mark.judged {
         Err(why) => why.clone(),
-        Ok(_) => mark.missed().map(texts::misses).chain([mark.how() + "."]).collect::<Vec<_>>().join(" "),
+        Ok(goals) => {
+            let missed = mark.missed().map(|number| texts::misses(number, &goals[number - 1].measured));
+            missed.chain([mark.how() + "."]).collect::<Vec<_>>().join(" ")
+        }
     }
 }

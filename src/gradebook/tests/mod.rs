@@ -22,7 +22,8 @@ fn mark(token: &Token) -> Mark {
     let is_intact = *token == Token::new(&token.name, &token.link).explained(&token.explanation);
     let link =
         if is_intact && [GOOD, BAD].contains(&&*token.link) { token.link.clone() } else { String::new() };
-    let judged = Ok(vec![Reached { holds: link == GOOD, ..Reached::default() }]);
+    let judged =
+        Ok(vec![Reached { holds: link == GOOD, measured: "lost writes: 2".to_owned(), value: None }]);
     Mark { name: token.name.clone(), link, way: vec!["Raft <2>".to_owned()], judged }
 }
 

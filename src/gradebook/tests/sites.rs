@@ -27,6 +27,12 @@ fn moodles_worksheet_comes_back_with_grades_and_keeps_what_the_lecturer_entered(
 }
 
 #[test]
+fn the_details_say_what_was_measured_for_a_missed_goal() {
+    let rows = grade(&[document("Grades.csv", &worksheet())]).rows;
+    assert_eq!(rows[1].details, "Goal 1 isn’t met (lost writes: 2). Raft <2>.");
+}
+
+#[test]
 fn a_german_worksheet_with_semicolons_gets_a_decimal_point() {
     let text = format!(
         "ID;Vollständiger Name;Bewertung;Bestwertung;Texteingabe online;Zuletzt geändert (Bewertung)\nTeilnehmer/in17;Jörg;;7,50;{};-\n",
