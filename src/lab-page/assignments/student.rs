@@ -53,12 +53,12 @@ fn submission(lab: &Lab, handle: &Handle) -> Html {
     html! {
         <details id={FORM} data-control="hand-in" ontoggle={show_form}>
             <summary>{ texts::GET_TOKEN }</summary>
+            if is_unsolved { <p class="small" data-control="token-unsolved">{ texts::TOKEN_IS_UNSOLVED }</p> }
             { words_field(handle, ("student", texts::NAME_OR_NUMBER.to_owned(), &draft.name), name) }
             <textarea rows="3" data-control="explanation" aria-label={texts::EXPLAIN} placeholder={texts::EXPLAIN}
                 maxlength={EXPLANATION.to_string()} value={draft.explanation.clone()} oninput={explain} />
             if let Some(token) = lab.assignments.own_token() {
                 { to_copy("token", texts::YOUR_TOKEN, token, handle) }
-                if is_unsolved { <p class="small">{ texts::TOKEN_IS_UNSOLVED }</p> }
             } else if draft.name.trim().is_empty() {
                 <p class="small token-space">{ texts::NAME_FIRST }</p>
             }

@@ -20,7 +20,7 @@ texts! {
     EXPLAIN = "Why does your solution work? A few sentences are enough.";
     NAME_FIRST = "Enter your name to get your token.";
     YOUR_TOKEN = "Your token: copy it, and paste it into your course site";
-    TOKEN_IS_UNSOLVED = "This run doesn’t meet every goal yet. If you change it, copy the token again.";
+    TOKEN_IS_UNSOLVED = "This run misses a goal, so it counts as not solved. If you change it, copy the token again.";
     EDIT_OR_GRADE = "Edit or grade (instructors)";
     UNDO = "Undo";
     START_OVER = "Start over";

@@ -52,6 +52,7 @@ async function solve(link) {
   assert.doesNotMatch(card, /\w_\w/, 'students see no metric’s name');
   await control(page, 'hand-in').locator('summary').click();
   const tokens = [await tokenOf(page, 'Kim')];
+  await unobscured(control(page, 'token-unsolved'));
   await page.waitForFunction(() => {
     const token = document.querySelector('[data-control="token"]');
     return token.getBoundingClientRect().bottom <= token.closest('.results').getBoundingClientRect().bottom;
