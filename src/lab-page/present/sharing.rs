@@ -38,7 +38,8 @@ pub(super) fn Dialog(Props { handle, link: Link { address, title } }: &Props) ->
                 <p>{ texts::STUDENT_LINK_SAYS }</p>
                 <input type="text" readonly=true data-control="student-link" aria-label={texts::LINK_FOR_STUDENTS} value={address.clone()} onclick={select} />
                 <p class="exports">
-                    <CopyButton control="student-copy" label={texts::COPY_LINK} text={address.clone()} />
+                    // Otherwise the clipboard may still hold the lab's link, which shows the answer.
+                    <CopyButton control="student-copy" label={texts::COPY_LINK} text={address.clone()} copies_when_shown=true />
                     <a href={address.clone()} target="_blank" rel="noopener" data-control="student-open">{ texts::TRY_THE_LINK }</a>
                 </p>
                 <p class="small">{ code.as_ref().as_ref().map_or(texts::TOO_LONG_FOR_A_CODE, |code| &code.words) }</p>
@@ -53,15 +54,17 @@ pub(super) struct CopyProps {
     pub(super) control: &'static str,
     pub(super) label: &'static str,
     pub(super) text: String,
+    #[prop_or_default]
+    pub(super) copies_when_shown: bool,
 }
 
 /// Copies a text, and says next to the button whether that worked.
 #[component]
-pub(super) fn CopyButton(CopyProps { control, label, text }: &CopyProps) -> Html {
+pub(super) fn CopyButton(CopyProps { control, label, text, copies_when_shown }: &CopyProps) -> Html {
     let copied = use_state(|| None::<(String, bool)>);
-    let onclick = {
+    let copy = {
         let (copied, text) = (copied.setter(), text.clone());
-        move |_| {
+        move || {
             let (copied, own) = (copied.clone(), text.clone());
             platform::copy(
                 &text,
@@ -69,6 +72,9 @@ pub(super) fn CopyButton(CopyProps { control, label, text }: &CopyProps) -> Html
             );
         }
     };
+    let first_copy = copies_when_shown.then(|| copy.clone());
+    use_effect_with((), move |()| first_copy.map_or((), |copy| copy()));
+    let onclick = move |_| copy();
     let result = copied.as_ref().filter(|(copied, _)| copied == text);
     let says = result.map(|(_, is_copied)| if *is_copied { texts::COPIED } else { texts::NOT_COPIED });
     html! { <><button type="button" data-control={*control} {onclick}>{ *label }</button><span class="copied" role="status">{ says }</span></> }

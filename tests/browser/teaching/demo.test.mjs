@@ -54,6 +54,8 @@ test('a slide’s start, stops and run can be changed, and its link asks a stude
   await control(page, 'draft-save').click();
   await control(page, 'entry-share').click();
   const link = await control(page, 'student-link').inputValue();
+  await page.locator('.student-link .copied', { hasText: 'Copied' }).waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
   const code = await page.locator('.student-link .squares .dark').getAttribute('d');
   await assertGood(page, '.student-link');
   await page.keyboard.press('Escape');
