@@ -482,6 +482,11 @@ impl Performer for DiagramPlayer {
         let is_last = self.beat + 1 == self.scene.beats.len();
         match press {
             _ if self.drag.is_some() => return false,
+            // The class must see the picture before its solution. A replay has no animations, so this press isn't saved.
+            Press::Go if self.waits && matches!(cue, Cue::Goal(_)) && self.is_moving() => {
+                self.skip();
+                return false;
+            }
             Press::Go if self.waits && matches!(cue, Cue::Goal(_)) => self.solve(),
             Press::Go | Press::Answer(_) if self.waits && !matches!(cue, Cue::Goal(_)) => {
                 if let Press::Answer(answer) = press {

@@ -120,6 +120,18 @@ fn a_goal_is_met_by_a_drag_and_unmet_by_undo() {
 }
 
 #[test]
+fn a_clicker_finishes_the_animation_before_it_solves_a_goal() {
+    let scene = scenes().into_iter().find(|scene| scene.slug == "vector-clocks").expect("it exists");
+    let mut player = at_beat(scene, 5);
+    assert!(player.press(Press::Go) && player.press(Press::Go) && player.is_moving());
+    let question = player.sentence();
+    assert!(!player.press(Press::Go), "a replay has no animations, so this press isn’t saved");
+    assert_eq!((player.sentence(), player.is_moving()), (question.clone(), false));
+    assert!(player.press(Press::Go));
+    assert_ne!(player.sentence(), question);
+}
+
+#[test]
 fn presses_that_dont_fit_are_ignored() {
     let mut playthrough = at_goal();
     [Press::Move(7, Time::MAX), Press::Edit(0, 9), Press::Try(3), Press::Undo, Press::Answer(4)]

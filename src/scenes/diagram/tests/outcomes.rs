@@ -32,6 +32,7 @@ const CHAPTER_3: &[Outcome] = &[
     ("lamport-clocks", 4, &[to(1, 60), to(2, 190)], "inversions = 0 and not broken.clock-condition"),
     ("vector-clocks", 5, &[to(1, 60)], "before.b.g and not broken.clock-condition"),
     ("vector-clocks", 6, &[], "before.b.g + before.g.b = 0 and lamport.b < lamport.g"),
+    ("vector-clocks", 6, &[to(1, 62)], "before.b.g and lamport.b < lamport.g"),
     ("failure-detectors", 4, &[to(1, 3250)], "noted.Cairo.suspects-a-node = 1"),
     ("failure-detectors", 4, &[to(1, 3550)], "noted.Cairo.suspects-a-node = 2"),
     ("total-order", 3, &[], "95 < client.Bo.max_ms < 97 and 35 < client.Ada.max_ms < 36"),
