@@ -75,6 +75,7 @@ test('a slide’s start, stops and run can be changed, and its link asks a stude
   const student = await openPage(site.browser, link, { viewport: { width: 390, height: 844 }, touch: true, newcomer: true });
   assert.equal(await student.locator('.present-question').innerText(), QUESTION);
   await shows(student, 100);
+  assert.match(await student.locator('.wall-headline').innerText(), /^\d+ nodes .*, no sharding\.$/);
   assert.equal(await student.locator('[data-right], [data-meter], .link.cut, [data-notice], .timebar:visible').count(), 0);
   assert.doesNotMatch(await student.locator('#app').innerText(), /stuck|stale/);
   await assertGood(student);

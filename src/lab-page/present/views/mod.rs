@@ -71,8 +71,9 @@ fn tickets(lab: &Lab, slide: &Slide, handle: &Handle) -> Html {
 /// them.
 #[component]
 pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
-    let given = {
-        let present = &handle.read().present;
+    let setting = {
+        let lab = handle.read();
+        let present = &lab.present;
         match (present.kind(), present.entry()) {
             (Kind::Runs, _) => {}
             (Kind::Three, Some(slide)) => {
@@ -81,9 +82,11 @@ pub(crate) fn PresentationView(HandleProps { handle }: &HandleProps) -> Html {
             _ => return Html::default(),
         }
         // A live change may have made it false.
-        present.opening().filter(|_| !present.showing().is_live).map(|mark| mark.caption.clone())
+        let opening = present.opening().filter(|_| !present.showing().is_live);
+        let given = opening.map(|mark| ("wall-given", mark.caption.clone()));
+        given.or_else(|| Some(("wall-headline", present.headline(&lab.workspace)?)))
     };
-    html! { <>if let Some(given) = given { <p class="wall-given">{ given }</p> }{ view(handle) }</> }
+    html! { <>if let Some((class, text)) = setting { <p {class}>{ text }</p> }{ view(handle) }</> }
 }
 
 fn view(handle: &Handle) -> Html {

@@ -12,12 +12,14 @@ use netsplit_sim::frame::NodeFrame;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::time::Time;
 
+use super::list::Hidden;
 use super::{Present, texts};
 use crate::describe;
 use crate::geometry::Point;
 use crate::run::Run;
 use crate::run::selection::Pointed;
 use crate::run::side::Side;
+use crate::setup::headline;
 use crate::sharding::Shards;
 use crate::sharding::space::{points, turn};
 use crate::views::node_state::Overview;
@@ -70,6 +72,13 @@ impl Present {
     /// The last bookmark up to the question. Its caption sets the scene, and the diagram begins at its time.
     pub fn opening(&self) -> Option<&Bookmark> {
         self.showing.planned.as_ref()?.bookmarks.iter().rfind(|mark| mark.at <= self.showing.begins)
+    }
+
+    /// The lab's headline, for a slide without an opening caption: a question often depends on the protocol. `None` in a
+    /// comparison, whose runs have their own titles, and if the slide hides its run.
+    pub fn headline(&self, workspace: &Workspace) -> Option<String> {
+        (self.opening().is_none() && !workspace.runs.is_comparing() && self.hidden() != Hidden::Run)
+            .then(|| headline::sentence(&workspace.runs[Side::A], &workspace.page))
     }
 
     /// A copy of a run at the moment of the question. It replays the run, so keep the result.

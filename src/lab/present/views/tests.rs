@@ -85,6 +85,22 @@ fn every_question_states_its_setting_and_its_reveal_shows_before_and_after() {
 }
 
 #[test]
+fn a_slide_without_an_opening_caption_names_its_cluster_unless_it_hides_the_run() {
+    let headline = |lab: &Lab| lab.present.headline(&lab.workspace);
+    let mut question = questions().next().expect("there is one").clone();
+    assert_eq!(headline(&asking(&question)), None);
+    let code = page("").run(Side::A).session.link().expect("short");
+    question.slide = list::Slide { code: code.clone(), ..question.slide };
+    let expected = "3 nodes within 950 km, synchronous replication, no sharding.";
+    assert_eq!(headline(&asking(&question)).as_deref(), Some(expected));
+    question.slide.hidden = Hidden::Run;
+    assert_eq!(headline(&asking(&question)), None);
+    question.slide =
+        list::Slide { code: format!("{code}!{code}"), hidden: Hidden::Nothing, ..question.slide };
+    assert_eq!(headline(&asking(&question)), None);
+}
+
+#[test]
 fn the_map_of_the_question_stays_as_it_was_after_the_reveal() {
     let question = questions().find(|one| one.slide.view == View::Votes).expect("there is one");
     let mut lab = asking(question);
