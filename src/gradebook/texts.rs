@@ -23,7 +23,7 @@ texts! {
     NOT_SOLVED = "Not solved";
     DAMAGED = "Damaged token";
     NO_TOKEN = "No token";
-    misses(goal, measured) = "Goal {goal} isn’t met ({measured}).";
+    misses(goal, measured) = "Goal {goal} isn’t met – {measured}.";
     IS_DAMAGED = "The token is incomplete or was edited.";
     counts(number, all, rule) = "Attempt {number} of {all} counts ({rule}).";
     THE_LAST = "the last";

@@ -18,7 +18,7 @@ use crate::texts;
 /// The moments of every trial. Marks that were given depend on them, so they belong to form 1.
 const CUT_OFF: Time = Time(3_000_000_000);
 const DESTROYED: Time = Time(5_000_000_000);
-pub(super) const MEASURED: [Time; 2] = [Time(8_000_000_000), Time(14_000_000_000)];
+pub const MEASURED: [Time; 2] = [Time(8_000_000_000), Time(14_000_000_000)];
 /// For all trials of one cluster, so that no answer holds up the marking for long.
 const EVENTS: u64 = 5_000_000;
 

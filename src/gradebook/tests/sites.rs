@@ -29,7 +29,7 @@ fn moodles_worksheet_comes_back_with_grades_and_keeps_what_the_lecturer_entered(
 #[test]
 fn the_details_say_what_was_measured_for_a_missed_goal() {
     let rows = grade(&[document("Grades.csv", &worksheet())]).rows;
-    assert_eq!(rows[1].details, "Goal 1 isn’t met (lost writes: 2). Raft <2>.");
+    assert_eq!(rows[1].details, "Goal 1 isn’t met – lost writes: 2. Raft <2>.");
 }
 
 #[test]

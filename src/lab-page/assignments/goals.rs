@@ -1,7 +1,7 @@
 //! The goals in words, each with what the current run achieves.
 
 use netsplit_experiments::assignment::Goal;
-use netsplit_experiments::assignment::judge::Reached;
+use netsplit_experiments::assignment::judge::{MEASURED, Reached};
 use netsplit_lab::page::job_queue::Batch;
 
 use super::texts;
@@ -44,7 +44,13 @@ pub(super) fn list(lab: &Lab, controls: &dyn Fn(usize, &Goal) -> Html) -> Html {
 pub(super) fn in_words(lab: &Lab) -> Html {
     let Some(assignment) = lab.assignment() else { return Html::default() };
     let item = |goal| html! { <li>{ assignment.wording(goal) }</li> };
-    html! { <ol class="goals">{ for assignment.terms.goals.iter().map(item) }</ol> }
+    let [from, to] = MEASURED.map(|at| at.0 / 1_000_000_000);
+    html! {
+        <>
+            <ol class="goals">{ for assignment.terms.goals.iter().map(item) }</ol>
+            if assignment.puzzle().is_none() { <p class="small">{ texts::measured_between(from, to) }</p> }
+        </>
+    }
 }
 
 /// A bar for the measured value, with a tick at the limit. The text below it has the numbers.

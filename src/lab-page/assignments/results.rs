@@ -63,7 +63,7 @@ fn approach(way: &[&Mark], handle: &Handle) -> Html {
     html! {
         <li data-way={way.len().to_string()} data-reached={way[0].is_solved().to_string()}>
             <b>{ if way[0].is_solved() { "✓ " } else { "✗ " } }{ way.len() }</b>{ open(way[0].how(), way[0], handle) }
-            if !missed.is_empty() { { texts::misses_goals(missed.join(", ")) } }
+            if !missed.is_empty() { <p class="small">{ texts::misses_goals(missed.join(", ")) }</p> }
         </li>
     }
 }

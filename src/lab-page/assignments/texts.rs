@@ -20,7 +20,7 @@ texts! {
     EXPLAIN = "Why does your solution work? A few sentences are enough.";
     NAME_FIRST = "Enter your name to get your token.";
     YOUR_TOKEN = "Your token: copy it, and paste it into your course site";
-    TOKEN_IS_UNSOLVED = "This run misses a goal, so it counts as not solved. If you change it, copy the token again.";
+    TOKEN_IS_UNSOLVED = "This run misses at least one goal, so it counts as not solved. If you change it, copy the token again.";
     EDIT_OR_GRADE = "Edit or grade (instructors)";
     UNDO = "Undo";
     START_OVER = "Start over";
@@ -78,8 +78,9 @@ texts! {
     share_a_token(count) = "{count} students have the same token as someone else.";
     GOALS = "Goals";
     GRADED_AGAINST = "Submissions are graded against these goals";
+    measured_between(from, to) = "Latencies and percentages are measured from {from} s to {to} s. Lost writes and violations count over the whole run.";
     APPROACHES = "Approaches";
-    misses_goals(numbers) = "; misses goal {numbers}";
+    misses_goals(numbers) = "Goals not met: {numbers}";
     typed_name(name) = "Name in token: {name}";
     CLEAR_GRADES = "Clear";
     PRESENT_SOLUTIONS = "Present contrasting solutions";

@@ -142,7 +142,7 @@ test('an assignment goes from the Teach page to a Canvas gradebook for eighty st
   assert.equal(await page.locator('[data-marked]').innerText(), '76 of 80 solved it');
   assert.match(await control(page, 'class-counts').innerText(), /Not solved: 1[^]*Damaged token: 1[^]*No token: 2/);
   await page.getByText('2 students have the same token as someone else').waitFor();
-  assert.match(await control(page, 'graded-goals').textContent(), /under 160 ms/);
+  assert.match(await control(page, 'graded-goals').textContent(), /under 160 ms[^]*from 8 s to 14 s/);
   const row = (name) => control(page, 'students').locator('tr', { has: page.locator('th', { hasText: name }) }).innerText();
   assert.match(await row('Second Try'), /Attempt 2 of 2 counts/);
   assert.match(await row('=Copy Cat'), /Same token as Student 0[^]*a majority is fast/);
