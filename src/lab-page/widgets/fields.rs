@@ -50,6 +50,9 @@ pub(crate) fn typed(field: Html) -> Html {
 }
 
 /// A text field that reports every keystroke. Escape and slide remotes don't blur the field, so it would never fire `change`.
+///
+/// Read `value` from the lab in the component that shows the field. Yew can pause between a parent and its child, so a
+/// property may be a keystroke behind, and rendering it would erase that keystroke.
 pub(crate) fn words_field(
     handle: &Handle,
     (name, label, value): (&'static str, String, &str),

@@ -92,3 +92,49 @@ test('a slide’s start, stops and run can be changed, and its link asks a stude
   assertClean(student);
   await closePage(student);
 });
+
+/**
+ * Types into the focused field in the pauses of a render, a few characters per frame. Yew pauses with a timer once `Date.now` has
+ * advanced by 16 ms, so a fast clock makes it pause wherever it could on a slow machine. Resolves to the number of pauses.
+ */
+const typeDuringRenders = (page, text) =>
+  page.evaluate(async (text) => {
+    const [keys, { now }, later, frame] = [[...text], Date, setTimeout, requestAnimationFrame];
+    const type = () => keys.length > 0 && document.execCommand('insertText', false, keys.shift());
+    let [ahead, pauses, allowed] = [0, 0, 0];
+    Date.now = () => now() + (ahead += 16);
+    globalThis.requestAnimationFrame = (draw) =>
+      frame((at) => {
+        allowed = 6;
+        draw(at);
+      });
+    globalThis.setTimeout = (resume, ms) => {
+      if (ms !== 0) return later(resume, ms);
+      pauses += 1;
+      if (allowed-- > 0) type();
+      // A frame during the pause would start the render again.
+      return queueMicrotask(resume);
+    };
+    while (keys.length > 0) {
+      type();
+      await new Promise((done) => frame(() => later(done)));
+    }
+    [Date.now, globalThis.setTimeout, globalThis.requestAnimationFrame] = [now, later, frame];
+    return pauses;
+  }, text);
+
+test('the slide editor keeps every character that is typed while the page renders', async () => {
+  const page = await openFirstExample(site.browser, site.url);
+  await playUntil(page, 200);
+  for (const name of ['share', 'share-slide', 'stop-add']) await control(page, name).click();
+  const text = CAPTIONS.join(' ');
+  for (const name of ['entry-title', 'entry-question', 'entry-answer', 'stop-caption']) {
+    const field = control(page, name).first();
+    await field.fill('');
+    assert.ok((await typeDuringRenders(page, text)) > 0, 'Yew still pauses');
+    await settled(page);
+    assert.equal(await field.inputValue(), text, name);
+  }
+  assertClean(page);
+  await closePage(page);
+});

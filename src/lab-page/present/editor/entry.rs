@@ -71,7 +71,7 @@ fn details(index: usize, entry: &Slide, handle: &Handle) -> Html {
     );
     html! {
         <div class="slide-details">
-            if entry.kind() == Kind::Runs { <TimingEditor handle={handle.clone()} {index} code={entry.code.clone()} /> }
+            if entry.kind() == Kind::Runs { <TimingEditor handle={handle.clone()} {index} /> }
             <h4>{ texts::ANSWERS_TO_CHOOSE_FROM }</h4>
             { for entry.answers.iter().enumerate().map(answer) }
             if entry.kind() == Kind::Runs {

@@ -14,12 +14,13 @@ use crate::widgets::prelude::*;
 pub(super) struct Props {
     pub(super) handle: Handle,
     pub(super) index: usize,
-    pub(super) code: String,
 }
 
 #[component]
-pub(super) fn TimingEditor(Props { handle, index, code }: &Props) -> Html {
-    let timing = use_memo(code.clone(), |code| Timing::of(code));
+pub(super) fn TimingEditor(Props { handle, index }: &Props) -> Html {
+    // Not a property, because the captions are in it: see `words_field`.
+    let code = handle.read().present.list().get(*index).map(|slide| slide.code.clone());
+    let timing = use_memo(code, |code| Timing::of(code.as_ref()?));
     let (Some(timing), index) = (timing.as_ref(), *index) else { return Html::default() };
     let change = |change: Change| handle.press(move |lab, _| retime(lab, index, &change));
     let stop = |(stop, bookmark): (usize, &Bookmark)| {
