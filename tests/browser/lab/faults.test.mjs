@@ -46,6 +46,7 @@ test('every protocol can be read and chosen in turn, and the run goes on', async
   await openSettings(page);
   const all = protocols();
   await control(page, 'protocol').click();
+  await page.waitForSelector('[data-protocol]');
   assert.equal(await page.locator('[data-protocol]').count(), all.length);
   for (const { id, title, summary } of all) {
     const card = page.locator(`[data-protocol="${id}"]`);

@@ -38,6 +38,7 @@ test('the list of events is filtered, searched and walked with keys', async () =
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) < of, all.of);
   assert.equal(await page.locator('.happened-row[data-kind="sent"]').count(), 0);
   await control(page, 'events-sent').click();
+  await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) === of, all.of);
   await control(page, 'events-search').fill('asked');
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) < of, all.of);
   for (const words of await page.locator('.happened-words').allInnerTexts()) assert.match(words, /asked/i);

@@ -259,6 +259,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await openPresent(page);
   await page.waitForSelector('.present-panel');
   await control(page, 'present-add').click();
+  await page.waitForSelector('[data-control="entry-question"]:focus');
   await control(page, 'present-paste').fill(`${site.url}#/${second}`);
   await page.keyboard.press('Enter');
   await page.waitForSelector('[data-entry="2"]');
