@@ -63,6 +63,11 @@ pub(crate) struct Shell {
     maps: [MapHost; 2],
     frame: Option<AnimationFrame>,
     frame_rate: FrameRate,
+    /// Yew pauses a slow render, and handles messages before it calls `rendered`. A frame that arrives in the pause has to
+    /// wait, or a slow device would never get to `rendered` while the run plays.
+    is_rendering: bool,
+    /// The time of the frame that is waiting.
+    waiting_frame: Option<f64>,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
     _keeper: gloo::timers::callback::Interval,
     /// The element to focus after the next render.
@@ -117,6 +122,8 @@ impl Component for Shell {
             live_region: LiveRegion::default(),
             frame: None,
             frame_rate: FrameRate::new(platform::clock_ms()),
+            is_rendering: false,
+            waiting_frame: None,
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
             focus: None,
             show: None,
@@ -235,6 +242,10 @@ impl Component for Shell {
             platform::show(id);
         }
         self.moving.show(&self.handle.read());
+        self.is_rendering = false;
+        if let Some(at_ms) = self.waiting_frame.take() {
+            ctx.link().send_message(Msg::Frame(at_ms));
+        }
     }
 }
 
@@ -266,7 +277,11 @@ impl Shell {
                 self.paint();
                 self.wake(ctx);
             }
-            Msg::Frame(at_ms) => return self.animate(ctx, at_ms),
+            Msg::Frame(at_ms) if self.is_rendering => self.waiting_frame = Some(at_ms),
+            Msg::Frame(at_ms) => {
+                self.is_rendering = self.animate(ctx, at_ms);
+                return self.is_rendering;
+            }
         }
         false
     }

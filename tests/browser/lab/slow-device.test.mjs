@@ -1,0 +1,75 @@
+// On a slow device, Yew pauses a render after 16 ms and resumes it with a timer. Keystrokes and frames can arrive in between.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { assertClean, closePage, useSite } from '../support/harness.mjs';
+import { control, openFirstExample, play, playUntil, run, settled } from '../support/lab.mjs';
+
+const site = useSite();
+
+/** Yew measures the 16 ms with `Date.now`, so a fast clock makes it pause wherever it can. */
+const pauseEveryRender = (page) =>
+  page.addInitScript(() => {
+    const { now } = Date;
+    let ahead = 0;
+    Date.now = () => now() + (ahead += 16);
+  });
+
+/** Types into the focused field, a few characters per frame, in the pauses of a render. Resolves to the number of pauses. */
+const typeDuringRenders = (page, text) =>
+  page.evaluate(async (text) => {
+    const [keys, later, frame] = [[...text], setTimeout, requestAnimationFrame];
+    const type = () => keys.length > 0 && document.execCommand('insertText', false, keys.shift());
+    let [pauses, allowed] = [0, 0];
+    globalThis.requestAnimationFrame = (draw) =>
+      frame((at) => {
+        allowed = 6;
+        draw(at);
+      });
+    globalThis.setTimeout = (resume, ms) => {
+      if (ms !== 0) return later(resume, ms);
+      pauses += 1;
+      if (allowed-- > 0) type();
+      // A frame during the pause would start the render again.
+      return queueMicrotask(resume);
+    };
+    while (keys.length > 0) {
+      type();
+      await new Promise((done) => frame(() => later(done)));
+    }
+    Object.assign(globalThis, { setTimeout: later, requestAnimationFrame: frame });
+    return pauses;
+  }, text);
+
+test('the slide editor keeps every character that is typed while the page renders', async () => {
+  const page = await openFirstExample(site.browser, site.url, { prepare: pauseEveryRender });
+  await playUntil(page, 200);
+  for (const name of ['share', 'share-slide', 'stop-add']) await control(page, name).click();
+  const text = 'The write is stuck, and one replica is still stale.';
+  for (const name of ['entry-title', 'entry-question', 'entry-answer', 'stop-caption']) {
+    const field = control(page, name).first();
+    await field.fill('');
+    assert.ok((await typeDuringRenders(page, text)) > 0, 'Yew still pauses');
+    await settled(page);
+    assert.equal(await field.inputValue(), text, name);
+  }
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a panel gets the focus while the run plays, even if a frame arrives in every pause', async () => {
+  const page = await openFirstExample(site.browser, site.url, { prepare: pauseEveryRender });
+  await play(page, true);
+  await page.evaluate(() => {
+    const later = setTimeout;
+    globalThis.setTimeout = (resume, ms) => (ms === 0 ? requestAnimationFrame(() => later(resume)) : later(resume, ms));
+  });
+  await control(page, 'open-events').click();
+  await page.waitForSelector('#panel:focus');
+  const { ns, playing } = await run(page);
+  assert.ok(playing);
+  await page.waitForFunction((ns) => BigInt(document.querySelector('#stage').dataset.runTimeNs) > BigInt(ns), String(ns));
+  assertClean(page);
+  await closePage(page);
+});
