@@ -143,7 +143,7 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   await ground.focus();
   await page.keyboard.press('0');
   await changes(page, '#spacetime', 'data-follows', 'false');
-  assert.ok((await page.locator('.sd-down').count()) > 0 && (await page.locator('.sd-tear').count()) > 0, 'the crash and the cut');
+  for (const fault of ['.sd-down', '.sd-tear']) await page.waitForSelector(fault, { state: 'attached' });
   await control(page, 'spacetime-kinds').locator('summary').click();
   const count = await page.locator('.st-count').textContent();
   await control(page, 'lane-c2').uncheck();

@@ -26,13 +26,15 @@ test('a bet, a gesture, what was measured, and why', async () => {
   assert.equal(await page.locator('.stage').count(), 2, 'two stores side by side');
   await hurry(page, 5);
   await page.getByRole('button', { name: 'Start' }).click();
-  assert.match(await settled(page), /\d+ of its \d+ reads were stale/);
+  await page.locator('.say', { hasText: /\d+ of its \d+ reads were stale/ }).waitFor();
+  await settled(page);
   await control(page, 'do-for-me').click();
   assert.deepEqual(await accessibilityProblems(page), []);
   await page.locator('[data-predict]').first().click();
   // The cable is cut by hand, and both stages have it.
   await page.locator('[data-link="Cairo-Tokyo"]').first().press('Enter');
-  assert.match(await settled(page), /“Both” was wrong/);
+  await page.locator('.say', { hasText: '“Both” was wrong' }).waitFor();
+  await settled(page);
   assert.equal(await page.locator('.stage').last().locator('[data-link="London-Tokyo"][aria-pressed="true"]').count(), 1);
   await page.getByRole('button', { name: 'Heal the partition' }).click();
   await page.locator('[data-step="meaning"]').waitFor();

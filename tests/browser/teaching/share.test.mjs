@@ -327,7 +327,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   assert.equal(await step(), '1 of 2 revealed');
   await page.keyboard.press('Escape');
   await bar.waitFor({ state: 'detached' });
-  assert.ok(await page.locator('.tabs').isVisible(), 'back in the lab');
+  await page.waitForSelector('.tabs');
   assertClean(page);
   await closePage(page);
 
