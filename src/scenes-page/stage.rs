@@ -29,7 +29,12 @@ impl Staged for Player {
 
     fn react(&mut self, input: Self::Input, hand: &mut Option<(f64, f64)>) -> Reaction {
         let stroke = std::mem::replace(hand, input).zip(input);
-        stroke.and_then(|(from, to)| browser::swiped(from, to)).map_or(Reaction::Nothing, Reaction::Press)
+        // On a slow device, the page may still show a target that this drag has already used.
+        let is_offered = |press: &Press| {
+            picture(self, browser::is_tall()).shapes.iter().any(|shape| shape.offers_swipe(*press))
+        };
+        let swiped = stroke.and_then(|(from, to)| browser::swiped(from, to));
+        swiped.filter(is_offered).map_or(Reaction::Nothing, Reaction::Press)
     }
 
     fn early_press(&self) -> Option<Press> {

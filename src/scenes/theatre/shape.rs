@@ -53,6 +53,15 @@ pub enum Shape {
     },
 }
 
+impl Shape {
+    /// Whether dragging a pointer across this shape, or one inside it, makes this press.
+    pub fn offers_swipe(&self, press: Press) -> bool {
+        let Self::Group { class, shapes, touch, .. } = self else { return false };
+        (class.contains(SWIPE) && touch.as_ref().is_some_and(|touch| touch.press == press))
+            || shapes.iter().any(|shape| shape.offers_swipe(press))
+    }
+}
+
 /// A target for touch, keyboard and screen readers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Touch {

@@ -1,10 +1,11 @@
-// On a slow device, Yew pauses a render after 16 ms and resumes it with a timer. Keystrokes and frames can arrive in between.
+// On a slow device, Yew pauses a render after 16 ms and resumes it with a timer. Input and frames can arrive in between.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { assertClean, closePage, useSite } from '../support/harness.mjs';
+import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, openFirstExample, play, playUntil, run, settled } from '../support/lab.mjs';
+import { advanceTo, drawn } from '../support/scenes.mjs';
 
 const site = useSite();
 
@@ -70,6 +71,30 @@ test('a panel gets the focus while the run plays, even if a frame arrives in eve
   const { ns, playing } = await run(page);
   assert.ok(playing);
   await page.waitForFunction((ns) => BigInt(document.querySelector('#stage').dataset.runTimeNs) > BigInt(ns), String(ns));
+  assertClean(page);
+  await closePage(page);
+});
+
+test('a drag in a scene counts once, even if it continues over a picture that is out of date', async () => {
+  const page = await openPage(site.browser, `${site.server.url}book/5/crdts/`, { prepare: pauseEveryRender });
+  await advanceTo(page, 'Drag the ends');
+  await page.locator('.grab').first().evaluate(async (handle) => {
+    const { x, y, width, height } = handle.getBoundingClientRect();
+    const pointer = { bubbles: true, buttons: 1, clientX: x + width / 2, clientY: y + height / 2 };
+    const send = (type) => handle.dispatchEvent(new PointerEvent(type, pointer));
+    const later = setTimeout;
+    const resume = await new Promise((paused) => {
+      globalThis.setTimeout = (then, ms) => (ms === 0 ? paused(then) : later(then, ms));
+      ['pointerdown', 'pointermove'].forEach(send);
+    });
+    globalThis.setTimeout = later;
+    // With reduced motion, one frame plays the whole step.
+    await new Promise(requestAnimationFrame);
+    ['pointermove', 'pointerup'].forEach(send);
+    resume();
+  });
+  await drawn(page);
+  assert.match(await page.innerText('.say'), /overwrote London’s/);
   assertClean(page);
   await closePage(page);
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, settled } from '../support/lab.mjs';
-import { drawn, finish, says, started } from '../support/scenes.mjs';
+import { advanceTo, finish, says, started } from '../support/scenes.mjs';
 
 const site = useSite({ page: 'book/' });
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -15,11 +15,6 @@ async function predict(page, scene, answer) {
   await started(page);
   await page.getByRole('button', { name: answer }).click();
   await finish(page);
-}
-
-async function advanceTo(page, words) {
-  await started(page);
-  for (await drawn(page); !(await page.innerText('.say')).includes(words); await drawn(page)) await page.keyboard.press('PageDown');
 }
 
 /** Drags a finger from the middle of an element. */

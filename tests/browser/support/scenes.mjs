@@ -7,8 +7,21 @@ export const says = (page, words) =>
 /** Waits until the scene's program has replaced the first picture. */
 export const started = (page) => page.waitForSelector('#front :is(.stage:not(.wide, .tall), .sd-view .sd)');
 
-/** Waits for two frames. With reduced motion, a press has had its whole effect by then. */
-export const drawn = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+/**
+ * Waits for two frames. With reduced motion, a press has had its whole effect by then. Yew resumes a paused render with a timer,
+ * once for each level of components, so each frame is followed by a few timers.
+ */
+export const drawn = (page) =>
+  page.evaluate(async () => {
+    const frame = [requestAnimationFrame, setTimeout, setTimeout, setTimeout];
+    for (const wait of [...frame, ...frame]) await new Promise((done) => wait(done));
+  });
+
+/** Plays a scene with a clicker until its caption contains these words. */
+export async function advanceTo(page, words) {
+  await started(page);
+  for (await drawn(page); !(await page.innerText('.say')).includes(words); await drawn(page)) await page.keyboard.press('PageDown');
+}
 
 /** Plays a scene to its end card with a clicker, and calls `visit` at each stop before that. */
 export async function finish(page, visit = async () => {}) {
