@@ -53,6 +53,15 @@ pub(crate) enum Msg {
     Browser(BrowserEvent),
 }
 
+/// A render in progress. Yew pauses a slow render, and handles the messages that arrive before it calls `rendered`.
+#[derive(Default)]
+struct Rendering {
+    /// The time of a frame that arrived. It waits, or a slow device would never get to `rendered` while the run plays.
+    waiting_frame: Option<f64>,
+    /// An action asked to focus an element, which may exist only after the next render.
+    is_focus_early: bool,
+}
+
 pub(crate) struct Shell {
     handle: Handle,
     moving: Moving,
@@ -63,11 +72,7 @@ pub(crate) struct Shell {
     maps: [MapHost; 2],
     frame: Option<AnimationFrame>,
     frame_rate: FrameRate,
-    /// Yew pauses a slow render, and handles messages before it calls `rendered`. A frame that arrives in the pause has to
-    /// wait, or a slow device would never get to `rendered` while the run plays.
-    is_rendering: bool,
-    /// The time of the frame that is waiting.
-    waiting_frame: Option<f64>,
+    rendering: Option<Rendering>,
     /// Browsers limit how often a page may change its address, so it follows the run once a second.
     _keeper: gloo::timers::callback::Interval,
     /// The element to focus after the next render.
@@ -122,8 +127,7 @@ impl Component for Shell {
             live_region: LiveRegion::default(),
             frame: None,
             frame_rate: FrameRate::new(platform::clock_ms()),
-            is_rendering: false,
-            waiting_frame: None,
+            rendering: None,
             _keeper: gloo::timers::callback::Interval::new(1_000, platform::keep_run),
             focus: None,
             show: None,
@@ -233,17 +237,12 @@ impl Component for Shell {
         self.frame_rate.drawn(platform::clock_ms());
         self.maps.iter_mut().for_each(MapHost::rendered);
         Self::fetch_tools(ctx, false);
-        if let Some(id) = self.focus.take() {
-            platform::focus(&id);
-        }
-        // The element may belong to the tools.
-        let is_loading = matches!(lazy::state(), lazy::State::Coming);
-        if let Some(id) = self.show.take_if(|id| !is_loading || platform::has_element(id)) {
-            platform::show(id);
+        let Rendering { waiting_frame, is_focus_early } = self.rendering.take().unwrap_or_default();
+        if !is_focus_early {
+            self.move_focus();
         }
         self.moving.show(&self.handle.read());
-        self.is_rendering = false;
-        if let Some(at_ms) = self.waiting_frame.take() {
+        if let Some(at_ms) = waiting_frame {
             ctx.link().send_message(Msg::Frame(at_ms));
         }
     }
@@ -277,11 +276,13 @@ impl Shell {
                 self.paint();
                 self.wake(ctx);
             }
-            Msg::Frame(at_ms) if self.is_rendering => self.waiting_frame = Some(at_ms),
-            Msg::Frame(at_ms) => {
-                self.is_rendering = self.animate(ctx, at_ms);
-                return self.is_rendering;
-            }
+            Msg::Frame(at_ms) => match &mut self.rendering {
+                Some(rendering) => rendering.waiting_frame = Some(at_ms),
+                None => {
+                    self.rendering = self.animate(ctx, at_ms).then(Rendering::default);
+                    return self.rendering.is_some();
+                }
+            },
         }
         false
     }
@@ -304,6 +305,9 @@ impl Shell {
 
     fn perform(&mut self, ctx: &Context<Self>, effects: Vec<Effect>) {
         for effect in effects {
+            if let (Some(rendering), Effect::Focus(..) | Effect::Show(_)) = (&mut self.rendering, &effect) {
+                rendering.is_focus_early = true;
+            }
             match effect {
                 Effect::Copy(text) => {
                     let copied = text.clone();
@@ -345,6 +349,17 @@ impl Shell {
                 }
                 Effect::FullScreen => platform::full_screen(),
             }
+        }
+    }
+
+    fn move_focus(&mut self) {
+        if let Some(id) = self.focus.take() {
+            platform::focus(&id);
+        }
+        // The element may belong to the tools.
+        let is_loading = matches!(lazy::state(), lazy::State::Coming);
+        if let Some(id) = self.show.take_if(|id| !is_loading || platform::has_element(id)) {
+            platform::show(id);
         }
     }
 

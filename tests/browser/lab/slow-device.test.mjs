@@ -64,10 +64,22 @@ test('a panel gets the focus while the run plays, even if a frame arrives in eve
   await play(page, true);
   await page.evaluate(() => {
     const later = setTimeout;
-    globalThis.setTimeout = (resume, ms) => (ms === 0 ? requestAnimationFrame(() => later(resume)) : later(resume, ms));
+    globalThis.setTimeout = (resume, ms) => {
+      if (ms !== 0) return later(resume, ms);
+      globalThis.onPause?.();
+      return requestAnimationFrame(() => later(resume));
+    };
   });
-  await control(page, 'open-events').click();
-  await page.waitForSelector('#panel:focus');
+  // The click arrives in a different pause each time, so that some clicks interrupt a render that has no panel yet.
+  for (let pauses = 0; pauses < 8; pauses += 1) {
+    await control(page, 'open-events').evaluate((tab, left) => {
+      globalThis.onPause = () => left-- === 0 && queueMicrotask(() => tab.click());
+    }, pauses);
+    await page.waitForSelector('#panel:focus');
+    await control(page, 'panel-close').click();
+    await page.waitForSelector('#panel', { state: 'detached' });
+    await page.waitForSelector('#stage:focus');
+  }
   const { ns, playing } = await run(page);
   assert.ok(playing);
   await page.waitForFunction((ns) => BigInt(document.querySelector('#stage').dataset.runTimeNs) > BigInt(ns), String(ns));
