@@ -36,7 +36,6 @@ mod routing;
 mod view;
 
 use netsplit_watch_macro::watched;
-use std::marker::PhantomData;
 use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
@@ -58,7 +57,7 @@ use crate::portable::Portable;
 pub use about::{about, note, with_layer};
 use asking::Query;
 pub use contract::contract;
-pub use flaws::{Correct, Flaws};
+pub use flaws::Flaw;
 pub(crate) use member::Family;
 
 use collecting::{Collecting, Sealing};
@@ -80,7 +79,7 @@ const HELD: usize = 4_096;
 const RUNNING: usize = 1_024;
 
 #[derive(Clone)]
-pub struct Sharded<F: Flaws = Correct> {
+pub struct Sharded {
     me: NodeId,
     /// This node's settings. The keeper decides where the shards go.
     layout: Layout,
@@ -122,7 +121,6 @@ pub struct Sharded<F: Flaws = Correct> {
     served_in_all: OrderedMap<ShardId, u64>,
     traffic: Traffic,
     outbox: OrderedMap<NodeId, Vec<Message>>,
-    flaws: PhantomData<F>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -157,12 +155,17 @@ enum Sent {
 
 /// A cluster that runs a protocol in shards. The parameters are a layout's words, and then the protocol's.
 pub fn build<P: Portable>(setup: &Setup, parameters: &[u64]) -> Cluster {
-    build_with::<P, Correct>(setup, parameters)
+    build_with::<P>(None, setup, parameters)
 }
 
-/// Like [`build`], with planted bugs.
-pub fn build_with<P: Portable, F: Flaws>(setup: &Setup, parameters: &[u64]) -> Cluster {
-    Cluster::new::<Sharded<F>>(setup, parameters).described(about::<P>)
+/// Like [`build`], optionally with a planted bug.
+pub fn build_with<P: Portable>(flaw: Option<Flaw>, setup: &Setup, parameters: &[u64]) -> Cluster {
+    cluster(flaw, setup, parameters).described(about::<P>)
+}
+
+/// Not generic, so that a crate which calls [`build_with`] doesn't compile the layer again.
+fn cluster(flaw: Option<Flaw>, setup: &Setup, parameters: &[u64]) -> Cluster {
+    Cluster::with_disks::<Sharded>(setup, parameters, vec![Disk::with_flaw(flaw); setup.nodes.len()])
 }
 
 fn read(words: &[u64]) -> (Layout, Vec<u64>) {
@@ -171,7 +174,11 @@ fn read(words: &[u64]) -> (Layout, Vec<u64>) {
 }
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
+    fn has(&self, flaw: Flaw) -> bool {
+        self.disk.flaw == Some(flaw)
+    }
+
     /// Sends a message now, or gathers it with others.
     fn send(&mut self, to: NodeId, message: Message, context: &mut Context<'_, Self>) {
         let linger = self.layout.linger();
@@ -201,7 +208,7 @@ impl<F: Flaws> Sharded<F> {
         let state = self.disk.records.copies.get(&id).map(|copy| &copy.state);
         match state {
             Some(State::Serving) => true,
-            Some(State::Sealed) => F::SERVES_WHEN_SEALED && self.disk.members.contains_key(&id),
+            Some(State::Sealed) => self.has(Flaw::ServesWhenSealed) && self.disk.members.contains_key(&id),
             Some(State::Arriving(_)) | None => false,
         }
     }
@@ -301,7 +308,7 @@ impl<F: Flaws> Sharded<F> {
 }
 
 #[watched]
-impl<F: Flaws> Protocol for Sharded<F> {
+impl Protocol for Sharded {
     type Message = Message;
     type Timer = Timer;
     type Stable = Disk;
@@ -342,7 +349,6 @@ impl<F: Flaws> Protocol for Sharded<F> {
             served_in_all: OrderedMap::new(),
             traffic: Traffic::default(),
             outbox: OrderedMap::new(),
-            flaws: PhantomData,
         };
         node.use_parameters();
         if node.resumed {

@@ -12,7 +12,7 @@ use netsplit_sim::protocol::{Answer, Ask, Context, Request};
 use netsplit_sim::sharding::ShardId;
 
 use super::message::{Job, asker};
-use super::{Flaws, Sharded, Timer, note};
+use super::{Sharded, Timer, note};
 
 /// A query that waits for its parts.
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ pub(super) struct Query {
 }
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     pub(super) fn ask(&mut self, ask: Ask, context: &mut Context<'_, Self>) {
         let query = ask.query;
         if self.queries.contains_key(&query) {

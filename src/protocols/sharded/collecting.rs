@@ -14,7 +14,7 @@ use super::disk::{Arrival, Copy, State};
 use super::member::{Image, Parcel};
 use super::message::{Digests, Holds, Message};
 use super::receiving::parts;
-use super::{Flaws, KEEPER, Sent, Sharded, note};
+use super::{Flaw, KEEPER, Sent, Sharded, note};
 use crate::portable::Part;
 
 /// A sealed member's answer.
@@ -38,7 +38,7 @@ pub(super) struct Collecting {
 }
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     /// Goes on assembling shards here; `false` if there are none.
     pub(super) fn collect(&mut self, context: &mut Context<'_, Self>) -> bool {
         let map = Rc::clone(&self.disk.records.map);
@@ -71,7 +71,8 @@ impl<F: Flaws> Sharded<F> {
             }
             let sealed = self.collecting.get(&to).and_then(|known| known.sealed.get(&from));
             let needed = sealed.into_iter().flat_map(OrderedMap::values).map(|sealing| sealing.needed).max();
-            let needed = if F::SEALS_TOO_FEW { 1 } else { self.needed(from).max(needed.unwrap_or(1)) };
+            let needed =
+                if self.has(Flaw::SealsTooFew) { 1 } else { self.needed(from).max(needed.unwrap_or(1)) };
             enough &= sealed.is_some_and(|sealed| sealed.len() >= usize::from(needed));
         }
         if enough {
@@ -97,6 +98,7 @@ impl<F: Flaws> Sharded<F> {
         let Some(State::Arriving(arrival)) = self.disk.records.copies.get(&to).map(|copy| &copy.state) else {
             return;
         };
+        let (keeps_stale, serves_sealed) = (self.has(Flaw::KeepsStaleKeys), self.has(Flaw::ServesWhenSealed));
         let Some(known) = self.collecting.get_mut(&to) else { return };
         let mut image = Image::new();
         let mut missing: OrderedMap<(NodeId, ShardId), Vec<Part>> = OrderedMap::new();
@@ -109,10 +111,10 @@ impl<F: Flaws> Sharded<F> {
                 };
                 for &(part, digest) in holds.parts.iter() {
                     let own = arrival.parcels.get(&part);
-                    let here = own.filter(|parcel| parcel.digest == digest || F::KEEPS_STALE_KEYS);
+                    let here = own.filter(|parcel| parcel.digest == digest || keeps_stale);
                     let mut found = known.found.range((part, 0)..=(part, u64::MAX)).map(|(_, parcel)| parcel);
                     // A copy that goes on serving no longer holds what it said.
-                    let found = found.find(|parcel| parcel.digest == digest || F::SERVES_WHEN_SEALED);
+                    let found = found.find(|parcel| parcel.digest == digest || serves_sealed);
                     let here = here.or(found);
                     match here {
                         Some(parcel) => {
@@ -175,7 +177,7 @@ impl<F: Flaws> Sharded<F> {
             let copies = &mut self.disk.change().copies;
             let copy = copies.or_insert_with(from, || Rc::new(Copy::new(old.clone(), State::Sealed)));
             Rc::make_mut(copy).state = State::Sealed;
-            if !F::FORGETS_SEALS {
+            if !self.has(Flaw::ForgetsSeals) {
                 self.save(context);
             }
             context.note(note::SEALED);
@@ -296,7 +298,7 @@ impl<F: Flaws> Sharded<F> {
 
     /// Starts this node's copy of a new shard.
     fn install(&mut self, id: ShardId, mut image: Image, collector: bool, context: &mut Context<'_, Self>) {
-        if F::SKIPS_WHEN_RESUMED && self.resumed {
+        if self.has(Flaw::SkipsWhenResumed) && self.resumed {
             image.pop_last();
         }
         let Some(place) = self.place(id) else { return };

@@ -9,6 +9,7 @@ use netsplit_sim::ids::NodeId;
 use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
+use super::Flaw;
 use super::member::{Image, Member};
 use crate::partitioning::Layout;
 use crate::portable::Part;
@@ -80,10 +81,16 @@ pub struct Disk {
     pub members: OrderedMap<ShardId, Box<dyn Member>>,
     /// Dropped replicas, kept until the disk has synced.
     leaving: OrderedMap<ShardId, Box<dyn Member>>,
+    /// A test's planted bug. It is stored here so that it survives a restart without being one of the run's parameters.
+    pub flaw: Option<Flaw>,
 }
 
 #[watched]
 impl Disk {
+    pub fn with_flaw(flaw: Option<Flaw>) -> Self {
+        Self { flaw, ..Self::default() }
+    }
+
     /// The records, for changing. The caller asks for a sync.
     pub fn change(&mut self) -> &mut Records {
         self.changed = true;

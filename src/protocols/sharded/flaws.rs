@@ -1,20 +1,15 @@
-//! Bugs that the tests plant, to see that they notice.
+//! Bugs that the tests plant in the sharding layer, to show that they would notice them.
 
-/// The sharding layer without a planted bug.
-#[derive(Clone, Copy, Debug)]
-pub struct Correct;
-
-pub trait Flaws: Clone + 'static {
-    /// A member goes on serving after it was sealed.
-    const SERVES_WHEN_SEALED: bool = false;
-    /// The others hear of a seal before it is on disk.
-    const FORGETS_SEALS: bool = false;
-    /// A single sealed member is enough.
-    const SEALS_TOO_FEW: bool = false;
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// A replica keeps serving after it was sealed.
+    ServesWhenSealed,
+    /// A replica reports a seal before the seal is on disk.
+    ForgetsSeals,
+    /// The new shard starts after only one replica was sealed.
+    SealsTooFew,
     /// A transfer that is resumed after a crash skips a key.
-    const SKIPS_WHEN_RESUMED: bool = false;
+    SkipsWhenResumed,
     /// Keys that changed while they were copied are not fetched again.
-    const KEEPS_STALE_KEYS: bool = false;
+    KeepsStaleKeys,
 }
-
-impl Flaws for Correct {}

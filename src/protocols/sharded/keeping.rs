@@ -13,7 +13,7 @@ use netsplit_sim::time::Span;
 
 use super::disk::{Arrival, Copy, Keeper, State};
 use super::message::{Message, Report};
-use super::{Flaws, KEEPER, REPORT, SILENT, Sharded, note};
+use super::{KEEPER, REPORT, SILENT, Sharded, note};
 use crate::partitioning::{Layout, Wanted};
 use crate::parts::regions;
 
@@ -98,7 +98,7 @@ fn after(map: &ShardMap, layout: &Layout, finished: ShardId) -> Option<ShardMap>
 }
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     /// The very first start: the shards are where they should be, and every copy is empty.
     pub(super) fn create_records(&mut self) {
         let (map, next) = first(&self.layout);

@@ -13,7 +13,7 @@ use netsplit_sim::time::Span;
 use super::disk::{Arrival, State};
 use super::member::Parcel;
 use super::message::Message;
-use super::{Flaws, RETRY, Sent, Sharded, Timer};
+use super::{RETRY, Sent, Sharded, Timer};
 use crate::portable::Part;
 
 /// What a new shard takes from an old one: what belongs to no key, and the keys that the old one holds.
@@ -23,7 +23,7 @@ pub(super) fn parts(map: &ShardMap, moved: &Move, from: ShardId) -> impl Iterato
 }
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     /// Schedules the next step of a move.
     pub(super) fn step_after(&mut self, after: Span, context: &mut Context<'_, Self>) {
         if let Some(step) = self.step.take() {

@@ -10,11 +10,11 @@ use netsplit_sim::protocol::{Answer, Context, Request, Token};
 use netsplit_sim::sharding::{Shard, ShardId};
 
 use super::message::{Job, Message, asking_node};
-use super::{Flaws, HELD, RUNNING, Sharded, note};
+use super::{Flaw, HELD, RUNNING, Sharded, note};
 use crate::texts;
 
 #[watched]
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     /// Does a job here if this node holds its key, and otherwise sends it where the key is held.
     pub(super) fn dispatch(&mut self, job: Job, from_client: bool, context: &mut Context<'_, Self>) {
         for job in self.by_shard(job) {
@@ -89,7 +89,7 @@ impl<F: Flaws> Sharded<F> {
                 self.hold(job, false, context);
             }
             // An old holder that never heard of the seal would do it.
-            _ if F::SERVES_WHEN_SEALED && self.old_copy(&job).is_some() => {
+            _ if self.has(Flaw::ServesWhenSealed) && self.old_copy(&job).is_some() => {
                 let shard = self.old_copy(&job).expect("it was there just now");
                 self.run(shard, job, context);
             }

@@ -8,12 +8,12 @@ use netsplit_sim::sharding::{ShardState, ShardView, ShardingView};
 use netsplit_sim::sorting::InOrder;
 
 use super::disk::{Copy, State};
-use super::{Flaws, KEEPER, Sharded};
+use super::{KEEPER, Sharded};
 
 /// Bytes of a key with its value and version, as the protocols charge them on the wire.
 const BYTES_OF_KEY: u64 = 24;
 
-impl<F: Flaws> Sharded<F> {
+impl Sharded {
     pub(super) fn show(&self, view: &mut ReplicaView) {
         let map = &self.disk.records.map;
         view.role = match (self.me == KEEPER, map.nodes.contains(&self.me)) {
