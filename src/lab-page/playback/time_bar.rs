@@ -106,7 +106,7 @@ pub(crate) fn TimeBar(props: &BarProps) -> Html {
                     { button(Icon::START, reason.unwrap_or(texts::BACK_TO_THE_START), "start", locked, handle.press(|lab, side| playback::scrub(&mut lab.workspace, side, Time::ZERO))) }
                     { button(Icon::BACK, reason.unwrap_or(texts::STEP_BACK), "back", locked, handle.press(|lab, side| playback::step_back(&mut lab.workspace, side))) }
                 }
-                <button type="button" class="play" data-control="play"
+                <button type="button" id="play" class="play" data-control="play"
                     aria-label={if playing { texts::PAUSE } else { texts::PLAY }}
                     title={if playing { texts::PAUSE_WITH_KEY } else { texts::PLAY_WITH_KEY }}
                     onclick={handle.press(|lab, _| lab.workspace.clock.toggle_play())}>

@@ -74,6 +74,11 @@ impl Page {
         self.route.is_lab() && !self.mode.is_presenting
     }
 
+    /// Whether the user controls playback, as in the lab and in an embed. A scene or a presentation has its own stops.
+    pub(crate) fn has_free_playback(&self) -> bool {
+        (self.route.is_lab() || self.route.is_embed()) && !self.mode.is_presenting
+    }
+
     pub fn shows_all_controls(&self) -> bool {
         self.all_controls || !self.has_tools()
     }

@@ -83,7 +83,7 @@ pub fn change_speed(workspace: &mut Workspace, by: i32) {
 
 /// Takes one step of the chosen stride. In a comparison, the run with the earlier next event steps, and the other follows.
 pub fn step(workspace: &mut Workspace) {
-    workspace.clock.playing = false;
+    workspace.clock.pause_to_step();
     if workspace.clock.rebuilding {
         return;
     }
@@ -130,7 +130,7 @@ pub fn step_back(workspace: &mut Workspace, side: Side) {
     if !workspace.allows(side, Lock::Time) {
         return;
     }
-    workspace.clock.playing = false;
+    workspace.clock.pause_to_step();
     workspace.clock.rebuilding = false;
     if !workspace.runs[side].session.step_back(workspace.clock.stride) {
         workspace.out.announce(texts::START_OF_RUN);
@@ -142,7 +142,7 @@ pub fn go_to(workspace: &mut Workspace, side: Side, event: EventId) {
     if !workspace.allows(side, Lock::Time) {
         return;
     }
-    workspace.clock.playing = false;
+    workspace.clock.pause_to_step();
     workspace.clock.rebuilding = false;
     if workspace.runs[side].session.seek_event(event) {
         workspace.runs[side].selected = Some(Selected::Event(event));

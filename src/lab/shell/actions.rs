@@ -44,6 +44,7 @@ impl Lab {
             Command::GoInside(site) => map.go_inside(workspace, Some(*site)),
             Command::AddNode(site) => {
                 topology::change(workspace, side, &|scenario| scenario.add_node_at(*site));
+                workspace.resume_after_gesture();
             }
             Command::GoTo(event) => playback::go_to(workspace, side, *event),
             Command::OneOf(_) => {}
@@ -87,6 +88,7 @@ impl Lab {
     pub fn move_to(&mut self, side: Side, target: Target, place: &str) {
         self.maps[side].close_menu(&mut self.workspace);
         topology::move_to(&mut self.workspace, side, target, place);
+        self.workspace.resume_after_gesture();
     }
 
     /// Opens or closes the menu of a phrase of the sentence.
@@ -202,7 +204,7 @@ impl Lab {
         self.map(side).flights(&mut flights);
         let map = draw(&picture, &flights);
         let (svg, size) = if self.shows_meters() {
-            with_meters(&map, picture.size, &self.meters_view())
+            with_meters(&map, picture.size, &self.still_meters())
         } else {
             (map, picture.size)
         };

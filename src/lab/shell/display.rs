@@ -113,7 +113,17 @@ impl Lab {
         results.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken(_))).count()
     }
 
+    /// The meters on the page.
     pub fn meters_view(&mut self) -> MetersView {
+        let mut view = self.still_meters();
+        if !self.clock().playing && self.page().has_free_playback() {
+            view.show_pause();
+        }
+        view
+    }
+
+    /// The meters for a saved picture, which says nothing about playback.
+    pub(crate) fn still_meters(&mut self) -> MetersView {
         // The estimate doesn't include the round trip to a sequencer.
         let run = self.run(Side::A);
         let has_sequencer = run.session.purpose() == Purpose::Broadcast && run.leader().is_some();

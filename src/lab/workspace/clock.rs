@@ -43,6 +43,8 @@ impl Easing {
 #[derive(Clone, Debug)]
 pub struct Clock {
     pub playing: bool,
+    /// Whether the user wants the run to stay paused, even after a gesture. Pressing Play ends that.
+    pub(crate) stays_paused: bool,
     /// An index of [`crate::units::SPEEDS`].
     pub speed: usize,
     /// The fraction of a virtual nanosecond left over from the last frame.
@@ -60,6 +62,7 @@ impl Clock {
     pub(crate) fn new(playing: bool) -> Self {
         Self {
             playing,
+            stays_paused: !playing,
             speed: 10,
             remainder: 0.0,
             rebuilding: false,
@@ -71,7 +74,12 @@ impl Clock {
     }
 
     pub fn toggle_play(&mut self) {
-        (self.playing, self.paused_by) = (!self.playing, None);
+        (self.playing, self.stays_paused, self.paused_by) = (!self.playing, self.playing, None);
+    }
+
+    /// Pauses for a single step. The user is studying this moment, so a gesture doesn't resume the run.
+    pub(crate) fn pause_to_step(&mut self) {
+        (self.playing, self.stays_paused) = (false, true);
     }
 
     pub fn pause(&mut self) {

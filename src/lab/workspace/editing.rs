@@ -62,7 +62,15 @@ impl Workspace {
         // A scene's run opens paused, and its reader doesn't expect to press Play after “Buy”.
         let is_a_reader = self.runs[side].is_from_scene() && !self.page.shows_all_controls();
         self.clock.playing |= is_done && is_a_reader && matches!(action, Action::Operate(..));
+        if is_done {
+            self.resume_after_gesture();
+        }
         is_done
+    }
+
+    /// A gesture shows its effect only as time passes, so it resumes a run that the user didn't pause on purpose.
+    pub(crate) fn resume_after_gesture(&mut self) {
+        self.clock.playing |= self.page.has_free_playback() && !self.clock.stays_paused;
     }
 
     /// Sets a parameter of one run's sharding scheme at the playhead.

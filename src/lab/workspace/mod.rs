@@ -223,6 +223,8 @@ impl Workspace {
         (self.watched, self.is_key_chosen) = (run.first_key(), false);
         self.runs[Side::A] = run;
         (self.branches, self.opening, self.clock.paused_by) = (branches, None, None);
+        // A request for reduced motion counts as Pause, until the user plays this run.
+        self.clock.stays_paused = self.page.reduced_motion;
         self.events.push(Event::Replaced);
         self.invalidate(Side::A);
         self.refit(Side::A);

@@ -4,6 +4,7 @@ mod texts;
 
 use std::rc::Rc;
 
+use netsplit_lab::page::effect::Effect;
 use netsplit_lab::results::meters::numbers::{Count, Headline, Kind, Number};
 use netsplit_lab::results::meters::strips::{Label, Strip};
 use netsplit_lab::results::meters::timeline::Flag;
@@ -11,6 +12,7 @@ use netsplit_lab::results::meters::{Meter, MetersView};
 use netsplit_lab::run::causes::Subject;
 use web_sys::Element;
 
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::prelude::*;
 
 #[component]
@@ -20,7 +22,7 @@ pub(crate) fn Meters(HandleProps { handle }: &HandleProps) -> Html {
 }
 
 pub(crate) fn draw(
-    MetersView { ticks, flags, meters, counts, spoken, .. }: MetersView,
+    MetersView { ticks, flags, meters, counts, spoken, offers_play, .. }: MetersView,
     handle: &Handle,
 ) -> Html {
     let lab = handle.read();
@@ -40,9 +42,24 @@ pub(crate) fn draw(
                     { for raised.into_iter().chain(low).map(flag) }
                 </svg>
                 { for meters.map(|one| meter(one, &counts, is_comparing, handle)) }
+                if offers_play { { play_offer(handle) } }
             </div>
             <p class="unseen" aria-live="polite" data-meters-spoken="">{ spoken }</p>
         </section>
+    }
+}
+
+fn play_offer(handle: &Handle) -> Html {
+    let onclick = handle.to(To::A).press(|lab, _| {
+        lab.workspace.clock.toggle_play();
+        // This button disappears, so the keyboard's focus needs a new place.
+        lab.workspace.out.push(Effect::Show("play"));
+    });
+    html! {
+        <p class="meters-paused">
+            <span>{ texts::PAUSED }</span>
+            <button type="button" data-control="meters-play" {onclick}>{ icon(Icon::PLAY) }{ texts::PLAY }</button>
+        </p>
     }
 }
 

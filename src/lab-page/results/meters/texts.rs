@@ -7,6 +7,8 @@ texts! {
     FLAGS = "Recent changes, faults and elections";
     FLAGS_APPEAR_HERE = "Moves, faults and elections appear here.";
     SWAP = "Switch between writes and reads";
+    PAUSED = "Paused";
+    PLAY = "Play";
     SO_FAR = " so far";
     WHY = "Why?";
     why_of(meter) = "{meter}: why?";

@@ -166,8 +166,9 @@ impl MapState {
             None if Rect::around(at, 0.0, 0.0).inside(self.size) => {
                 topology::add_site(workspace, self.side, endpoint, unproject(self.view.place(at)));
             }
-            None => {}
+            None => return,
         }
+        workspace.resume_after_gesture();
     }
 }
 

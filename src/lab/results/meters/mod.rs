@@ -50,9 +50,21 @@ pub struct MetersView {
     pub counts: Vec<Count>,
     /// For screen readers. It changes only when a number changes meaningfully.
     pub spoken: String,
+    /// Whether a meter can't finish measuring because the run is paused.
+    pub offers_play: bool,
 }
 
 impl MetersView {
+    /// Replaces “measuring…”, because nothing is measured while the run is paused.
+    pub(crate) fn show_pause(&mut self) {
+        for Meter { headline, .. } in &mut self.meters {
+            self.offers_play |= headline.is_measuring;
+            if headline.status == texts::MEASURING {
+                headline.status = texts::PAUSED;
+            }
+        }
+    }
+
     /// Adds a flag at a moment, with its line through the strips. It takes precedence over the other flags' labels.
     pub fn mark(&mut self, at: Time, title: &str) {
         if (self.axis.from..=self.axis.to).contains(&at) {
@@ -210,7 +222,7 @@ impl Meters {
         let counts: Vec<Count> = sources.into_iter().flat_map(|source| source.counts).collect();
         let spoken =
             self.speech.follow(&meters, &counts, is_comparing, clock.playing.then_some(clock.clock_ms));
-        MetersView { axis, ticks: timeline::ticks(axis), flags, meters, counts, spoken }
+        MetersView { axis, ticks: timeline::ticks(axis), flags, meters, counts, spoken, offers_play: false }
     }
 }
 

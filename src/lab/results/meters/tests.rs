@@ -144,6 +144,7 @@ fn a_run_that_has_not_started_is_not_being_measured() {
     let statuses = |lab: &mut Lab| lab.meters_view().meters.map(|meter| meter.headline.status);
     assert_eq!(statuses(&mut lab), ["no writes yet", "no reads to check", "no requests yet"]);
     play_on(&mut lab, 100);
+    lab.toggle_play();
     assert_eq!(statuses(&mut lab), ["measuring…"; 3]);
 }
 

@@ -26,6 +26,7 @@ texts! {
     NO_CHANGE = "no change";
     ABOUT_THE_SAME = "about the same";
     MEASURING = "measuring…";
+    PAUSED = "Paused";
     ESTIMATE = "estimate";
     NO_WRITES = "no writes yet";
     NO_READS = "no reads yet";

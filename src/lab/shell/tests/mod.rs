@@ -32,6 +32,7 @@ mod manual_actions;
 mod partitions;
 mod playhead;
 mod playing;
+mod resuming;
 mod revision;
 mod sharding;
 mod share;
