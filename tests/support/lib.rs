@@ -14,3 +14,4 @@ pub mod sharded_trials;
 pub mod toy_protocol;
 pub mod trials;
 pub mod untrusted_input;
+mod voter_restarter;

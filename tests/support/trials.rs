@@ -27,6 +27,7 @@ use crate::clusters;
 use crate::invariants::Invariants;
 use crate::leader_killer::{LeaderKiller, leader};
 use crate::sharded_trials;
+use crate::voter_restarter::VoterRestarter;
 
 /// Faults and clients go on this long.
 const ACTIVE: Time = Time(2_500_000_000);
@@ -110,6 +111,8 @@ pub struct Trial {
     storm: bool,
     /// The adversary that attacks the leaders of this run, if there is one.
     leader_killer: Option<LeaderKiller>,
+    /// The adversary that attacks its elections, if there is one.
+    voter_restarter: Option<VoterRestarter>,
     /// What has to hold.
     pub contract: Contract,
 }
@@ -232,6 +235,9 @@ impl Trial {
         let crashes = survived.contains(&(Fault::Crash, None)) && layout.is_none() && !about.transactions;
         let leader_killer =
             (crashes && random.below(2) == 0).then(|| LeaderKiller::new(stream(seed, Purpose::Faults, 2, 0)));
+        // In a storm, elections are frequent and often have several candidates.
+        let attacks_elections = storm && crashes && leader_killer.is_none() && has_terms(about.id);
+        let voter_restarter = (attacks_elections && extras.below(2) == 0).then(VoterRestarter::default);
         let survived = if leader_killer.is_some() { Vec::new() } else { survived };
         if leader_killer.is_some() {
             // Between operations a leader has nothing of its own to commit: what an earlier one left counts then.
@@ -275,7 +281,7 @@ impl Trial {
         let resume = (0..nodes).map(|n| Action::Resume(NodeId(n)));
         let last = [Action::HealAll].into_iter().chain(resume).chain(silence);
         script.extend(last.map(|action| (active, TrialStep::Act(action))));
-        Self { setup, parameters, layout, script, storm, leader_killer, contract }
+        Self { setup, parameters, layout, script, storm, leader_killer, voter_restarter, contract }
     }
 
     /// Runs it to its end.
@@ -290,6 +296,7 @@ impl Trial {
         let words: Vec<u64> = words.into_iter().chain(self.parameters.iter().copied()).collect();
         let mut machine = (subject.build)(&self.setup, &words);
         let mut leader_killer = self.leader_killer.clone();
+        let mut voter_restarter = self.voter_restarter.clone();
         let watched = has_terms((subject.about)().id) && self.layout.is_none();
         let mut invariants = watched.then(Invariants::default);
         let mut seen = Ok(());
@@ -298,6 +305,9 @@ impl Trial {
                 machine.run_until(machine.now() + LOOKS_EVERY, u64::MAX);
                 if let Some(leader_killer) = &mut leader_killer {
                     leader_killer.step(&mut machine);
+                }
+                if let Some(voter_restarter) = &mut voter_restarter {
+                    voter_restarter.step(&mut machine);
                 }
                 if let Some(invariants) = invariants.as_mut().filter(|_| seen.is_ok()) {
                     seen = invariants.check(&machine, leader_killer.is_some());
