@@ -201,6 +201,7 @@ impl Maxima {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_test_seeds::scaled;
     use proptest::prelude::*;
 
     use super::*;
@@ -208,7 +209,7 @@ mod tests {
     use crate::testing::{Shape, brute_force, correct, intervals, observations, operation, spoil};
 
     proptest! {
-        #![proptest_config(ProptestConfig { cases: 5_000, failure_persistence: None, ..ProptestConfig::default() })]
+        #![proptest_config(ProptestConfig { cases: scaled(5_000), failure_persistence: None, ..ProptestConfig::default() })]
 
         #[test]
         fn they_decide_reads_and_writes_of_different_values(

@@ -1,5 +1,6 @@
 //! Files of the repository, damaged in a few places at once: see `netsplit_tests::untrusted_input`.
 
+use netsplit_test_seeds::scaled;
 use netsplit_tests::untrusted_input::{INPUT_KINDS, InputKind};
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -73,7 +74,7 @@ fn check(kind: &InputKind, cases: u32) {
     let texts = kind.texts();
     assert!(texts.len() > 2, "{}", kind.name);
     texts.iter().for_each(|text| (kind.check)(text));
-    let config = Config { cases, failure_persistence: None, ..Config::default() };
+    let config = Config { cases: scaled(cases), failure_persistence: None, ..Config::default() };
     TestRunner::new_with_rng(config, prop::test_runner::TestRng::deterministic_rng(Default::default()))
         .run(&(any::<Index>(), damage()), |(which, damage)| {
             let text = damaged(&texts, which, &damage);

@@ -11,6 +11,7 @@ use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 
 const LENGTH: Span = Span::from_s(2);
@@ -87,7 +88,7 @@ fn assert_same(a: &Cluster, b: &Cluster, what: &str) {
 #[test]
 fn the_same_seed_gives_the_same_run_and_another_seed_another() {
     for entry in ALL {
-        for seed in 0..30 {
+        for seed in 0..scaled(30) {
             let faulty = faulty(entry, seed);
             let script = &faulty.script;
             let (mut a, mut b) = (build(entry, &faulty), build(entry, &faulty));
@@ -121,7 +122,7 @@ fn how_the_work_is_sliced_does_not_matter() {
 #[test]
 fn a_fork_continues_as_the_original_would() {
     for entry in ALL {
-        for seed in 0..30 {
+        for seed in 0..scaled(30) {
             let faulty = faulty(entry, seed);
             let script = &faulty.script;
             let mut random = stream(seed, Purpose::Faults, 9, 9);
@@ -139,7 +140,7 @@ fn a_fork_continues_as_the_original_would() {
 #[test]
 fn going_back_to_a_checkpoint_is_as_if_the_rest_never_was() {
     for entry in ALL {
-        for seed in 0..30 {
+        for seed in 0..scaled(30) {
             let faulty = faulty(entry, seed);
             let script = &faulty.script;
             let mut random = stream(seed, Purpose::Faults, 8, 8);

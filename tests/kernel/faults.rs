@@ -12,6 +12,7 @@ use netsplit_sim::protocol::Fault;
 use netsplit_sim::setup::{Home, LinkQuality, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 use netsplit_tests::toy_protocol::Counter;
 
@@ -283,7 +284,7 @@ fn a_fault_plan_mends_what_it_breaks() {
     for fault in Fault::ALL {
         let rate = FaultRate { fault, per_minute: 120.0, nodes: Some(2) };
         let mut began = 0;
-        for seed in 0..20 {
+        for seed in 0..scaled(20) {
             let lasting = Span::from_s(2);
             let plan = FaultPlan { seed, faults: vec![rate], lasting, from: Time(5_000_000_000), until };
             let script = plan.actions(&setup);

@@ -14,6 +14,7 @@ use netsplit_sim::protocol::Fault;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::trials::Subject;
 use netsplit_tests::{clusters, mutants};
 
@@ -137,7 +138,7 @@ fn check(entry: &Subject, seeds: u64, keys: u32) {
 fn what_no_disk_has_at_the_end_was_counted_as_lost() {
     // A Paxos acceptor's value is on its disk, but neither among its keys nor in a log, so `gone` can't see it.
     for entry in ALL.iter().filter(|entry| (entry.about)().id != "paxos") {
-        check(&Subject::from(entry), 600, WRITES);
+        check(&Subject::from(entry), scaled(600), WRITES);
     }
 }
 
@@ -145,7 +146,7 @@ fn what_no_disk_has_at_the_end_was_counted_as_lost() {
 #[test]
 fn it_does_not_depend_on_the_number_of_keys() {
     for id in ["primary-backup", "raft"] {
-        check(&netsplit_protocols::find(id).expect("registered").into(), 600, 1);
+        check(&netsplit_protocols::find(id).expect("registered").into(), scaled(600), 1);
     }
 }
 

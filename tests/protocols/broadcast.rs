@@ -13,6 +13,7 @@ use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Span;
 use netsplit_sim::trace::EventKind;
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 
@@ -79,7 +80,7 @@ fn ten_events_have_the_known_timestamps() {
 #[test]
 fn vector_order_equals_happened_before() {
     let (mut ordered, mut concurrent) = (0, 0);
-    for seed in 0..200 {
+    for seed in 0..scaled(200) {
         let mut random = stream(seed, Purpose::Faults, 0, 0);
         let nodes = 2 + random.below(4) as u16;
         let mut setup = clusters::racy(seed, nodes, nodes);
@@ -135,7 +136,7 @@ fn vector_order_equals_happened_before() {
             }
         }
     }
-    assert!(ordered > 10_000 && concurrent > 10_000, "{ordered} and {concurrent}");
+    assert!(ordered > scaled(10_000) && concurrent > scaled(10_000), "{ordered} and {concurrent}");
 }
 
 #[test]

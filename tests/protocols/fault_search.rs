@@ -1,6 +1,7 @@
 //! The fault search against correct protocols and against planted bugs. `make hunts` tries every planted bug.
 
 use netsplit_protocols::ALL;
+use netsplit_test_seeds::scaled;
 use netsplit_tests::trials::Subject;
 use netsplit_tests::{fault_search, mutants, sharded_trials};
 
@@ -11,7 +12,7 @@ fn within_its_contract_no_protocol_is_caught() {
         .filter(|(name, _)| name.starts_with("ring"))
         .map(|(_, subject)| (subject, 1));
     for (subject, clusters) in ALL.iter().map(|entry| (Subject::from(entry), 3)).chain(sharded) {
-        assert_eq!(fault_search::catch(&subject, 0..clusters), None, "{}", (subject.about)().id);
+        assert_eq!(fault_search::catch(&subject, 0..scaled(clusters)), None, "{}", (subject.about)().id);
     }
 }
 

@@ -12,6 +12,7 @@ mod lock;
 mod masking;
 mod no_leader;
 mod paxos;
+mod planted_bugs;
 mod primary_backup;
 mod quorum;
 mod raft;

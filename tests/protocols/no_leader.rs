@@ -13,6 +13,7 @@ use netsplit_sim::random::{Purpose, Random, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::clusters;
 
 /// For each protocol.
@@ -103,7 +104,7 @@ fn what_is_said_of_a_missing_leader_comes_true() {
     for id in ["raft", "primary-backup"] {
         let entry = netsplit_protocols::find(id).expect("registered");
         let about = (entry.about)();
-        for seed in 0..SEEDS {
+        for seed in 0..scaled(SEEDS) {
             let mut random = stream(seed, Purpose::Faults, 6, 0);
             let nodes = 2 + random.below(6) as u16;
             let mut setup = clusters::racy(seed, nodes, 2);
@@ -146,7 +147,8 @@ fn what_is_said_of_a_missing_leader_comes_true() {
     }
     // A node yields only if no primary is left and the cuts make no clear sides, which is rare.
     let least = |kind| if kind == "yields" { 2 } else { 20 };
-    assert!(seen.len() == KINDS && seen.iter().all(|(&kind, &times)| times >= least(kind)), "{seen:?}");
+    let has_all = seen.len() == KINDS && seen.iter().all(|(&kind, &times)| times >= least(kind));
+    assert!(has_all || !runs_all_seeds(), "{seen:?}");
     // Rivals may depose each other for seconds, which no look at one moment can tell.
     assert!(late.len() <= 2, "nobody took over: {late:#?}");
 }

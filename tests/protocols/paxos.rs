@@ -12,6 +12,7 @@ use netsplit_sim::random::{Jitter, Purpose, stream};
 use netsplit_sim::setup::{Home, Pace};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 use netsplit_tests::scripted::{self, call, captions, delay, fault, lanes, notes, outcomes, seek, violation};
 use netsplit_tests::trials::broken;
@@ -186,9 +187,9 @@ fn faulty_run(seed: u64, flaw: Flaw) -> Cluster {
 }
 
 #[test]
-fn two_values_are_never_chosen_in_10_000_faulty_runs() {
+fn two_values_are_never_chosen_in_faulty_runs() {
     let (mut decided, mut contended) = (0, 0);
-    for seed in 0..10_000 {
+    for seed in 0..scaled(10_000) {
         let cluster = faulty_run(seed, Flaw::None);
         assert_eq!(broken(&cluster, &[Promise::Agreement, Promise::Linearizable]), [], "seed {seed}");
         let has_note = |index| {
@@ -201,7 +202,10 @@ fn two_values_are_never_chosen_in_10_000_faulty_runs() {
         decided += u32::from(has_note(0));
         contended += u32::from(has_note(1));
     }
-    assert!(decided > 8_000 && contended > 2_000, "{decided} learned a value, and {contended} adopted one");
+    assert!(
+        decided > scaled(8_000) && contended > scaled(2_000),
+        "{decided} learned a value, and {contended} adopted one"
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The swarm: checks every protocol's guarantees under the faults of its contract, and that every planted bug is caught.
+//! The swarm: checks every protocol's guarantees under the faults of its contract.
 //! `make swarm` runs many more seeds of the same trials.
 //!
 //! A seed decides everything: the size of the cluster, the parameters, which faults occur and when. A
@@ -18,7 +18,7 @@ use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
-use netsplit_tests::mutants::{self, Bug};
+use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::trials::{Subject, Trial, broken};
 use netsplit_tests::{leadership, sharded_trials};
 
@@ -26,12 +26,8 @@ use netsplit_tests::{leadership, sharded_trials};
 const SEEDS: u64 = 300;
 /// Seeds for each protocol that elects leaders.
 const LEADER_SEEDS: u64 = 90;
-/// Seeds for each planted bug here.
-const BUG_SEEDS: u64 = 150;
 /// Seeds for each scheme with each protocol here.
 const SPLIT_SEEDS: u64 = 25;
-/// Seeds for each planted bug in how shards change hands.
-const SPLIT_BUG_SEEDS: u64 = 1_500;
 
 #[test]
 fn every_protocol_keeps_its_promises_under_its_contract() {
@@ -39,7 +35,7 @@ fn every_protocol_keeps_its_promises_under_its_contract() {
         let subject = Subject::from(entry);
         let about = (entry.about)();
         let mut seen: BTreeMap<String, u64> = BTreeMap::new();
-        for seed in 0..SEEDS {
+        for seed in 0..scaled(SEEDS) {
             let trial = Trial::new(&subject, seed);
             let report = trial.report(&subject);
             let (id, parameters) = (about.id, &trial.parameters);
@@ -53,7 +49,7 @@ fn every_protocol_keeps_its_promises_under_its_contract() {
         let missing: Vec<String> = notes.filter(|note| !seen.contains_key(note)).collect();
         // Two may be rarer than that; `make swarm` wants to see them all.
         assert!(missing.len() <= 2, "{} never came to: {missing:?}", about.id);
-        let has_deletes = (0..SEEDS)
+        let has_deletes = (0..scaled(SEEDS))
             .any(|seed| (entry.calls)(&Trial::new(&subject, seed).parameters).contains(&CallKind::Delete));
         assert_eq!(seen.contains_key("delete: answered"), has_deletes, "{}", about.id);
         for sight in ["read: answered", "read: refused", "write: answered", "fault: cut", "fault: crash"] {
@@ -72,8 +68,8 @@ fn a_leader_that_reaches_a_majority_stays_in_office() {
             leadership::trial(entry, seed, Revision::CURRENT).unwrap_or_else(|why| panic!("{id}, {why}"))
         };
         if leadership::elects(entry) {
-            let stayed: u32 = (0..LEADER_SEEDS).map(trial).sum();
-            assert!(u64::from(stayed) >= 3 * LEADER_SEEDS, "{id}: {stayed}");
+            let stayed: u32 = (0..scaled(LEADER_SEEDS)).map(trial).sum();
+            assert!(u64::from(stayed) >= 3 * scaled(LEADER_SEEDS), "{id}: {stayed}");
             led.push(id);
         }
     }
@@ -93,7 +89,7 @@ fn a_cache_costs_clients_nothing_but_freshness() {
     for entry in ALL {
         let subject = Subject::from(entry);
         let mut cached = 0;
-        for seed in 0..SEEDS / 3 {
+        for seed in 0..scaled(SEEDS / 3) {
             let mut trial = Trial::new(&subject, seed);
             for client in &mut trial.setup.clients {
                 client.cache = Span::from_ms(1 + seed % 40);
@@ -113,15 +109,15 @@ fn a_cache_costs_clients_nothing_but_freshness() {
             assert!(broken.is_empty(), "{}, seed {seed}: {broken:?}", (entry.about)().id);
             cached += machine.history().operations.iter().filter(|read| read.node.is_none()).count();
         }
-        assert!(cached > 1_000, "{}: {cached}", (entry.about)().id);
+        assert!(cached > scaled(1_000), "{}: {cached}", (entry.about)().id);
     }
-    assert!(sessions > 200, "{sessions}");
+    assert!(sessions > scaled(200), "{sessions}");
 }
 
 #[test]
 fn remedies_for_overload_break_no_promise() {
     let (mut dropped, mut refused) = (0, 0);
-    for (entry, seed) in ALL.iter().flat_map(|entry| (0..SEEDS / 8).map(move |seed| (entry, seed))) {
+    for (entry, seed) in ALL.iter().flat_map(|entry| (0..scaled(SEEDS / 8)).map(move |seed| (entry, seed))) {
         let subject = Subject::from(entry);
         let mut trial = Trial::new(&subject, seed);
         trial.setup.nodes.iter_mut().for_each(|node| (node.queue, node.shed) = (2, Span::from_us(300)));
@@ -142,7 +138,7 @@ fn remedies_for_overload_break_no_promise() {
             .count();
         refused += machine.history().operations.iter().filter(|one| one.node.is_none()).count();
     }
-    assert!(dropped > 100 && refused > 100, "{dropped} and {refused}");
+    assert!(dropped > scaled(100) && refused > scaled(100), "{dropped} and {refused}");
 }
 
 /// Every scheme with every protocol, while nodes join and leave, ranges split, and crashes fall into the middle
@@ -151,7 +147,7 @@ fn remedies_for_overload_break_no_promise() {
 fn shards_change_hands_and_keep_their_promises() {
     let mut seen: BTreeMap<String, u64> = BTreeMap::new();
     for (name, subject) in sharded_trials::subjects() {
-        for seed in 0..SPLIT_SEEDS {
+        for seed in 0..scaled(SPLIT_SEEDS) {
             let trial = Trial::new(&subject, seed);
             let report = trial.report(&subject);
             let (layout, parameters) = (&trial.layout, &trial.parameters);
@@ -171,30 +167,7 @@ fn shards_change_hands_and_keep_their_promises() {
     let changes = ["join", "leave", "remove", "split", "merge", "shift", "assign"];
     let changes = changes.iter().map(|change| format!("change: {change}"));
     let missing: Vec<String> = notes.chain(changes).filter(|sight| !seen.contains_key(sight)).collect();
-    assert!(missing.is_empty(), "never came to: {missing:?}");
-}
-
-#[test]
-fn bugs_in_how_shards_change_hands_are_caught() {
-    for bug in mutants::of_shards() {
-        let caught = |seed: &u64| !Trial::new(&bug.subject, *seed).report(&bug.subject).broken.is_empty();
-        assert!((0..SPLIT_BUG_SEEDS).any(|seed| caught(&seed)), "{}", bug.name);
-    }
-}
-
-/// Some bugs take thousands of seeds, and are left to `make swarm`; here at least two of each protocol show
-/// that the trials can tell.
-#[test]
-fn planted_bugs_are_caught() {
-    let bugs = mutants::all();
-    for entry in ALL {
-        let id = (entry.about)().id;
-        let caught = |bug: &&Bug| {
-            (0..BUG_SEEDS).any(|seed| !Trial::new(&bug.subject, seed).report(&bug.subject).broken.is_empty())
-        };
-        let caught = bugs.iter().filter(|bug| (bug.subject.about)().id == id).filter(caught).count();
-        assert!(caught >= 2, "{id}: {caught} planted bugs were caught");
-    }
+    assert!(missing.is_empty() || !runs_all_seeds(), "never came to: {missing:?}");
 }
 
 /// A contract also says which nodes are enough to be served. The rest crash, pause or are cut off, for good; after some
@@ -204,7 +177,7 @@ fn a_client_that_reaches_enough_nodes_is_served() {
     for entry in ALL {
         let subject = Subject::from(entry);
         let about = (entry.about)();
-        for seed in 0..60 {
+        for seed in 0..scaled(60) {
             let mut trial = Trial::new(&subject, seed);
             let enough = |needs| match needs {
                 Needs::Any(nodes) => (nodes, false),

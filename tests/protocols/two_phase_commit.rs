@@ -14,6 +14,7 @@ use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::revision::Revision;
 use netsplit_sim::setup::{ClientSetup, Home, LinkQuality, Mix, NodeSetup, Pace, Position, Setup};
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 
 const N1: NodeId = NodeId(0);
@@ -218,7 +219,7 @@ fn a_transaction_that_finds_a_key_held_is_refused_and_changes_nothing() {
 fn what_is_said_of_a_missing_verdict_comes_true() {
     let entry = netsplit_protocols::find("two-phase-commit").expect("registered");
     let (mut stuck, mut ended) = (0, 0);
-    for seed in 0..600 {
+    for seed in 0..scaled(600) {
         let mut random = stream(seed, Purpose::Faults, 6, 1);
         let nodes = 2 + random.below(4) as u16;
         let mut setup = clusters::racy(seed, nodes, 3);
@@ -262,7 +263,10 @@ fn what_is_said_of_a_missing_verdict_comes_true() {
             }
         }
     }
-    assert!(stuck > 60 && ended > 5, "{stuck} were stuck, and {ended} were in doubt for a while");
+    assert!(
+        stuck > scaled(60) && ended > scaled(5),
+        "{stuck} were stuck, and {ended} were in doubt for a while"
+    );
 }
 
 /// A client that writes two keys together, and two that read both, in a cluster that splits its keys like this.

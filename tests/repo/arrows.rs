@@ -70,7 +70,7 @@ fn no_arrow_points_up() {
             else {
                 continue;
             };
-            assert!(allowed.contains(&used), "{crate_name} must not use {used}");
+            assert!(allowed.contains(&used) || used == "test-seeds", "{crate_name} must not use {used}");
         }
     }
 }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::observation::{Call, Observation, Observations, Outcome, ValuesId};
@@ -158,7 +159,7 @@ fn at_rest(states: &[Held]) -> Replicas {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(4_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn spoilt_histories_agree_with_brute_force(is_set: bool, shape in small(4..9), seed: u64) {
@@ -169,7 +170,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(1_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn a_correct_number_or_set_is_accused_of_nothing(is_set: bool, shape in any_shape(), seed: u64) {

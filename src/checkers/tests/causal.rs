@@ -5,6 +5,7 @@ use crate::observation::{Call, Observations, Outcome};
 use crate::testing::{Numbers, judge, observations, operation};
 use crate::{Verdict, find, models};
 use netsplit_sim::ids::Value;
+use netsplit_test_seeds::scaled;
 
 const MODELS: [&str; 4] = ["causal", "causal-convergence", "causal-memory", "pram"];
 
@@ -185,9 +186,9 @@ pub(super) fn anything(numbers: &mut Numbers, count: usize, values: u64) -> Obse
 }
 
 #[test]
-fn four_thousand_histories_of_anything_agree_with_every_causal_order_of_five() {
+fn random_histories_of_anything_agree_with_every_causal_order_of_five() {
     let orders: Vec<_> = (0..6).map(partial_orders).collect();
-    for seed in 0..4_000 {
+    for seed in 0..scaled(4_000) {
         let seen = anything(&mut Numbers(seed), 3 + (seed % 3) as usize, 3);
         compare(&seen, &|small| all_orders(small, &orders));
     }
@@ -195,7 +196,7 @@ fn four_thousand_histories_of_anything_agree_with_every_causal_order_of_five() {
 
 #[test]
 fn many_histories_of_anything_agree_with_force() {
-    for seed in 0..6_000 {
+    for seed in 0..scaled(6_000) {
         let seen = anything(&mut Numbers(seed), 6, 3 + seed % 3);
         compare(&seen, &Small::chosen_orders);
     }
@@ -233,7 +234,7 @@ fn figure_2_of_bouajjani_and_others_gets_its_verdicts() {
 fn a_budget_that_is_spent_is_said() {
     let checker = find("causal-memory").expect("registered");
     let mut unknown = 0;
-    for seed in 0..1_000 {
+    for seed in 0..scaled(1_000) {
         let seen = anything(&mut Numbers(seed), 40, 3);
         match (checker.check)(&crate::Input::of(&seen), 500) {
             Verdict::Unknown(why) => {
@@ -244,7 +245,7 @@ fn a_budget_that_is_spent_is_said() {
             verdict => assert_eq!(verdict.name(), judge("causal-memory", &seen).name()),
         }
     }
-    assert!(unknown > 5, "{unknown}");
+    assert!(unknown > scaled(5), "{unknown}");
 }
 
 /// The history without the answers from an event on: reads and failed compare-and-sets vanish, and of those that
@@ -267,7 +268,7 @@ fn without_answers_from(seen: &Observations, event: u64) -> Observations {
 #[test]
 fn a_witness_names_the_earliest_answer_that_breaks_the_model() {
     let mut broken = 0;
-    for seed in 0..500 {
+    for seed in 0..scaled(500) {
         let seen = anything(&mut Numbers(seed), 9, 4);
         for model in MODELS {
             let Verdict::Broken(witness) = judge(model, &seen) else { continue };
@@ -288,5 +289,5 @@ fn a_witness_names_the_earliest_answer_that_breaks_the_model() {
             broken += 1;
         }
     }
-    assert!(broken > 300, "{broken}");
+    assert!(broken > scaled(300), "{broken}");
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::jsonl;
@@ -121,7 +122,7 @@ fn a_problem_names_its_line_its_field_and_what_was_expected() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(2_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_text_makes_the_reader_or_a_checker_panic(

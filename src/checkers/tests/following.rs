@@ -1,5 +1,6 @@
 //! The checkers on histories that grow and shrink, and the session guarantees on histories that keep or break them.
 
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::observation::{Call, Observations, Outcome};
@@ -40,7 +41,7 @@ fn into_queries(observations: &mut Observations, numbers: &mut Numbers) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_500, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(1_500), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn following_a_run_gives_the_verdicts_of_the_whole(shape in any_shape(), spoilt: bool, seed: u64) {

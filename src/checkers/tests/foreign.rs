@@ -2,6 +2,7 @@
 
 use netsplit_sim::ids::Value;
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::formats::{Format, detect, fit, read, write};
@@ -220,7 +221,7 @@ fn no_nesting_is_too_deep() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 3_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(3_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_text_panics(

@@ -2,6 +2,7 @@
 
 use netsplit_sim::ids::{Key, OpId, Value};
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 
 use crate::formats::{Format, detect, fit, read, write};
 use crate::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
@@ -188,7 +189,7 @@ fn what_is_written_is_read_as_it_was() {
 #[test]
 fn one_form_can_be_put_into_another() {
     let shape = Shape { clients: 4, keys: 1, operations: 30, values: 4, unknown: 0 };
-    for seed in 0..300 {
+    for seed in 0..scaled(300) {
         let mut history = correct(shape, seed);
         if seed % 2 == 1 {
             spoil(&mut history, seed);

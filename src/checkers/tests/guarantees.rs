@@ -1,5 +1,7 @@
 //! The four session guarantees against their definitions, word by word, and against causal consistency and PRAM.
 
+use netsplit_test_seeds::scaled;
+
 use super::causal::{anything, every_history, short};
 use super::force::Relation;
 use crate::observation::{Call, Observation, Observations, Outcome};
@@ -185,7 +187,7 @@ fn two_sessions_of_three_agree_with_the_definitions_on_two_values_of_one_key() {
 
 #[test]
 fn histories_of_anything_agree_with_the_definitions() {
-    for seed in 0..10_000 {
+    for seed in 0..scaled(10_000) {
         compare(&anything(&mut Numbers(seed), 4 + (seed % 5) as usize, 3 + seed % 4));
     }
 }

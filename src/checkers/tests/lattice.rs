@@ -1,6 +1,7 @@
 //! The lattice of models: its arrows on random histories, and the small history of each model.
 
 use netsplit_sim::ids::Value;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use super::causal::{anything, short};
@@ -35,13 +36,13 @@ fn follow(seen: &Observations) {
 
 #[test]
 fn every_arrow_holds_on_small_histories_of_anything() {
-    for seed in 0..20_000 {
+    for seed in 0..scaled(20_000) {
         follow(&anything(&mut Numbers(seed), 3 + (seed % 8) as usize, 3 + seed % 5));
     }
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_500, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(1_500), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn every_arrow_holds_on_spoilt_histories(

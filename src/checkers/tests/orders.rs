@@ -9,6 +9,7 @@ use crate::testing::{
 };
 use crate::{DEFAULT_BUDGET, Verdict};
 use netsplit_sim::ids::Value;
+use netsplit_test_seeds::scaled;
 
 const NOTHING: Option<Value> = None;
 const A: Option<Value> = Some(Value(1));
@@ -39,7 +40,7 @@ fn all_histories_of_four_operations_agree_with_brute_force() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 5_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: scaled(5_000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn spoilt_histories_agree_with_brute_force(shape in small(4..10), seed: u64) {
@@ -77,7 +78,7 @@ proptest! {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 300, max_global_rejects: 3, failure_persistence: None, ..ProptestConfig::default()
+        cases: scaled(300), max_global_rejects: 3, failure_persistence: None, ..ProptestConfig::default()
     })]
 
     #[test]

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{OpId, Value};
+use netsplit_test_seeds::scaled;
 
 use crate::observation::{Call, Observation, Observations, Outcome};
 use crate::testing::{Numbers, judge, observations, operation};
@@ -185,8 +186,8 @@ fn each_guarantee_that_is_broken_in_one_place_is_named() {
     for guarantee in ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"] {
         let mut planted = 0;
         let keys = if guarantee == "monotonic-writes" { 6 } else { 3 };
-        for seed in 0..3_000 {
-            if planted >= 60 {
+        for seed in 0..scaled(3_000) {
+            if planted >= scaled(60) {
                 break;
             }
             let seen = run(STORES[1 + seed as usize % 2], 4, keys, 120, seed);
@@ -209,7 +210,7 @@ fn each_guarantee_that_is_broken_in_one_place_is_named() {
                 assert!(!implied || matches!(pram, Verdict::Broken(_)), "{guarantee}");
             }
         }
-        assert!(planted >= 60, "{guarantee} {planted}");
+        assert!(planted >= scaled(60), "{guarantee} {planted}");
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::ids::{Key, Value};
+use netsplit_test_seeds::scaled;
 
 use crate::observation::{Call, Observation, Observations, Outcome};
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
@@ -144,7 +145,7 @@ fn it_agrees_with_trying_every_order_on_every_small_history() {
 fn it_agrees_with_trying_every_order_on_larger_histories() {
     let mut verdicts = [0; 2];
     let mut numbers = Numbers(1);
-    for seed in 0..30_000 {
+    for seed in 0..scaled(30_000) {
         let shape = Shape {
             clients: 2 + numbers.below(3) as u32,
             keys: 1 + numbers.below(2) as u32,
@@ -164,7 +165,7 @@ fn it_agrees_with_trying_every_order_on_larger_histories() {
         assert_eq!(is_sequential(&observations), expected, "seed {seed}: {:#?}", observations.operations);
         verdicts[usize::from(expected)] += 1;
     }
-    assert!(verdicts[0] > 3_000 && verdicts[1] > 3_000, "{verdicts:?}");
+    assert!(verdicts[0] > scaled(3_000) && verdicts[1] > scaled(3_000), "{verdicts:?}");
 }
 
 #[test]
@@ -229,7 +230,7 @@ fn long_histories_are_decided() {
     }
     let shape = Shape { clients: 5, keys: 3, operations: 2_000, values: 0, unknown: 50 };
     let (mut broken, mut unknown) = (0, 0);
-    for seed in 0..40 {
+    for seed in 0..scaled(40) {
         let mut observations = late(&correct(shape, seed));
         spoil(&mut observations, seed);
         match judge("sequential", &observations) {
@@ -241,7 +242,7 @@ fn long_histories_are_decided() {
             Verdict::Holds => {}
         }
     }
-    assert!(broken > 20 && unknown < 4, "{broken} broken, {unknown} unknown");
+    assert!(broken > scaled(20) && unknown < 4, "{broken} broken, {unknown} unknown");
 }
 
 /// The same answers to clients of which each lives later than the one before.

@@ -2,6 +2,7 @@
 
 use netsplit_sim::ids::{OpId, Value};
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 
 use crate::bounded_staleness::{Bounds, CHECKER, Staleness, staleness};
 use crate::observation::{Call, Observation, Observations, Outcome};
@@ -73,7 +74,7 @@ fn newer<'a>(all: &'a Observations, read: &Observation) -> Vec<&'a Observation> 
 fn it_is_its_definition() {
     let (mut stale, mut most) = (0, 0);
     let mut numbers = Numbers(7);
-    for seed in 0..20_000 {
+    for seed in 0..scaled(20_000) {
         let values = [0, 3][numbers.below(2) as usize];
         let shape = Shape { clients: 3, keys: 2, operations: 16, values, unknown: 6 };
         let mut observations = correct(shape, seed);
@@ -102,7 +103,7 @@ fn it_is_its_definition() {
             assert_eq!(found, Staleness::default(), "seed {seed}");
         }
     }
-    assert!(stale > 1_000 && most >= 3, "{stale} {most}");
+    assert!(stale > scaled(1_000) && most >= 3, "{stale} {most}");
 }
 
 #[test]

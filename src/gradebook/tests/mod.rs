@@ -6,6 +6,7 @@ mod sites;
 use netsplit_experiments::assignment::judge::Reached;
 use netsplit_experiments::assignment::marks::Mark;
 use netsplit_experiments::assignment::token::Token;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::files::Document;
@@ -189,6 +190,8 @@ fn a_list_reports_its_lines_without_a_token_and_a_wrong_file_is_named() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(scaled(256)))]
+
     #[test]
     fn no_cell_begins_a_formula_wherever_the_file_is_split(name in "[=+@＝a1 ;,\t\r\n\"\\\\-]{1,12}", why in "[=+@a ;,\"\\\\-]{0,12}") {
         let token = Token::new(&name, GOOD).explained(&why).to_string();

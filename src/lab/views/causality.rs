@@ -172,6 +172,7 @@ fn line_of(lines: &Tail<u16>, event: u32) -> u16 {
 mod tests {
     use netsplit_sim::time::Time;
     use netsplit_sim::trace::Event;
+    use netsplit_test_seeds::scaled;
 
     use super::*;
 
@@ -229,7 +230,7 @@ mod tests {
 
     #[test]
     fn frontiers_match_the_transitive_closure() {
-        for seed in 0..150 {
+        for seed in 0..scaled(150) {
             let (trace, lines) = random(seed, 12 + seed as usize % 24, 2 + (seed % 4) as u16);
             let before = closure(&trace, &lines);
             for anchor in 0..trace.len() {

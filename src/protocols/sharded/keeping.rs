@@ -365,6 +365,8 @@ impl Sharded {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_test_seeds::scaled;
+
     use super::*;
     use crate::partitioning::{self, layout};
 
@@ -397,7 +399,7 @@ mod tests {
 
     #[test]
     fn every_key_has_one_owner_in_every_version_of_the_map() {
-        for seed in 0..400u64 {
+        for seed in 0..scaled(400u64) {
             let mut random = seed;
             let nodes = 1 + below(&mut random, 5) as u16;
             let scheme = below(&mut random, partitioning::ALL.len() as u64) as u16;

@@ -13,6 +13,7 @@ use netsplit_protocols::parts::crdt::pn_counter::PnCounter;
 use netsplit_protocols::parts::store::Cell;
 use netsplit_sim::ids::{NodeId, OpId, Value, Version};
 use netsplit_sim::random::{Purpose, Random, stream};
+use netsplit_test_seeds::scaled;
 
 const SEEDS: u64 = 3_000;
 const COPIES: usize = 4;
@@ -131,7 +132,7 @@ fn all<T: Crdt>(states: &[T]) -> T {
 
 fn obeys_the_laws<T: Model>() {
     let mut concurrent = 0;
-    for seed in 0..SEEDS {
+    for seed in 0..scaled(SEEDS) {
         let (copies, sent, mut random) = history::<T>(seed);
         let [a, b, c] = [&copies[0], &copies[1], &copies[2]];
         assert_eq!(merged(a, b), merged(b, a), "seed {seed}: commutative");
@@ -151,7 +152,7 @@ fn obeys_the_laws<T: Model>() {
         assert_eq!(copy, all(&copies), "seed {seed}: any order, any number of times");
     }
     // The laws say little about states of which one includes the other.
-    assert!(T::IS_TOTAL || concurrent > SEEDS / 4, "{concurrent} pairs were concurrent");
+    assert!(T::IS_TOTAL || concurrent > scaled(SEEDS) / 4, "{concurrent} pairs were concurrent");
 }
 
 #[test]
@@ -177,7 +178,7 @@ fn sets_obey_the_laws() {
 /// The sum over all copies is that of all additions, and no copy ever shows part of one twice.
 #[test]
 fn a_counter_is_the_sum_of_all_additions() {
-    for seed in 0..SEEDS {
+    for seed in 0..scaled(SEEDS) {
         let mut random = stream(seed, Purpose::Faults, 2, 1);
         let mut copies = vec![PnCounter::default(); COPIES];
         let mut names = Names { counters: [0; COPIES], ops: 0 };
@@ -217,7 +218,7 @@ impl Reference {
 #[test]
 fn a_set_without_tombstones_is_the_set_with_them() {
     let mut removals = 0;
-    for seed in 0..SEEDS {
+    for seed in 0..scaled(SEEDS) {
         let mut random = stream(seed, Purpose::Faults, 3, 1);
         let mut copies = vec![(OrSet::default(), Reference::default()); COPIES];
         let mut names = Names { counters: [0; COPIES], ops: 0 };
@@ -253,7 +254,7 @@ fn a_set_without_tombstones_is_the_set_with_them() {
             }
         }
     }
-    assert!(removals > SEEDS as usize, "{removals} removals took something out");
+    assert!(removals > scaled(SEEDS) as usize, "{removals} removals took something out");
 }
 
 #[test]

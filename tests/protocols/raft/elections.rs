@@ -7,6 +7,7 @@ use netsplit_sim::frame::{Frame, Leaderless};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 
 use super::{Lab, MS, defaults, parameter, parameters, room};
 
@@ -227,7 +228,7 @@ fn a_leader_that_does_not_check_its_majority_holds_everybody_up() {
 #[test]
 fn what_is_said_of_who_can_lead_comes_true() {
     let mut seen = [0; 2];
-    for seed in 0..150 {
+    for seed in 0..scaled(150) {
         let mut lab = Lab::new(&room(seed, 5, 5), &defaults(5));
         lab.elect();
         let mut random = stream(seed, Purpose::Faults, 4, 0);
@@ -259,5 +260,5 @@ fn what_is_said_of_who_can_lead_comes_true() {
             assert_eq!(frame.leaderless, None, "seed {seed}");
         }
     }
-    assert!(seen.iter().all(|&times| times > 10), "{seen:?}");
+    assert!(seen.iter().all(|&times| times > scaled(10)), "{seen:?}");
 }

@@ -14,6 +14,7 @@ use netsplit_sim::random::{Jitter, Purpose, Random, stream};
 use netsplit_sim::setup::{Mix, Pace, Setup};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_test_seeds::{runs_all_seeds, scaled};
 use netsplit_tests::trials;
 
 use super::safety::Safety;
@@ -174,7 +175,7 @@ fn at_rest(cluster: &Cluster, nodes: u16) -> Result<(), String> {
 #[test]
 fn the_five_properties_hold_after_every_event() {
     let mut seen = BTreeMap::new();
-    for seed in 0..runs() {
+    for seed in 0..scaled(runs()) {
         let run = run(seed);
         match judge(&run).and_then(|(notes, rest)| rest.map(|()| notes)) {
             Ok(notes) => notes.into_iter().for_each(|(note, times)| *seen.entry(note).or_insert(0) += times),
@@ -188,32 +189,29 @@ fn the_five_properties_hold_after_every_event() {
             continue;
         }
         let times = seen.get(&note).copied().unwrap_or(0);
-        assert!(times > 0, "{} never happened", kind.name);
+        assert!(times > 0 || !runs_all_seeds(), "{} never happened", kind.name);
     }
 }
 
-/// The first seed whose run shows the bug, and what it shows.
-fn caught(flaw: Flaw, most: u64) -> Option<(u64, String)> {
-    (0..most).find_map(|seed| {
-        let mut run = run(seed);
-        run.parameters[parameter::FLAW] = flaw as u64;
-        judge(&run).err().map(|broken| (seed, broken))
-    })
+fn is_caught(flaw: Flaw, seed: u64) -> bool {
+    let mut run = run(seed);
+    run.parameters[parameter::FLAW] = flaw as u64;
+    judge(&run).is_err()
 }
 
 /// Two bugs need more of a story than random faults tell: `paper` has the one of figure 8, and `reads` the
 /// leader that does not ask.
 #[test]
 fn planted_bugs_are_noticed() {
-    let most = 20 * runs();
-    let found = [
-        ("forgets its vote", caught(Flaw::ForgetsVote, most)),
-        ("acknowledges before the fsync", caught(Flaw::AcksBeforeSync, most)),
-        ("votes for any log", caught(Flaw::VotesForAnyLog, most)),
-        ("truncates always", caught(Flaw::TruncatesAlways, most)),
+    let seeds = [
+        (Flaw::ForgetsVote, 1_025),
+        (Flaw::AcksBeforeSync, 29),
+        (Flaw::VotesForAnyLog, 5),
+        (Flaw::TruncatesAlways, 164),
     ];
-    for (bug, found) in found {
-        assert!(found.is_some(), "{bug} was never noticed");
+    for (flaw, seed) in seeds {
+        let other = || (0..20 * runs()).find(|seed| is_caught(flaw, *seed));
+        assert!(is_caught(flaw, seed), "seed {seed} misses its bug; store {:?} instead", other());
     }
 }
 

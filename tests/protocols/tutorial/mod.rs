@@ -12,6 +12,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Span;
+use netsplit_test_seeds::scaled;
 use netsplit_tests::trials::{Subject, Trial};
 
 use write_all::WriteAll;
@@ -64,7 +65,7 @@ fn wiping_the_primary_violates_linearizability_as_the_contract_warns() {
 #[test]
 fn the_guarantees_hold_under_random_faults_within_the_contract() {
     let subject = Subject::from(&ENTRY[0]);
-    for seed in 0..100 {
+    for seed in 0..scaled(100) {
         let report = Trial::new(&subject, seed).report(&subject);
         assert!(report.broken.is_empty(), "seed {seed}: {:?}", report.broken);
     }

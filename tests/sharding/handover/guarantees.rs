@@ -7,11 +7,12 @@ use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 use netsplit_tests::clusters;
 
 use super::host::{self, Handover, SEAL};
 use super::mover::Careless;
-use super::{ALL, Done, Tried, parameters};
+use super::{ALL, Done, parameters};
 
 /// Seeds for each protocol.
 const SEEDS: u64 = 150;
@@ -21,42 +22,47 @@ fn every_promise_holds_when_groups_are_replaced() {
     let mut broken = Vec::new();
     for tried in &ALL {
         let (mut replaced, mut done) = (0, 0);
-        for seed in 0..SEEDS {
+        for seed in 0..scaled(SEEDS) {
             let report = (tried.trial)(tried.entry(), seed, Careless::Not);
             replaced += report.replaced;
             done += report.done_later;
             broken.extend(report.broken.into_iter().map(|what| (tried.id, seed, what)));
         }
         // It proves nothing about changes of hands that did not come about, or after which nothing was done.
-        assert!(replaced > SEEDS as usize && done > 20 * SEEDS as usize, "{}: {replaced}, {done}", tried.id);
+        assert!(
+            replaced > scaled(SEEDS) as usize && done > 20 * scaled(SEEDS) as usize,
+            "{}: {replaced}, {done}",
+            tried.id
+        );
     }
     assert!(broken.is_empty(), "{broken:#?}");
 }
 
-fn is_caught(tried: &Tried, careless: Careless) -> bool {
-    (0..400).any(|seed| !(tried.trial)(tried.entry(), seed, careless).broken.is_empty())
-}
-
-/// The same trials tell a mover that does it wrong from one that does it right.
+/// The same trials tell a mover that does it wrong from one that does it right. Each case has a seed that catches it.
 #[test]
 fn careless_movers_are_caught() {
     let cases = [
-        ("single", Careless::TakesTheLowestRank),
-        ("primary-backup", Careless::TakesTheLowestRank),
-        ("raft", Careless::TakesTheLowestRank),
-        ("single", Careless::ForgetsRequests),
-        ("primary-backup", Careless::ForgetsRequests),
-        ("raft", Careless::ForgetsRequests),
-        ("single", Careless::SealsOneFewer),
-        ("primary-backup", Careless::SealsOneFewer),
-        ("quorum", Careless::SealsOneFewer),
-        ("abd", Careless::SealsOneFewer),
-        ("gossip", Careless::SealsOneFewer),
-        ("raft", Careless::SealsOneFewer),
+        ("single", Careless::TakesTheLowestRank, 0),
+        ("primary-backup", Careless::TakesTheLowestRank, 2),
+        ("raft", Careless::TakesTheLowestRank, 0),
+        ("single", Careless::ForgetsRequests, 0),
+        ("primary-backup", Careless::ForgetsRequests, 7),
+        ("raft", Careless::ForgetsRequests, 0),
+        ("single", Careless::SealsOneFewer, 0),
+        ("primary-backup", Careless::SealsOneFewer, 166),
+        ("quorum", Careless::SealsOneFewer, 43),
+        ("abd", Careless::SealsOneFewer, 14),
+        ("gossip", Careless::SealsOneFewer, 2),
+        ("raft", Careless::SealsOneFewer, 0),
     ];
-    for (id, careless) in cases {
+    for (id, careless, seed) in cases {
         let tried = ALL.iter().find(|tried| tried.id == id).expect("it is in the list");
-        assert!(is_caught(tried, careless), "{id}: nobody noticed that the mover {careless:?}");
+        let is_caught = |seed: &u64| !(tried.trial)(tried.entry(), *seed, careless).broken.is_empty();
+        assert!(
+            is_caught(&seed),
+            "{id}, {careless:?}: store the seed {:?} instead",
+            (0..400).find(is_caught)
+        );
     }
 }
 
@@ -97,7 +103,7 @@ pub(super) fn deaf<P: Portable>(parameters: &[u64], nodes: u16, seed: u64, seale
 fn among_those_who_are_left_nothing_is_done_any_more() {
     for tried in &ALL {
         let about = (tried.entry().about)();
-        for seed in 0..60 {
+        for seed in 0..scaled(60) {
             let mut random = stream(seed, Purpose::Faults, 8, 0);
             let nodes = 1 + random.below(5) as u16;
             let parameters = clusters::random_parameters(&about, nodes, &mut random);

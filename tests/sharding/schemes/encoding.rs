@@ -2,6 +2,7 @@
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_test_seeds::scaled;
 
 use super::every_scheme::{any_change, any_layout};
 use super::schemes;
@@ -9,7 +10,7 @@ use super::schemes;
 #[test]
 fn a_layout_comes_back_from_its_words() {
     for scheme in schemes() {
-        for seed in 0..200 {
+        for seed in 0..scaled(200) {
             let mut random = stream(seed, Purpose::Node, 7, 0);
             let mut layout = any_layout(scheme, &mut random);
             for _ in 0..5 {
@@ -29,7 +30,7 @@ fn a_layout_comes_back_from_its_words() {
 #[test]
 fn any_words_are_read_without_a_panic() {
     let mut read = 0;
-    for seed in 0..20_000 {
+    for seed in 0..scaled(20_000) {
         let mut random = stream(seed, Purpose::Node, 8, 0);
         let scheme = schemes()[random.below(schemes().len() as u64) as usize];
         let mut words = any_layout(scheme, &mut random).to_words();
@@ -57,7 +58,7 @@ fn any_words_are_read_without_a_panic() {
             assert!(!layout.place().is_empty() && layout.automatic(&[1; 1_000]).is_none_or(|_| true));
         }
     }
-    assert!(read > 1_000, "{read} of them were layouts");
+    assert!(read > scaled(1_000), "{read} of them were layouts");
     for words in [&[][..], &[1], &[1, 0], &[1, 0, 0], &[u64::MAX; 3], &[u64::MAX; 40]] {
         assert_eq!(Layout::from_words(words), None);
     }

@@ -4,6 +4,7 @@ use netsplit_protocols::partitioning::{ALL, Block, Layout};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::random::{Purpose, Random, stream};
+use netsplit_test_seeds::scaled;
 
 use super::{common, ids, key, layout, schemes};
 
@@ -85,7 +86,7 @@ fn is_sound(layout: &Layout) {
 fn every_key_is_in_one_shard_whatever_was_changed() {
     let mut carried_out = 0;
     for (place, scheme) in schemes().into_iter().enumerate() {
-        for seed in 0..150 {
+        for seed in 0..scaled(150) {
             let mut random = stream(seed, Purpose::Node, place as u16, 0);
             let mut layout = any_layout(scheme, &mut random);
             is_sound(&layout);
@@ -103,7 +104,7 @@ fn every_key_is_in_one_shard_whatever_was_changed() {
             }
         }
     }
-    assert!(carried_out > 5_000, "{carried_out} changes");
+    assert!(carried_out > scaled(5_000), "{carried_out} changes");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use netsplit_protocols::partitioning::{Layout, measure};
 use netsplit_sim::action::Reshape;
 use netsplit_sim::ids::Key;
 use netsplit_sim::random::{Purpose, stream};
+use netsplit_test_seeds::scaled;
 
 use super::{common, firsts, ids, layout, leads, schemes};
 
@@ -89,7 +90,7 @@ fn small_and_cold_neighbours_become_one() {
 #[test]
 fn the_rules_come_to_an_end_and_never_undo_what_they_did() {
     let (mut splits, mut merges) = (0, 0);
-    for seed in 0..1_500 {
+    for seed in 0..scaled(1_500) {
         let mut random = stream(seed, Purpose::Node, 3, 0);
         let keys = 2 + random.below(150) as u32;
         let nodes = 1 + random.below(8) as u16;
@@ -115,7 +116,7 @@ fn the_rules_come_to_an_end_and_never_undo_what_they_did() {
         splits += changes.iter().filter(|change| is_split(change)).count();
         merges += changes.iter().filter(|change| !is_split(change)).count();
     }
-    assert!(splits > 1_000 && merges > 1_000, "{splits} splits, {merges} merges");
+    assert!(splits > scaled(1_000) && merges > scaled(1_000), "{splits} splits, {merges} merges");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use netsplit_scenario::{Scenario, link};
 use netsplit_sim::frame::Status;
 use netsplit_sim::setup::Mix;
 use netsplit_sim::sites::Together;
+use netsplit_test_seeds::{runs_all_seeds, scaled};
 
 use super::*;
 use crate::map::picture::{Cut, FaultKind, MapPicture};
@@ -136,6 +137,10 @@ fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
         for (column, (faults, _)) in
             fault_sets().filter(|(id, _)| !["faults", "contract"].contains(id)).enumerate()
         {
+            // Each combination is a random search, so fewer seeds mean fewer combinations.
+            if (2 * row + column) % (100 / scaled(100_usize)) != 0 {
+                continue;
+            }
             // Each set of faults meets every guarantee, under different modes.
             let guarantee = netsplit_checkers::LIVE[(row + column) % 5].name;
             let mut lab = lab("every-copy");
@@ -146,8 +151,9 @@ fn every_kind_of_fault_is_replayed_drawn_and_named_under_every_mode() {
             }
         }
     }
-    assert_eq!(guarantees.len(), 5, "{guarantees:?}");
-    assert!(kinds.len() >= 8, "{kinds:?}");
+    let (least_guarantees, least_kinds) = if runs_all_seeds() { (5, 8) } else { (1, 1) };
+    assert!(guarantees.len() >= least_guarantees, "{guarantees:?}");
+    assert!(kinds.len() >= least_kinds, "{kinds:?}");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use netsplit_sim::frame::{EntryView, NodeFrame};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 
 use super::{lab, n, play_to};
 use crate::Lab;
@@ -89,7 +90,7 @@ fn leads(lab: &Lab) -> Option<(u64, NodeId)> {
 #[test]
 fn exactly_the_entries_marked_as_doomed_are_discarded() {
     let (mut gone, mut stayed) = (0, 0);
-    for seed in 0..60 {
+    for seed in 0..scaled(60) {
         // Half of the time there is an election, otherwise failover is manual.
         let by_hand = seed % 2 == 0;
         let mut lab = faulty(if by_hand { 1 } else { 4 }, seed, if by_hand { &[] } else { &[Fault::Cut] });
@@ -121,5 +122,5 @@ fn exactly_the_entries_marked_as_doomed_are_discarded() {
             *(if is_there { &mut stayed } else { &mut gone }) += 1;
         }
     }
-    assert!(gone > 100 && stayed > 1_000, "{gone} gone, {stayed} there");
+    assert!(gone > scaled(100) && stayed > scaled(1_000), "{gone} gone, {stayed} there");
 }

@@ -4,6 +4,7 @@ use netsplit_scenario::Scenario;
 use netsplit_scenario::edit::templates;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{NodeId, OpId};
+use netsplit_test_seeds::scaled;
 
 use super::{c, lab, n, play_on, press_item, settle};
 use crate::examples::{BEGINNINGS, place_of};
@@ -39,7 +40,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
         .iter()
         .filter(|rule| matches!(rule.protocol, "primary-backup" | "raft" | "quorum" | "gossip"))
     {
-        for seed in 0..25 {
+        for seed in 0..scaled(25) {
             let mut lab = lab();
             let cluster =
                 templates::round_robin("single-copy", templates::THREE_CONTINENTS, 3 + seed as usize % 3);
@@ -78,7 +79,7 @@ fn exactly_the_writes_that_will_be_lost_are_lost() {
             foreseen += machine.losses().len();
         }
     }
-    assert!(foreseen > 100, "{foreseen}");
+    assert!(foreseen > scaled(100), "{foreseen}");
 }
 
 #[test]

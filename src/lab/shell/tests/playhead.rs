@@ -5,6 +5,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::Span;
+use netsplit_test_seeds::scaled;
 
 use super::*;
 use crate::page::announcer::{Announcer, Verbosity};
@@ -14,7 +15,7 @@ use crate::shell::tests::driver::Driver;
 
 #[test]
 fn whatever_is_done_undoing_everything_gives_the_first_run_again() {
-    for seed in 0..12 {
+    for seed in 0..scaled(12) {
         let mut lab = lab();
         let mut random = stream(seed, Purpose::Faults, 5, 6);
         let first = lab.run(Side::A).session.scenario().clone();

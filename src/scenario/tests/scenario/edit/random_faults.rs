@@ -7,6 +7,7 @@ use netsplit_sim::action::Action;
 use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate::playable;
@@ -27,7 +28,7 @@ fn actions(scenario: &Scenario) -> Vec<(Time, Action)> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(60)))]
 
     /// The steps mean what the plan means, whatever the script held before.
     #[test]

@@ -6,12 +6,13 @@ use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::MessageId;
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate;
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(300)))]
 
     #[test]
     fn everything_but_the_protocol_stays(

@@ -7,12 +7,13 @@ use netsplit_sim::cluster::Progress;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, Value};
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate;
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(300))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(300)))]
 
     #[test]
     fn what_is_written_reads_back(

@@ -8,6 +8,7 @@ use netsplit_scenario::problem::one_of;
 use netsplit_scenario::{Scenario, build, link};
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate;
@@ -20,7 +21,7 @@ fn problems(text: &str) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(400)))]
 
     #[test]
     fn what_is_written_reads_back(scenario in generate::scenario()) {

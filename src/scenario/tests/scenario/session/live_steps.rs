@@ -4,6 +4,7 @@ use netsplit_scenario::model::{ParameterValue, Parameters, Step, StepAction};
 use netsplit_scenario::{Runner, Scenario, build};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate;
@@ -28,6 +29,8 @@ fn a_step_about_a_node_that_is_not_there_is_refused() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(scaled(256)))]
+
     #[test]
     fn a_step_that_is_written_in_gives_what_a_complete_build_gives(
         scenario in generate::scenario(),

@@ -10,6 +10,7 @@ use netsplit_sim::ids::{ClientId, EventId, Key, MessageId, NodeId, Value};
 use netsplit_sim::setup::{LinkQuality, Pace, Position};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate::playable;
@@ -155,7 +156,7 @@ fn perform(session: &mut Session, doing: Doing) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(60)))]
 
     #[test]
     fn whatever_is_done_the_run_is_the_one_of_its_scenario(

@@ -8,6 +8,7 @@ use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, MessageId, NodeId};
 use netsplit_sim::random::{Purpose, stream};
 use netsplit_sim::time::{Span, Time};
+use netsplit_test_seeds::scaled;
 
 use crate::generate::playable;
 
@@ -21,7 +22,7 @@ fn looked(session: &Session) -> Frame {
 #[test]
 fn a_step_that_changed_nothing_says_so_and_no_other_does() {
     let (mut idle, mut busy) = (0, 0);
-    for seed in 0..60 {
+    for seed in 0..scaled(60) {
         let mut random = stream(seed, Purpose::Trials, 0, 0);
         let mut session = Session::new(playable(seed, "raft")).expect("valid");
         for _ in 0..40 {
@@ -59,7 +60,7 @@ fn a_step_that_changed_nothing_says_so_and_no_other_does() {
             *(if changed { &mut busy } else { &mut idle }) += 1;
         }
     }
-    assert!(idle > 300 && busy > 300, "{idle} found nothing to do, {busy} did something");
+    assert!(idle > scaled(300) && busy > scaled(300), "{idle} found nothing to do, {busy} did something");
 }
 
 #[test]

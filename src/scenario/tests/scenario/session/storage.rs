@@ -5,6 +5,7 @@ use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
+use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::generate::playable;
@@ -97,6 +98,8 @@ fn what_was_cut_or_changed_is_not_read() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(scaled(256)))]
+
     #[test]
     fn nothing_that_was_stored_by_others_panics(text in ".{0,200}", noise in "[0-9]{1,3}~[0-9]~0~1\\.[A-Za-z0-9_~-]{0,200}") {
         prop_assert!(SavedSession::read(&text).is_none() && SavedSession::read(&noise).is_none());
