@@ -1,4 +1,4 @@
-// Drags every handle of chapter 2, and measures the time from a pointer event until the new picture is laid out.
+// Drags the first handle of every diagram scene, and measures the time from a pointer event until the new picture is laid out.
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,7 +37,7 @@ const [server, browser] = [await startServer(), await launch()];
 const pages = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
 console.log('\nDiagram scenes: a pointer move (median, slowest), and the slowest outcome strip');
 for (const file of pages.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes('diagram-stage'))) {
-  const page = await openPage(browser, `${server.url}book/${file}`, { viewport: { width: 1280, height: 720 } });
+  const page = await openPage(browser, `${server.url}book/${file}`, { viewport: { width: 1280, height: 720 }, pauses: 'natural' });
   await page.evaluate(watch);
   await finish(page, async () => {
     if (await page.locator('[data-handle]').count() > 0 && await page.getByRole('button', { name: 'Show me' }).isVisible()) await measure(page);
@@ -45,7 +45,8 @@ for (const file of pages.filter((file) => readFileSync(join(dist, 'book', file),
   const { pointerdown, pointermove } = await page.evaluate(() => window.durations);
   const moves = pointermove.sort((a, b) => a - b);
   const figures = [moves[moves.length >> 1], moves.at(-1), Math.max(...pointerdown)];
-  console.log(file.replace('/index.html', '').padEnd(34), figures.map((ms) => `${ms.toFixed(1)} ms`.padStart(10)).join(''));
+  const row = moves.length > 0 ? figures.map((ms) => `${ms.toFixed(1)} ms`.padStart(10)).join('') : '  no handle to drag';
+  console.log(file.replace('/index.html', '').padEnd(34), row);
   await closePage(page);
 }
 await browser.close();
