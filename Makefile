@@ -2,12 +2,15 @@
 # lie in .tools/ (and tests/browser/node_modules), so deleting those folders undoes the set-up.
 
 SHELL := bash
+# Otherwise make looks for a built-in rule for each of thousands of source files.
+MAKEFLAGS += --no-builtin-rules
 # Where the set-up puts a Node if the machine's is missing or too old.
 export PATH := $(CURDIR)/.tools/node/bin:$(PATH)
 
 SETUP := .ci/setup
 WASM32 := .tools/wasm32-$(or $(NETSPLIT_WASM),auto)
 BINARYEN := .tools/binaryen
+WASM_OPT := .tools/wasm-opt
 NODE_MODULES := tests/browser/node_modules/.package-lock.json
 CHROMIUM := .tools/chromium
 DENY := .tools/cargo-deny
@@ -21,13 +24,16 @@ DIST := dist
 OPTIMISED := target/optimised
 UNPACKED := target/unpacked
 PACKAGES := target/packages
-PROBE := target/netsplit-probe.wasm
+# The simulator as a bare module, for the test that WebAssembly and native code agree to the last bit, and for the benchmark.
+DEV_PROBE := target/netsplit-probe.wasm
+RELEASE_PROBE := target/netsplit-probe-release.wasm
 PAGES := -p netsplit-scenes-page -p netsplit-lab-page
-SCENE_MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-search
-MODULES := $(SCENE_MODULES) netsplit-lab-page netsplit-worker
-# The glossary, checked and packed by the command line, because replaying its runs takes seconds. Both sites use it.
+LAB_MODULES := netsplit-lab-page netsplit-worker
+MODULES := netsplit-front netsplit-chapter1 netsplit-diagrams netsplit-leaderless netsplit-search $(LAB_MODULES)
+# The results of the generator's slow steps: the packed glossary, and a stamp for the validated scenes. Both sites use them.
 PACKED := target/packs
 TERMS := $(PACKED)/terms.txt
+VALIDATED := $(PACKED)/scenes-validated
 
 # The content files below a folder, with spaces escaped. The folders are listed too, so that deleting a file counts as a change.
 content = $(shell find $(1) -type d -o -name '[!.]*.toml' | sed 's/ /\\ /g')
@@ -41,7 +47,7 @@ CODE += static/examples.toml $(RUNS)
 # So are the puzzles, for grading.
 PUZZLES := $(wildcard static/chapters/*/break-*.toml)
 CODE += $(PUZZLES)
-BELOW_THE_PAGE := Cargo.toml Cargo.lock $(PUZZLES) $(shell find src/sim src/texts src/watch-macro src/protocols src/checkers src/scenario src/diagram src/scenes src/experiments src/gradebook src/cli)
+GENERATOR_CODE := Cargo.toml Cargo.lock index.html $(shell find $(addprefix src/,sim texts watch-macro protocols checkers scenario diagram diagram-page scenes scenes-page site))
 # Delivered as one sheet. What a later part says of the same thing wins, so their order counts.
 STYLES := static/styles/diagram.css $(patsubst %,static/styles/lab/%.css,base guided views/node_state sharding jobs playback views/spacetime views/operations \
   views/nodes views/events views/replicas views/code charts compare present present-editor present-phone share assignments map-marks map shell panels setup map-keys results meters \
@@ -51,37 +57,35 @@ SCENE_STYLES := $(patsubst %,static/styles/scene/%.css,frame stage embed)
 
 # make splits names at spaces, so no rule names a file by the checkout's absolute path, and spaces in this one are escaped.
 NATIVE := $(subst $() ,\ ,$(or $(CARGO_TARGET_DIR),target))
-CLI := $(NATIVE)/debug/netsplit
 GENERATOR := $(NATIVE)/debug/netsplit-site
-NATIVE_TOOLS := -p netsplit-cli -p netsplit-site
-# The tests find these by their names.
-export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/debug/netsplit
-export NETSPLIT_PROBE_WASM := $(CURDIR)/$(PROBE)
-# The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
-export PROPTEST_RNG_SEED ?= 1
 BINDGEN := $(NATIVE)/debug/netsplit-bindgen-tool
 CUTTER = cargo run --quiet $(LOCKED) -p netsplit-bindgen-tool --features in-two --bin netsplit-cutter --
 
 # CI builds what Cargo.lock says or nothing; a person's new dependency updates the lock as usual.
 LOCKED := $(if $(CI),--locked)
-# `make check` and `make test` select the same packages, so that they enable the same features and share what is compiled.
-CARGO_TEST := cargo test $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe
-# TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
-# browser must not keep the run waiting.
-NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
-# wasm-opt's features are named one by one: with all of them it writes what browsers refuse.
-WASM_OPT := $(BINARYEN)/node_modules/.bin/wasm-opt --enable-bulk-memory --enable-sign-ext --enable-mutable-globals \
-  --enable-nontrapping-float-to-int --enable-reference-types --enable-multivalue
+# The generator and the bindgen tool are built one after the other. Selecting both each time lets them share their dependencies.
+BUILD_TOOL := cargo build $(LOCKED) -p netsplit-site -p netsplit-bindgen-tool --bin
 MINIFY := $(BINARYEN)/node_modules/.bin/esbuild --minify-whitespace --minify-identifiers --charset=utf8 --log-level=warning --allow-overwrite
 # Only in the browser: the command line stays built for speed.
 SMALL := $(foreach crate,protocols=s checkers=s scenario=z,--config 'profile.release.package.netsplit-$(subst =,.opt-level=",$(crate))"')
-STEP = @printf '\n== %s\n'
+FOR_RELEASE := --release --features netsplit-lab-page/in-two
+
+# `$(STAGE) NAME COMMAND…` prints a command's duration. If the last goal is one of these, the run ends with a table of its stages.
+STAGE := .ci/stage
+LAST_GOAL := $(filter build check lint test test-%,$(lastword $(MAKECMDGOALS)))
+ifeq ($(NETSPLIT_STAGES),)
+export NETSPLIT_STAGES := $(if $(LAST_GOAL),$(shell mktemp))
+SUMMARY = $(if $(filter $(LAST_GOAL),$@),@$(STAGE) --summary)
+endif
 
 .DEFAULT_GOAL := help
 # What was half made is made anew.
 .DELETE_ON_ERROR:
-.PHONY: fuzz help serve site start-page trunk-hook build previews package-site package-cli single assets size check test engines swarm hunts bench setup format lint lint-code \
-  test-native test-browser test-release clean have-rust have-node
+# The stages run in the order in which they are listed, and each uses all cores.
+.NOTPARALLEL:
+.PHONY: fuzz help serve pages start-page lab site trunk-hook build previews package-site package-cli single assets unvalidated-assets size \
+  check test engines swarm hunts bench setup format lint lint-code native-build test-native test-journeys test-browser test-release clean \
+  have-rust have-node
 
 help: ## Say what can be made (the default)
 	@echo 'Netsplit: make one of'
@@ -98,12 +102,12 @@ build: $(OPTIMISED)/netsplit-lab-page.js ## Build the static site into dist/, fo
 	@$(MINIFY) $(UNPACKED)/*.css $(UNPACKED)/drawings/*.css $(UNPACKED)/static/*.js --outdir=$(UNPACKED)
 # Only the preview images need a browser.
 	@[ -z "$$SITE_URL" ] || $(MAKE) --no-print-directory previews
-	@node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
+	@$(STAGE) 'pack the site' node src/tools/site/pack.mjs $(UNPACKED) $(DIST)
 	@echo 'The site is in dist/: any static host can serve it, from any path.'
+	$(SUMMARY)
 
 previews: $(NODE_MODULES) $(CHROMIUM)
-	$(STEP) 'preview images'
-	@node src/tools/site/previews.mjs $(UNPACKED)
+	@$(STAGE) 'preview images' node src/tools/site/previews.mjs $(UNPACKED)
 
 package-site: build ## Put the site's archive and the single file into target/packages/, as a release has them
 	@mkdir -p $(PACKAGES)
@@ -119,76 +123,109 @@ single: build ## Build the whole site as one file that opens by a double click
 size: build $(NODE_MODULES) $(CHROMIUM) ## Say what the deployed site weighs, file by file and crate by crate
 	@node src/tools/site/size.mjs
 
+# The percentage of their seeds that the random tests run.
+SEED_PERCENT ?= 20
+export NETSPLIT_SEED_PERCENT := $(SEED_PERCENT)
+# The same cases each time, so that a red test is about the change. `cargo test` by itself draws new ones.
+export PROPTEST_RNG_SEED ?= 1
+export NETSPLIT_CLI := $(or $(CARGO_TARGET_DIR),$(CURDIR)/target)/debug/netsplit
+
+# Every test target selects the same packages and profile, so that they enable the same features and compile each crate once.
+TESTED := $(LOCKED) --workspace --exclude netsplit-bindgen-tool --exclude netsplit-wasm-probe
+# Naming one test makes cargo enable the features of the dev-dependencies, as `cargo test` does.
+BUILD_WITH_TESTS := cargo build $(TESTED) --profile test --bin netsplit --bin netsplit-site --test documents
+# TAP's closing lines are what a CI can count. Forced exit: a test that failed before it closed its
+# browser must not keep the run waiting.
+NODE_TEST := node --test --test-concurrency=2 --test-force-exit --test-timeout=1200000 --test-reporter=$(if $(CI),tap,spec)
+
 # These test the deployed site, and need `make build`.
 RELEASE_TESTS := $(wildcard tests/browser/release/*.test.mjs)
+BROWSER_TESTS := $(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs))
+# The files that declare a `journey` or a `test`: see tests/browser/support/tiers.mjs.
+declaring = $(shell grep -lE '^import [{]( [a-z]+,)* $(1)[ ,]' $(BROWSER_TESTS))
 # ONLY names a file of the browser tests without its ending, or a part of the names of native tests.
 ONLY_FILE := $(wildcard tests/browser/*/$(ONLY).test.mjs)
-test: have-rust ## Run every check and test but that of the deployed site (ONLY=lab: one file)
-ifdef ONLY
-	@$(MAKE) --no-print-directory test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
-else
-	@$(MAKE) --no-print-directory format
-	@$(MAKE) --no-print-directory lint
-	@$(MAKE) --no-print-directory test-native
-	@$(MAKE) --no-print-directory test-browser
-endif
+
+# BUILD=release runs the browser tests on the deployed site, instead of the one that `make serve` shows.
+BUILD := dev
+$(if $(filter dev release,$(BUILD)),,$(error BUILD is '$(BUILD)'; expected dev or release))
+IS_RELEASE := $(filter release,$(BUILD))
+BROWSER := native-build $(NODE_MODULES) $(CHROMIUM)
+TESTED_SITE := $(if $(IS_RELEASE),build,site)
+PROBE := $(if $(IS_RELEASE),$(RELEASE_PROBE),$(DEV_PROBE))
+ON_RELEASE := NETSPLIT_SITE='$(CURDIR)/$(DIST)/' NETSPLIT_PROBE_WASM='$(CURDIR)/$(RELEASE_PROBE)'
+ON_TESTED_SITE := $(if $(IS_RELEASE),$(ON_RELEASE),NETSPLIT_PROBE_WASM='$(CURDIR)/$(DEV_PROBE)')
+# What a file of the browser tests needs besides the site.
+needed_by = $(if $(filter %/probe.test.mjs,$(1)),$(2)) $(if $(filter %/trunk.test.mjs,$(1)),$(TRUNK))
+chosen = $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(1))
+
+test-journeys test-browser test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
+
+TEST_ONLY := test-$(if $(ONLY_FILE),$(if $(filter $(RELEASE_TESTS),$(ONLY_FILE)),release,browser),native)
+test: $(if $(ONLY),$(TEST_ONLY),test-native test-journeys) ## Run the native tests and the journeys in a browser (ONLY=lab: one file)
+	$(SUMMARY)
 
 # The slowest unit tests, by a part of their names: the checkers against brute force and random input, and published results.
 SLOW_TESTS := tests::sequential:: tests::foreign:: tests::lattice:: _with_brute_force _with_force literature:: the_papers_figures figures_are_measured
-check: have-rust ## Check formatting and lints, and run the unit tests, in about a minute (ONLY=word: tests with that in their name)
-	@$(MAKE) --no-print-directory format
-	@$(MAKE) --no-print-directory lint-code
-	$(STEP) 'unit tests'
-	@$(CARGO_TEST) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(or $(ONLY),$(SLOW_TESTS:%=--skip %))
+check: have-rust format lint-code ## Check formatting and lints, and run the unit tests, in about a minute (ONLY=word: tests with that in their name)
+	@$(STAGE) --tests 'unit tests' cargo test $(TESTED) --quiet --lib --bin netsplit --bin netsplit-lab-page -- $(or $(ONLY),$(SLOW_TESTS:%=--skip %))
+	$(SUMMARY)
 
-format: ## Check the formatting (cargo fmt --all repairs it)
-	$(STEP) 'formatting'
-	@cargo fmt --all --check
+format: have-rust ## Check the formatting (cargo fmt --all repairs it)
+	@$(STAGE) 'formatting' cargo fmt --all --check
 
 lint: lint-code $(DENY) ## Check the code without running it, and what it is built of
-	$(STEP) 'dependencies'
-	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
-	$(STEP) 'links in comments'
-	@RUSTDOCFLAGS='-D warnings' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
+	@deny=$$(cat $(DENY)); [ -z "$$deny" ] || $(STAGE) 'dependencies' "$$deny" $(LOCKED) check --hide-inclusion-graph bans licenses sources
+	@RUSTDOCFLAGS='-D warnings' $(STAGE) 'rustdoc' cargo doc --quiet $(LOCKED) --workspace --all-features --no-deps --document-private-items
+	$(SUMMARY)
 
 lint-code: $(NODE_MODULES)
-	$(STEP) 'JavaScript'
-	@tests/browser/node_modules/.bin/tsc --project tests/browser
-	@tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser
-	$(STEP) 'clippy'
-	@cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
+	@$(STAGE) 'tsc' tests/browser/node_modules/.bin/tsc --project tests/browser
+	@$(STAGE) 'ESLint' tests/browser/node_modules/.bin/eslint --config tests/browser/eslint.config.mjs static src/tools tests/browser
+	@$(STAGE) 'clippy' cargo clippy $(LOCKED) --workspace --all-targets --all-features -- -D warnings
 
-test-native: ## Run the tests that need no browser
-	$(STEP) 'native tests'
-	@$(CARGO_TEST) --tests $(ONLY)
+# One build for the command, the generator and, unless only a browser's tests are wanted, the native tests.
+native-build: have-rust
+	@$(STAGE) 'native build' $(BUILD_WITH_TESTS) $(if $(filter test test-native,$(MAKECMDGOALS)),$(if $(ONLY_FILE),,--tests))
+# Cargo has found the generator up to date, so make must not build it again with the other profile.
+	@[ -z "$$(find $(GENERATOR_CODE) -prune -newer $(GENERATOR))" ] || touch $(GENERATOR)
 
-test-browser: site $(PROBE) $(NODE_MODULES) $(CHROMIUM) $(if $(filter-out trunk,$(ONLY)),,$(TRUNK)) ## Run the tests of the built site in Chromium
-	$(STEP) 'browser tests'
-	@$(NODE_TEST) $(if $(ONLY),$(or $(ONLY_FILE),$(error There is no tests/browser/*/$(ONLY).test.mjs)),$(filter-out $(RELEASE_TESTS),$(wildcard tests/browser/*/*.test.mjs)))
+test-native: native-build ## Run the tests that need no browser
+	@$(STAGE) --tests 'native tests' cargo test $(TESTED) --tests $(ONLY)
+	@$(if $(ONLY),,$(STAGE) --tests 'doc tests' cargo test $(TESTED) --doc)
+	$(SUMMARY)
 
-test-release: export SITE_URL := $(or $(SITE_URL),https://netsplit.example/some/where/)
-test-release: $(NODE_MODULES) $(CHROMIUM) build ## Build the site as it is deployed, and test that and its weight (minutes; CI does it)
+test-journeys: $(BROWSER) $(TESTED_SITE) ## Run the journeys in Chromium
+	@NETSPLIT_TIER=journeys $(ON_TESTED_SITE) $(STAGE) --tests 'browser journeys' $(NODE_TEST) $(call declaring,journey)
+	$(SUMMARY)
+
+test-browser: $(BROWSER) $(TESTED_SITE) $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(PROBE)) ## Run the journeys and all other browser tests
+	@$(ON_TESTED_SITE) $(STAGE) --tests 'browser tests' $(NODE_TEST) $(call chosen,$(BROWSER_TESTS))
+	$(SUMMARY)
+
+test-release: $(BROWSER) build $(call needed_by,$(if $(ONLY),$(ONLY_FILE),$(BROWSER_TESTS)),$(RELEASE_PROBE)) ## Run what `make test` leaves out, on the site as it is deployed (CI does it)
 	@echo "$(DIST)/ now names $$SITE_URL as its address. Run make build again before you deploy it elsewhere."
-	$(STEP) 'the deployed site'
-	@$(NODE_TEST) $(or $(filter $(ONLY_FILE),$(RELEASE_TESTS)),$(RELEASE_TESTS))
+	@$(if $(ONLY),,NETSPLIT_TIER=rest $(ON_RELEASE) $(STAGE) --tests 'other browser tests' $(NODE_TEST) $(call declaring,test))
+	@$(ON_RELEASE) $(STAGE) --tests 'release tests' $(NODE_TEST) $(call chosen,$(RELEASE_TESTS))
+	$(SUMMARY)
 
-engines: site $(NODE_MODULES) ## Try the built site in Firefox and WebKit too, as far as they are installed
+engines: native-build site $(NODE_MODULES) ## Try the built site in Firefox and WebKit too, as far as they are installed
 	@node --experimental-websocket tests/browser/support/engines.mjs
 
-bench: build $(NODE_MODULES) $(CHROMIUM) ## Measure the simulator, natively and in WebAssembly, and the page
-	@cargo build $(LOCKED) --release -p netsplit-tests --bin bench
-	@$(MAKE) --no-print-directory PROFILE=release $(PROBE:.wasm=-release.wasm)
-	@RUSTFLAGS='--cfg madsim' cargo build --release --manifest-path tests/madsim/Cargo.toml --target-dir target/madsim
-	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(PROBE:.wasm=-release.wasm)
-	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/page.bench.mjs
-	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/frames.bench.mjs
-	@NETSPLIT_SITE=$(DIST) node tests/browser/bench/diagram.bench.mjs
+PROGRAM := $(LOCKED) --release -p netsplit-tests --features programs --bin
+bench: $(BROWSER) build $(RELEASE_PROBE) ## Measure the simulator, natively and in WebAssembly, and the page
+	@$(STAGE) 'compile the benchmark' cargo build $(PROGRAM) bench
+	@RUSTFLAGS='--cfg madsim' $(STAGE) 'compile madsim' cargo build --release --manifest-path tests/madsim/Cargo.toml --target-dir target/madsim
+	@NETSPLIT_MADSIM=target/madsim/release/netsplit-madsim $(STAGE) 'the simulator' node tests/browser/bench/bench.mjs $(NATIVE)/release/bench $(RELEASE_PROBE)
+	@$(ON_RELEASE) $(STAGE) 'the page' node tests/browser/bench/page.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'frames' node tests/browser/bench/frames.bench.mjs
+	@$(ON_RELEASE) $(STAGE) 'diagram scenes' node tests/browser/bench/diagram.bench.mjs
 
 swarm: have-rust ## Hold every protocol to its contract over many random fault plans (SEEDS=10000)
-	@cargo run $(LOCKED) --release -p netsplit-tests --bin swarm -- $(or $(SEEDS),10000)
+	@$(STAGE) 'swarm' cargo run $(PROGRAM) swarm -- $(or $(SEEDS),10000)
 
 hunts: have-rust ## Let the hunt find and shrink every planted bug, and say how long that takes
-	@cargo run $(LOCKED) --release -p netsplit-tests --bin hunts
+	@$(STAGE) 'fault search' cargo run $(PROGRAM) hunts
 
 # Built with the marks by which libFuzzer sees where a text leads.
 SEE_PATHS := -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
@@ -203,57 +240,58 @@ fuzz: have-rust ## Look for scenarios, links and histories that break their read
 	    -max_total_time=$$(($(or $(MINUTES),2) * 60)) -timeout=20 -max_len=20000 -print_final_stats=1 -artifact_prefix=target/fuzz/$$way- || exit; \
 	done
 
-setup: $(WASM32) $(BINDGEN) $(BINARYEN)/node_modules/.package-lock.json $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) ## Only set up the tools
+setup: $(WASM32) $(BINDGEN) $(WASM_OPT) $(NODE_MODULES) $(CHROMIUM) $(DENY) $(TRUNK) ## Only set up the tools
 
 clean: ## Delete what was built, but not the tools
 	rm -rf dist target
 
-site: $(SITE)/netsplit-lab-page.js
-	@$(MAKE) --no-print-directory assets INTO=$(SITE)
+# The four stages of `make serve`, in order. The pages can be read before any module exists.
+# Validating the scenes takes long, so it waits for the last stage, unless a faulty scene may be why the pages failed.
+pages: $(TERMS)
+	@$(MAKE) --no-print-directory unvalidated-assets INTO=$(SITE) || { $(GENERATOR) --validate static; exit 1; }
 
-# The site without the lab, which `make serve` builds first. Cargo is still given both packages: with one, it would enable other
-# features of the shared dependencies, and compile them again for the lab.
 start-page: | $(WASM32) $(BINDGEN)
-	$(STEP) 'the start page'
-	$(call modules,$(SCENE_MODULES),,debug,$(BINDGEN),$(SITE))
+	$(call modules,the start page,netsplit-front,,debug,$(BINDGEN),$(SITE))
+
+lab: | $(WASM32) $(BINDGEN)
+	$(call modules,the lab,$(LAB_MODULES),,debug,$(BINDGEN),$(SITE))
+
+site: $(SITE)/netsplit-search.js
 	@$(MAKE) --no-print-directory assets INTO=$(SITE)
 
-# The modules, each with the JavaScript between it and the browser.
-# $(1): their names, $(2): cargo's options, $(3): its folder, $(4): the program that writes the JavaScript, $(5): the destination.
+# The modules, each with the JavaScript between it and the browser. Cargo is always given both packages: with one, it would enable
+# other features of the shared dependencies, and compile them again.
+# $(1): the stage, $(2): their names, $(3): cargo's options, $(4): its folder, $(5): the program that writes the JavaScript, $(6): the destination.
 define modules
-	@mkdir -p $(5)
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(2) --target wasm32-unknown-unknown $(PAGES) $(1:%=--bin %)
-	@$(4) $(1) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(3)" $(5)
+	@mkdir -p $(6)
+	@$(STAGE) 'compile $(1)' $(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(3) --target wasm32-unknown-unknown $(PAGES) $(2:%=--bin %)
+	@$(STAGE) 'wasm-bindgen' $(5) $(2) "$$($(WITH_WASM) sh -c 'echo "$${CARGO_TARGET_DIR:-target}"')/wasm32-unknown-unknown/$(4)" $(6)
 endef
 
-$(SITE)/netsplit-lab-page.js: $(CODE) | $(WASM32) $(BINDGEN)
-	$(STEP) 'the pages (minutes at first, then seconds)'
-	$(call modules,$(MODULES),,debug,$(BINDGEN),$(@D))
+# This module stands for all of them, because no earlier stage builds it.
+$(SITE)/netsplit-search.js: $(CODE) | $(WASM32) $(BINDGEN)
+	$(call modules,the modules,$(MODULES),,debug,$(BINDGEN),$(@D))
 	@touch $@
 
 # The lab embeds map-marks.css in saved pictures.
-$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css | $(WASM32) $(BINARYEN)/node_modules/.package-lock.json
-	$(STEP) 'the page, optimised (some minutes)'
+$(OPTIMISED)/netsplit-lab-page.js: $(CODE) static/styles/lab/map-marks.css | $(WASM32) $(WASM_OPT) $(BINARYEN)/node_modules/.package-lock.json
 	@rm -rf $(@D)
-	$(call modules,$(MODULES),--release --features netsplit-lab-page/in-two,release,$(CUTTER),$(@D))
-# Functions of like names are alike, and compress better beside each other than inlined. Two steps, since `make size` reads the functions' names in what the first one wrote.
-# This wasm-opt uses one core, so two modules are optimised at a time, the largest first.
-	@ls -S $(@D)/*.wasm | xargs -n 1 -P 2 sh -c ' \
-	  named=target/$$(basename $$0 | sed -E "s/(_bg)?[.]wasm/.small.wasm/") && \
-	  $(WASM_OPT) --low-memory-unused -Oz --one-caller-inline-max-function-size=30 -g --reorder-functions-by-name $$0 -o $$named && \
-	  $(WASM_OPT) --strip-debug --strip-producers $$named -o $$0'
+	$(call modules,the release modules,$(MODULES),$(FOR_RELEASE),release,$(CUTTER),$(@D))
+	@$(STAGE) 'wasm-opt' src/tools/site/optimise-modules "$$(cat $(WASM_OPT))" $(@D)
 	@$(MINIFY) --bundle --format=esm $@ --outdir=$(@D) && rm $(@D)/netsplit-loader.js
 	@$(MINIFY) $(@D)/*.js --outdir=$(@D)
 	@touch $@
 
 # Trunk's hook (Trunk.toml): builds the site as usual, and copies it to where Trunk serves it from.
-FOR_RELEASE := $(filter release,$(TRUNK_PROFILE))
-trunk-hook: $(if $(FOR_RELEASE),build,site) | have-node
-	@node src/tools/site/trunk.mjs $(if $(FOR_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
+IS_TRUNK_RELEASE := $(filter release,$(TRUNK_PROFILE))
+trunk-hook: $(if $(IS_TRUNK_RELEASE),build,site) | have-node
+	@node src/tools/site/trunk.mjs $(if $(IS_TRUNK_RELEASE),$(DIST),$(SITE)) "$$TRUNK_STAGING_DIR"
 
 # Everything of a site but its modules.
 OUT = "$(or $(INTO),$(error make assets needs INTO=FOLDER))"
-assets: $(if $(INTO),$(INTO)/index.html)
+assets: $(VALIDATED) unvalidated-assets
+
+unvalidated-assets: $(if $(INTO),$(INTO)/index.html)
 	@mkdir -p $(OUT)/static $(OUT)/source
 	@cp -R static/fonts static/scripts/*.js static/images/*.svg static/images/*.webp $(OUT)/static
 	@cat static/scripts/site/*.js > $(OUT)/static/site.js
@@ -267,13 +305,21 @@ assets: $(if $(INTO),$(INTO)/index.html)
 # index.html stands for all the generated pages. The covers among them have these style sheets built in.
 COVER_STYLES := static/styles/diagram.css static/styles/site/tokens.css static/styles/scene/stage.css static/styles/scene/cover.css $(wildcard static/styles/drawings/*.css)
 $(INTO)/index.html: $(GENERATOR) $(TERMS) $(SCENES) $(call content,static/course) static/examples.toml $(RUNS) $(COVER_STYLES)
-	@$(GENERATOR) static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
+	@$(STAGE) 'write the pages' $(GENERATOR) --no-validate static $(TERMS) $(OUT) $(if $(ADDRESS),"$(ADDRESS)")
 
 $(PACKED):
 	@mkdir -p $@
 
-$(TERMS): $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers $(CLI)
-	@$(CLI) terms static/terms > $@
+$(TERMS): $(call content,static/terms) $(RUNS) $(PACKED)/scene-headers $(GENERATOR)
+	@$(STAGE) 'pack the glossary' sh -c '"$$0" --terms static/terms > $@' $(GENERATOR)
+
+# Only the scenes that changed are played again, unless the generator changed too. The stamp has the time of the start, so that a
+# scene that is saved meanwhile counts as changed.
+$(VALIDATED): $(GENERATOR) $(SCENES) | $(PACKED)
+	@touch $@.new
+	@$(STAGE) 'validate the scenes' $(if $(filter %/netsplit-site,$?),$(GENERATOR) --validate static, \
+	  find static/chapters static/scenes -type f -name '[!.]*.toml' -cnewer $@ -exec $(GENERATOR) --validate static {} +)
+	@mv $@.new $@
 
 # The glossary uses only a scene's name and top-level fields, such as its title. This file
 # holds those, and keeps its date while they stay the same, so that editing a beat doesn't repack it.
@@ -283,27 +329,18 @@ $(PACKED)/scene-headers: $(SCENES) | $(PACKED)
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 
 $(BINDGEN): Cargo.lock $(wildcard src/bindgen-tool/*) | have-rust
-	$(STEP) 'the tools (about a minute, once)'
-	@cargo build $(LOCKED) -p netsplit-bindgen-tool $(if $(wildcard $(CLI)),,$(NATIVE_TOOLS))
+	@$(STAGE) 'compile wasm-bindgen' $(BUILD_TOOL) netsplit-bindgen-tool
 	@touch "$@"
 
-# Both are always built together, so that they enable the same features and share their dependencies.
-$(CLI): $(BELOW_THE_PAGE) | have-rust
-	@cargo build $(LOCKED) $(NATIVE_TOOLS)
+$(GENERATOR): $(GENERATOR_CODE) | have-rust
+	@$(STAGE) 'compile the generator' $(BUILD_TOOL) netsplit-site
 	@touch "$@"
 
-$(GENERATOR): $(CLI) index.html $(shell find src/site src/scenes-page src/diagram-page) | have-rust
-	@cargo build $(LOCKED) $(NATIVE_TOOLS)
-	@touch "$@"
-
-# The simulator as a bare module, for the test that both compilations of it agree to the last bit, and for the benchmark.
-$(PROBE): PROFILE := dev
-# Built together with the pages, it reuses the crates that were compiled for them.
-$(PROBE): BESIDE := $(PAGES)
-$(PROBE) $(PROBE:.wasm=-release.wasm): $(CODE) $(shell find tests/wasm) | $(WASM32)
-	$(STEP) 'probe'
-	@$(WITH_WASM) cargo build $(LOCKED) $(SMALL) --profile $(PROFILE) --target wasm32-unknown-unknown -p netsplit-wasm-probe $(BESIDE)
-	@$(WITH_WASM) sh -c 'cp "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(PROFILE:dev=debug)/netsplit_wasm_probe.wasm" $@'
+# Built together with the pages, the probe reuses the crates that were compiled for them.
+$(DEV_PROBE) $(RELEASE_PROBE): $(CODE) $(shell find tests/wasm tests/support) | $(WASM32)
+	@$(STAGE) 'compile the probe' $(WITH_WASM) cargo build $(LOCKED) $(SMALL) $(if $(filter $@,$(RELEASE_PROBE)),$(FOR_RELEASE)) \
+	  --target wasm32-unknown-unknown -p netsplit-wasm-probe $(PAGES) --lib
+	@$(WITH_WASM) sh -c 'cp "$${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/$(if $(filter $@,$(RELEASE_PROBE)),release,debug)/netsplit_wasm_probe.wasm" $@'
 
 have-rust:
 	@$(SETUP)/rust
@@ -312,21 +349,24 @@ have-node:
 	@$(SETUP)/node
 
 $(WASM32): | have-rust
-	@$(SETUP)/wasm32 $@
+	@$(STAGE) 'set up Rust for WebAssembly' $(SETUP)/wasm32 $@
 
 $(BINARYEN)/node_modules/.package-lock.json: $(SETUP)/binaryen/package-lock.json | have-node
 	@mkdir -p $(BINARYEN)
 	@cp $(SETUP)/binaryen/package.json $(SETUP)/binaryen/package-lock.json $(BINARYEN)/
-	@$(SETUP)/npm $(BINARYEN)
+	@$(STAGE) 'set up esbuild and binaryen' $(SETUP)/npm $(BINARYEN)
+
+$(WASM_OPT): | $(BINARYEN)/node_modules/.package-lock.json
+	@$(STAGE) 'set up wasm-opt' $(SETUP)/wasm-opt $@ $(BINARYEN)/node_modules/.bin/wasm-opt
 
 $(NODE_MODULES): tests/browser/package-lock.json | have-node
-	@$(SETUP)/npm tests/browser
+	@$(STAGE) 'set up the npm packages' $(SETUP)/npm tests/browser
 
 $(CHROMIUM):
-	@$(SETUP)/chromium $@
+	@$(STAGE) 'set up Chromium' $(SETUP)/chromium $@
 
 $(DENY):
-	@$(SETUP)/cargo-deny $@
+	@$(STAGE) 'set up cargo-deny' $(SETUP)/cargo-deny $@
 
 $(TRUNK):
-	@$(SETUP)/trunk $@
+	@$(STAGE) 'set up Trunk' $(SETUP)/trunk $@

@@ -36,12 +36,12 @@ apt_install() {
   as_root "${apt[@]}" -y --no-install-recommends --no-remove -o Dpkg::Use-Pty=0 install "$@" </dev/null >&2
 }
 
-# usage: conda_install PROGRAM VERSION
+# usage: conda_install PROGRAM VERSION [PACKAGE]
 # Installs conda-forge's build of a program into .tools/conda and prints its path. Fails if there is no micromamba.
 conda_install() {
   local folder=$root/.tools/conda
   has micromamba || return 1
-  micromamba create --yes --quiet --root-prefix "$folder" --prefix "$folder/$1" --override-channels --channel conda-forge "$1=$2" \
+  micromamba create --yes --quiet --root-prefix "$folder" --prefix "$folder/$1" --override-channels --channel conda-forge "${3:-$1}=$2" \
     </dev/null >&2 || return 1
   rm -rf "$folder/pkgs" # the package lists are much larger than the program
   echo "$folder/$1/bin/$1"

@@ -11,7 +11,6 @@ use netsplit_scenes::Scene;
 use netsplit_scenes::chapters::{Book, Chapter};
 use netsplit_scenes::course::{self, Lesson};
 use netsplit_scenes::runs::Runs;
-use netsplit_scenes::scene::pack;
 use netsplit_scenes::terms::{self, See, Term};
 
 pub(crate) struct Content {
@@ -43,10 +42,6 @@ impl Content {
         };
         content.book.chapters.iter().try_for_each(|chapter| content.check_links(chapter))?;
         Ok(content)
-    }
-
-    pub(crate) fn validate_scenes(&self) -> Result<(), String> {
-        pack::validate(self.book.scenes.iter().map(|one| &**one)).map_err(lines)
     }
 
     pub(crate) fn term_called(&self, name: &str) -> Option<&Term> {
@@ -112,7 +107,7 @@ pub(crate) fn read_file(path: &Path) -> Result<String, String> {
     std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-fn lines(problems: Vec<FileProblem>) -> String {
+pub(crate) fn lines(problems: Vec<FileProblem>) -> String {
     problems.into_iter().map(|problem| format!("{problem}\n")).collect()
 }
 

@@ -1,7 +1,9 @@
 //! `netsplit-site CONTENT TERMS OUT [ADDRESS]` writes the site's pages, and the files that they load, into the folder `OUT`.
 //!
-//! `CONTENT` is the `static` folder, and `TERMS` is the output of `netsplit terms`. With the site's public `ADDRESS`, the pages
-//! also get canonical addresses, link previews and a sitemap. `docs/develop/site.md` lists what is written.
+//! `CONTENT` is the `static` folder, and `TERMS` is the packed glossary. With the site's public `ADDRESS`, the pages also get
+//! canonical addresses, link previews and a sitemap. `docs/develop/site.md` lists what is written.
+//!
+//! The two slow steps can run alone, so that the Makefile repeats them only after a change: see [`USAGE`].
 
 mod content;
 mod covers;
@@ -19,8 +21,14 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use netsplit_scenes::scene::{Stage, pack};
+use netsplit_scenes::terms;
 
-use crate::content::Content;
+use crate::content::{Content, lines};
+
+const USAGE: &str = "expected one of:
+  [--no-validate] CONTENT TERMS OUT [ADDRESS]   write the pages
+  --terms FOLDER                                check the glossary, and print it packed
+  --validate CONTENT [FILE…]                    play the scenes, or only those in these files, and check their claims";
 
 /// The text of each file, by its path in the site.
 type Files = BTreeMap<String, String>;
@@ -39,8 +47,23 @@ fn main() -> ExitCode {
 }
 
 fn run(arguments: &[String]) -> Result<(), String> {
+    match &arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["--terms", folder] => terms::pack(folder.as_ref()).map(|packed| print!("{packed}")).map_err(lines),
+        ["--validate", content, files @ ..] => validate(content.as_ref(), files),
+        ["--no-validate", rest @ ..] => write_pages(rest, false),
+        all => write_pages(all, true),
+    }
+}
+
+fn validate(content: &Path, files: &[&str]) -> Result<(), String> {
+    let is_named = |name: &str| files.is_empty() || files.iter().any(|file| Path::new(file).ends_with(name));
+    let scenes = pack::read_content(content).map_err(lines)?;
+    pack::validate(scenes.iter().filter(|one| is_named(&one.file))).map_err(lines)
+}
+
+fn write_pages(arguments: &[&str], validates: bool) -> Result<(), String> {
     let ([content, terms, out] | [content, terms, out, _]) = arguments else {
-        return Err("expected CONTENT TERMS OUT [ADDRESS]".to_owned());
+        return Err(USAGE.to_owned());
     };
     if Path::new(out).join("chapters").is_dir() {
         return Err(format!(
@@ -48,8 +71,10 @@ fn run(arguments: &[String]) -> Result<(), String> {
         ));
     }
     let address = arguments.get(3).map(|address| sitemap::public_address(address)).transpose()?;
+    if validates {
+        validate(content.as_ref(), &[])?;
+    }
     let content = Content::read(content.as_ref(), &content::read_file(terms.as_ref())?)?;
-    content.validate_scenes()?;
     write(&files(&content, address.as_deref())?, out.as_ref())
 }
 

@@ -20,6 +20,15 @@ export default [
     },
   },
   {
+    files: ['tests/browser/**/*.test.mjs'],
+    rules: {
+      'no-restricted-syntax': ['error', {
+        selector: 'Program:has(ImportSpecifier[imported.name="journey"]) ImportDeclaration[source.value="node:test"] ImportSpecifier[imported.name="test"]',
+        message: 'A file with journeys takes `test` from support/tiers.mjs, or its tests would run in both tiers.',
+      }],
+    },
+  },
+  {
     // Old browsers have to understand them, so that they can say that they are too old.
     files: ['static/scripts/*.js'],
     languageOptions: { sourceType: 'script', ecmaVersion: 2020 },

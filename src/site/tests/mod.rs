@@ -175,11 +175,15 @@ fn a_scene_that_cannot_be_played_fails_the_build() {
     let scene =
         real_scene("1/moment.toml") + "\n[[beats]]\npress = \"Next\"\nsay = \"Done.\"\noption = \"nope\"\n";
     let added = [("scenes/1-wrong.toml".to_owned(), scene), ("terms.txt".to_owned(), TERMS.clone())];
-    let result = with_added("invalid", &added, |folder| {
-        run(&["", "terms.txt", "out"].map(|name| folder.join(name).display().to_string()))
+    with_added("invalid", &added, |folder| {
+        let [content, terms, out] =
+            ["", "terms.txt", "out"].map(|name| folder.join(name).display().to_string());
+        let run = |words: &[&str]| run(&words.iter().map(ToString::to_string).collect::<Vec<_>>());
+        let problem = run(&[&content, &terms, &out]).unwrap_err();
+        assert!(problem.starts_with("1-wrong.toml: line ") && problem.contains("\"nope\""), "{problem}");
+        assert_eq!(run(&["--validate", &content, "static/scenes/1-wrong.toml"]), Err(problem));
+        assert_eq!(run(&["--validate", &content, "static/chapters/1/moment.toml"]), Ok(()));
     });
-    let problem = result.unwrap_err();
-    assert!(problem.starts_with("1-wrong.toml: line ") && problem.contains("\"nope\""), "{problem}");
 }
 
 #[test]

@@ -1,12 +1,12 @@
 // Serves the site while somebody works on it: each change of a file is built, and then shown in the open pages.
-//   node live.mjs FOLDER PORT      what `make serve` runs; it builds by `make start-page`, then `make site`
+//   node live.mjs FOLDER PORT      what `make serve` runs; it builds in the stages of first-build.mjs, and then by `make site`
 
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
 
 import { FirstBuild } from './first-build.mjs';
-import { canReload, fileOf, withScript } from './pages.mjs';
+import { canReload, fileOf, withScript, withoutModule } from './pages.mjs';
 import { serve } from './serve.mjs';
 
 const [folder, port] = process.argv.slice(2);
@@ -34,11 +34,13 @@ function answers({ url }, response) {
     pages.add(response);
     response.on('close', () => pages.delete(response));
   } else if (file.startsWith(STATUS)) {
-    send(200, 'text/plain', firstBuild.statusOf(file.slice(STATUS.length)));
-  } else if (canReload(file) && firstBuild.statusOf(file)) {
+    const page = file.slice(STATUS.length);
+    send(200, 'application/json', JSON.stringify({ status: canReload(page) ? firstBuild.statusOf(page) : '', hasPages: firstBuild.hasPages }));
+  } else if (canReload(file) && !firstBuild.hasPages) {
     send(503, 'text/html', WAITING_PAGE.replace('{status}', firstBuild.statusOf(file)));
   } else if (canReload(file) && existsSync(join(folder, file))) {
-    send(200, 'text/html', withScript(readFileSync(join(folder, file), 'utf8'), '/live.js'));
+    const page = readFileSync(join(folder, file), 'utf8');
+    send(200, 'text/html', firstBuild.statusOf(file) ? withScript(withoutModule(page), '/waiting.js') : withScript(page, '/live.js'));
   } else {
     return false;
   }

@@ -67,7 +67,7 @@ async function frames(page) {
 }
 
 async function measure(browser, url, { scenario, view = '', newcomer = false }) {
-  const page = await openLab(browser, `${url}lab/`, scenario, { viewport: { width: 1280, height: 720 }, newcomer });
+  const page = await openLab(browser, `${url}lab/`, scenario, { viewport: { width: 1280, height: 720 }, newcomer, pauses: 'natural' });
   await page.waitForSelector('[data-replaying="false"]');
   // The link opens at ten seconds; from the start there is less of a past. Raft needs its leader.
   if (!scenario.includes('raft')) await goTo(page, 0);

@@ -65,7 +65,7 @@ async function longRun(browser, url) {
       return made;
     };
   });
-  const page = await openLab(browser, url, NINE, { viewport: { width: 1280, height: 720 }, prepare });
+  const page = await openLab(browser, url, NINE, { viewport: { width: 1280, height: 720 }, pauses: 'natural', prepare });
   await control(page, 'speed').fill('20');
   for (const minutes of [14, 60, 120]) {
     await play(page, true);
@@ -99,7 +99,7 @@ try {
   await longRun(browser, `${server.url}lab/`);
 
   // A run of ten minutes, from its end to its start by the slider.
-  const long = await openPage(browser, `${server.url}lab/#/lab/${linkOf(LONG, 600_000)}`, { viewport: { width: 1280, height: 720 } });
+  const long = await openPage(browser, `${server.url}lab/#/lab/${linkOf(LONG, 600_000)}`, { viewport: { width: 1280, height: 720 }, pauses: 'natural' });
   await long.waitForFunction(() => document.querySelector('[data-run-hash]')?.dataset.runTimeNs === '600000000000', null, { timeout: 120_000 });
   console.log(`a run of 10 minutes, from the end to the start: ${await scrub(long, 0)} ms until it is drawn`);
   await closePage(long);

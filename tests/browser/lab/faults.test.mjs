@@ -1,12 +1,13 @@
 // Protocols to choose from, faults by hand, and what is inside a node: with the pointer, the keyboard and a finger.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, useSite } from '../support/harness.mjs';
 import {
   clickMessage, control, menuOf, netsplit, openFirstExample, openLab, openSettings, openTool, play, playUntil, run,
 } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -46,8 +47,7 @@ test('every protocol can be read and chosen in turn, and the run goes on', async
   await openSettings(page);
   const all = protocols();
   await control(page, 'protocol').click();
-  await page.waitForSelector('[data-protocol]');
-  assert.equal(await page.locator('[data-protocol]').count(), all.length);
+  await expect(page.locator('[data-protocol]')).toHaveCount(all.length);
   for (const { id, title, summary } of all) {
     const card = page.locator(`[data-protocol="${id}"]`);
     const words = await card.textContent();
@@ -56,10 +56,10 @@ test('every protocol can be read and chosen in turn, and the run goes on', async
   for (const { id, parameters } of all) {
     await choose(page, id);
     for (const parameter of parameters) {
-      assert.ok(await page.locator(`[data-control^="${parameter.id}"]`).count(), `${parameter.id} of ${id}`);
+      await expect(page.locator(`[data-control^="${parameter.id}"]`), `${parameter.id} of ${id}`).not.toHaveCount(0);
     }
     assert.ok((await page.locator('[data-contract="writes"]').textContent()).length > 3);
-    assert.equal(await page.locator('[data-fault-row]').count(), 14);
+    await expect(page.locator('[data-fault-row]')).toHaveCount(14);
     await playUntil(page, Number((await run(page)).ns / 1_000_000n) + 20);
     assertClean(page);
   }
@@ -81,7 +81,7 @@ test('another protocol keeps the faults, and one undo takes it back', async () =
   await closePage(page);
 });
 
-test('the picker works by keyboard and gives the focus back', async () => {
+journey('the picker works by keyboard and gives the focus back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await openTool(page, 'setup');
   await control(page, 'protocol').focus();
@@ -134,7 +134,7 @@ test('a duplicated message is listed twice', async () => {
   await closePage(page);
 });
 
-test('a message is dropped from the list by keyboard, and undo brings it back', async () => {
+journey('a message is dropped from the list by keyboard, and undo brings it back', async () => {
   const page = await openLab(site.browser, site.url, PAIRS);
   await openTool(page, 'inside');
   await page.waitForSelector('[data-message]');
@@ -239,7 +239,7 @@ async function cutTheLeaderOff(page) {
   return [old, await rises.jsonValue()];
 }
 
-test('raft loses its leader to a cut, and a new one rises', async () => {
+journey('raft loses its leader to a cut, and a new one rises', async () => {
   const page = await openLab(site.browser, site.url, cluster({ protocol: 'raft', nodes: 5 }));
   await control(page, 'speed').fill('14');
   await play(page, true);

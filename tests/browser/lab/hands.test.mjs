@@ -2,11 +2,11 @@
 // projector and in a frame of another page, and with keyboards that are not American.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import {
   centre, control, linkOf, menuOf, openLab, openPresent, openSettings, openTool, play, playUntil, run, settled, touchDrag,
 } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -145,6 +145,11 @@ test('a shortcut cancels the browser’s default action even if its command has 
   await closePage(page);
 });
 
+/** Waits until a playing run has drawn its panels again. They are drawn at most five times a second, so at least every 20 frames. */
+const redrawn = (page) => page.evaluate(async () => {
+  for (let frames = 0; frames < 20; frames += 1) await new Promise(requestAnimationFrame);
+});
+
 test('what is being typed stays while the run plays', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, { viewport: { width: 1280, height: 800 } });
   await page.keyboard.press('f');
@@ -155,18 +160,20 @@ test('what is being typed stays while the run plays', async () => {
     if (text === '7') await openSettings(page);
     await field.focus();
     await page.keyboard.press('Control+a');
-    await page.keyboard.type(text, { delay: 250 });
-    await page.waitForTimeout(500);
+    for (const key of text) {
+      await page.keyboard.type(key);
+      await redrawn(page);
+    }
     assert.equal(await field.inputValue(), text, 'as it was typed');
     await page.keyboard.press('Enter');
-    await page.waitForTimeout(500);
+    await redrawn(page);
     assert.equal(await field.inputValue(), text, 'as it is now');
   }
   assertClean(page);
   await closePage(page);
 });
 
-test('a finger cuts links by a tap or sideways; up and down it scrolls, and changes nothing', async () => {
+journey('a finger cuts links by a tap or sideways; up and down it scrolls, and changes nothing', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO, PHONE);
   await openSettings(page);
   await page.evaluate(() => scrollTo(0, 0));
@@ -246,7 +253,7 @@ test('while one holds a node, another presses pause', async () => {
   await closePage(page);
 });
 
-test('shortcuts are found by what a key writes or where it lies', async () => {
+journey('shortcuts are found by what a key writes or where it lies', async () => {
   const page = await openLab(site.browser, site.url, SCENARIO);
   await playUntil(page, 50);
   await page.evaluate(() => document.activeElement.blur());

@@ -1,10 +1,10 @@
 // The sentence above the map and its menus. What the phrases say is tested natively (src/lab/setup/headline/tests.rs).
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, run, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -19,7 +19,7 @@ const sentence = (page) => page.locator('.headline h2');
 const menu = (page) => page.locator('.headline ul');
 const focused = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 
-test('each menu changes its phrase, and the sentence stays on one line', async () => {
+journey('each menu changes its phrase, and the sentence stays on one line', async () => {
   const page = await open();
   assert.equal((await sentence(page).innerText()).trim(), '3 nodes on three continents, synchronous replication, no sharding.');
   for (const [word, choice, phrase] of [
@@ -54,7 +54,7 @@ test('a menu floats over the map, and a click outside only closes it', async () 
   await closePage(page);
 });
 
-test('the keyboard opens a menu at its chosen entry, chooses another, and closes it', async () => {
+journey('the keyboard opens a menu at its chosen entry, chooses another, and closes it', async () => {
   const page = await open();
   await page.locator('#word-rule').press('Enter');
   await focused(page, '[data-choice="synchronous"]');

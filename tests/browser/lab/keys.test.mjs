@@ -1,10 +1,10 @@
 // The keys of a sharded cluster on the map. The counts are checked against the cluster natively (src/lab/map/keys/tests.rs).
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { control, linkOf, play, run, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -47,7 +47,7 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
   });
 }
 
-test('under modulo most keys move when a node leaves, and undo takes that back', async () => {
+journey('under modulo most keys move when a node leaves, and undo takes that back', async () => {
   const page = await sharded('modulo');
   assert.equal(await page.locator('[data-ring]').count(), 0);
   await control(page, 'remove-node').click();

@@ -2,13 +2,13 @@
 // consistency or availability suffers, copy the link and it opens as the same run.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import {
   centre, control, drag, linkOf, metric, netsplit, openLab, openSettings, play, playUntil, run, settled, touchDrag, verdict,
 } from '../support/lab.mjs';
 import { randomScenario } from '../support/scenarios.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -85,7 +85,7 @@ function assertRoseByLight({ old, now }) {
   assert.ok(Math.abs(rise - light) < 0.1, `latency rose by ${rise} ms, light by ${light} ms`);
 }
 
-test('dragging a node with the mouse raises write latency by the added light', async () => {
+journey('dragging a node with the mouse raises write latency by the added light', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
   assertRoseByLight(
     await beforeAndAfter(page, async () => {
@@ -97,7 +97,7 @@ test('dragging a node with the mouse raises write latency by the added light', a
   await closePage(page);
 });
 
-test('dragging a node with a finger does the same at 360 px', async () => {
+journey('dragging a node with a finger does the same at 360 px', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS, {
     viewport: { width: 360, height: 740 },
     touch: true,
@@ -114,7 +114,7 @@ test('dragging a node with a finger does the same at 360 px', async () => {
   await closePage(page);
 });
 
-test('moving a node with the keyboard does the same', async () => {
+journey('moving a node with the keyboard does the same', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
   assertRoseByLight(
     await beforeAndAfter(page, async () => {
@@ -170,7 +170,7 @@ test('undo takes the cut back as if it never was', async () => {
   await closePage(page);
 });
 
-test('a run with gestures travels in its link: the same hash in a fresh profile and on the command line', async () => {
+journey('a run with gestures travels in its link: the same hash in a fresh profile and on the command line', async () => {
   const page = await openLab(site.browser, site.url, ASYNCHRONOUS);
   await playUntil(page, 700);
   const from = await centre(page.locator('[data-node="n2"]').first());
@@ -214,7 +214,7 @@ test('random scenarios: the page hashes as the command line does', async () => {
   await closePage(page);
 });
 
-test('bad links get their sentence and the page stays usable', async () => {
+journey('bad links get their sentence and the page stays usable', async () => {
   const good = linkOf(SYNCHRONOUS);
   /** @type {[string, string, RegExp][]} */
   const bad = [
@@ -238,7 +238,7 @@ test('bad links get their sentence and the page stays usable', async () => {
   await closePage(page);
 });
 
-test('sharing puts the link on the clipboard', async () => {
+journey('sharing puts the link on the clipboard', async () => {
   const page = await openLab(site.browser, site.url, SYNCHRONOUS);
   await play(page, false);
   await control(page, 'share').click();
@@ -294,7 +294,7 @@ test('crash and restart from the menu of a node', async () => {
   await closePage(page);
 });
 
-test('an old link replays its bug, and is rerun with the fixes', async () => {
+journey('an old link replays its bug, and is rerun with the fixes', async () => {
   const failover = (revision) => `
 revision = ${revision}
 keys = 20

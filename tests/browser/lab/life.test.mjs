@@ -1,10 +1,10 @@
 // How the page lives beside other things: other tabs, a printer, a network that does not bring the worker.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, netsplit, openFirstExample, openLab, openPresent, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -77,7 +77,7 @@ test('a guided run that is played is kept beside those that another tab has kept
   await closePage(page);
 });
 
-test('two tabs keep one list of runs', async () => {
+journey('two tabs keep one list of runs', async () => {
   const page = await openLab(site.browser, site.url, SMALL);
   const other = await openBeside(page, site.url);
   await waitForApp(other);
@@ -126,7 +126,7 @@ for (const [how, missing] of Object.entries(MISSING)) {
   });
 }
 
-test('whatever needs the worker is done when it comes at last', async () => {
+journey('whatever needs the worker is done when it comes at last', async () => {
   const page = await openLab(site.browser, site.url, SMALL, { prepare: () => {} });
   await playUntil(page, 200);
   const lose = async (begin, idle) => {
@@ -202,7 +202,7 @@ for (const theme of ['light', 'dark']) {
   });
 }
 
-test('what a person did is there after a reload, another example, and a look at the chapter, and can be undone', async () => {
+journey('what a person did is there after a reload, another example, and a look at the chapter, and can be undone', async () => {
   const page = await openFirstExample(site.browser, site.url);
   await playUntil(page, 40);
   const cut = (pressed) => page.waitForSelector(`[data-link="n1-n2"][aria-pressed="${pressed}"]`);
@@ -259,7 +259,7 @@ test('what a person did is there after a reload, another example, and a look at 
   await closePage(page);
 });
 
-test('a tab that may not store anything works as ever', async () => {
+journey('a tab that may not store anything works as ever', async () => {
   const prepare = (page) => page.addInitScript(() => {
     Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
     Storage.prototype.getItem = () => 'run 1 0 0 nonsense\n';

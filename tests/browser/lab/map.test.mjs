@@ -1,9 +1,9 @@
 // The map shows trouble where it happens: on the replica, on the client and on the link.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, drag, linkOf, openTool, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -41,7 +41,7 @@ async function open(scenario, viewport = { width: 1280, height: 720 }) {
 const states = (page, hook) => page.locator(`#stage [${hook}]`).evaluateAll((all) => all.map((one) => one.dataset.state));
 const words = (page, name) => page.locator(`.site:has([data-node="${name}"], [data-client="${name}"])`).textContent();
 
-test('a cut that blocks synchronous writes shows on every replica and every client', async () => {
+journey('a cut that blocks synchronous writes shows on every replica and every client', async () => {
   const page = await open(world(SYNCHRONOUS, [['n1', 'Ada'], ['n2', 'Bo']]));
   assert.deepEqual(await states(page, 'data-node'), ['uncommitted', 'unreachable', 'uncommitted']);
   assert.deepEqual(await states(page, 'data-client'), ['waiting', 'waiting', 'waiting']);

@@ -1,21 +1,13 @@
 // On a slow device, Yew pauses a render after 16 ms and resumes it with a timer. Input and frames can arrive in between.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control, openFirstExample, play, playUntil, run, settled } from '../support/lab.mjs';
 import { advanceTo, drawn } from '../support/scenes.mjs';
+import { journey } from '../support/tiers.mjs';
 
 const site = useSite();
-
-/** Yew measures the 16 ms with `Date.now`, so a fast clock makes it pause wherever it can. */
-const pauseEveryRender = (page) =>
-  page.addInitScript(() => {
-    const { now } = Date;
-    let ahead = 0;
-    Date.now = () => now() + (ahead += 16);
-  });
 
 /** Types into the focused field, a few characters per frame, in the pauses of a render. Resolves to the number of pauses. */
 const typeDuringRenders = (page, text) =>
@@ -43,8 +35,8 @@ const typeDuringRenders = (page, text) =>
     return pauses;
   }, text);
 
-test('the slide editor keeps every character that is typed while the page renders', async () => {
-  const page = await openFirstExample(site.browser, site.url, { prepare: pauseEveryRender });
+journey('the slide editor keeps every character that is typed while the page renders', async () => {
+  const page = await openFirstExample(site.browser, site.url, { pauses: 'always', prepare: () => {} });
   await playUntil(page, 200);
   for (const name of ['share', 'share-slide', 'stop-add']) await control(page, name).click();
   const text = 'The write is stuck, and one replica is still stale.';
@@ -59,8 +51,8 @@ test('the slide editor keeps every character that is typed while the page render
   await closePage(page);
 });
 
-test('a panel gets the focus while the run plays, even if a frame arrives in every pause', async () => {
-  const page = await openFirstExample(site.browser, site.url, { prepare: pauseEveryRender });
+journey('a panel gets the focus while the run plays, even if a frame arrives in every pause', async () => {
+  const page = await openFirstExample(site.browser, site.url, { pauses: 'always', prepare: () => {} });
   await play(page, true);
   await page.evaluate(() => {
     const later = setTimeout;
@@ -87,8 +79,8 @@ test('a panel gets the focus while the run plays, even if a frame arrives in eve
   await closePage(page);
 });
 
-test('a drag in a scene counts once, even if it continues over a picture that is out of date', async () => {
-  const page = await openPage(site.browser, `${site.server.url}book/5/crdts/`, { prepare: pauseEveryRender });
+journey('a drag in a scene counts once, even if it continues over a picture that is out of date', async () => {
+  const page = await openPage(site.browser, `${site.server.url}book/5/crdts/`, { pauses: 'always', prepare: () => {} });
   await advanceTo(page, 'Drag the ends');
   await page.locator('.grab').first().evaluate(async (handle) => {
     const { x, y, width, height } = handle.getBoundingClientRect();

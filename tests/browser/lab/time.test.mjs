@@ -1,9 +1,9 @@
 // The time machine: steps forward and back, forks that keep both branches, bookmarks, the inspector, and a closer look.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { accessibilityProblems, assertClean, closePage, openPage, overlappingTexts, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, openLab, openTool, play, playUntil, run, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -105,7 +105,7 @@ test('a fork keeps both branches, with names, and each its own undo', async () =
   await closePage(page);
 });
 
-test('bookmarks with captions travel in the link, and N steps through them', async () => {
+journey('bookmarks with captions travel in the link, and N steps through them', async () => {
   const page = await atStart(QUORUM);
   for (const [at, caption] of [[40, 'The first write is on its way'], [90, 'Two of three have it']]) {
     await playUntil(page, at);

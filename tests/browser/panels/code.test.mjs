@@ -3,10 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, useSite } from '../support/harness.mjs';
 import { control, openFirstExample, openTool, playUntil, run } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 const DESK = { viewport: { width: 1280, height: 720 } };
@@ -25,7 +26,7 @@ async function counted(page) {
   return { matches: Number(value), of: Number(of) };
 }
 
-test('the list of events is filtered, searched and walked with keys', async () => {
+journey('the list of events is filtered, searched and walked with keys', async () => {
   const page = await open(DESK);
   await openTool(page, 'events');
   await page.locator('.happened-row').first().waitFor();
@@ -36,15 +37,15 @@ test('the list of events is filtered, searched and walked with keys', async () =
 
   await control(page, 'events-sent').click();
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) < of, all.of);
-  assert.equal(await page.locator('.happened-row[data-kind="sent"]').count(), 0);
+  await expect(page.locator('.happened-row[data-kind="sent"]')).toHaveCount(0);
   await control(page, 'events-sent').click();
-  await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) === of, all.of);
+  await expect(page.locator('[data-metric="events"]').first()).toHaveAttribute('data-value', String(all.of));
   await control(page, 'events-search').fill('asked');
   await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) < of, all.of);
-  for (const words of await page.locator('.happened-words').allInnerTexts()) assert.match(words, /asked/i);
+  await expect(page.locator('.happened-words', { hasNotText: /asked/i })).toHaveCount(0);
   await assertGood(page, '#panel');
   await control(page, 'events-clear').click();
-  await page.waitForFunction((of) => Number(document.querySelector('[data-metric="events"]').dataset.value) === of, all.of);
+  await expect(page.locator('[data-metric="events"]').first()).toHaveAttribute('data-value', String(all.of));
 
   const list = control(page, 'events-list');
   await list.focus();

@@ -2,10 +2,10 @@
 // (src/lab-page/shell/tests/hooks.rs).
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, menuOf, netsplit, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -104,7 +104,7 @@ async function notice(page, words) {
   await shown.waitFor({ state: 'detached' });
 }
 
-test('a split point is dragged with the mouse; one undo takes it back', async () => {
+journey('a split point is dragged with the mouse; one undo takes it back', async () => {
   const page = await openExample(RANGE);
   await playOn(page, 300);
   const before = { ...(await run(page)), ...(await split(page)) };

@@ -3,10 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, linkOf, openLab, openTool, play, playUntil, run, settled, touchDrag } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -143,12 +144,12 @@ test('the window is dragged, zoomed by wheel and keys, and follows the playhead 
   await ground.focus();
   await page.keyboard.press('0');
   await changes(page, '#spacetime', 'data-follows', 'false');
-  for (const fault of ['.sd-down', '.sd-tear']) await page.waitForSelector(fault, { state: 'attached' });
+  for (const fault of ['.sd-down', '.sd-tear']) await expect(page.locator(fault)).not.toHaveCount(0);
   await control(page, 'spacetime-kinds').locator('summary').click();
   const count = await page.locator('.st-count').textContent();
   await control(page, 'lane-c2').uncheck();
-  await page.waitForFunction((count) => document.querySelector('.st-count').textContent !== count, count);
-  assert.equal(await page.locator('.sd text.sd-client').count(), 1);
+  await expect(page.locator('.st-count')).not.toHaveText(count);
+  await expect(page.locator('.sd text.sd-client')).toHaveCount(1);
   assertClean(page);
   await closePage(page);
 });
@@ -171,7 +172,7 @@ test('following an operation leaves its few messages, and saves them as a slide'
   await closePage(page);
 });
 
-test('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
+journey('dragging an arrowhead shows the outcomes, makes a read stale, and is undone in one step', async () => {
   const page = await openRace('lab', DESK);
   const { hash } = await run(page);
   const from = await centre(page.locator(REPLICATION));

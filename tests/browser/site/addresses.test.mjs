@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { linkOf } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
@@ -55,7 +55,7 @@ test('each old form of address arrives at the same content', { concurrency: 2 },
   })));
 });
 
-test('an old assignment link opens its assignment', async () => {
+journey('an old assignment link opens its assignment', async () => {
   const link = readFileSync(new URL('../../../src/cli/fixtures/old-task.txt', import.meta.url), 'utf8').split('\n')[0];
   const page = await openPage(site.browser, link.replace('https://your.host/', site.url));
   await page.waitForSelector('[data-run-hash]');

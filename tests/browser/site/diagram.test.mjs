@@ -1,11 +1,11 @@
 // Edits the diagrams of scenes with a mouse, a finger and the keyboard.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, drag, touchDrag } from '../support/lab.mjs';
 import { drawn, says, started } from '../support/scenes.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'book/2/' });
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -28,7 +28,7 @@ async function close(page) {
   await closePage(page);
 }
 
-test('the future is redrawn during a drag, the strip appears, and the edit survives a reload and opens in the lab', async () => {
+journey('the future is redrawn during a drag, the strip appears, and the edit survives a reload and opens in the lab', async () => {
   const page = await openAt('monotonic-reads', 'Drag the arrowhead');
   await result(page, 'Monotonic');
   const from = await centre(page.locator('[data-handle]'));
@@ -125,7 +125,7 @@ test('a chart grows by one node at a time', async () => {
   await close(page);
 });
 
-test('a puzzle opens by its link, is solved by a drag, and the correct protocol survives the same edit', async () => {
+journey('a puzzle opens by its link, is solved by a drag, and the correct protocol survives the same edit', async () => {
   const page = await openAt('../3/break-causal-order', 'fewest edits found, is 1');
   const flaw = page.locator('.sd text', { hasText: 'Deliberate flaw' });
   await flaw.waitFor();

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 
 import { assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { centre, control, touchDrag } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -54,7 +54,7 @@ async function shared(address, ready, choose) {
   return snippet;
 }
 
-test('a scene’s page has its snippet, and the frame stays with that scene', async () => {
+journey('a scene’s page has its snippet, and the frame stays with that scene', async () => {
   const page = await openPage(site.browser, `${site.server.url}book/1/latency/`);
   await page.locator('#embed > summary').click();
   const snippet = await page.locator('.snippet code').first().textContent();

@@ -1,9 +1,9 @@
 // The start page, by mouse, finger and keyboard.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { assertClean, closePage, openPage, useSite } from '../support/harness.mjs';
 import { says } from '../support/scenes.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
@@ -29,7 +29,7 @@ test('the first screen says what Netsplit is, and names the book', async () => {
   }
 });
 
-test('a click cuts the cable, both are promised the seat, and a question leads on', async () => {
+journey('a click cuts the cable, both are promised the seat, and a question leads on', async () => {
   const page = await openPage(site.browser, site.url, { reducedMotion: 'no-preference' });
   await alive(page);
   const { x, y, width, height } = await page.locator('.scissors').boundingBox();

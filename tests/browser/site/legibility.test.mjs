@@ -3,17 +3,21 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, dist, hurry, openPage, useSite } from '../support/harness.mjs';
 import { settled } from '../support/lab.mjs';
 import { layoutProblems } from '../support/legibility.mjs';
 import { drawn, finish } from '../support/scenes.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: 'book/' });
 const SCREENS = [[360, 640], [390, 844], [1280, 720]];
 /** A phone held sideways, and a projector. Here the scene only has to fit. */
 const OTHER_SCREENS = [[667, 375], [1920, 1080]];
+
+/** One scene of each kind: drawn, on a diagram, and on the cluster. */
+const JOURNEYS = ['1/utilisation/index.html', '3/happened-before/index.html', '1/utilisation/index.html#deeper'];
+const tierOf = (path) => (JOURNEYS.includes(path) ? journey : test);
 
 const files = readdirSync(join(dist, 'book'), { recursive: true }).filter((file) => file.endsWith('index.html'));
 const having = (text) => files.filter((file) => readFileSync(join(dist, 'book', file), 'utf8').includes(text));
@@ -36,10 +40,11 @@ const offScreen = (page) =>
 
 test('the site has its scenes', () => {
   assert.ok(having('id="front"').length >= 33 && having('data-deeper=').length >= 14);
+  for (const path of JOURNEYS) assert.ok(files.includes(path.replace('#deeper', '')), path);
 });
 
 for (const file of having('id="front"')) {
-  test(`${file} is legible at every step`, async () => {
+  tierOf(file)(`${file} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + file), []];
     const check = () => layoutProblems(page, '.frame');
     await finish(page, async (presses) => {
@@ -57,7 +62,7 @@ for (const file of having('id="front"')) {
 }
 
 for (const path of [...having('data-main='), ...having('data-deeper=').map((file) => `${file}#deeper`)]) {
-  test(`${path} is legible at every step`, async () => {
+  tierOf(path)(`${path} is legible at every step`, async () => {
     const [page, problems] = [await openPage(site.browser, site.url + path), []];
     await page.waitForSelector('#part-steps [data-step]');
     const part = page.frame('netsplit-part');

@@ -2,9 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
-import { after, before, test } from 'node:test';
+import { after, before } from 'node:test';
 
 import { assertClean, assertGood, closePage, launch, openPage, startServer } from '../support/harness.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 let server;
 let browser;
@@ -91,7 +92,7 @@ test('the header and the chapter stay in view after a jump to a section, which i
   }
 });
 
-test('the search loads on demand, shows several kinds of results, and works by keyboard', async () => {
+journey('the search loads on demand, shows several kinds of results, and works by keyboard', async () => {
   const asked = [];
   const page = await openPage(browser, `${server.url}book/1/latency/`, { prepare: (page) => page.on('request', (request) => asked.push(request.url())) });
   await page.locator('#steps [data-step]').waitFor();

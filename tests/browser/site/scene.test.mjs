@@ -1,11 +1,11 @@
 // The frame around a scene: steps, the end card, progress, and the reader's place.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, useSite } from '../support/harness.mjs';
 import { control } from '../support/lab.mjs';
 import { finish, says, started } from '../support/scenes.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite({ page: '' });
 
@@ -15,7 +15,7 @@ const area = (page, name) => page.locator('.site-header').getByRole('link', { na
 const done = (page) => page.locator('[data-card].done').evaluateAll((cards) => cards.map((card) => card.dataset.term));
 const step = (page, words) => page.locator('#steps [data-step]', { hasText: words }).waitFor();
 
-test('a scene counts its steps, goes back, and keeps its place across a reload and a visit to the glossary', async () => {
+journey('a scene counts its steps, goes back, and keeps its place across a reload and a visit to the glossary', async () => {
   const page = await visit('book/1/tail-latency/');
   await step(page, 'Step 1 of 4');
   await page.getByRole('button', { name: 'Next step' }).click();
@@ -81,7 +81,7 @@ test('only the end card earns a tick, which survives a reload and can be reset',
   await closePage(page);
 });
 
-test('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
+journey('ticks from both earlier storage formats carry over, and the short path skips them', async () => {
   const page = await visit('book/1/');
   await page.evaluate(() => {
     localStorage.setItem('netsplit.played', 'start town year shoes leader');

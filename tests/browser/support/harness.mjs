@@ -8,6 +8,7 @@ import { after, before } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { RENDER_PAUSES, preloadTools, toolsLoaded } from './timing.mjs';
 
 const checkout = new URL('../../../', import.meta.url);
 const screenshots = fileURLToPath(new URL('../out/', import.meta.url));
@@ -20,6 +21,9 @@ export function startServer(options) {
   return serve(dist, options);
 }
 
+/** The browsers in which the lab loads its tools as it starts. The release tests start their own, and wait for the tools as a visitor does. */
+const preloading = new WeakSet();
+
 /** The site and a browser for all tests of a file; both are there once its first test runs. `url` is the lab's page, or another. */
 export function useSite({ page = 'lab/' } = {}) {
   const site = { url: '', server: null, browser: null };
@@ -27,6 +31,7 @@ export function useSite({ page = 'lab/' } = {}) {
     site.server = await startServer();
     site.url = site.server.url + page;
     site.browser = await launch();
+    preloading.add(site.browser);
   });
   after(async () => {
     await site.browser?.close();
@@ -69,18 +74,20 @@ const idle = {};
 /**
  * Opens `url` in a page without any storage; close it with `closePage`.
  * `prepare(page)` runs before the page is loaded: routes, init scripts. The lab shows all its playback controls, unless
- * `newcomer` asks for what a first visitor meets.
+ * `newcomer` asks for what a first visitor meets. `pauses` says when Yew pauses a render: see timing.mjs.
  */
 export async function openPage(browser, url, options = {}) {
   const { viewport = { width: 1280, height: 800 }, colorScheme = 'light', reducedMotion = 'reduce' } = options;
-  const { touch = false, javaScript = true, newcomer = false, prepare } = options;
-  const again = prepare || !javaScript ? null : (idle[[touch, newcomer].join()] ??= []);
-  const page = again?.pop() ?? (await newPage(browser, { hasTouch: touch, isMobile: touch, javaScriptEnabled: javaScript }, newcomer));
+  const { touch = false, javaScript = true, newcomer = false, pauses = 'never', prepare } = options;
+  const again = prepare || !javaScript ? null : (idle[[touch, newcomer, pauses].join()] ??= []);
+  const page = again?.pop() ?? (await newPage(browser, { hasTouch: touch, isMobile: touch, javaScriptEnabled: javaScript }, newcomer, pauses));
   Object.assign(records.get(page), { url, again, consoleErrors: [], consoleWarnings: [], pageErrors: [], foreignRequests: [] });
   await page.setViewportSize(viewport);
   await page.emulateMedia({ colorScheme, reducedMotion });
   await prepare?.(page);
   await page.goto(url, { waitUntil: 'load' });
+  // A page that was prepared may be meant not to start.
+  if (again && preloading.has(browser) && /\/lab\/(\?|#|$)/.test(url)) await waitForApp(page);
   return page;
 }
 
@@ -92,9 +99,11 @@ function showAllControls() {
   }
 }
 
-async function newPage(browser, options, newcomer) {
+async function newPage(browser, options, newcomer, pauses) {
   // A full Chromium lets pages write to the clipboard, and the headless shell doesn't, unless they are told.
   const context = await browser.newContext({ ...options, permissions: ['clipboard-read', 'clipboard-write'] });
+  await context.addInitScript(RENDER_PAUSES[pauses]);
+  if (preloading.has(browser)) await context.addInitScript(preloadTools);
   const page = await context.newPage();
   page.setDefaultTimeout(30_000);
   if (!newcomer) await page.addInitScript(showAllControls);
@@ -229,6 +238,7 @@ export async function assertGood(page, within = 'body') {
 /** Waits until the app has replaced the words that the page shows while it loads. */
 export async function waitForApp(page) {
   await page.waitForSelector('#boot-status', { state: 'detached' });
+  await toolsLoaded(page);
 }
 
 /** Writes a picture of a page or of a locator to tests/browser/out/NAME.png, and resolves to its path. */

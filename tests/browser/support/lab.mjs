@@ -116,6 +116,8 @@ export async function playUntil(page, ms) {
     await control(page, 'speed').fill(String(Math.max(0, Math.round(3 * Math.log10(3 * left / 0.01)))));
     await play(page, true);
     await page.waitForFunction((ns) => Number(document.querySelector('[data-run-hash]').dataset.runTimeNs) >= ns, ms * 1e6);
+    // After Pause, a gesture leaves the run where it is.
+    await play(page, false);
   }
   await goTo(page, ms);
 }

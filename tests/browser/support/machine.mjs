@@ -30,7 +30,7 @@ export function machine(programs) {
   const home = mkdtempSync(join(scratch, 'home-'));
   const [bin, checkout] = [join(home, 'bin'), join(home, 'projects/Ada’s net split')];
   writePrograms(bin, { 'apt-get': 'exit 1', ...programs });
-  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'src', 'static', 'index.html', 'tests/wasm', 'tests/browser/package-lock.json'];
+  const parts = ['.ci', 'Cargo.lock', 'Cargo.toml', 'LICENSE-APACHE', 'LICENSE-MIT', 'Makefile', 'src', 'static', 'index.html', 'tests/support', 'tests/wasm', 'tests/browser/package-lock.json'];
   for (const part of parts) {
     cpSync(join(root, part), join(checkout, part), { recursive: true });
   }
@@ -40,12 +40,16 @@ export function machine(programs) {
   return { home, checkout, make };
 }
 
-/** A machine on which cargo and npm write programs that write empty modules. Calls of cargo, netsplit and netsplit-site are logged in `calls`. */
+/** A machine on which cargo and npm write programs that write empty modules. Calls of cargo and netsplit-site are logged in `calls`. */
 export function machineWithTools() {
   const tools = mkdtempSync(join(scratch, 'tools-'));
   writePrograms(tools, {
-    netsplit: 'echo "$*" >> calls; [ ! -e "$2/broken.toml" ]; echo packed',
-    'netsplit-site': 'echo pages >> calls; mkdir -p "$3/lab"; for page in "$3"{,/lab}/index.html; do cp static/pages/ticket.html "$page"; done', // any page will do
+    netsplit: '',
+    'netsplit-site': `case $1 in
+      --terms) echo "terms $2" >> calls; [ ! -e "$2/broken.toml" ]; echo packed ;;
+      --validate) echo validate "\${@:3}" >> calls; ! grep -rq wrong-claim static/scenes ;;
+      *) echo pages >> calls; mkdir -p "$4/lab"; for page in "$4"{,/lab}/index.html; do cp static/pages/ticket.html "$page"; done ;;
+    esac`, // any page will do
     'netsplit-bindgen-tool': 'for to; do :; done; for name; do case $name in netsplit-*) touch "$to/$name"{.js,_bg.wasm}; esac; done; touch "$to/netsplit-loader.js"',
     'bin/wasm-opt': '',
     'bin/esbuild': '',
@@ -57,9 +61,12 @@ export function machineWithTools() {
       to=\${CARGO_TARGET_DIR:-target}/debug
       [[ $* != *--release*netsplit-cli ]] || to=target/release
       case $1 in
-        build) [ -d "$to" ] || { mkdir -p "$to" && cp '${tools}'/netsplit* "$to"; } ;;
+        build) mkdir -p "$to"
+          for tool in '${tools}'/netsplit*; do [ -e "$to/\${tool##*/}" ] || cp "$tool" "$to"; done ;;
+        test) echo "seeds $NETSPLIT_SEED_PERCENT" >> calls; echo 'test result: ok. 3 passed; 0 failed; 1 ignored; 0 measured' ;;
         run) '${tools}/netsplit-bindgen-tool' "$@" ;;
       esac`,
+    'wasm-opt': 'echo wasm-opt version 121',
     npm: `mkdir -p "$3/node_modules" && cp -R '${tools}/bin' "$3/node_modules/.bin" && touch "$3/node_modules/.package-lock.json"`,
   });
   mkdirSync(join(built.checkout, '.tools'));

@@ -1,9 +1,10 @@
 // Guided runs: the stage of the lab, one sentence, and what can be pressed.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, hurry, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { control, run } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -21,32 +22,32 @@ async function settled(page) {
   return page.locator('.say').innerText();
 }
 
-test('a bet, a gesture, what was measured, and why', async () => {
-  const page = await open('strong-against-eventual', { viewport: { width: 1280, height: 720 } });
-  assert.equal(await page.locator('.stage').count(), 2, 'two stores side by side');
+journey('a bet, a gesture, what was measured, and why', async () => {
+  const page = await open('strong-against-eventual', { viewport: { width: 1280, height: 720 }, pauses: 'always', prepare: () => {} });
+  await expect(page.locator('.stage'), 'two stores side by side').toHaveCount(2);
   await hurry(page, 5);
   await page.getByRole('button', { name: 'Start' }).click();
-  await page.locator('.say', { hasText: /\d+ of its \d+ reads were stale/ }).waitFor();
+  await expect(page.locator('.say')).toContainText(/\d+ of its \d+ reads were stale/);
   await settled(page);
   await control(page, 'do-for-me').click();
   assert.deepEqual(await accessibilityProblems(page), []);
   await page.locator('[data-predict]').first().click();
   // The cable is cut by hand, and both stages have it.
   await page.locator('[data-link="Cairo-Tokyo"]').first().press('Enter');
-  await page.locator('.say', { hasText: '“Both” was wrong' }).waitFor();
+  await expect(page.locator('.say')).toContainText('“Both” was wrong');
   await settled(page);
-  assert.equal(await page.locator('.stage').last().locator('[data-link="London-Tokyo"][aria-pressed="true"]').count(), 1);
+  await expect(page.locator('.stage').last().locator('[data-link="London-Tokyo"]')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Heal the partition' }).click();
   await page.locator('[data-step="meaning"]').waitFor();
   await control(page, 'why').click();
-  const measured = await page.locator('.why [data-outcome]').allInnerTexts();
-  assert.ok(measured.length > 0 && measured.every((text) => /\w/.test(text)), measured.join());
+  await expect(page.locator('.why [data-outcome]')).not.toHaveCount(0);
+  await expect(page.locator('.why [data-outcome]', { hasNotText: /\w/ })).toHaveCount(0);
   await control(page, 'why-close').click();
   // The stage opens in the lab as it stands.
   const here = await run(page);
   await control(page, 'open-in-lab').click();
   await page.waitForFunction(() => location.hash.startsWith('#/compare'));
-  assert.equal((await run(page)).hash, here.hash);
+  await expect(page.locator('#stage')).toHaveAttribute('data-run-hash', here.hash);
   assertClean(page);
   await closePage(page);
 });

@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 
 import { assertClean, assertGood, closePage, openPage, problems, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, menuOf, openPresent, openSettings, openTool, playUntil, run, settled } from '../support/lab.mjs';
 import { serve } from '../../../src/tools/site/serve.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const site = useSite();
 
@@ -69,7 +70,7 @@ async function linkOf(page) {
   return address.replace(/^.*#\//, '');
 }
 
-test('a scenario goes out as a file and comes in by choice and by drop', async () => {
+journey('a scenario goes out as a file and comes in by choice and by drop', async () => {
   const page = await open();
   await give(page, 'two.toml', TWO);
   await page.waitForSelector('[data-notice="good"]:has-text("Opened two.toml")');
@@ -248,8 +249,8 @@ test('a run plays in the frame of another page, whatever its size, without stora
   await foreign.close();
 });
 
-test('the instructor’s path: prepare two runs, present, ask, reveal, next, leave', async () => {
-  const page = await open();
+journey('the instructor’s path: prepare two runs, present, ask, reveal, next, leave', async () => {
+  const page = await open('lab', { pauses: 'always' });
   await give(page, 'two.toml', TWO);
   await page.waitForSelector('[data-notice="good"]');
   await playUntil(page, 300);
@@ -259,7 +260,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await openPresent(page);
   await page.waitForSelector('.present-panel');
   await control(page, 'present-add').click();
-  await page.waitForSelector('[data-control="entry-question"]:focus');
+  await expect(control(page, 'entry-question')).toBeFocused();
   await control(page, 'present-paste').fill(`${site.url}#/${second}`);
   await page.keyboard.press('Enter');
   await page.waitForSelector('[data-entry="2"]');
@@ -272,7 +273,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await page.reload();
   await waitForApp(page);
   await openPresent(page);
-  assert.equal(await page.locator('[data-entry="1"] [data-control="entry-question"]').inputValue(), 'What will happen to the writes?');
+  await expect(page.locator('[data-entry="1"] [data-control="entry-question"]')).toHaveValue('What will happen to the writes?');
   const list = await control(page, 'present-link').getAttribute('href');
   const guest = await open(list.replace(/^.*#\//, ''), PHONE);
   await control(guest, 'present-leave').tap();
@@ -286,13 +287,13 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await bar.waitFor();
   const step = async () => `${await bar.locator('.present-place').textContent()} ${await bar.getAttribute('data-step')}`;
   const outcomes = page.locator('[data-verdict], [data-metric], .chart');
-  assert.equal(await step(), '1 of 2 hidden');
-  assert.equal(await outcomes.count(), 0, 'nothing gives the outcome away');
-  assert.equal(await page.locator('[data-notice]').count(), 0, 'nothing covers the stage');
+  await expect.poll(step).toBe('1 of 2 hidden');
+  await expect(outcomes, 'nothing gives the outcome away').toHaveCount(0);
+  await expect(page.locator('[data-notice]'), 'nothing covers the stage').toHaveCount(0);
   await page.keyboard.press('PageDown');
   await page.waitForSelector('.present-question:has-text("What will happen to the writes?")');
-  assert.equal(await step(), '1 of 2 asked');
-  assert.equal(await outcomes.count(), 0);
+  await expect.poll(step).toBe('1 of 2 asked');
+  await expect(outcomes).toHaveCount(0);
   await assertGood(page);
   await page.keyboard.press(' ');
   await page.waitForFunction(() => BigInt(document.querySelector('#stage').dataset.runTimeNs) > 20_000_000n);
@@ -301,7 +302,7 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   await page.waitForSelector('[data-meter]');
   await page.keyboard.press('c');
   await page.waitForSelector('[data-verdict]');
-  assert.equal(await step(), '1 of 2 revealed');
+  await expect.poll(step).toBe('1 of 2 revealed');
   const size = await page.evaluate(() => Number.parseFloat(getComputedStyle(document.body).fontSize));
   assert.ok(size >= 16.8, `large type: ${size}`);
   await assertGood(page);
@@ -320,14 +321,14 @@ test('the instructor’s path: prepare two runs, present, ask, reveal, next, lea
   assert.ok(Math.abs(to.x - from.x + 60) < 4 && Math.abs(to.y - from.y + 10) < 4, JSON.stringify([from, to]));
   await page.keyboard.press('PageDown');
   await page.waitForFunction(() => document.querySelector('.present-place').textContent === '2 of 2');
-  assert.equal(await step(), '2 of 2 hidden');
-  assert.equal((await run(page)).hash, hash, 'the very run of the link');
+  await expect.poll(step).toBe('2 of 2 hidden');
+  await expect(page.locator('#stage'), 'the very run of the link').toHaveAttribute('data-run-hash', hash);
   await page.keyboard.press('PageUp');
   await page.waitForFunction(() => document.querySelector('.present-place').textContent === '1 of 2');
-  assert.equal(await step(), '1 of 2 revealed');
+  await expect.poll(step).toBe('1 of 2 revealed');
   await page.keyboard.press('Escape');
   await bar.waitFor({ state: 'detached' });
-  await page.waitForSelector('.tabs');
+  await expect(page.locator('.tabs')).toBeVisible();
   assertClean(page);
   await closePage(page);
 

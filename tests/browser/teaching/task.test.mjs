@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 
 import { accessibilityProblems, assertClean, closePage, openPage, useSite, waitForApp } from '../support/harness.mjs';
 import { centre, control, drag, netsplit, settled } from '../support/lab.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 const site = useSite();
 
@@ -218,7 +218,7 @@ test('a puzzle is assigned, solved on its diagram, and graded from a folder', as
   await closePage(page);
 });
 
-test('several files are dropped at once, and what gets no grade is listed', async () => {
+journey('several files are dropped at once, and what gets no grade is listed', async () => {
   const page = await open(site.url);
   for (const name of ['more', 'present', 'set-task']) await control(page, name).click();
   await control(page, 'task-link').waitFor();

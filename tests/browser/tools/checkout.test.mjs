@@ -23,7 +23,7 @@ test('a checkout under a path with spaces builds, and leaves nothing beside it',
     { words: ['build'], makes: 'dist/lab/index.html' },
     { words: ['trunk-hook'], env: { TRUNK_STAGING_DIR: staging }, makes: 'target/trunk/.stage/terms.txt' },
     { words: ['trunk-hook'], env: { TRUNK_STAGING_DIR: staging, TRUNK_PROFILE: 'release' }, makes: 'target/trunk/.stage/service-worker.js' },
-    { words: ['site'], env: { CARGO_TARGET_DIR: join(checkout, 'other target') }, makes: 'other target/debug/netsplit' },
+    { words: ['site'], env: { CARGO_TARGET_DIR: join(checkout, 'other target') }, makes: 'other target/debug/netsplit-site' },
   ];
   for (const { words, env, makes } of ways) {
     const { status, stderr } = make(words, env);

@@ -5,22 +5,24 @@ import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { describeWait } from '../../../src/tools/site/first-build.mjs';
 import { launch } from '../support/harness.mjs';
 import { lineReader } from '../support/output.mjs';
+import { journey, test } from '../support/tiers.mjs';
+import { expect } from '../support/timing.mjs';
 
 const FILES = {
-  'index.html': '<html><head><link rel="stylesheet" href="style.css"></head><body>first</body></html>',
-  'static/the-lab.html': '<html><head></head><body>the lab</body></html>',
+  'index.html': '<html><head><link rel="stylesheet" href="style.css"><link rel="modulepreload" href="netsplit-front.js"></head><body>first</body></html>',
+  'static/the-lab.html': '<html><head><link rel="modulepreload" href="../netsplit-lab-page.js"></head><body>the lab</body></html>',
+  'static/text.html': '<html><head></head><body>a chapter</body></html>',
   'static/style.css': 'body { color: rgb(1, 1, 1) }',
   'src/main.rs': '',
   // Waits while there is a file hold-TARGET, and fails if the program is wrong.
   make: `#!/bin/sh
     while [ -e "hold-$2" ]; do sleep 0.05; done
-    ! grep wrong src/main.rs && mkdir -p site && cp index.html static/style.css site/ && { [ "$2" = start-page ] || { mkdir -p site/lab && cp static/the-lab.html site/lab/index.html; }; }`,
+    ! grep wrong src/main.rs && mkdir -p site/lab && cp index.html static/style.css static/text.html site/ && cp static/the-lab.html site/lab/index.html`,
 };
 
 /**
@@ -52,27 +54,31 @@ async function startLive(t, changes = {}) {
 /** @type {(page: import('playwright-core').Page, text: string) => Promise<void>} */
 const shows = (page, text) => page.getByText(text).waitFor();
 
-test('a first build serves the start page before the lab, and pages that were opened early continue by themselves', async (t) => {
-  const { address, browser, said, remove } = await startLive(t, { 'hold-start-page': '', 'hold-site': '' });
+journey('a first build serves the text, then the start page, then the lab, and pages that were opened early continue by themselves', async (t) => {
+  const { address, browser, said, remove } = await startLive(t, { 'hold-pages': '', 'hold-start-page': '', 'hold-lab': '', 'hold-site': '' });
   const [start, lab] = [await browser.newPage(), await browser.newPage()];
+  const [status, module] = ['#build-status', 'link[rel="modulepreload"]'];
   await start.goto(address);
-  await shows(start, 'The start page is being built for the first time');
+  await expect(start.locator(status)).toContainText(/^The site’s text is being built .* on two idle cores/);
   assert.equal((await lab.goto(`${address}lab/?embed#/lab/code`)).status(), 503);
-  assert.match(await lab.textContent('#build-status'), /^The lab is being built .* about \d+ minutes/);
-  assert.equal(await lab.isVisible('#meanwhile'), false);
 
-  const listens = start.waitForResponse(/\/live$/);
+  remove('hold-pages');
+  await expect(start.locator('body')).toContainText(/^first.*The start page’s scene is being built/);
+  await expect(lab.locator(status)).toContainText(/^The lab is being built/);
+  await expect(start.locator(module), 'a module that is not built yet is not requested').toHaveCount(0);
+  assert.match(await (await fetch(`${address}text.html`)).text(), /live\.js/, 'a page without a module is ready');
+
   remove('hold-start-page');
-  await listens;
-  assert.equal(await start.textContent('body'), 'first');
+  await expect(start.locator(module)).toHaveCount(1);
+  await expect(start.locator('body')).toHaveText('first');
   await start.evaluate(() => { globalThis.loadedOnce = true; });
-  assert.ok((await said(/start page is ready/)).includes(address));
-  assert.match(await said(/The lab/), /about \d+ seconds/);
-  await shows(lab, 'you can use the start page');
+  assert.ok((await said(/scene is ready/)).includes(address));
 
-  remove('hold-site');
-  await lab.waitForFunction(() => document.body?.textContent === 'the lab');
+  remove('hold-lab');
+  await expect(lab.locator(module)).toHaveCount(1);
   assert.equal(lab.url(), `${address}lab/?embed#/lab/code`);
+  remove('hold-site');
+  await said(/rest of the site is ready/);
   assert.equal(await start.evaluate(() => globalThis.loadedOnce), true, 'the start page was not reloaded');
 });
 
@@ -83,18 +89,19 @@ test('a first build that fails says so, and starts again when a file is saved', 
   await page.goto(`${address}lab/`);
   await shows(page, 'The build failed');
   write('src/main.rs', '');
-  await page.waitForFunction(() => document.body?.textContent === 'the lab');
+  await expect(page.locator('body')).toHaveText('the lab');
 });
 
-test('an estimate is rounded, and is given up once it has run out', () => {
-  assert.match(describeWait(41), /about 50 seconds/);
-  assert.match(describeWait(170), /about 3 minutes/);
-  assert.match(describeWait(-1), /longer than expected/);
+journey('an estimate follows the machine’s speed, and says when that is unknown or the time has run out', () => {
+  assert.match(describeWait([], [100, 80], 30), /about 3 minutes on two idle cores, and longer on a slow .* run for 30 s/);
+  assert.match(describeWait([{ expected: 100, took: 50 }], [80], 0), /about 40 seconds more/);
+  assert.match(describeWait([{ expected: 100, took: 300 }], [80, 40], 120), /about 4 minutes more/);
+  assert.match(describeWait([], [100, 80], 300), /run for 300 s, which is longer than expected, .* 4 minutes or more/);
 });
 
 test('a style is shown at once, anything else by loading the page anew, and what fails to build not at all', async (t) => {
   const { address, browser, said, write } = await startLive(t);
-  await said(/lab is ready/);
+  await said(/rest of the site is ready/);
   const [page, lab] = [await browser.newPage(), await browser.newPage()];
   await Promise.all([page.waitForResponse(/\/live$/), page.goto(address)]);
   await Promise.all([lab.waitForResponse(`${address}live`), lab.goto(`${address}lab/`)]);

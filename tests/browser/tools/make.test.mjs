@@ -1,12 +1,12 @@
-// The Makefile's quick loop: what is rebuilt after a change, the start page without the lab, and `make check`. Also the files for a release.
+// The Makefile's quick loop: what is rebuilt after a change, the stages of `make serve`, and `make check`. Also the files for a release.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 
 import { machineWithTools } from '../support/machine.mjs';
+import { journey, test } from '../support/tiers.mjs';
 
 /** `callsOf` runs make, expects it to succeed, and returns the tools that it called, with their arguments. */
 function checkoutWithLog() {
@@ -21,9 +21,10 @@ function checkoutWithLog() {
   return { path, make, callsOf };
 }
 
-const [TERMS, PAGES] = ['terms static/terms', 'pages'];
+const [TERMS, PAGES, VALIDATE_ALL] = ['terms static/terms', 'pages', 'validate'];
+const COMPILE_GENERATOR = 'cargo build -p netsplit-site -p netsplit-bindgen-tool --bin netsplit-site';
 
-test('saving a file rebuilds only what uses it', () => {
+journey('saving a file rebuilds only what uses it', () => {
   const { path, callsOf } = checkoutWithLog();
   const afterSaving = (/** @type {string} */ file, text = '') => {
     writeFileSync(path(file), text);
@@ -32,17 +33,18 @@ test('saving a file rebuilds only what uses it', () => {
   callsOf('site');
   assert.deepEqual(callsOf('site'), []);
   for (const scene of ['static/scenes/999-my draft.toml', 'static/chapters/1/draft.toml']) {
-    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "a"\n'), [TERMS, PAGES], 'a new scene');
-    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "b"\n'), [PAGES], 'a beat');
-    assert.deepEqual(afterSaving(scene, 'title = "B"\n[[beats]]\nsay = "b"\n'), [TERMS, PAGES], 'a title');
+    const validate = `validate ${scene}`;
+    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "a"\n'), [validate, TERMS, PAGES], 'a new scene');
+    assert.deepEqual(afterSaving(scene, 'title = "A"\n[[beats]]\nsay = "b"\n'), [validate, PAGES], 'a beat');
+    assert.deepEqual(afterSaving(scene, 'title = "B"\n[[beats]]\nsay = "b"\n'), [validate, TERMS, PAGES], 'a title');
     rmSync(path(scene));
     assert.deepEqual(callsOf('site'), [TERMS, PAGES], 'a deleted scene');
   }
-  assert.deepEqual(afterSaving('static/chapters/2/chapter.toml'), [TERMS, PAGES]);
+  assert.deepEqual(afterSaving('static/chapters/2/chapter.toml'), ['validate static/chapters/2/chapter.toml', TERMS, PAGES]);
   assert.deepEqual(afterSaving('static/terms/draft.toml'), [TERMS, PAGES]);
   assert.deepEqual(afterSaving('static/course/draft.toml'), [PAGES]);
   assert.deepEqual(afterSaving('static/runs/draft.toml').filter((call) => !call.startsWith('cargo')), [TERMS, PAGES]);
-  for (const file of ['src/site/main.rs', 'index.html']) assert.deepEqual(afterSaving(file), ['cargo build -p netsplit-cli -p netsplit-site', PAGES], file);
+  for (const file of ['src/site/main.rs', 'index.html']) assert.deepEqual(afterSaving(file), [COMPILE_GENERATOR, VALIDATE_ALL, TERMS, PAGES], file);
   assert.deepEqual(afterSaving('static/styles/drawings/till.css'), [PAGES], 'covers have their styles built in');
   for (const file of ['static/styles/lab/print.css', 'static/styles/site/base.css', 'static/scripts/site/search.js', 'src/tools/site/live.mjs']) {
     assert.deepEqual(afterSaving(file), [], file);
@@ -63,21 +65,37 @@ test('a pack with a mistake fails every build until it is fixed, and the site ke
   assert.deepEqual(callsOf('site'), [TERMS, PAGES]);
 });
 
-test('the start page is built without the lab, and its packs are not built again for the lab', () => {
+test('a scene with a wrong claim fails every build until it is fixed', () => {
+  const { path, make, callsOf } = checkoutWithLog();
+  callsOf('site');
+  writeFileSync(path('static/scenes/draft.toml'), 'wrong-claim');
+  assert.notEqual(make(['site']).status, 0);
+  assert.notEqual(make(['site']).status, 0);
+  writeFileSync(path('static/scenes/draft.toml'), '');
+  callsOf('site');
+});
+
+journey('each stage of make serve builds only what its pages need', () => {
   const { path, callsOf } = checkoutWithLog();
-  assert.doesNotMatch(callsOf('start-page').join('\n'), /--bin netsplit-lab-page/);
-  const has = (/** @type {string} */ file) => existsSync(path(`target/site/${file}`));
-  assert.deepEqual(['index.html', 'netsplit-front.js', 'terms.txt', 'netsplit-lab-page.js'].map(has), [true, true, true, false]);
-  assert.deepEqual(callsOf('site').filter((call) => !call.startsWith('cargo')), []);
-  assert.ok(has('netsplit-lab-page.js') && has('netsplit-worker.js'));
+  const files = ['index.html', 'netsplit-front.js', 'netsplit-lab-page.js', 'netsplit-diagrams.js'];
+  const built = () => files.filter((file) => existsSync(path(`target/site/${file}`)));
+  assert.deepEqual(callsOf('pages'), [COMPILE_GENERATOR, TERMS, PAGES]);
+  assert.deepEqual(built(), files.slice(0, 1));
+  for (const [stage, count] of [['start-page', 2], ['lab', 3]]) {
+    callsOf(stage);
+    assert.deepEqual(built(), files.slice(0, count), stage);
+  }
+  assert.deepEqual(callsOf('site').filter((call) => !call.startsWith('cargo')), [VALIDATE_ALL]);
+  assert.deepEqual(built(), files);
 });
 
 test('make check runs the formatter, the lints and the unit tests, and skips slow tests unless they are named', () => {
   const { callsOf } = checkoutWithLog();
-  const calls = callsOf('check');
+  const callsOfCheck = (...words) => callsOf('check', ...words).filter((call) => !call.startsWith('seeds'));
+  const calls = callsOfCheck();
   assert.deepEqual(calls.map((call) => call.split(' ', 2).join(' ')), ['cargo fmt', 'tsc', 'eslint', 'cargo clippy', 'cargo test']);
   assert.match(calls.at(-1), /--lib .* -- --skip /);
-  assert.match(callsOf('check', 'ONLY=literature').at(-1), / -- literature$/);
+  assert.match(callsOfCheck('ONLY=literature').at(-1), / -- literature$/);
 });
 
 test('the files for a release are packaged without a browser', () => {

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
 import { serve } from '../../../src/tools/site/serve.mjs';
-import { READY } from '../support/deployed.mjs';
+import { READY, unpacked } from '../support/deployed.mjs';
 import { assertClean, launch, openPage } from '../support/harness.mjs';
 import { root, scratch, writePrograms } from '../support/machine.mjs';
 import { lineReader } from '../support/output.mjs';
@@ -30,10 +30,11 @@ function builtCheckout() {
   for (const part of ['Makefile', 'Trunk.toml', 'index.html', 'static']) cpSync(join(root, part), join(cwd, part), { recursive: true });
   for (const part of ['.ci', '.tools', 'Cargo.lock', 'Cargo.toml', 'src', 'tests']) symlinkSync(join(root, part), join(cwd, part));
   // The copies are newer than their sources, so make takes them as built.
-  cpSync(join(root, 'target/site'), join(cwd, 'target/site'), { recursive: true });
+  cpSync(process.env.NETSPLIT_SITE ? unpacked : join(root, 'target/site'), join(cwd, 'target/site'), { recursive: true });
   const programs = dirname(process.env.NETSPLIT_CLI ?? join(root, 'target/debug/netsplit'));
   mkdirSync(join(cwd, 'target/debug'));
-  for (const name of ['netsplit', 'netsplit-site', 'netsplit-bindgen-tool']) cpSync(join(programs, name), join(cwd, 'target/debug', name));
+  cpSync(join(programs, 'netsplit-site'), join(cwd, 'target/debug/netsplit-site'));
+  writePrograms(cwd, { 'target/debug/netsplit-bindgen-tool': 'exit 1' });
   // Compiling here would take minutes, so it is an error.
   writePrograms(cwd, { 'bin/cargo': `[ "$1" != build ] || { echo "the test of Trunk must not compile" >&2; exit 1; }; PATH=\${PATH#*:} exec cargo "$@"` });
   const inherited = Object.entries(process.env).filter(([name]) => !/^(MAKE|MFLAGS|CARGO$|CARGO_TARGET_DIR)/.test(name));

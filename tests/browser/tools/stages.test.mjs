@@ -1,0 +1,78 @@
+// What `make test` and `.ci/run` run, and how they report it. Compilers and test runners are small scripts here.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { machineWithTools, root, writePrograms } from '../support/machine.mjs';
+import { journey, test } from '../support/tiers.mjs';
+
+/** A checkout with two files of browser tests and one of release tests. Each test logs its name and its site in `calls`. */
+function checkoutWithTests({ fails = false } = {}) {
+  const { home, checkout, make } = machineWithTools();
+  const logs = (kind, name) => `${kind}('${name}', () => { appendFileSync('calls', 'ran ${name} on ' + (process.env.NETSPLIT_SITE ? 'release' : 'dev') + '\\n'); if (${fails}) throw new Error(); });`;
+  const file = (imports, ...tests) => ['import { appendFileSync } from "node:fs";', `import ${imports};`, ...tests].join('\n');
+  const files = {
+    'lab/both.test.mjs': file('{ journey, test } from "../support/tiers.mjs"', logs('journey', 'a journey'), logs('test', 'a detail')),
+    'lab/plain.test.mjs': file('{ after, test } from "node:test"', logs('test', 'another detail')),
+    'release/size.test.mjs': file('{ test } from "node:test"', logs('test', 'a budget')),
+  };
+  for (const [name, text] of Object.entries(files)) {
+    writePrograms(checkout, { [`tests/browser/${name}`]: '' });
+    writeFileSync(join(checkout, 'tests/browser', name), text);
+  }
+  cpSync(join(root, 'tests/browser/support/tiers.mjs'), join(checkout, 'tests/browser/support/tiers.mjs'));
+  for (const stamp of ['.tools/chromium', '.tools/cargo-deny', 'src/tools/site/previews.mjs']) writeFileSync(join(checkout, stamp), '');
+  const calls = () => readFileSync(join(checkout, 'calls'), 'utf8').split('\n');
+  const ci = () => spawnSync('.ci/run', { cwd: checkout, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: `${join(home, 'bin')}:${process.env.PATH}`, CI: 'true' } });
+  return { make, ci, calls };
+}
+
+const starting = (calls, start) => calls.filter((call) => call.startsWith(start));
+/** The rows of the closing table, without their times. */
+const table = (output) => output.slice(output.lastIndexOf('\nstage ')).trim().split('\n').slice(1).map((row) => row.replace(/ +\d+:\d\d/, '').replace(/ +/g, ' '));
+
+journey('make test compiles natively once, runs a fifth of the seeds and the journeys, and ends with a table', () => {
+  const { make, calls } = checkoutWithTests();
+  const { status, stdout, stderr } = make(['test']);
+  assert.equal(status, 0, stderr);
+  assert.deepEqual(starting(calls(), 'ran '), ['ran a journey on dev']);
+  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 20', 'seeds 20']);
+  assert.deepEqual(calls().filter((call) => call.includes('--bin netsplit-site')).map((call) => call.includes('--profile test')), [true]);
+  assert.match(stdout, /^== native build: \d+ s$/m);
+  const rows = table(stdout);
+  assert.deepEqual(rows.slice(0, 3), ['native build', 'native tests 3', 'doc tests 3']);
+  assert.deepEqual(rows.slice(-4), ['browser journeys 1', 'total 7', '', '7 passed, 0 failed, 2 skipped']);
+});
+
+test('CI runs the lints, all seeds, and each browser test once, on the release build', () => {
+  const { ci, calls } = checkoutWithTests();
+  const { status, stdout, stderr } = ci();
+  assert.equal(status, 0, stderr);
+  assert.deepEqual(starting(calls(), 'ran ').sort(), ['a budget', 'a detail', 'a journey', 'another detail'].map((name) => `ran ${name} on release`));
+  assert.deepEqual(starting(calls(), 'seeds '), ['seeds 100', 'seeds 100']);
+  assert.deepEqual(calls().filter((call) => call.includes('--target wasm32') && !call.includes('--release')), []);
+  const rows = table(stdout);
+  for (const row of ['formatting', 'clippy', 'rustdoc', 'pack the site']) assert.equal(rows.filter((one) => one === row).length, 1, row);
+  assert.equal(rows.at(-1), '10 passed, 0 failed, 2 skipped');
+});
+
+test('a failed stage fails the run, which still ends with the table', () => {
+  const { make } = checkoutWithTests({ fails: true });
+  const { status, stdout } = make(['test']);
+  assert.notEqual(status, 0);
+  assert.deepEqual(table(stdout).slice(-4), ['browser journeys (failed) 1', 'total 7', '', '6 passed, 1 failed, 2 skipped']);
+});
+
+test('the set-up takes a recent wasm-opt from the PATH, else from conda-forge, else from npm', () => {
+  const chosen = (version, micromamba) => {
+    const { home, checkout, make } = machineWithTools();
+    writePrograms(join(home, 'bin'), { 'wasm-opt': `echo "wasm-opt version ${version} (version_${version})"`, micromamba });
+    assert.equal(make(['.tools/wasm-opt']).status, 0);
+    return readFileSync(join(checkout, '.tools/wasm-opt'), 'utf8').trim();
+  };
+  assert.match(chosen(123, ''), /home-\w+\/bin\/wasm-opt$/);
+  assert.match(chosen(108, ''), /\.tools\/conda\/wasm-opt\/bin\/wasm-opt$/);
+  assert.match(chosen(108, 'exit 1'), /node_modules\/\.bin\/wasm-opt$/);
+});
