@@ -1,0 +1,46 @@
+# Runs .ci/run: the lints and all tests. docs/develop/testing.md describes them.
+name: Test
+
+on:
+  push:
+  pull_request:
+
+permissions: {}
+
+# A new commit makes the run of the previous one pointless.
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      # Not the image's newest Rust, because each release adds lints, and a warning fails the run.
+      - name: Install the Rust version that Cargo.toml names
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+          rustup default "$version"
+      # The set-up takes cargo-deny, Trunk and wasm-opt from conda-forge. Node and Chromium are in the image.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # Caches the crates' sources and the compiled dependencies.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
+      - run: .ci/run
+      - name: Keep the screenshots of a failed run
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: screenshots
+          path: tests/browser/out/*.png
+          if-no-files-found: ignore
