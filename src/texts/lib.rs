@@ -2,12 +2,13 @@
 //! language can be put beside them.
 //!
 //! ```
-//! texts! {
+//! netsplit_texts::texts! {
 //!     GO_ON = "Go on";
 //!     is_cut_off(a, b) = "{a} is cut off from {b}.";
 //! }
+//! assert_eq!(GO_ON, "Go on");
+//! assert_eq!(is_cut_off("n1", "n2"), "n1 is cut off from n2.");
 //! ```
-//! `GO_ON` is a `&'static str`, and `is_cut_off("n1", "n2")` makes a `String`.
 
 /// Declares texts: constants, and functions where a text has slots.
 #[macro_export]
