@@ -39,7 +39,7 @@ test('a crawl without JavaScript finds every topic, with no broken link and no r
       words: document.querySelector('main').innerText.split(/\s+/).length,
       ids: [...document.querySelectorAll('[id]')].map(({ id }) => id),
       links: [...document.links].map(({ href }) => href),
-      files: [...document.querySelectorAll('link[href], [src]')].map((part) => part.src ?? part.href),
+      files: [...document.querySelectorAll('link[href]:not([rel="canonical"]), [src]')].map((part) => part.src ?? part.href),
     }));
     assert.deepEqual([found.headings, found.header], [1, 'ChaptersLabGlossaryTeach'], url);
     assert.ok(found.words >= 20, `${url} has only ${found.words} words`);
@@ -54,6 +54,7 @@ test('a crawl without JavaScript finds every topic, with no broken link and no r
     }
   }
   await closePage(page);
+  assert.deepEqual([...files].filter((file) => !file.startsWith(server.url)), []);
   for (const file of files) assert.equal((await fetch(file, { method: 'HEAD' })).status, 200, file);
   for (const [target, id] of [...anchors].map((link) => link.split('#'))) assert.ok(pages.get(target).ids.includes(id), `${target}#${id}`);
   const titles = [...pages.values()].map(({ title }) => title);
