@@ -10,10 +10,10 @@ import { moduleOf } from './pages.mjs';
  * idle cores, as in docs/develop/build.md. The last stage builds every module that no other stage names.
  */
 const STAGES = [
-  { name: 'The site’s text', address: '', target: 'pages', file: 'index.html', seconds: 120 },
-  { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 120 },
-  { name: 'The lab', address: 'lab/', target: 'lab', file: 'netsplit-lab-page.js', seconds: 40 },
-  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 40 },
+  { name: 'The site’s text', address: '', target: 'pages', file: 'index.html', seconds: 130 },
+  { name: 'The start page’s scene', address: '', target: 'start-page', file: 'netsplit-front.js', seconds: 185 },
+  { name: 'The lab', address: 'lab/', target: 'lab', file: 'netsplit-lab-page.js', seconds: 80 },
+  { name: 'The rest of the site', address: 'book/', target: 'site', file: 'netsplit-search.js', seconds: 45 },
 ];
 
 /**
