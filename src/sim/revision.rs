@@ -21,17 +21,21 @@ pub enum Fix {
     /// Primary/backup's failure detector measures silence with a monotonic clock. Without this fix, it uses the time of
     /// day, so a step of the clock can make it suspect healthy nodes, or overlook a crash.
     DetectorUsesMonotonicClock,
+    /// Primary/backup: a candidate asks for votes again if the voter whose log it is fetching has lost that log. Without
+    /// this fix, it keeps fetching entries that no longer exist, and the cluster never gets a primary.
+    CandidateNoticesLostLog,
 }
 
 impl Revision {
     /// The revision of links and saved runs that don't name one.
     pub const FIRST: Self = Self(1);
-    pub const CURRENT: Self = Self(3);
+    pub const CURRENT: Self = Self(4);
 
     pub fn has(self, fix: Fix) -> bool {
         let since = match fix {
             Fix::FailoverNeedsMajority | Fix::ClientKeepsLeader | Fix::DetectorIgnoresBacklog => Self(2),
             Fix::DetectorUsesMonotonicClock => Self(3),
+            Fix::CandidateNoticesLostLog => Self(4),
         };
         self >= since
     }

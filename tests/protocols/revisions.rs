@@ -1,4 +1,4 @@
-//! Each fix of `netsplit_sim::revision`: the bug under revision 1, and its absence today.
+//! Each fix of `netsplit_sim::revision`: the bug under an earlier revision, and its absence today.
 
 use netsplit_protocols::primary_backup::note;
 use netsplit_scenario::format::text;
@@ -10,14 +10,15 @@ use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;
 use netsplit_tests::leader_killer::leader;
 
+fn run(scenario: &str, seconds: u64) -> Session {
+    let mut session = Session::new(text::parse(scenario).expect("a scenario")).expect("valid");
+    session.advance(Time::ZERO + Span::from_s(seconds), u64::MAX);
+    session
+}
+
 /// The run under revision 1, and under the current one.
 fn before_and_after(scenario: &str, seconds: u64) -> [Session; 2] {
-    ["revision = 1\n", ""].map(|revision| {
-        let scenario = text::parse(&format!("{revision}{scenario}")).expect("a scenario");
-        let mut session = Session::new(scenario).expect("valid");
-        session.advance(Time::ZERO + Span::from_s(seconds), u64::MAX);
-        session
-    })
+    ["revision = 1\n", ""].map(|revision| run(&format!("{revision}{scenario}"), seconds))
 }
 
 fn leader_and_epoch(session: &Session) -> (&str, u64) {
@@ -92,6 +93,26 @@ fn phi_accrual_trusts_healthy_nodes_after_a_long_pause() {
     };
     assert!(late_alarms(&before) > 20, "{}", late_alarms(&before));
     assert_eq!(late_alarms(&after), 0);
+}
+
+#[test]
+fn a_candidate_takes_over_even_if_the_log_that_it_is_fetching_is_wiped() {
+    // n2 is 50 ms from n3. It gets n3's vote at 2.10 s, and its request for n3's log arrives at 2.15 s.
+    let scenario = r#"protocol = { name = "primary-backup", acks = 1, failover = "automatic" }
+        nodes = [{ name = "n1" }, { name = "n2", x_km = 10000 }, { name = "n3", x_km = 100 }]
+        clients = [{ name = "app", home = "n1", mix = { write = 1 }, pace = { kind = "closed", think_ms = 50 } }]
+        script = [
+            { at = "1s", action = "cut", between = ["n1", "n2"] },
+            { at = "2s", action = "crash", node = "n1" },
+            { at = "2s", action = "command", node = "n2", command = "promote" },
+            { at = "2.13s", action = "wipe", node = "n3" },
+            { at = "2.14s", action = "restart", node = "n3" },
+        ]"#;
+    let (before, after) =
+        (run(&format!("revision = 3\n{scenario}"), 8), run(&format!("revision = 4\n{scenario}"), 8));
+    assert_eq!(leader(before.cluster()), None);
+    assert_eq!(before.hash(), 0x541a_af0b_b8d8_21fb, "old links must replay");
+    assert_eq!(leader_and_epoch(&after), ("n2", 1));
 }
 
 #[test]

@@ -138,6 +138,9 @@ impl PrimaryBackup {
         if !self.obeys(from, append.epoch, context) {
             return;
         }
+        if self.source_has_lost_log(append.end) {
+            return self.ask_for_votes(context);
+        }
         let before = self.disk.end();
         let chain = self.disk.last_chain();
         let taken = self.take(&append, context);

@@ -315,6 +315,13 @@ impl PrimaryBackup {
         }
     }
 
+    /// Whether the log that a candidate is fetching, which now ends at `end`, is shorter than its owner's vote said.
+    /// That happens when the voter loses its disk, and the vote is then out of date.
+    pub(super) fn source_has_lost_log(&self, end: u64) -> bool {
+        self.revision.has(Fix::CandidateNoticesLostLog)
+            && self.takeover.source.is_some_and(|(_, promised)| end < promised)
+    }
+
     /// Part of the best log arrived, or an earlier part is needed first.
     pub(super) fn on_part_of_log(&mut self, from: NodeId, next: Next, context: &mut Context<'_, Self>) {
         let Some((_, end)) = self.takeover.source else { return };
