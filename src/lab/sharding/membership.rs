@@ -26,14 +26,13 @@ impl Sharding {
         match standby.map(|node| node.id) {
             Some(node) => self.change(workspace, side, Reach::ThisRun, Reshape::Join(node)),
             None if !can_join => {
-                return self.change(workspace, side, Reach::ThisRun, Reshape::Join(NodeId(0)));
+                self.change(workspace, side, Reach::ThisRun, Reshape::Join(NodeId(0)));
             }
             None if nodes.len() >= limits::NODES => {
-                return workspace.out.notify(Tone::Plain, texts::too_many_nodes(limits::NODES));
+                workspace.out.notify(Tone::Plain, texts::too_many_nodes(limits::NODES));
             }
             None => add_new_node(workspace, side),
         }
-        workspace.clock.playing = true;
     }
 
     /// The selected node hands over its keys and leaves; if none is selected, the newest one does.
@@ -47,7 +46,6 @@ impl Sharding {
             _ if members.len() == 1 => workspace.out.notify(Tone::Plain, texts::LAST_NODE),
             Some(node) if members.len() > usize::from(replicas) => {
                 self.set_membership(workspace, side, Reach::ThisRun, node, false);
-                workspace.clock.playing = true;
             }
             _ => workspace.out.notify(Tone::Plain, texts::needs_its_nodes(replicas)),
         }
@@ -83,5 +81,6 @@ fn add_new_node(workspace: &mut Workspace, side: Side) {
     workspace.begin_undo_group();
     if workspace.edit(side, scenario) {
         workspace.out.announce(texts::node_joins(workspace.runs[side].names.node(node)));
+        workspace.resume_after_gesture();
     }
 }

@@ -21,13 +21,19 @@ async function sharded(scheme, options = {}) {
 const dots = (page, which = '') => page.locator(`.keys > :not(.ring) > .key-dot${which}`);
 const finished = (page) => page.locator('[data-keys-moved][data-done="true"]');
 
+/** The pages ask for reduced motion, so the run waits for Play. */
+async function change(page, button) {
+  await button.click();
+  await play(page, true);
+}
+
 for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { width: 390, height: 844 }, touch: true }]]) {
   test(`on ${screen}, a node joins the ring and takes 6 of 24 keys while the run continues`, async () => {
     const page = await sharded('ring', options);
     assert.equal(await dots(page).count(), 24);
     assert.equal(await page.locator('[data-ring] .key-dot').count(), 24);
     const before = await run(page);
-    await control(page, 'add-node').click();
+    await change(page, control(page, 'add-node'));
     await page.locator('[data-keys-moved="6"][data-done="false"]').waitFor();
     await finished(page).waitFor();
     await play(page, false);
@@ -50,7 +56,7 @@ for (const [screen, options] of [['a laptop', {}], ['a phone', { viewport: { wid
 journey('under modulo most keys move when a node leaves, and undo takes that back', async () => {
   const page = await sharded('modulo');
   assert.equal(await page.locator('[data-ring]').count(), 0);
-  await control(page, 'remove-node').click();
+  await change(page, control(page, 'remove-node'));
   await finished(page).waitFor();
   await play(page, false);
   const [title, comparison] = await finished(page).locator('.keys-title, .keys-comparison').allTextContents();
@@ -67,7 +73,7 @@ journey('under modulo most keys move when a node leaves, and undo takes that bac
 test('in a comparison a node joins both runs', async () => {
   const page = await sharded('ring');
   await control(page, 'open-compare').click();
-  await page.locator('[data-control="add-node"]').nth(1).click();
+  await change(page, page.locator('[data-control="add-node"]').nth(1));
   await finished(page).nth(1).waitFor();
   assert.equal(await page.locator('[data-keys-moved="6"]').count(), 2);
   assertClean(page);
@@ -84,7 +90,7 @@ clients = [{ name = "c1", x_km = -400 }]
 `);
   const page = await openPage(site.browser, `${site.url}#/embed/${link}`, { viewport: { width: 800, height: 600 } });
   await waitForApp(page);
-  await control(page, 'add-node').click();
+  await change(page, control(page, 'add-node'));
   await page.locator('[data-keys-moved="12"]').waitFor();
   assert.equal(await page.locator('[data-node]').count(), 4);
   assert.equal(await dots(page).count(), 24);

@@ -153,7 +153,7 @@ fn adding_a_node_keeps_the_past_and_is_undone_in_one_step() {
     lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A));
     settle(&mut lab);
     assert_eq!((past(&lab).len(), lab.run(Side::A).names.sites[3].as_str()), (before.len(), "Mumbai"));
-    assert!(lab.run(Side::A).session.now() >= now && lab.clock().playing);
+    assert!(lab.run(Side::A).session.now() >= now);
     for (old, new) in before.iter().zip(past(&lab)) {
         let ms = |time: Option<Time>| time.map_or(0.0, |time| time.since(Time::ZERO).as_ms());
         assert!(old.0 == new.0 && (ms(old.1) - ms(new.1)).abs() < 5.0, "{old:?} became {new:?}");
@@ -212,6 +212,23 @@ fn a_cluster_keeps_enough_nodes_for_its_replicas() {
     assert!(
         lab.workspace.out.notices().iter().any(|notice| notice.text.ends_with("needs at least 3 nodes."))
     );
+}
+
+#[test]
+fn adding_or_removing_a_node_resumes_the_run_unless_the_user_paused_it() {
+    let changes: [fn(&mut Lab); 2] = [
+        |lab| lab.apply(|lab| lab.sharding.add_node(&mut lab.workspace, Side::A)),
+        |lab| lab.apply(|lab| lab.sharding.remove_node(&mut lab.workspace, Side::A)),
+    ];
+    for change in changes {
+        for stays_paused in [false, true] {
+            let mut lab = sharded("ring");
+            (lab.workspace.clock.playing, lab.workspace.clock.stays_paused) = (false, stays_paused);
+            change(&mut lab);
+            assert_eq!(lab.run(Side::A).session.scenario().script.len(), 1);
+            assert_eq!(lab.workspace.clock.playing, !stays_paused);
+        }
+    }
 }
 
 #[test]
