@@ -41,25 +41,30 @@ export async function useEverything(page) {
   const goTo = (/** @type {string} */ hash) => page.evaluate((hash) => { location.hash = hash; }, hash);
   const openArea = (/** @type {string} */ area) => page.click(`.site-header [data-area="${area}"]`);
   await page.waitForSelector(READY.scene);
+  // After a redeploy, a cached page of the old build reloads itself, which cancels a navigation that has just begun. So the visit
+  // waits for each page to be of the start page's build. The single file has no folder of files.
+  const files = /files\/\w+\/$/.exec(await page.evaluate(() => document.documentElement.dataset.files ?? ''));
+  const arrive = (/** @type {string} */ selector) => page.waitForSelector(`${files ? `html[data-files$="${files[0]}"] ` : ''}${selector}`);
   await openArea('book/');
+  await arrive('a[href$="book/1/#performance"]');
   await page.locator('a[href$="book/1/#performance"]').click();
-  await page.waitForSelector('.sidebar [href="#performance"][aria-current]');
+  await arrive('.sidebar [href="#performance"][aria-current]');
   const card = page.locator('[data-card][href$="book/1/utilisation/"]');
   await card.locator('img').evaluate((/** @type {HTMLImageElement} */ cover) => cover.decode());
   await card.click();
-  await page.waitForSelector(READY.scene);
+  await arrive(READY.scene);
   await goTo('#deeper');
   await page.frameLocator('#part iframe').locator(READY.lab).waitFor();
 
   await page.fill('.site-search input', 'quorum');
   await page.click('.site-results a[href$="glossary/quorum/"]');
-  await page.waitForSelector('h1:text-is("Quorum")');
+  await arrive('h1:text-is("Quorum")');
   // The header remembers the scene.
   await openArea('book/');
   await page.waitForURL(/book\/1\/utilisation\//);
   await page.goBack();
   await page.click('main a[href*="lab/#/lab/"]');
-  await page.waitForSelector(READY.lab);
+  await arrive(READY.lab);
   // The lab would otherwise resume the term's run.
   await page.evaluate(() => addEventListener('pagehide', () => sessionStorage.clear()));
   await page.goto(page.url().replace(/#.*/, ''));
