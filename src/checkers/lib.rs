@@ -1,61 +1,48 @@
 //! A history in, a verdict out.
 //!
-//! Every checker judges by what the clients saw ([`observation::Observations`]) and, where it is about the copies themselves,
-//! by what the replicas hold ([`replicas::Replicas`]). None of them knows a protocol, a network or a page. A verdict is never a
+//! Every checker judges by what the clients saw ([`Observations`]) and, where it is about the copies themselves,
+//! by what the replicas hold ([`Replicas`]). None of them knows a protocol, a network or a page. A verdict is never a
 //! guess: it holds, or it is broken and a [`verdict::Witness`] says by which operations, or the checker says plainly that it
 //! does not know and how much work it spent.
 //!
-//! Reading order: [`observation`] (the input), [`jsonl`] and [`formats`] (the input as text), [`replicas`], [`verdict`] (the
-//! output); then the promises, one file each: [`linearizable`] (over `search`, `register`, `memo`, `content` and `zones`; its
-//! witnesses in `shapes`, `tally` and `shrink`), `by_clock` (over `writes` and `floors`),
-//! [`no_lost_writes`], [`converges`], `read_atomic`, [`sequential`], [`bounded_staleness`]; and the weak models over `causality`: `causal`,
-//! `pram` and `session_guarantees`. Then [`models`] (what follows from what), [`recording`] (judges a file) and [`live`]
-//! (judges a run while it grows). [`milestones`] checks the properties that clients can't see.
-//! All sentences that people read are in `texts`.
+//! | module | content |
+//! |---|---|
+//! | [`history`] | the input: what the clients saw, and what the replicas hold |
+//! | [`formats`] | reads and writes histories in other tools' formats |
+//! | [`verdict`] | the output |
+//! | [`linearizability`] | the checker for linearizability, and its search |
+//! | [`models`] | the checkers for the weaker models, and which model implies which |
+//! | [`milestones`] | the checkers for properties that clients can't see, such as agreement |
+//! | `explain` | minimal witnesses and their wording; the sentences are in `texts` |
+//! | [`recording`], [`live`] | check a history from a file, or a run while it grows |
 //!
 //! A new checker is a `const` of type [`Checker`] and a line in [`ALL`].
 
-pub mod bounded_staleness;
-mod by_clock;
-mod causal;
-mod causality;
-mod content;
-pub mod converges;
-mod events;
-mod final_reads;
-mod floors;
+mod explain;
 pub mod formats;
-pub mod jsonl;
-pub mod linearizable;
+pub mod history;
+pub mod linearizability;
 pub mod live;
-mod memo;
 pub mod milestones;
 pub mod models;
-pub mod no_lost_writes;
-pub mod observation;
-mod pram;
-mod read_atomic;
 pub mod recording;
-mod register;
-pub mod replicas;
-mod search;
-pub mod sequential;
-mod session_guarantees;
-mod shapes;
-mod shrink;
-mod sums;
-mod tally;
 mod texts;
 pub mod verdict;
-mod words;
-mod writes;
-mod zones;
 
-pub use bounded_staleness::Bounds;
+pub use history::observation::Observations;
+pub use history::replicas::Replicas;
 pub use live::Live;
-pub use observation::Observations;
-pub use replicas::Replicas;
+pub use models::bounded_staleness::Bounds;
+use models::{by_clock, causal, pram, read_atomic, session_guarantees};
 pub use verdict::{Unknown, Verdict, VerdictKind, Witness};
+// Earlier paths, for programs outside this repository.
+#[doc(hidden)]
+pub use {
+    formats::jsonl,
+    history::{observation, replicas},
+    linearizability as linearizable,
+    models::{bounded_staleness, converges, no_lost_writes, sequential},
+};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {
@@ -87,7 +74,7 @@ pub struct Checker {
 /// only once something was written together. The page knows only these: the others judge a whole history, and their code
 /// comes with [`ALL`].
 pub static LIVE: &[Checker] = &[
-    linearizable::CHECKER,
+    linearizability::CHECKER,
     by_clock::READ_YOUR_WRITES,
     by_clock::MONOTONIC_READS,
     no_lost_writes::CHECKER,
@@ -97,7 +84,7 @@ pub static LIVE: &[Checker] = &[
 
 /// Every checker, in the order of display. The first ones are those of [`LIVE`].
 pub static ALL: &[Checker] = &[
-    linearizable::CHECKER,
+    linearizability::CHECKER,
     by_clock::READ_YOUR_WRITES,
     by_clock::MONOTONIC_READS,
     no_lost_writes::CHECKER,

@@ -7,14 +7,15 @@
 use netsplit_sim::history::{History, Operation};
 use netsplit_sim::ids::OpId;
 
-use crate::by_clock::{self, MonotonicReads, ReadYourWrites};
-use crate::events::Event;
-use crate::linearizable::{self, Linearizability, Point};
-use crate::no_lost_writes::{self, NoLostWrites};
-use crate::observation::{Observation, distinct};
-use crate::read_atomic::{self, ReadAtomic};
-use crate::writes::Writes;
-use crate::{Observations, Replicas, Verdict, converges};
+use crate::history::events::Event;
+use crate::history::observation::{Observation, distinct};
+use crate::history::writes::Writes;
+use crate::linearizability::{self, Linearizability, Point};
+use crate::models::by_clock::{self, MonotonicReads, ReadYourWrites};
+use crate::models::converges;
+use crate::models::no_lost_writes::{self, NoLostWrites};
+use crate::models::read_atomic::{self, ReadAtomic};
+use crate::{Observations, Replicas, Verdict};
 
 /// The steps of the search in one call of [`Live::observe`], besides those for each new operation: at most
 /// some tens of milliseconds.
@@ -89,7 +90,7 @@ impl Live {
         let seen = &self.observations;
         let atomic = self.read_atomic.verdict(seen).map(|verdict| (read_atomic::CHECKER.name, verdict));
         let mut verdicts = vec![
-            (linearizable::CHECKER.name, self.linearizability.verdict(seen)),
+            (linearizability::CHECKER.name, self.linearizability.verdict(seen)),
             (by_clock::READ_YOUR_WRITES.name, self.read_your_writes.verdict(seen)),
             (by_clock::MONOTONIC_READS.name, self.monotonic_reads.verdict(seen)),
             (no_lost_writes::CHECKER.name, self.no_lost_writes.verdict(seen, &self.writes, replicas)),

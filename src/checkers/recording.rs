@@ -13,11 +13,15 @@ use std::borrow::Cow;
 
 use netsplit_sim::ids::OpId;
 
-use crate::observation::{Call, Observations, Outcome};
-use crate::{
-    ALL, Checker, DEFAULT_BUDGET, Input, Verdict, bounded_staleness, by_clock, converges, final_reads,
-    linearizable, models, no_lost_writes, read_atomic, texts,
-};
+use crate::history::final_reads;
+use crate::history::observation::{Call, Observations, Outcome};
+use crate::linearizability;
+use crate::models::bounded_staleness;
+use crate::models::by_clock;
+use crate::models::converges;
+use crate::models::no_lost_writes;
+use crate::models::read_atomic;
+use crate::{ALL, Checker, DEFAULT_BUDGET, Input, Verdict, models, texts};
 
 /// The checkers that every recording can be judged by.
 pub fn checkers() -> impl Iterator<Item = &'static Checker> {
@@ -31,15 +35,15 @@ pub fn usual_checkers(observations: &Observations) -> Vec<&'static Checker> {
     if observations.untimed {
         checkers().filter(|checker| !needs_times(checker)).collect()
     } else if final_reads::are_in(observations) {
-        vec![&linearizable::CHECKER, &no_lost_writes::CHECKER, &converges::CHECKER]
+        vec![&linearizability::CHECKER, &no_lost_writes::CHECKER, &converges::CHECKER]
     } else {
-        vec![&linearizable::CHECKER]
+        vec![&linearizability::CHECKER]
     }
 }
 
 fn needs_times(checker: &Checker) -> bool {
     let by_real_time = [
-        linearizable::CHECKER,
+        linearizability::CHECKER,
         by_clock::READ_YOUR_WRITES,
         by_clock::MONOTONIC_READS,
         bounded_staleness::CHECKER,
@@ -69,8 +73,8 @@ pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
     let verdict = ask(checker, input, budget);
     let follows = checkers().any(|other| other.name == checker.name);
     let is_open =
-        matches!(verdict, Verdict::Unknown(_)) && follows && checker.name != linearizable::CHECKER.name;
-    if is_open && (linearizable::CHECKER.check)(input, budget) == Verdict::Holds {
+        matches!(verdict, Verdict::Unknown(_)) && follows && checker.name != linearizability::CHECKER.name;
+    if is_open && (linearizability::CHECKER.check)(input, budget) == Verdict::Holds {
         return Verdict::Holds;
     }
     verdict
@@ -78,7 +82,7 @@ pub fn judge(checker: &Checker, input: &Input<'_>, budget: u64) -> Verdict {
 
 pub fn explain(checker: &Checker, input: &Input<'_>, budget: u64) -> (Verdict, String) {
     // What holds on the stricter reading holds anyway, and nothing is to be added.
-    let is_strongest = checker.name == linearizable::CHECKER.name && !input.observations.untimed;
+    let is_strongest = checker.name == linearizability::CHECKER.name && !input.observations.untimed;
     let stricter = is_strongest.then(|| stricter(input.observations, budget)).flatten();
     let verdict = match stricter {
         Some(Verdict::Holds) if nothing_to_judge(input.observations).is_none() => Verdict::Holds,
@@ -98,7 +102,7 @@ pub fn explain_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Ver
     let verdicts = judge_all(input, budget).into_iter();
     let explained = verdicts.map(|(checker, verdict)| {
         let mut sentence = verdict.sentence().to_owned();
-        if checker.name == linearizable::CHECKER.name
+        if checker.name == linearizability::CHECKER.name
             && verdict == Verdict::Holds
             && let Some(Verdict::Broken(witness)) = stricter(input.observations, budget)
         {
@@ -115,7 +119,7 @@ pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdi
         return checkers().map(|checker| (checker, nothing.clone())).collect();
     }
     let mut verdicts = models::judge_by(|checker| ask(checker, input, budget));
-    let place = verdicts.iter().position(|(name, _)| *name == linearizable::CHECKER.name);
+    let place = verdicts.iter().position(|(name, _)| *name == linearizability::CHECKER.name);
     let strongest = &mut verdicts[place.expect("linearizability is a model")].1;
     let kept = match strongest {
         Verdict::Holds => Verdict::Holds,
@@ -152,7 +156,7 @@ pub fn judge_all(input: &Input<'_>, budget: u64) -> Vec<(&'static Checker, Verdi
 /// stores mean it. Nothing if none failed.
 fn stricter(observations: &Observations, budget: u64) -> Option<Verdict> {
     let strict = with_failures(observations, Outcome::Refused, Outcome::NotSwapped)?;
-    Some((linearizable::CHECKER.check)(&Input::of(&strict), budget))
+    Some((linearizability::CHECKER.check)(&Input::of(&strict), budget))
 }
 
 fn nothing_to_judge(observations: &Observations) -> Option<Verdict> {

@@ -8,7 +8,7 @@ use netsplit_sim::ids::{ClientId, EventId, Key, NodeId, OpId, Value};
 use netsplit_sim::time::Time;
 use proptest::prelude::*;
 
-use crate::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
+use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::{DEFAULT_BUDGET, Input, LIVE, Live, Replicas, Verdict, find};
 
 /// Reads a history: operations separated by `;` or line ends, each `client what call return`. Numbers are both milliseconds and
@@ -268,7 +268,7 @@ pub(crate) fn spoil(observations: &mut Observations, seed: u64) {
 pub(crate) fn until(whole: &Observations, event: u64) -> Observations {
     Observations {
         several: whole.several.clone(),
-        ..observations(crate::events::until(whole, event).collect())
+        ..observations(crate::history::events::until(whole, event).collect())
     }
 }
 
@@ -491,7 +491,7 @@ pub(crate) fn follows(observations: &Observations, seed: u64) -> Result<(), Test
         }
         // Key by key, but the keys may be found in another order.
         let mut points =
-            [live.points(), crate::linearizable::points(&seen, DEFAULT_BUDGET).unwrap_or_default()];
+            [live.points(), crate::linearizability::points(&seen, DEFAULT_BUDGET).unwrap_or_default()];
         points.iter_mut().for_each(|points| points.sort_by_key(|point| point.operation));
         prop_assert_eq!(&points[0], &points[1]);
     }

@@ -1,11 +1,11 @@
 //! What a checker answers.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-use crate::observation::{Observation, Observations};
+use crate::history::observation::{Observation, Observations};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {

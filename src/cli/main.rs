@@ -1,6 +1,6 @@
 //! The command line of Netsplit: runs scenarios and checks histories without a browser.
 //!
-//! What it can do is in [`arguments`], which is also its help; each command has a file, which says what its JSON holds.
+//! What it can do is in [`arguments`], which is also its help; each of the [`commands`] has a module, which says what its JSON holds.
 //! Anything wrong with what was given is a sentence on the standard error and exit code 64.
 
 use std::cell::Cell;
@@ -8,29 +8,14 @@ use std::io::{ErrorKind, IsTerminal, Write};
 use std::process::ExitCode;
 
 mod arguments;
-mod check;
-mod convert;
-mod export;
-mod faults;
-mod figures;
-mod hunt;
+mod commands;
+mod input;
 mod json;
-mod mark;
-mod messages;
-mod partitioners;
-mod protocols;
 mod reply;
-mod run;
-mod scenes;
-mod sweep;
 mod threads;
 mod verdict;
 
-use clap::CommandFactory;
-use netsplit_scenes::scene::Stage;
-
-use arguments::{Arguments, Command};
-use convert::ReadFile;
+use input::ReadFile;
 use reply::Reply;
 
 /// The exit code if the output can't be written, after `sysexits.h`.
@@ -100,34 +85,7 @@ fn perform(arguments: &[String], read: ReadFile<'_>, watcher: Watcher<'_>) -> Re
             return if answer.use_stderr() { Reply::bad(text) } else { Reply::good(text) };
         }
     };
-    let done = match command {
-        Command::Run(options) => run::run(&options, read),
-        Command::Check(options) => check::check(&options, read),
-        Command::Export(options) => export::export(&options, read),
-        Command::Protocols { only, json } => Ok(protocols::describe(only.as_deref(), json)),
-        Command::Partitioners { json } => Ok(partitioners::describe(json)),
-        Command::Figures { group, full, json } => Ok(figures::figures(group.as_deref(), full, json, watcher)),
-        Command::Messages { nodes, json } => messages::messages(nodes, json),
-        Command::Sweep(options) => sweep::sweep(&options, read, watcher),
-        Command::Hunt(options) => hunt::hunt(&options, read, watcher),
-        Command::Faults(options) => faults::faults(&options, read),
-        Command::Lessons { folder } => scenes::pack(folder.as_ref(), Stage::Cluster),
-        Command::Scenes { folder, first: true } => {
-            convert::packed(netsplit_scenes::scene::pack::pack_first(folder.as_ref()))
-        }
-        Command::Scenes { folder, first: false } => scenes::pack(folder.as_ref(), Stage::Theatre),
-        Command::Terms { folder } => convert::packed(netsplit_scenes::terms::pack(folder.as_ref())),
-        Command::Course { folder } => convert::packed(netsplit_scenes::course::page(folder.as_ref())),
-        Command::Mark(options) => mark::mark(&options, read),
-        Command::Link { file, until } => convert::to_link(&file, until, read),
-        Command::Text { link, json } => convert::to_text(&link, json, read),
-        Command::Completions { shell } => {
-            let mut script = Vec::new();
-            clap_complete::generate(shell, &mut Arguments::command(), "netsplit", &mut script);
-            Ok(Reply::good(String::from_utf8_lossy(&script)))
-        }
-    };
-    done.unwrap_or_else(Reply::bad)
+    commands::execute(command, read, watcher).unwrap_or_else(Reply::bad)
 }
 
 fn read_file(name: &str) -> Result<Option<String>, String> {

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use serde_json::Value;
 
 use crate::Watcher;
-use crate::convert::ReadFile;
+use crate::input::ReadFile;
 use crate::reply::Reply;
 
 pub(crate) const SCENARIO: &str = "\

@@ -4,7 +4,7 @@ use netsplit_scenario::describe::{self, Phrasing};
 use netsplit_scenario::model::{ParameterValue, Step, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, MessageId, NodeId};
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::EventKind;

@@ -1,6 +1,6 @@
 //! Lists the events of a diagram as sentences, in order, for screen readers.
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use crate::record::Recording;

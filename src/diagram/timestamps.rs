@@ -3,9 +3,9 @@
 //! The relation is computed from the drawn arrows, and every lane starts at 0 where the window does. If the protocol keeps
 //! logical clocks itself, an event shows the protocol's timestamps, even if a flaw makes them wrong.
 
-use netsplit_sim::caption::LogicalTime;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Endpoint, EventId};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::observe::caption::LogicalTime;
 use netsplit_sim::time::Time;
 
 use crate::record::Recording;

@@ -1,8 +1,8 @@
 //! Chooses the lanes and messages that a diagram shows, and the words for them.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, OpId, Value};
+use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::time::Time;
 
 use crate::record::{Message, Operation, Recording, State};

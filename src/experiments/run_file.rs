@@ -2,7 +2,7 @@
 //! of `netsplit run --json`.
 
 use netsplit_checkers::Observations;
-use netsplit_checkers::observation::{Call, Outcome};
+use netsplit_checkers::history::observation::{Call, Outcome};
 use netsplit_scenario::Session;
 use netsplit_scenario::describe::Names;
 use netsplit_sim::history::{Operation, Outcome as SimOutcome};

@@ -1,7 +1,7 @@
 //! Finds the students in a set of documents, and each student's attempts.
 
-use netsplit_experiments::assignment::token::Token;
-use netsplit_sim::sorting::InOrder;
+use crate::assignment::token::Token;
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::files::Document;
 use crate::lines::Submissions;

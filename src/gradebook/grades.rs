@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_experiments::assignment::marks::Mark;
+use crate::assignment::marks::Mark;
 
 use crate::class::{Class, Entry, Student};
 use crate::sites::{Key, Site};

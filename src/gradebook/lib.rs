@@ -1,4 +1,5 @@
-//! Reads a class's submissions, and writes a gradebook file for the course site that they came from.
+//! Defines and grades an [`assignment`], reads a class's submissions,
+//! and writes a gradebook file for the course site that they came from.
 //!
 //! 1. [`files::documents`] turns a file's bytes into texts.
 //! 2. [`Class::read`] finds the students in those texts, and each student's tokens.
@@ -7,6 +8,7 @@
 //!
 //! `docs/develop/gradebook.md` lists the rules of each site's importer, with their sources.
 
+pub mod assignment;
 mod class;
 mod csv;
 pub mod files;

@@ -2,8 +2,8 @@
 //!
 //! A student who forgot the token must not vanish from the results, so every row or line without one is reported.
 
-use netsplit_experiments::assignment::token::{BEGINS, Token, WHY};
-use netsplit_sim::sorting::InOrder;
+use crate::assignment::token::{BEGINS, Token, WHY};
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::csv::{Record, SEPARATORS, records};
 use crate::texts;

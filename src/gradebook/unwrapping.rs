@@ -1,8 +1,8 @@
 //! Finds tokens in text that mail programs, editors and course sites have wrapped, quoted or marked up.
 
+use crate::assignment::token::{BEGINS, Token};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use netsplit_experiments::assignment::token::{BEGINS, Token};
 
 /// The distinct tokens of a text, in their order. One that is cut or mangled is included, and is graded as damaged.
 pub(crate) fn tokens(text: &str) -> Vec<Token> {

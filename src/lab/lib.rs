@@ -6,7 +6,8 @@
 //! 2. Each feature is a folder: [`map`], [`playback`], [`setup`], [`sharding`], [`results`], [`views`], [`charts`],
 //!    [`compare`], [`share`], [`guided`], [`present`], [`assignments`], [`fault_search`], [`history_check`] and [`jobs`].
 //!    `netsplit-lab-page` draws each one in a folder of the same name.
-//! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`].
+//! 3. The features share the [`workspace`], which holds one [`run`] or two, the clock and the [`page`]. They give long tasks
+//!    to a [`worker`].
 //!
 //! `docs/develop/architecture.md` says what belongs in which folder.
 
@@ -31,6 +32,7 @@ pub mod share;
 pub mod shell;
 mod texts;
 pub mod views;
+pub mod worker;
 pub mod workspace;
 
 pub use netsplit_scenario::describe;

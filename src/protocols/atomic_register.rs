@@ -41,12 +41,12 @@ mod view;
 
 use netsplit_watch_macro::watched;
 
-use netsplit_sim::caption::Caption;
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::caption::Caption;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
 use netsplit_sim::time::Span;
 

@@ -39,12 +39,12 @@ mod view;
 
 use std::rc::Rc;
 
-use netsplit_sim::caption::{Caption, Lane, LogicalTime};
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::milestone::{Milestone, Order};
+use netsplit_sim::observe::caption::{Caption, Lane, LogicalTime};
+use netsplit_sim::observe::lost_writes::Written;
+use netsplit_sim::observe::milestone::{Milestone, Order};
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
 use netsplit_watch_macro::watched;
 

@@ -20,13 +20,13 @@ mod contract;
 mod flaws;
 pub(crate) mod profile;
 
-use netsplit_sim::caption::{Caption, Topic};
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Context, Label, Protocol, Request};
 use netsplit_watch_macro::watched;
 

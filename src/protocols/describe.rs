@@ -1,8 +1,8 @@
 //! Short ways to write down what a protocol or a scheme says of itself.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, Value, Version};
+use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::{Choice, Fault, Kind, Parameter, Range, Survives, Tolerance};
 use netsplit_sim::time::{Span, Time};
 

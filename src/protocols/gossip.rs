@@ -38,11 +38,11 @@
 //! back under a new name, so that it never gives a number twice. When the removal of an element spreads, it is not
 //! marked as visible, because no trace of it is kept.
 
-use netsplit_sim::caption::{Caption, Lane};
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::caption::{Caption, Lane};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;

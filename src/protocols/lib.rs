@@ -40,7 +40,7 @@ mod texts;
 pub mod two_phase_commit;
 pub mod wording;
 
-use netsplit_sim::watch::Source;
+use netsplit_sim::observe::watch::Source;
 
 pub use registry::{Entry, find};
 

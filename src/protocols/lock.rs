@@ -20,14 +20,14 @@ mod flaws;
 mod message;
 pub(crate) mod profile;
 
-use netsplit_sim::caption::{Caption, Lane, Topic};
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Column, Fact, Inspection, ReplicaView, Shape};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, Value, Version};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::milestone::Milestone;
+use netsplit_sim::observe::caption::{Caption, Lane, Topic};
+use netsplit_sim::observe::lost_writes::Written;
+use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;

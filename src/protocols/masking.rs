@@ -30,7 +30,7 @@ mod weighing;
 
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::ids::{NodeId, Value};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Ballot, Context, Label, Protocol, Request, Weighed};
 use netsplit_watch_macro::watched;
 

@@ -27,14 +27,14 @@ pub(crate) mod profile;
 mod proposer;
 mod view;
 
-use netsplit_sim::caption::{Caption, Lane};
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::caption::{Caption, Lane};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
 use netsplit_watch_macro::watched;
 

@@ -10,8 +10,8 @@
 use std::hash::Hash;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::ordered::OrderedMap;
 use netsplit_sim::protocol::Protocol;
 
 /// A key, or `None` for what belongs to no key, such as remembered requests. `None` comes first.

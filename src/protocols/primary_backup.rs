@@ -79,11 +79,11 @@ mod view;
 
 use netsplit_watch_macro::watched;
 
-use netsplit_sim::caption::{Caption, Lane};
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, Value};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::caption::{Caption, Lane};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request, TimerId};
 use netsplit_sim::revision::{Fix, Revision};
 use netsplit_sim::time::Time;

@@ -66,10 +66,10 @@ use netsplit_watch_macro::watched;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use netsplit_sim::caption::Caption;
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::caption::Caption;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Context, Label, Protocol, Request, TimerId};
 use netsplit_sim::time::Span;
 

@@ -40,11 +40,11 @@ use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
     About, Answer, Ask, Context, Environment, Fault, Label, Protocol, Request, Survives, TimerId,
 };

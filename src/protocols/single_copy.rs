@@ -21,7 +21,7 @@ pub(crate) mod profile;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId, Value, Version};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
 use netsplit_watch_macro::watched;
 

@@ -38,12 +38,12 @@ mod participating;
 pub(crate) mod profile;
 mod view;
 
-use netsplit_sim::caption::{Caption, Lane};
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::frame::{Inspection, Leaderless, ReplicaView};
 use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{Key, NodeId, Value, Version};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::observe::caption::{Caption, Lane};
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Ask, Context, Label, Protocol, Request};
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;

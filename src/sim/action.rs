@@ -1,6 +1,6 @@
 //! What a person or a script does to a running cluster. Every gesture becomes one of these.
 
-use crate::edit::{MessageEdit, Messages, Timers};
+use crate::faults::edit::{MessageEdit, Messages, Timers};
 use crate::history::{Call, Many};
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, SiteId};
 use crate::setup::{LinkQuality, Pace, Position};

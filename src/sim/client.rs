@@ -1,11 +1,11 @@
 //! Clients: they start operations at their pace, turn to a node, wait, try again, and give up.
 
+use crate::collections::ordered::OrderedMap;
 use crate::history::{Call, Many, Operation, Outcome, QueryId};
 use crate::ids::{ClientId, EventId, Key, NodeId, OpId, Value, Version};
-use crate::ordered::OrderedMap;
 use crate::protocol::{Answer, Token};
 use crate::random::{Growing, Purpose, Random, Zipf, stream};
-use crate::restraint::Restraint;
+use crate::retry_policy::Restraint;
 use crate::setup::{ClientSetup, Home, KeyPick, Pace, keys_of_tenant, tenant_of_key};
 use crate::time::{Span, Time};
 

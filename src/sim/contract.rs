@@ -69,7 +69,7 @@ impl Promise {
         }
     }
 
-    /// Whether it is checked from [milestones](crate::milestone), and so applies only to protocols that report them.
+    /// Whether it is checked from [milestones](crate::observe::milestone), and so applies only to protocols that report them.
     pub fn needs_milestones(self) -> bool {
         matches!(
             self,

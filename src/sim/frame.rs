@@ -2,11 +2,11 @@
 
 use crate::action::Lie;
 use crate::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, Value, Version};
+use crate::observe::stamp::Stamp;
 use crate::protocol::TimerId;
 use crate::setup::{LinkQuality, Position};
 use crate::sharding::ShardingView;
 use crate::sites::Coordinates;
-use crate::stamp::Stamp;
 use crate::time::{Span, Time};
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -5,41 +5,48 @@
 //! reads a clock, asks the system for randomness, or iterates an unordered collection; the same input
 //! gives the same trace, bit for bit, natively and in WebAssembly.
 //!
-//! Reading order: [`time`], [`ids`], [`nodes`], [`random`], [`setup`], [`revision`], [`sites`], [`action`], [`ordered`], [`durable`], [`sharding`] (how data is split), [`protocol`] (the trait that a
-//! replication protocol implements), [`contract`] (what it promises), [`cluster`] (which runs it), [`trace`], [`history`], [`activity`], [`ledger`] and [`milestone`] (what is left of a run), [`frame`] (what a viewer sees), [`watch`] (which lines ran).
+//! Reading order: [`time`], [`ids`], [`random`], [`setup`], [`revision`], [`sites`], [`action`], [`durable`], [`sharding`],
+//! [`protocol`] (the trait that a replication protocol implements), [`contract`] (its guarantees), [`cluster`] (which runs
+//! it), [`trace`] and [`history`] (the record of a run), and [`frame`] (what a viewer sees). The folders [`collections`],
+//! [`faults`] and [`observe`] support them.
 
 pub mod action;
-pub mod activity;
-pub mod caption;
 pub mod client;
 pub mod cluster;
+pub mod collections;
 pub mod contract;
 pub mod digest;
 pub mod durable;
-pub mod edit;
-pub mod fault_plan;
+pub mod faults;
 pub mod frame;
 pub mod history;
 pub mod ids;
-pub mod ledger;
-pub mod milestone;
 pub mod network;
 mod node;
-pub mod nodes;
-pub mod ordered;
+pub mod observe;
 pub mod protocol;
 mod queue;
 pub mod random;
 pub mod reasons;
 mod replicas;
-mod restraint;
+mod retry_policy;
 pub mod revision;
 pub mod setup;
 pub mod sharding;
 pub mod sites;
-pub mod sorting;
-pub mod stamp;
-pub mod tail;
 pub mod time;
 pub mod trace;
-pub mod watch;
+
+// Earlier paths, for protocols that were written outside this repository.
+#[doc(hidden)]
+pub use {
+    collections::{node_set as nodes, ordered, sorting, tail},
+    faults::edit,
+    observe::{activity, caption, lost_writes as ledger, milestone, stamp, watch},
+};
+
+#[doc(hidden)]
+pub mod fault_plan {
+    pub use crate::faults::plan::*;
+    pub use crate::faults::random_failures as wear;
+}

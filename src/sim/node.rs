@@ -6,10 +6,10 @@ use std::rc::Rc;
 use crate::action::{Lie, Reshape};
 use crate::frame::Status;
 use crate::ids::{EventId, NodeId};
+use crate::observe::stamp::Stamp;
 use crate::protocol::{Effects, TimerId};
 use crate::random::{Purpose, Random, stream};
 use crate::setup::{NodeSetup, Setup};
-use crate::stamp::Stamp;
 use crate::time::{Span, Time};
 
 #[derive(Clone, Debug)]

@@ -6,13 +6,13 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use crate::action::Reshape;
-use crate::caption::{Caption, Lane};
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
 use crate::history::{Call, Many, QueryId};
 use crate::ids::{ClientId, Key, NodeId, OpId, Value, Version};
-use crate::ledger::{Name, Written};
-use crate::milestone::Milestone;
+use crate::observe::caption::{Caption, Lane};
+use crate::observe::lost_writes::{Name, Written};
+use crate::observe::milestone::Milestone;
 use crate::random::Random;
 use crate::reasons;
 use crate::replicas::MessageSlot;
@@ -629,7 +629,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.environment.effects.visible.push((key, op));
     }
 
-    /// Reports a step for the checkers: see [`crate::milestone`]. Not available inside a shard.
+    /// Reports a step for the checkers: see [`crate::observe::milestone`]. Not available inside a shard.
     pub fn milestone(&mut self, milestone: Milestone) {
         let Environment { effects, .. } = &mut self.environment;
         effects.milestones.push((effects.sends.len() + self.outbox.sends.len(), milestone));

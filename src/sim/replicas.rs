@@ -8,12 +8,12 @@ use std::any::Any;
 use std::hash::{Hash, Hasher};
 
 use crate::action::Reshape;
-use crate::caption::{Caption, Lane};
 use crate::digest::Digest;
 use crate::durable::Durable;
 use crate::frame::{Inspection, Leaderless, ReplicaView};
 use crate::ids::{Key, NodeId, Value};
-use crate::ledger::Written;
+use crate::observe::caption::{Caption, Lane};
+use crate::observe::lost_writes::Written;
 use crate::protocol::{Ask, Ballot, Context, Environment, Label, Outbox, Protocol, Request, Weighed};
 
 /// A message between replicas: the place where its content is kept, until it is taken out or thrown away.

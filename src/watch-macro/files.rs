@@ -50,7 +50,7 @@ pub(crate) fn read(path: &str) -> Option<String> {
     std::fs::read_to_string(root().join(path)).ok()
 }
 
-/// FNV-1a over the bytes, the same as `netsplit_sim::watch::digest`.
+/// FNV-1a over the bytes, the same as `netsplit_sim::observe::watch::digest`.
 pub(crate) fn digest(bytes: &[u8]) -> u64 {
     bytes.iter().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
         (digest ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3)

@@ -24,7 +24,7 @@ pub fn watched(_arguments: TokenStream, item: TokenStream) -> TokenStream {
     item.into_token_stream().into()
 }
 
-/// An array of `netsplit_sim::watch::Source`: the files of this crate that have something to watch.
+/// An array of `netsplit_sim::observe::watch::Source`: the files of this crate that have something to watch.
 #[proc_macro]
 pub fn sources(_nothing: TokenStream) -> TokenStream {
     let mut entries = Vec::new();
@@ -44,7 +44,7 @@ pub fn sources(_nothing: TokenStream) -> TokenStream {
         });
         let (number, length, digest) = (file as u16, text.len() as u32, files::digest(text.as_bytes()));
         entries.push(quote! {
-            ::netsplit_sim::watch::Source {
+            ::netsplit_sim::observe::watch::Source {
                 number: #number, path: #path, length: #length, digest: #digest, lines: &[#(#lines),*], names: #names,
             }
         });

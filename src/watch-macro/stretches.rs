@@ -116,7 +116,7 @@ impl Marker {
     fn at(&self, line: u32) -> Stmt {
         assert!(line < 1 << LINE_BITS, "a file has fewer than two thousand lines");
         let mark = self.file << LINE_BITS | line;
-        parse_quote! { ::netsplit_sim::watch::ran(#mark); }
+        parse_quote! { ::netsplit_sim::observe::watch::ran(#mark); }
     }
 
     fn stretch(&mut self, from: u32, to: u32) {

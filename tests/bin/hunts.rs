@@ -7,7 +7,7 @@
 use std::sync::Mutex;
 use std::time::Instant;
 
-use netsplit_experiments::hunt::{Hunt, Outcome, Quarry};
+use netsplit_experiments::fault_search::{Hunt, Outcome, Quarry};
 use netsplit_protocols::ALL;
 use netsplit_scenario::format::text;
 use netsplit_tests::fault_search::catch;

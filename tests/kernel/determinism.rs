@@ -4,7 +4,7 @@
 use netsplit_protocols::{ALL, Entry};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Fault;

@@ -2,7 +2,7 @@
 
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::edit::{MessageEdit, Messages, Timers};
+use netsplit_sim::faults::edit::{MessageEdit, Messages, Timers};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::random::Jitter;

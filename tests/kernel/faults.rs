@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::action::{Action, Lie};
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, NodeFrame, Status};
 use netsplit_sim::history::{Call, Outcome};
 use netsplit_sim::ids::{ClientId, Key, MessageId, NodeId, Value};

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::ids::EventId;
-use netsplit_sim::watch::{self, Source};
+use netsplit_sim::observe::watch::{self, Source};
 use netsplit_watch_macro::watched;
 
 static SOURCES: &[Source] = netsplit_watch_macro::sources!();

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_protocols::ALL;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{Call, Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, OpId, Value};

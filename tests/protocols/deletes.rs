@@ -1,12 +1,13 @@
 //! Deleting a key in every protocol, and the expiry of tombstones in the leaderless store.
 
-use netsplit_checkers::{Input, Observations, Verdict, jsonl};
+use netsplit_checkers::formats::jsonl;
+use netsplit_checkers::{Input, Observations, Verdict};
 use netsplit_protocols::ALL;
 use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{NodeId, Value};
-use netsplit_sim::ledger::How;
+use netsplit_sim::observe::lost_writes::How;
 use netsplit_sim::time::{Span, Time};
 
 const CLUSTER: &str = r#"

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, Leaderless};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{About, Fault};

@@ -5,7 +5,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{Frame, Leaderless, Status};
 use netsplit_sim::history::{Call, Many, Outcome};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Value};

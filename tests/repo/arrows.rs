@@ -15,8 +15,8 @@ const ALLOWED: &[(&str, &[&str])] = &[
     ("scenes", &["sim", "texts", "protocols", "checkers", "scenario", "diagram"]),
     ("scenes-page", &["texts", "diagram", "diagram-page", "scenes"]),
     ("site", &["scenario", "scenes", "scenes-page"]),
-    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario", "scenes"]),
-    ("gradebook", &["sim", "texts", "experiments"]),
+    ("experiments", &["sim", "texts", "protocols", "checkers", "scenario"]),
+    ("gradebook", &["sim", "texts", "protocols", "checkers", "scenario", "scenes"]),
     (
         "lab",
         &[

@@ -1,6 +1,7 @@
 //! Workloads for benchmarking the checkers: a folder of histories, and a run that is checked as it grows.
 
-use netsplit_checkers::{DEFAULT_BUDGET, Input, Live, Observations, Verdict, formats, linearizable};
+use netsplit_checkers::linearizability;
+use netsplit_checkers::{DEFAULT_BUDGET, Input, Live, Observations, Verdict, formats};
 use netsplit_sim::cluster::Cluster;
 use netsplit_sim::time::{Span, Time};
 
@@ -26,7 +27,7 @@ impl Histories {
     #[must_use]
     pub fn check(&self) -> usize {
         let is_linearizable = |observations: &&Observations| {
-            (linearizable::CHECKER.check)(&Input::of(observations), DEFAULT_BUDGET) == Verdict::Holds
+            (linearizability::CHECKER.check)(&Input::of(observations), DEFAULT_BUDGET) == Verdict::Holds
         };
         self.read.iter().filter(is_linearizable).count()
     }

@@ -1,6 +1,6 @@
 //! Runs the fault search against a planted bug, on one cluster of the swarm's trials after another.
 
-use netsplit_experiments::hunt::{Answer, Hunt, Quarry, Tally};
+use netsplit_experiments::fault_search::{Answer, Hunt, Quarry, Tally};
 use netsplit_protocols::partitioning::{self, layout};
 use netsplit_protocols::{ALL, Entry};
 use netsplit_scenario::Scenario;

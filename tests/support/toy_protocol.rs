@@ -6,7 +6,7 @@ use netsplit_sim::durable::Kept;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Kind, Label, Protocol, Request};
 use netsplit_sim::time::Span;
 

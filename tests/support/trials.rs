@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_checkers::history::observation::Session;
 use netsplit_checkers::milestones::{Milestones, Run};
-use netsplit_checkers::observation::Session;
 use netsplit_checkers::{Input, Observations, Replicas, Verdict};
 use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::parts::regions;
@@ -12,7 +12,7 @@ use netsplit_protocols::sharded;
 use netsplit_scenario::build::contract::weakest;
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{CallKind, Outcome};
 use netsplit_sim::ids::{ClientId, EventId, NodeId};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::ids::{Key, Value};
 
 use super::spelling::letters;
-use crate::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 #[rustfmt::skip]

@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, OpId, Value};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::{absent, instants, untimed};
-use crate::jsonl::{BYTES_LIMIT, OPERATIONS_LIMIT, Problem};
-use crate::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
+use crate::formats::jsonl::{BYTES_LIMIT, OPERATIONS_LIMIT, Problem};
+use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::texts::files as texts;
 
 /// A value, key or session before it has a number. The number 3 and the text “3” are different ones.

@@ -7,8 +7,8 @@
 
 use std::borrow::Cow;
 
-use crate::jsonl::Problem;
-use crate::observation::Observations;
+use crate::formats::jsonl::Problem;
+use crate::history::observation::Observations;
 
 /// Reads a text, and if that fails once more in words that the library knows.
 pub(super) fn read(

@@ -15,8 +15,8 @@ use clojure_reader::edn::{self, Edn};
 
 use super::jepsen::{self, Event};
 use super::{Name, Spelling, Unsayable, clojure, log, unsayable};
-use crate::jsonl::Problem;
-use crate::observation::{Call, Observations, Outcome};
+use crate::formats::jsonl::Problem;
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 const KEY: &str = "r";

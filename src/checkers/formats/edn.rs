@@ -11,8 +11,8 @@ use clojure_reader::error::{Code, Error};
 
 use super::jepsen::{self, Event};
 use super::{clojure, items};
-use crate::jsonl::Problem;
-use crate::observation::Observations;
+use crate::formats::jsonl::Problem;
+use crate::history::observation::Observations;
 use crate::texts::files as texts;
 pub(super) use writing::write;
 

@@ -10,7 +10,7 @@ use netsplit_sim::ids::{Key, OpId};
 use netsplit_sim::time::Time;
 
 use super::{Format, log};
-use crate::observation::{Call, Observation, Observations, Outcome, Session};
+use crate::history::observation::{Call, Observation, Observations, Outcome, Session};
 use crate::texts::files as texts;
 
 /// A history that says as much as a form has words for.

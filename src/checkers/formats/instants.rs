@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::sorting::InOrder;
 
-use crate::events::{self, Event};
-use crate::observation::{Observation, Observations, Session};
+use crate::history::events::{self, Event};
+use crate::history::observation::{Observation, Observations, Session};
 
 /// Sorts operations by their calls. If two events have the same number, all are numbered anew.
 pub(super) fn put_in_order(observations: &mut Observations) {

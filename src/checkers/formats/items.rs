@@ -1,6 +1,6 @@
 //! What stands in a text one after the other: line by line or in a list, with blanks, commas and comments in between.
 
-use crate::jsonl::Problem;
+use crate::formats::jsonl::Problem;
 use crate::texts::files as texts;
 
 /// Hands over each item: its line, and the text from there on. `read` answers with what comes after the item.

@@ -20,14 +20,14 @@ mod keys;
 use std::collections::{BTreeMap, BTreeSet};
 
 use clojure_reader::edn::Edn;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, Value};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use super::log::Log;
 use super::{Name, unjudged};
-use crate::jsonl::{OPERATIONS_LIMIT, Problem};
-use crate::observation::{Call, Observations, Outcome};
+use crate::formats::jsonl::{OPERATIONS_LIMIT, Problem};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 /// The name of the key where there is only one and nobody names it.

@@ -7,8 +7,8 @@ use serde_json::{Map, Value as Json};
 
 use super::items;
 use super::jepsen::{self, Event};
-use crate::jsonl::Problem;
-use crate::observation::Observations;
+use crate::formats::jsonl::Problem;
+use crate::history::observation::Observations;
 use crate::texts::files as texts;
 
 /// The object with which a text begins, and what comes after it.

@@ -10,7 +10,7 @@ use std::fmt::Write;
 use clojure_reader::edn::{self, Edn};
 
 use super::{Name, Spelling, Unsayable, log, unsayable};
-use crate::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 /// Whether a line is one of such a log. Our own events have a number, and these have none.

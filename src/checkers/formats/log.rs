@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use netsplit_sim::ids::{Key, OpId};
 
 use super::{Builder, Name, Unsayable, unsayable};
-use crate::events::{self, Event};
-use crate::jsonl::Problem;
-use crate::observation::{Call, Observation, Observations, Outcome};
+use crate::formats::jsonl::Problem;
+use crate::history::events::{self, Event};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::texts::files as texts;
 
 /// A history in the making, line by line. A process does one thing after the other, and ends when the outcome of

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_sim::ids::{Key, Value};
 
 use super::{Name, Unsayable, unsayable};
-use crate::observation::{Call, Observations, Session};
+use crate::history::observation::{Call, Observations, Session};
 use crate::texts::files as texts;
 
 pub(crate) struct Spelling<'a> {

@@ -10,8 +10,8 @@ mod columns;
 mod rows;
 mod times;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, Value};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use self::columns::Column;
@@ -20,8 +20,8 @@ use self::rows::{Row, rows};
 use self::times::Clock;
 use super::spelling::{exact_number, letters};
 use super::{Builder, Name, absent, unjudged};
-use crate::jsonl::Problem;
-use crate::observation::{Call, Observations, Outcome};
+use crate::formats::jsonl::Problem;
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 /// How many rows may stand above the header, such as a title.

@@ -8,8 +8,8 @@
 use super::invisible::has_no_width;
 use super::spelling::{exact_number, letters};
 use super::{Builder, Name, absent, jepsen};
-use crate::jsonl::Problem;
-use crate::observation::{Call, Observations, Outcome};
+use crate::formats::jsonl::Problem;
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::texts::files as texts;
 
 /// How many lines are searched for an operation, since the wording of an exercise may come first.

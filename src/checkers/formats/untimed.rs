@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use netsplit_sim::ids::{Key, Value};
 
-use crate::observation::{Observation, Outcome, Session};
+use crate::history::observation::{Observation, Outcome, Session};
 
 /// Numbers the events. The operations of each session are in order, and `invoked` says which session should go first where
 /// there is a choice.

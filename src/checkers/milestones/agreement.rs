@@ -1,10 +1,10 @@
 //! Agreement: no two different values are ever chosen or learned for a key (Lamport, *Paxos Made Simple*, section 2.1). A
 //! value is chosen once a majority of the acceptors has accepted it under one number, even if no node ever finds out.
 
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::milestone::{Milestone, Reached};
-use netsplit_sim::nodes::Nodes;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::milestone::{Milestone, Reached};
 
 use super::{Run, value_name, witness};
 use crate::{Witness, texts};

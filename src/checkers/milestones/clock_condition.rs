@@ -4,8 +4,8 @@
 //! Both orders are transitive, so it is enough to compare each event with the previous one on its node, and each receipt
 //! with its send.
 
-use netsplit_sim::caption::LogicalTime;
-use netsplit_sim::milestone::{Milestone, Reached};
+use netsplit_sim::observe::caption::LogicalTime;
+use netsplit_sim::observe::milestone::{Milestone, Reached};
 
 use super::{Run, witness};
 use crate::{Witness, texts};

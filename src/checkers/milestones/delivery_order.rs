@@ -8,9 +8,9 @@
 //!
 //! Immediate delivery is checked against total order. Each message is compared only with those that were sent with the same order.
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::milestone::{Milestone, Order, Reached};
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::milestone::{Milestone, Order, Reached};
 
 use super::{Run, witness};
 use crate::{Witness, texts};

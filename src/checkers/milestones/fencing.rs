@@ -2,7 +2,7 @@
 //! decrease. So no holder writes after a later holder has written.
 
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::milestone::{Milestone, Reached};
+use netsplit_sim::observe::milestone::{Milestone, Reached};
 
 use super::{Run, witness};
 use crate::{Witness, texts};

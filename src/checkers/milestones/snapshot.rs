@@ -4,7 +4,7 @@
 //! An event is part of a snapshot if it came before its node recorded that snapshot. The checker ignores the markers.
 
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::milestone::{Milestone, Reached, SnapshotStep};
+use netsplit_sim::observe::milestone::{Milestone, Reached, SnapshotStep};
 
 use super::{Run, witness};
 use crate::{Witness, texts};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
 use netsplit_sim::time::Time;
 
-use crate::replicas::{Replica, Replicas};
+use crate::history::replicas::{Replica, Replicas};
 use crate::testing::{history, in_words, judge, judge_with, says};
 use crate::{ALL, Input, Verdict, find};
 

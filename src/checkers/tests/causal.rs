@@ -1,7 +1,7 @@
 //! CC, CCv, CM and PRAM against the definitions, tried by force, and against the cases of the literature.
 
-use super::force::{Relation, Small, keeps, partial_orders};
-use crate::observation::{Call, Observations, Outcome};
+use super::brute_force::{Relation, Small, keeps, partial_orders};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::testing::{Numbers, judge, observations, operation};
 use crate::{Verdict, find, models};
 use netsplit_sim::ids::Value;

@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
-use crate::jsonl;
-use crate::observation::{Call, Outcome};
+use crate::formats::jsonl;
+use crate::history::observation::{Call, Outcome};
 use crate::testing::judge;
 
 const REGISTER: &str = r#"

@@ -3,7 +3,7 @@
 use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
-use crate::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::testing::{
     Numbers, Shape, any_shape, as_run, correct, follows, history, judge, keeps_every_promise, spoil, until,
 };
@@ -163,8 +163,9 @@ fn a_long_run_is_followed_and_its_violation_found_at_once() {
     let mut live = Live::new();
     live.observe(&as_run(&observations));
     assert_eq!(live.verdicts(None)[0].1, Verdict::Holds);
-    let reads =
-        |o: &&mut crate::observation::Observation| o.call == Call::Read && o.outcome != Outcome::Pending;
+    let reads = |o: &&mut crate::history::observation::Observation| {
+        o.call == Call::Read && o.outcome != Outcome::Pending
+    };
     let last = observations.operations.iter_mut().rev().find(reads).expect("a read");
     last.outcome = Outcome::Read(None);
     let id = last.id;

@@ -6,7 +6,7 @@ use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use crate::formats::{Format, detect, fit, read, write};
-use crate::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::testing::judge;
 
 const ETCD: &str = "\
@@ -229,7 +229,7 @@ proptest! {
     ) {
         for (format, example) in [
             (Format::JepsenEdn, EDN), (Format::PorcupineEtcd, ETCD), (Format::PorcupineKv, KV),
-            (Format::JepsenJson, super::brought::EVENTS), (Format::Table, super::brought::TABLE),
+            (Format::JepsenJson, super::user_files::EVENTS), (Format::Table, super::user_files::TABLE),
             (Format::Table, "client,op,key,value\na,w,x,1\nb,r,x,1\nb,del,x,\na,cas,x,1 2\n"),
             (Format::Textbook, "P1: R(x)1 W(y,1) -> ok; D(x)\nP2: R[y]=1 W2(x)1 R(x):NIL\nP3 R(x)'0'\n"),
         ] {

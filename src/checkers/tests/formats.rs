@@ -5,7 +5,7 @@ use netsplit_sim::time::Time;
 use netsplit_test_seeds::scaled;
 
 use crate::formats::{Format, detect, fit, read, write};
-use crate::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
+use crate::history::observation::{Call, Observation, Observations, Outcome, Session, ValuesId};
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
 
 /// A history as everybody can say it: names instead of numbers, and events by their order.
@@ -15,7 +15,8 @@ fn plain(observations: &Observations) -> Vec<String> {
         Some(value) if observations.values.is_empty() => (value.0 as i64).to_string(),
         Some(value) => observations.value_name(value).into_owned(),
     };
-    let events: Vec<u64> = crate::events::all(observations).into_iter().map(|event| event.number).collect();
+    let events: Vec<u64> =
+        crate::history::events::all(observations).into_iter().map(|event| event.number).collect();
     let place = |event: u64| events.binary_search(&event).expect("an event");
     let mut names: Vec<(Session, usize)> = Vec::new();
     let mut lines = Vec::new();

@@ -2,9 +2,9 @@
 
 use netsplit_test_seeds::scaled;
 
+use super::brute_force::Relation;
 use super::causal::{anything, every_history, short};
-use super::force::Relation;
-use crate::observation::{Call, Observation, Observations, Outcome};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::testing::{Numbers, history, in_words, judge};
 use crate::{Verdict, models};
 

@@ -5,8 +5,8 @@ use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 
 use super::causal::{anything, short};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::models::{Availability, MODELS, Model, model};
-use crate::observation::{Call, Observations, Outcome};
 use crate::testing::{Numbers, Shape, correct, judge, spoil};
 use crate::{ALL, DEFAULT_BUDGET, Input, Verdict, models};
 

@@ -3,7 +3,7 @@
 
 use netsplit_sim::ids::Value;
 
-use crate::observation::{Call, Observations, Outcome};
+use crate::history::observation::{Call, Observations, Outcome};
 use crate::testing::{Numbers, judge, observations, operation};
 
 /// A history of a register with few operations at once. A session with an operation that does not end does nothing more.

@@ -2,8 +2,8 @@
 
 use proptest::prelude::*;
 
-use crate::linearizable::points;
-use crate::observation::{Call, Observation, Outcome};
+use crate::history::observation::{Call, Observation, Outcome};
+use crate::linearizability::points;
 use crate::testing::{
     Numbers, Shape, agrees, compare_all, correct, judge, observations, operation, small, spoil,
 };

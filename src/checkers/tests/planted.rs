@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use netsplit_sim::ids::{OpId, Value};
 use netsplit_test_seeds::scaled;
 
-use crate::observation::{Call, Observation, Observations, Outcome};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
 use crate::testing::{Numbers, judge, observations, operation};
 use crate::{Verdict, models};
 

@@ -1,7 +1,7 @@
 //! Histories as other people record them, with the right answers: each stands for a kind that was once judged wrongly.
 
 use crate::formats::{Format, detect, read, write};
-use crate::observation::{Observations, Outcome};
+use crate::history::observation::{Observations, Outcome};
 use crate::testing::history;
 use crate::{Checker, DEFAULT_BUDGET, Input, Verdict, find, recording};
 
@@ -13,7 +13,7 @@ fn recorded(text: &str) -> Observations {
 
 /// Calls and returns as `0 invoke write 3`, one a line or apart by `;`, in Jepsen's EDN.
 fn edn(short: &str) -> Observations {
-    recorded(&super::brought::edn(short, ""))
+    recorded(&super::user_files::edn(short, ""))
 }
 
 fn checker(name: &str) -> &'static Checker {

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use netsplit_sim::ids::{Key, Value};
 use netsplit_test_seeds::scaled;
 
-use crate::observation::{Call, Observation, Observations, Outcome};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::models::sequential;
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
-use crate::{Input, Verdict, sequential};
+use crate::{Input, Verdict};
 
 /// What a key holds, spelled out.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,9 +2,9 @@
 
 use netsplit_sim::ids::{Key, NodeId, Value};
 
-use crate::jsonl;
-use crate::observation::{Observations, Outcome};
-use crate::replicas::{Replica, Replicas};
+use crate::formats::jsonl;
+use crate::history::observation::{Observations, Outcome};
+use crate::history::replicas::{Replica, Replicas};
 use crate::testing::{history, in_words, judge, judge_with, says};
 use crate::{Verdict, Witness};
 

@@ -4,8 +4,8 @@ use netsplit_sim::ids::{OpId, Value};
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;
 
-use crate::bounded_staleness::{Bounds, CHECKER, Staleness, staleness};
-use crate::observation::{Call, Observation, Observations, Outcome};
+use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::models::bounded_staleness::{Bounds, CHECKER, Staleness, staleness};
 use crate::testing::{Numbers, Shape, correct, history, judge, spoil};
 use crate::{DEFAULT_BUDGET, Input, Verdict};
 

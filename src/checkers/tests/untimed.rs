@@ -1,9 +1,9 @@
 //! Histories without times: textbook notation, and tables.
 
-use super::brought::{opened, refused};
+use super::user_files::{opened, refused};
 use crate::formats::{Format, Reading, detect, open, write};
+use crate::history::observation::{Call, Outcome};
 use crate::models::MODELS;
-use crate::observation::{Call, Outcome};
 use crate::{DEFAULT_BUDGET, Input, Verdict, find, recording};
 
 const NEED_TIMES: [&str; 5] = [
@@ -23,7 +23,7 @@ fn spelt(text: &str) -> Vec<String> {
     let seen = opened(text);
     let mut operations = seen.operations.clone();
     operations.sort_by_key(|operation| operation.session);
-    let spell = |operation: &crate::observation::Observation| {
+    let spell = |operation: &crate::history::observation::Observation| {
         let (verb, value) = match (operation.call, operation.outcome) {
             (Call::Write(value), _) => ('W', value),
             (_, Outcome::Read(value)) => ('R', value),

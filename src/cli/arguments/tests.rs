@@ -86,6 +86,23 @@ fn help_fits_and_has_examples() {
 }
 
 #[test]
+fn the_packing_commands_are_listed_apart() {
+    let help = words("help").expect_err("help is no command");
+    let (main, packing) = help.split_once("Commands that pack content").expect("there are two lists");
+    for command in Arguments::command().get_subcommands() {
+        let about = command.get_about().expect("it has a description").to_string();
+        let is_listed =
+            |line: &str| line.starts_with(&format!("  {} ", command.get_name())) && line.contains(&about);
+        let is_packing = command.is_hide_set();
+        assert_eq!(
+            [main, packing].map(|list| list.lines().any(is_listed)),
+            [!is_packing, is_packing],
+            "{about}"
+        );
+    }
+}
+
+#[test]
 fn times_are_exact() {
     let cases = [
         ("10s", 10_000_000_000),
@@ -108,7 +125,7 @@ fn times_are_exact() {
 #[test]
 fn an_alias_means_the_same_and_is_in_the_help() {
     let help = |of: &str| words(&format!("help {of}")).expect_err("help is no command");
-    for (alias, name, rest) in [
+    for (name, alias, rest) in [
         ("find-failure", "hunt", "a.toml"),
         ("grade", "mark", "task answers"),
         ("lab-scenes", "lessons", "folder"),
@@ -125,7 +142,7 @@ fn an_alias_means_the_same_and_is_in_the_help() {
         assert!(line.contains(alias), "{line}");
     }
     for (command, alias, flag, value) in [
-        ("hunt", "--violate", "--break", "linearizable"),
+        ("find-failure", "--break", "--violate", "linearizable"),
         ("sweep", "--metric", "--measure", "availability"),
         ("check", "--expected", "--verdicts", "results.json"),
     ] {

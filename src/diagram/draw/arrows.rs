@@ -1,6 +1,6 @@
 //! Draws messages as labelled arrows, and routine messages as ticks.
 
-use netsplit_sim::caption::Topic;
+use netsplit_sim::observe::caption::Topic;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 
@@ -163,7 +163,7 @@ impl<'a> Drawing<'a> {
         wanted.retain(|arrow| is_selected(arrow) || !self.is_told_by_its_bar(arrow.message, arrows));
         // Short arrows have the fewest places to choose from.
         let length = |arrow: &&Arrow<'_>| arrow.line.0.distance(arrow.line.1) as i64;
-        netsplit_sim::sorting::InOrder::put_in_order_by_key(&mut wanted[..], length);
+        netsplit_sim::collections::sorting::InOrder::put_in_order_by_key(&mut wanted[..], length);
         let mut labelled = Vec::<&Arrow<'_>>::new();
         for arrow in wanted {
             // A broadcast gets one label, unless its arrows lead in different directions.

@@ -1,7 +1,7 @@
 //! Draws a line chart in the diagram's style, for a result that takes many runs.
 
 use netsplit_scenario::describe::units;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::geometry::{Axes, Point, Rect};
 use super::paper::Paper;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenario::describe;
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::cluster::{Cluster, Observed};
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId, Key, MessageId, Value};
+use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::{About, Answer};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind, REQUEST};

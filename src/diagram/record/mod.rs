@@ -6,9 +6,9 @@ mod messages;
 mod recorder;
 
 use netsplit_scenario::model::names::Names;
-use netsplit_sim::caption::{Caption, Lane};
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, EventId, Key, MessageId, NodeId, OpId, Value};
+use netsplit_sim::observe::caption::{Caption, Lane};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::DropCause;
 

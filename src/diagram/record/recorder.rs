@@ -4,14 +4,14 @@ use netsplit_scenario::model::names::Names;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::session::Replay;
 use netsplit_scenario::{Session, describe};
-use netsplit_sim::caption::Caption;
 use netsplit_sim::cluster::{Cluster, Observed};
 use netsplit_sim::frame::KeyView;
 use netsplit_sim::history::{self, Call, CallKind, History, Many, Outcome};
 use netsplit_sim::ids::{NodeId, Value};
+use netsplit_sim::observe::caption::Caption;
+use netsplit_sim::observe::stamp::Stamp;
 use netsplit_sim::protocol::TimerId;
 use netsplit_sim::reasons;
-use netsplit_sim::stamp::Stamp;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 

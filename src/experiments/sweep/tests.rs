@@ -1,6 +1,5 @@
 //! Sweeps against single runs, in any order and in pieces.
 
-use netsplit_scenario::link::{SharedRun, encode};
 use netsplit_scenario::model::{Client, Node, ProtocolChoice, Step, StepAction};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
@@ -8,7 +7,6 @@ use netsplit_sim::setup::{Home, Mix, Pace, Position};
 use netsplit_sim::time::Span;
 
 use super::*;
-use crate::work::{Bench, Report, Task, report_bytes, report_of, task_bytes, task_of};
 
 fn plan(axes: &[(&str, &[f64])], seeds: u16, measures: &[&str]) -> Plan {
     let axis = |(knob, values): &(&str, &[f64])| Axis { knob: (*knob).to_owned(), values: values.to_vec() };
@@ -52,25 +50,11 @@ fn the_order_of_jobs_and_the_size_of_slices_change_nothing() {
     let plan = plan(&[("loss", &[0.0, 0.2])], 3, &["read.mean_ms", "broken.linearizable", "cas.p50_ms"]);
     let sweep = Sweep::new(Scenario::default(), plan.clone()).expect("the plan is sound");
     let whole = all(&sweep);
-    let link = encode(&SharedRun { scenario: Scenario::default(), until: Time::ZERO, hash: None })
-        .expect("it is short");
-    // Two workers, the second one first, and everything through bytes.
     let mut results = Results::new(&sweep);
-    for first in [1, 0] {
-        let mut bench = Bench::default();
-        let task = Task::Sweep { link: link.clone(), plan: plan.clone(), first, of: 2 };
-        bench.begin(task_of(&task_bytes(&task)).expect("a task survives its bytes"));
-        let mut last = None;
-        while bench.is_busy() {
-            for report in bench.work() {
-                let report = report_of(&report_bytes(&report)).expect("a report survives its bytes");
-                if let Report::Job { job, outcome } = &report {
-                    results.add(*job as usize, outcome.clone());
-                }
-                last = Some(report);
-            }
-        }
-        assert_eq!(last, Some(Report::Done));
+    for job in (0..sweep.jobs()).rev() {
+        let mut run = sweep.begin(job).expect("it begins");
+        let outcome = (0..).find_map(|_| run.advance(&plan, 100)).expect("it ends");
+        results.add(job, outcome);
     }
     assert_eq!(results, whole);
     assert_eq!((results.done(), results.summary(0, 2)), (6, None));

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use netsplit_experiments::assignment::token::BEGINS;
+use crate::assignment::token::BEGINS;
 
 use super::titles::{self, Titles, normal};
 use super::{Key, Site, dates};

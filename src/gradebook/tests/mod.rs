@@ -3,9 +3,9 @@
 mod files;
 mod sites;
 
-use netsplit_experiments::assignment::judge::Reached;
-use netsplit_experiments::assignment::marks::Mark;
-use netsplit_experiments::assignment::token::Token;
+use crate::assignment::judge::Reached;
+use crate::assignment::marks::Mark;
+use crate::assignment::token::Token;
 use netsplit_test_seeds::scaled;
 use proptest::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The goals in words, each with what the current run achieves.
 
-use netsplit_experiments::assignment::Goal;
-use netsplit_experiments::assignment::judge::{MEASURED, Reached};
+use netsplit_gradebook::assignment::Goal;
+use netsplit_gradebook::assignment::judge::{MEASURED, Reached};
 use netsplit_lab::page::job_queue::Batch;
 
 use super::texts;

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use netsplit_experiments::assignment::puzzles;
+use netsplit_gradebook::assignment::puzzles;
 use netsplit_scenario::link::decode;
 use netsplit_scenes::diagram::DiagramPlayer;
 use netsplit_scenes::{Performer, Press};

@@ -1,9 +1,9 @@
 //! The class's results: a summary, the file for the course site, the approaches, and a row for each student.
 
-use netsplit_experiments::assignment::marks::{Mark, by_way};
+use netsplit_gradebook::assignment::marks::{Mark, by_way};
 use netsplit_gradebook::{Counted, Gradebook, Options, Row, Site, Status};
 use netsplit_lab::page::job_queue::Batch;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::{goals, texts};
 use crate::widgets::buttons::{link, press};

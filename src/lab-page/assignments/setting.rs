@@ -1,9 +1,10 @@
 //! The panel that sets an assignment: its instructions, goals and rules, and its link.
 
-use netsplit_experiments::assignment::goals::KINDS;
-use netsplit_experiments::assignment::guessing::TRIES;
-use netsplit_experiments::assignment::marks::Mark;
-use netsplit_experiments::assignment::{Assignment, GOALS, Goal, Part, Terms, Trial, WORDS, puzzles};
+use netsplit_gradebook::assignment::goals::KINDS;
+use netsplit_gradebook::assignment::guessing::TRIES;
+use netsplit_gradebook::assignment::marks::Mark;
+use netsplit_gradebook::assignment::part_name;
+use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, Part, Terms, Trial, WORDS, puzzles};
 use netsplit_lab::assignments::{self, Marks};
 use netsplit_lab::page::job_queue::Batch;
 use netsplit_lab::share::local_address_warning;
@@ -168,7 +169,7 @@ fn rules(lab: &Lab, terms: &Terms, handle: &Handle) -> Html {
         };
         tick_box(
             "task-free",
-            part.words(),
+            part_name(part),
             terms.free.contains(&part),
             handle.press(move |lab, _| change(lab, &turn)),
         )

@@ -1,7 +1,8 @@
 //! The student's view of an assignment: its text, the goals reached so far, and the token to submit.
 
-use netsplit_experiments::assignment::Part;
-use netsplit_experiments::assignment::token::EXPLANATION;
+use netsplit_gradebook::assignment::Part;
+use netsplit_gradebook::assignment::part_name;
+use netsplit_gradebook::assignment::token::EXPLANATION;
 use netsplit_lab::Effect;
 use netsplit_lab::page::job_queue::Batch;
 
@@ -19,7 +20,7 @@ pub(crate) fn card(lab: &Lab, handle: &Handle) -> Html {
         return Html::default();
     };
     let handle = &handle.to(To::A);
-    let free: Vec<&str> = assignment.terms.free.iter().map(|part| part.words()).collect();
+    let free: Vec<&str> = assignment.terms.free.iter().map(|part| part_name(*part)).collect();
     html! {
         <section class="task" aria-label={texts::ASSIGNMENT}>
             <p class="instructions">{ assignment.terms.words.clone() }</p>

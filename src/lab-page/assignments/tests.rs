@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use netsplit_experiments::assignment::token::Token;
-use netsplit_experiments::assignment::{Goal, Part};
+use netsplit_gradebook::assignment::token::Token;
+use netsplit_gradebook::assignment::{Goal, Part};
 use netsplit_gradebook::files::Document;
 use netsplit_lab::assignments::grading::ANSWERS;
 use netsplit_lab::page::effect::Effect;

@@ -2,7 +2,7 @@
 
 pub(crate) mod texts;
 
-use netsplit_experiments::hunt::{Answer, Quarry};
+use netsplit_experiments::fault_search::{Answer, Quarry};
 use netsplit_lab::fault_search::{Search, fault_sets};
 use netsplit_sim::protocol::Promise;
 

@@ -4,10 +4,10 @@ pub(crate) mod texts;
 
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::formats::Format;
-use netsplit_experiments::files::{Drawn, Opened, Sought, Unclear};
-use netsplit_experiments::work::Judgement;
+use netsplit_experiments::history_check::Judgement;
+use netsplit_experiments::history_check::{Drawn, Opened, Sought, Unclear};
 use netsplit_lab::history_check::{FILE_BYTES, History};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 use web_sys::{DragEvent, File};
 
 use crate::widgets::buttons::link;

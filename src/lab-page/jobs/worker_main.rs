@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::{Array, Uint8Array};
-use netsplit_experiments::work::{Bench, Report, report_bytes, task_of};
+use netsplit_lab::worker::{Report, Worker, report_bytes, task_of};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};
@@ -15,13 +15,13 @@ const SLICE_MS: f64 = 30.0;
 
 fn main() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    let bench = Rc::new(RefCell::new(Bench::default()));
+    let worker = Rc::new(RefCell::new(Worker::default()));
     // A message to itself arrives immediately, whereas the browser would delay a timer.
     let Ok(channel) = MessageChannel::new() else { return };
     let again = channel.port2();
     let on_slice = {
-        let (scope, bench, again) = (scope.clone(), Rc::clone(&bench), again.clone());
-        Closure::<dyn FnMut()>::new(move || slice(&scope, &bench, &again))
+        let (scope, worker, again) = (scope.clone(), Rc::clone(&worker), again.clone());
+        Closure::<dyn FnMut()>::new(move || slice(&scope, &worker, &again))
     };
     channel.port1().set_onmessage(Some(on_slice.as_ref().unchecked_ref()));
     on_slice.forget();
@@ -31,7 +31,7 @@ fn main() {
             let bytes = Uint8Array::new(&event.data()).to_vec();
             match task_of(&bytes) {
                 Some(task) => {
-                    bench.borrow_mut().begin(task);
+                    worker.borrow_mut().begin(task);
                     schedule_slice(&again);
                 }
                 // The page can't decode an empty report, so it reports a version mismatch.
@@ -45,17 +45,17 @@ fn main() {
     send(&scope, &[]);
 }
 
-fn slice(scope: &DedicatedWorkerGlobalScope, bench: &Rc<RefCell<Bench>>, again: &MessagePort) {
+fn slice(scope: &DedicatedWorkerGlobalScope, worker: &Rc<RefCell<Worker>>, again: &MessagePort) {
     let began = now_ms(scope);
     let mut reports = Vec::new();
-    let mut bench = bench.borrow_mut();
-    while bench.is_busy() && now_ms(scope) - began < SLICE_MS {
-        reports.extend(bench.work());
+    let mut worker = worker.borrow_mut();
+    while worker.is_busy() && now_ms(scope) - began < SLICE_MS {
+        reports.extend(worker.work());
     }
     if !reports.is_empty() {
         send(scope, &reports);
     }
-    if bench.is_busy() {
+    if worker.is_busy() {
         schedule_slice(again);
     }
 }

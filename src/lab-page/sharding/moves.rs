@@ -1,7 +1,7 @@
 //! The list of shards that are moving between nodes, with their progress.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::sharding::{Move, ShardState};
-use netsplit_sim::sorting::InOrder;
 
 use super::{ShardingView, at, texts};
 use crate::widgets::prelude::*;

@@ -8,7 +8,7 @@ pub(crate) mod texts;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
-use netsplit_experiments::files;
+use netsplit_experiments::history_check;
 use netsplit_lab::page::route::Embedded;
 use netsplit_lab::share::embed::{Host, caption, whole_page};
 use netsplit_lab::share::qr_code::Code;
@@ -189,12 +189,12 @@ fn saves(handle: &Handle) -> Html {
             </p>
             <p class="small">{ texts::RUN_SAYS }</p>
             <p class="exports">
-                { press("save-run", texts::RUN_AS_JSON, export(files::RUN)) }
+                { press("save-run", texts::RUN_AS_JSON, export(history_check::RUN)) }
                 { press("save-figures", texts::METRICS_AS_CSV, handle.press(|lab, side| share::files::save_csv(&mut lab.workspace.runs[side], "figures", Series::Metrics, &mut lab.workspace.out))) }
             </p>
             <p class="small">{ texts::HISTORY_SAYS }</p>
             <p class="exports">
-                { for files::forms().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
+                { for history_check::forms().into_iter().map(|(name, title)| press(format!("export-{name}"), title, export(name))) }
             </p>
         </>
     }

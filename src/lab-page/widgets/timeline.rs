@@ -1,7 +1,7 @@
 //! Draws operations as bars, with a lane per session. Only their order matters, so every call and return gets its own column.
 
-use netsplit_experiments::files::Drawn;
-use netsplit_sim::sorting::InOrder;
+use netsplit_experiments::history_check::Drawn;
+use netsplit_sim::collections::sorting::InOrder;
 use yew::prelude::*;
 
 use crate::widgets::shapes::px;

@@ -1,7 +1,7 @@
 //! The lecturer's changes to the open assignment.
 
-use netsplit_experiments::assignment::judge::settled;
-use netsplit_experiments::assignment::{Assignment, GOALS, Goal, PUZZLE, Terms, goals};
+use netsplit_gradebook::assignment::{Assignment, GOALS, Goal, PUZZLE, Terms, goals};
+use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::link::{SharedRun, decode, encode};
 use netsplit_scenario::{Problem, Scenario};
 use netsplit_sim::time::Time;

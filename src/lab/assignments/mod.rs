@@ -5,11 +5,11 @@ pub mod grading;
 pub mod solving;
 pub(crate) mod texts;
 
-use netsplit_experiments::assignment::guessing::GUESSES;
-use netsplit_experiments::assignment::marks::{Mark, most_different};
-use netsplit_experiments::assignment::token::Token;
-use netsplit_experiments::assignment::{Assignment, Terms};
-use netsplit_experiments::work::{Report, Task};
+use crate::worker::{Report, Task};
+use netsplit_gradebook::assignment::guessing::GUESSES;
+use netsplit_gradebook::assignment::marks::{Mark, most_different};
+use netsplit_gradebook::assignment::token::Token;
+use netsplit_gradebook::assignment::{Assignment, Terms};
 use netsplit_gradebook::files::Document;
 use netsplit_gradebook::{Class, Options};
 use netsplit_scenario::link::decode;

@@ -1,6 +1,6 @@
 //! The student's side: the run that is checked against the goals, and the token to submit.
 
-use netsplit_experiments::assignment::token::Token;
+use netsplit_gradebook::assignment::token::Token;
 use netsplit_scenario::link::{percent_decoded, percent_encoded};
 
 use super::Assignments;

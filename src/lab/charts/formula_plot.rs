@@ -10,7 +10,7 @@ use std::rc::Rc;
 use netsplit_experiments::sweep::{Results, Sweep};
 use netsplit_scenario::claims::condition::Expression;
 use netsplit_scenes::cluster::curves::{self, Curves};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::texts;
 use crate::charts::chart::axis::Axis;

@@ -2,10 +2,10 @@
 //! its speed-of-light limit, or the two runs of a comparison.
 
 use netsplit_scenario::metrics::{Point, PointOutcome, Quantity};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::CallKind;
 use netsplit_sim::ids::OpId;
 use netsplit_sim::setup::light;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use netsplit_scenario::Metrics;
 use netsplit_scenario::metrics::availability::Outages;
 use netsplit_scenario::metrics::{Point, PointOutcome};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use super::choice::{ChartKind, Kinds};

@@ -1,7 +1,7 @@
 //! Distributions by percentile, drawn in the style of HdrHistogram, and availability in nines.
 
 use netsplit_scenario::metrics::distribution::{Distribution, QUANTILES};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

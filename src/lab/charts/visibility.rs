@@ -2,9 +2,9 @@
 //! showed it.
 
 use netsplit_scenario::WriteVisibility;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

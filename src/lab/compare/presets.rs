@@ -3,9 +3,9 @@
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::describe::consistency;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Consistency, Parameter, Range};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::texts;

@@ -1,6 +1,6 @@
 //! Opens the failure that the search found in place of the user's run, and goes back to that run.
 
-use netsplit_experiments::hunt::Found;
+use netsplit_experiments::fault_search::Found;
 use netsplit_scenario::{Scenario, link};
 use netsplit_sim::time::Time;
 

@@ -6,7 +6,7 @@ mod search;
 mod tests;
 pub(crate) mod texts;
 
-use netsplit_experiments::hunt::{Answer, Means, Quarry, Tally};
+use netsplit_experiments::fault_search::{Answer, Means, Quarry, Tally};
 use netsplit_scenario::model::ProtocolChoice;
 use netsplit_sim::protocol::Fault;
 

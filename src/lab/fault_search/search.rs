@@ -1,8 +1,8 @@
 //! Starts and stops a fault search, and collects the results of its workers.
 
+use crate::worker::{Report, Task};
 use netsplit_checkers::Verdict;
-use netsplit_experiments::hunt::{Tally, is_blow};
-use netsplit_experiments::work::{Report, Task};
+use netsplit_experiments::fault_search::{Tally, is_blow};
 use netsplit_scenario::Session;
 use netsplit_scenario::model::Lock;
 

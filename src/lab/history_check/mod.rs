@@ -2,9 +2,9 @@
 
 pub(crate) mod texts;
 
+use crate::worker::{Report, Task};
 use netsplit_checkers::VerdictKind;
-use netsplit_experiments::files::{Opened, Unclear};
-use netsplit_experiments::work::{Report, Task};
+use netsplit_experiments::history_check::{Opened, Unclear};
 
 use crate::page::effect::Effect;
 use crate::page::job_queue::JobQueue;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::worker::{Report, Task};
 use netsplit_experiments::literature::{Effort, Figure, HEADINGS, Heading};
-use netsplit_experiments::work::{Report, Task};
 
 use super::texts;
 use crate::page::effect::Effect;

@@ -4,7 +4,7 @@ pub mod evidence;
 pub mod sweep;
 pub(crate) mod texts;
 
-use netsplit_experiments::work::Task;
+use crate::worker::Task;
 
 /// The state that all kinds of background jobs share.
 pub struct Jobs {

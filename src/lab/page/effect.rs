@@ -1,6 +1,6 @@
 //! The side effects that the page performs after a change. They are the lab's only way to affect the outside.
 
-use netsplit_experiments::work::Task;
+use crate::worker::Task;
 
 use crate::page::job_queue::JobQueue;
 use crate::run::selection::Target;

@@ -1,4 +1,4 @@
-//! The queues for background jobs. Anything that takes longer than a frame is a [`Task`](netsplit_experiments::work::Task) for
+//! The queues for background jobs. Anything that takes longer than a frame is a [`Task`](crate::worker::Task) for
 //! a worker. Each queue has one worker, and a new task replaces the previous one.
 
 /// The most workers that share one job.

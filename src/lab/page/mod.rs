@@ -11,7 +11,7 @@ pub mod outbox;
 pub mod panels;
 pub mod route;
 
-use netsplit_experiments::assignment::{Part, Terms};
+use netsplit_gradebook::assignment::{Part, Terms};
 use netsplit_scenario::Scenario;
 
 use netsplit_scenes::catalogue::embed::EMBED_QUERY;

@@ -1,6 +1,6 @@
 //! Parses and prints routes: the part of the URL after `#`. An unknown route opens the lab.
 
-use netsplit_experiments::assignment::PUZZLE;
+use netsplit_gradebook::assignment::PUZZLE;
 use netsplit_scenario::link::percent_decoded;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use netsplit_scenes::scene::Stage;
 use netsplit_scenes::scene::pack;
 use netsplit_scenes::terms::{self, See};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::list::{Slide, shortened};
 

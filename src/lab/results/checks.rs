@@ -2,8 +2,8 @@
 
 use netsplit_checkers::{Verdict, VerdictKind};
 use netsplit_scenario::{Metric, Session};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

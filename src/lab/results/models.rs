@@ -1,6 +1,7 @@
 //! Finds out which consistency models the run satisfies. A worker replays its link up to the playhead and checks it.
 
-use netsplit_experiments::work::{Judgement, Report, Task};
+use crate::worker::{Report, Task};
+use netsplit_experiments::history_check::Judgement;
 use netsplit_scenario::Session;
 use netsplit_sim::time::Time;
 

@@ -1,8 +1,8 @@
 //! The messages that are in flight: finding them, and describing them.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::FlightFrame;
 use netsplit_sim::ids::{MessageId, NodeId};
-use netsplit_sim::sorting::InOrder;
 
 use super::{Run, texts};
 use crate::{describe, units};

@@ -8,9 +8,9 @@ use netsplit_protocols::{Entry, SINGLE_COPY};
 use netsplit_scenario::edit::templates;
 use netsplit_scenario::model::{ParameterValue, Step};
 use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::protocol::Parameter;
-use netsplit_sim::sorting::InOrder;
 
 use super::replicas::parameter;
 

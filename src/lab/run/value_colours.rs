@@ -4,10 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Frame;
 use netsplit_sim::history::{Call, CallKind, History, Outcome, ValuesId};
 use netsplit_sim::ids::{ClientId, Key, OpId, Value};
-use netsplit_sim::sorting::InOrder;
 
 /// How many hues there are. The style sheet names them `--version-0` and so on.
 pub const HUES: u8 = 7;

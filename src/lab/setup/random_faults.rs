@@ -2,8 +2,8 @@
 //! script, and one undo removes them all.
 
 use netsplit_scenario::model::limits;
-use netsplit_sim::fault_plan::wear::{Breakdowns, Wear};
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::random_failures::{Breakdowns, Wear};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 

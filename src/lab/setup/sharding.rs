@@ -1,6 +1,6 @@
 //! The controls for sharding: the scheme and its parameters. They are generated from the schemes' descriptions.
 
-use netsplit_experiments::assignment::Part;
+use netsplit_gradebook::assignment::Part;
 use netsplit_protocols::partitioning::{self, Partitioner, layout};
 use netsplit_scenario::model::{Partitioning, Scenario};
 use netsplit_sim::protocol::Parameter;

@@ -3,9 +3,9 @@
 
 use netsplit_protocols::partitioning::{Block, Layout};
 use netsplit_sim::action::{Action, Reshape};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::trace::{Event, EventKind};
 
 use super::texts;

@@ -1,9 +1,9 @@
 //! Lays out the key space: as a bar of ranges, a ring of hash values, or a bar of shards in the order of their owners.
 //! Positions are fractions of the whole, from 0 to 1.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::sharding::ShardMap;
-use netsplit_sim::sorting::InOrder;
 
 use super::Load;
 

@@ -1,6 +1,6 @@
 //! Saves a run as a file, and opens a scenario file.
 
-use netsplit_experiments::work::{Report, Task};
+use crate::worker::{Report, Task};
 use netsplit_scenario::format::text;
 use netsplit_scenario::metrics::csv::Series;
 use netsplit_sim::time::Time;
@@ -39,7 +39,7 @@ pub fn save_csv(run: &mut Run, name: &str, data: Series, out: &mut Outbox) {
     out.push(Effect::Save { name: format!("netsplit-{name}.csv"), text });
 }
 
-/// Exports the run up to the playhead in one of the formats of [`netsplit_experiments::files`]. A worker replays it for
+/// Exports the run up to the playhead in one of the formats of [`netsplit_experiments::history_check`]. A worker replays it for
 /// that, so the page needs no JSON writer.
 pub fn export(run: &Run, format: &str, out: &mut Outbox) {
     match run.session.link() {

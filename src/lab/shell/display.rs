@@ -1,7 +1,7 @@
 //! Shortcuts for reading the lab, and the content that is put together from more than one feature.
 
 use netsplit_checkers::Verdict;
-use netsplit_experiments::assignment::Assignment;
+use netsplit_gradebook::assignment::Assignment;
 use netsplit_protocols::profile::Purpose;
 
 use super::{Lab, Preferences, To};

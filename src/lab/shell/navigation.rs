@@ -1,6 +1,6 @@
 //! Opens an address, which may involve a run, an assignment, a presentation and a guided scene.
 
-use netsplit_experiments::assignment::{Assignment, puzzles};
+use netsplit_gradebook::assignment::{Assignment, puzzles};
 use netsplit_scenes::Press;
 
 use super::{Lab, texts};

@@ -1,7 +1,7 @@
 //! Passes the workers' reports to their features, and retries the jobs whose worker didn't load.
 
+use crate::worker::{Report, Task};
 use netsplit_experiments::literature::HEADINGS;
-use netsplit_experiments::work::{Report, Task};
 
 use super::{Lab, texts};
 use crate::page::effect::Effect;

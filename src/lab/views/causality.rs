@@ -14,9 +14,9 @@
 
 use std::cmp::Ordering;
 
+use netsplit_sim::collections::tail::Tail;
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Endpoint, EventId};
-use netsplit_sim::tail::Tail;
 use netsplit_sim::trace::{EventKind, Trace};
 
 pub const NOWHERE: u16 = u16::MAX;

@@ -1,8 +1,8 @@
 //! The selected write. Its value is highlighted in the data, and so is every message on the map that carries it.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{Call, Operation};
 use netsplit_sim::ids::OpId;
-use netsplit_sim::sorting::InOrder;
 
 use super::texts;
 use crate::page::Page;

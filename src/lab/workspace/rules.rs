@@ -1,7 +1,7 @@
 //! Prevents the changes that an open assignment doesn't allow. It uses the same check as grading, so whatever a student can
 //! do here also counts there.
 
-use netsplit_experiments::assignment::judge::admitted;
+use netsplit_gradebook::assignment::judge::admitted;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;

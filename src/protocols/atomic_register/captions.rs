@@ -1,6 +1,6 @@
 //! The words on the arrows of a space-time diagram.
 
-use netsplit_sim::caption::{Caption, Topic};
+use netsplit_sim::observe::caption::{Caption, Topic};
 
 use super::message::Message;
 

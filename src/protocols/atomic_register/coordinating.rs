@@ -10,7 +10,7 @@ use super::{AtomicRegister, Flaw, Message, Timer};
 use crate::parts::request_memory::Remembered;
 use crate::parts::store::Cell;
 use crate::texts;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone, Copy)]
 pub(super) struct Coordinated {

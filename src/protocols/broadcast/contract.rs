@@ -1,7 +1,7 @@
 //! The guarantees of the broadcast protocol.
 
 use netsplit_sim::history::CallKind;
-use netsplit_sim::milestone::Order;
+use netsplit_sim::observe::milestone::Order;
 use netsplit_sim::protocol::{Consistency, Contract, Fault, Needs, Promise, Survives, Tolerance};
 
 use super::effects::Apply;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_sim::ids::{NodeId, Version};
-use netsplit_sim::milestone::{Milestone, Order};
+use netsplit_sim::observe::milestone::{Milestone, Order};
 use netsplit_sim::protocol::{Context, Request};
 use netsplit_watch_macro::watched;
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::caption::LogicalTime;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::durable_parts;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::milestone::Order;
+use netsplit_sim::observe::caption::LogicalTime;
+use netsplit_sim::observe::milestone::Order;
 
 use super::effects::Apply;
 use super::shop::Shop;

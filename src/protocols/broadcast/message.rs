@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::caption::{Caption, LogicalTime, Topic};
 use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::milestone::Order;
+use netsplit_sim::observe::caption::{Caption, LogicalTime, Topic};
+use netsplit_sim::observe::milestone::Order;
 use netsplit_sim::protocol::{Label, Request};
 
 use super::SEQUENCER;

@@ -1,6 +1,6 @@
 //! How the lab and the command line present the broadcast protocol.
 
-use netsplit_sim::milestone::Order;
+use netsplit_sim::observe::milestone::Order;
 
 use crate::profile::{CostValue, Counted, Offered, Preset, PresetValue, Profile, Purpose, WriteCost};
 

@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use netsplit_sim::ids::{Key, Value};
-use netsplit_sim::milestone::Milestone;
+use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::Context;
 use netsplit_watch_macro::watched;
 

@@ -9,7 +9,7 @@
 //! `immediate` holds back those that arrive early. Snapshots are numbered too, so they may overlap. No node collects the parts.
 
 use netsplit_sim::ids::{NodeId, Version};
-use netsplit_sim::milestone::{Milestone, Order, SnapshotStep};
+use netsplit_sim::observe::milestone::{Milestone, Order, SnapshotStep};
 use netsplit_sim::protocol::{Context, Request};
 use netsplit_watch_macro::watched;
 

@@ -1,9 +1,9 @@
 //! The state that the Node state panel and the diagram's lanes show.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::frame::{Column, Counter, EntryView, Fact, Inspection, LOG_SHOWN, LogView, Shape};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::milestone::Order;
+use netsplit_sim::observe::caption::{Caption, Topic};
+use netsplit_sim::observe::milestone::Order;
 
 use super::effects::Apply;
 use super::message::tickets;

@@ -1,7 +1,7 @@
 //! The words on the arrows and lanes of a space-time diagram.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::ids::Endpoint;
+use netsplit_sim::observe::caption::{Caption, Topic};
 
 use super::data::Object;
 use super::message::{Message, News};

@@ -2,10 +2,10 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::durable_parts;
 use netsplit_sim::ids::{NodeId, OpId, Version};
-use netsplit_sim::ordered::OrderedSet;
 use netsplit_sim::protocol::Answer;
 
 use super::Flaw;

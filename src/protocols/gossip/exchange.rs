@@ -4,8 +4,8 @@ use std::cmp::Ordering;
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::Context;
 use netsplit_sim::time::Span;
 

@@ -11,8 +11,8 @@
 //! Some known changes may be of keys that went to another group. That does no harm, because nobody asks for them
 //! here.
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::ordered::OrderedMap;
 
 use super::Flaw;
 use super::Gossip;

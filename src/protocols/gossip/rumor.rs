@@ -10,7 +10,7 @@
 
 use netsplit_watch_macro::watched;
 
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::random::Random;
 
 use super::data::Slot;

@@ -1,6 +1,6 @@
 //! The messages of the lock protocol, and their captions.
 
-use netsplit_sim::caption::{Caption, Topic};
+use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::{Answer, Label, Request};
 use netsplit_sim::time::Time;
 

@@ -3,8 +3,8 @@
 //! A [`Piece`] is a range together with what was decided about it by hand, wherever the layout keeps that. Pins
 //! stay with their range when split points move: a pin names a key, but what was meant is the range.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::sorting::InOrder;
 
 use super::layout::{Block, Layout};
 

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
 use netsplit_sim::protocol::Parameter;
 use netsplit_sim::sharding::Picture;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::{ALL, Partitioner, placement};

@@ -13,9 +13,9 @@
 
 use std::cmp::Reverse;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::sharding::Picture;
-use netsplit_sim::sorting::InOrder;
 
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};

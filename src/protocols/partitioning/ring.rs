@@ -17,10 +17,10 @@
 
 use std::rc::Rc;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::{Parameter, Range};
 use netsplit_sim::sharding::Picture;
-use netsplit_sim::sorting::InOrder;
 
 use super::layout::{Layout, Wanted};
 use super::{About, Partitioner, hash, placement};

@@ -4,9 +4,9 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::ordered::OrderedMap;
 
 /// How many operations share a block, and so how much a copy has to copy when it changes.
 const BLOCK: u32 = 512;

@@ -3,8 +3,8 @@
 use netsplit_watch_macro::watched;
 use std::hash::{Hash, Hasher};
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
-use netsplit_sim::ordered::OrderedMap;
 
 /// A map on a disk.
 #[derive(Clone, Debug)]

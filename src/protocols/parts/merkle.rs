@@ -12,9 +12,9 @@
 use netsplit_watch_macro::watched;
 use std::hash::Hasher;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::ids::Key;
-use netsplit_sim::ordered::OrderedMap;
 
 /// The level of the leaves; the root has level 0.
 pub const LEAVES: u8 = 3;

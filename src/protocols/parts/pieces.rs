@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Key, OpId, Value, Version};
-use netsplit_sim::ordered::OrderedMap;
 
 use crate::parts::answers::Answers;
 use crate::parts::applied_writes::AppliedWrites;

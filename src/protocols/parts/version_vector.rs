@@ -11,10 +11,10 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::frame::Counter;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ledger::Name;
-use netsplit_sim::ordered::OrderedSet;
+use netsplit_sim::observe::lost_writes::Name;
 use netsplit_sim::time::Time;
 
 use super::crdt::dots::{self, Vector};

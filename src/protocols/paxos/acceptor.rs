@@ -1,6 +1,6 @@
 //! The acceptor's two rules (section 2.2, phases 1b and 2b). Each returns the response.
 
-use netsplit_sim::milestone::Milestone;
+use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::Context;
 use netsplit_watch_macro::watched;
 

@@ -1,7 +1,7 @@
 //! The messages of Paxos, and their captions.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::ids::{Key, OpId, Value};
+use netsplit_sim::observe::caption::{Caption, Topic};
 use netsplit_sim::protocol::Label;
 
 use crate::parts::store::Cell;

@@ -1,8 +1,8 @@
 //! The proposer (section 2.2, phases 1a and 2a), which also learns the chosen value (section 2.3).
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::{Key, NodeId, Version};
-use netsplit_sim::milestone::Milestone;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::observe::milestone::Milestone;
 use netsplit_sim::protocol::{Answer, Context, Request, TimerId};
 use netsplit_watch_macro::watched;
 

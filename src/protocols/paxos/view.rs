@@ -1,8 +1,8 @@
 //! The state that the Node state panel and the diagram's lanes show.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::frame::{Column, Fact, Inspection, Shape};
 use netsplit_sim::ids::Key;
+use netsplit_sim::observe::caption::{Caption, Topic};
 
 use super::Paxos;
 use super::proposer::Phase;

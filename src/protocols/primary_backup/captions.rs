@@ -1,7 +1,7 @@
 //! The words on the arrows of a space-time diagram.
 
-use netsplit_sim::caption::{Caption, Topic};
 use netsplit_sim::ids::{Endpoint, NodeId};
+use netsplit_sim::observe::caption::{Caption, Topic};
 
 use super::message::Message;
 use crate::describe::replicated;

@@ -3,9 +3,9 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::ordered::OrderedMap;
 use netsplit_sim::protocol::{Context, TimerId};
 use netsplit_sim::time::{Span, Time};
 

@@ -9,7 +9,7 @@ use super::about::note;
 use super::disk::Epoch;
 use super::message::{Message, Next, Timer};
 use super::{Flaw, PrimaryBackup, Role};
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone, Default)]
 pub(super) struct Leading {

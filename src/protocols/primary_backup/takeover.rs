@@ -2,8 +2,8 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::ordered::OrderedMap;
 use netsplit_sim::protocol::{Context, Request, TimerId};
 use netsplit_sim::revision::Fix;
 use netsplit_sim::time::Span;

@@ -7,8 +7,8 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::Context;
 use netsplit_sim::time::Span;
 

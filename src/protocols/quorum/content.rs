@@ -5,12 +5,12 @@ use netsplit_watch_macro::watched;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::frame::KeyView;
 use netsplit_sim::ids::{Key, OpId, Value};
-use netsplit_sim::ledger::{Name, Written};
+use netsplit_sim::observe::lost_writes::{Name, Written};
 use netsplit_sim::protocol::Answer;
-use netsplit_sim::sorting::InOrder;
 
 use crate::parts::store::Cell;
 use crate::parts::version_vector::{Dot, Seen};
@@ -219,7 +219,7 @@ impl Siblings {
         values.put_in_order_by_key(|sibling| sibling.dot);
         values.dedup_by_key(|sibling| sibling.dot);
         // A client that tried one write at two coordinators made two dots. One of them is enough.
-        let mut ops = netsplit_sim::ordered::OrderedSet::new();
+        let mut ops = netsplit_sim::collections::ordered::OrderedSet::new();
         values.retain(|sibling| ops.insert(sibling.cell.op));
         let mut seen = self.seen.clone();
         seen.join(&other.seen);

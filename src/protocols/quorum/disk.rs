@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::ordered::OrderedMap;
 
 use super::content::Content;
 use super::handing::Hint;

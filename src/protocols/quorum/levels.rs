@@ -7,7 +7,7 @@ use netsplit_watch_macro::watched;
 
 use super::{Flaw, Quorum, ring};
 use crate::parts::regions::Regions;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Level {

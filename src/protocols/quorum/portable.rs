@@ -97,7 +97,7 @@ impl Portable for Quorum {
         let mut disk = Disk::default();
         disk.generation.set(generation);
         let mut last = 0;
-        let mut elsewhere = netsplit_sim::ordered::OrderedMap::new();
+        let mut elsewhere = netsplit_sim::collections::ordered::OrderedMap::new();
         for (&part, parcel) in parcels {
             match (part, &**parcel) {
                 (Some(key), Parcel::Content(content)) => {

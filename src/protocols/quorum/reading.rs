@@ -1,7 +1,7 @@
 //! Reads: asking the replicas, answering with the newest or with siblings, and repairing what was stale.
 
 use netsplit_sim::ids::{Key, NodeId, OpId};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{Answer, Context, Request, TimerId};
 use netsplit_watch_macro::watched;
 
@@ -12,7 +12,7 @@ use super::levels::Level;
 use super::writing::Asker;
 use super::{Flaw, Message, Quorum, Timer};
 use crate::texts;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::collections::node_set::Nodes;
 
 #[derive(Clone)]
 pub(super) struct Read {

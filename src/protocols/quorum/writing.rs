@@ -16,7 +16,7 @@ use crate::parts::request_memory::Remembered;
 use crate::parts::store::Cell;
 use crate::parts::version_vector::{Actor, Dot, Seen};
 use crate::texts;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::collections::node_set::Nodes;
 
 const TOO_OLD: Answer = Answer::Unknown(texts::TOO_OLD);
 const TOO_MANY: Answer = Answer::Refused(texts::TOO_MANY_SIBLINGS);

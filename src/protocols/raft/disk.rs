@@ -3,10 +3,10 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+pub use netsplit_sim::collections::node_set::Nodes as Members;
 use netsplit_sim::durable::{Durable, Kept};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId};
-pub use netsplit_sim::nodes::Nodes as Members;
 
 use crate::parts::log::Log;
 use crate::parts::state_machine::StateMachine;

@@ -4,9 +4,9 @@
 //! To be elected, a server has to reach a majority, both ways, whose logs are no newer than its own (paper, section
 //! 5.4.1) and which hear no leader that stays without a majority (thesis, section 4.2.3).
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::Leaderless;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::sorting::InOrder;
 
 use super::{Members, Raft, Role};
 

@@ -5,9 +5,9 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::{Answer, Ask, Context, Request};
 use netsplit_sim::sharding::ShardId;
 

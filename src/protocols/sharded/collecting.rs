@@ -5,8 +5,8 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ordered::OrderedMap;
 use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Move, ShardId, ShardMap};
 

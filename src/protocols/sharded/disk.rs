@@ -4,9 +4,9 @@
 use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::durable::Durable;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::sharding::{Move, Shard, ShardId, ShardMap};
 
 use super::Flaw;

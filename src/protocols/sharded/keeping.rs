@@ -4,11 +4,11 @@ use netsplit_watch_macro::watched;
 use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::Context;
 use netsplit_sim::sharding::{Move, Picture, Shard, ShardId, ShardLabel, ShardMap};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::disk::{Arrival, Copy, Keeper, State};

@@ -5,12 +5,12 @@ use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::durable::Durable;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::ledger::Written;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{
     About, Answer, Context, Environment, Fates, InnerEffects, Label, Parameter, Protocol, Range, Request,
     TimerId, Token,

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Inspection, ReplicaView, Shape, TableView};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::sharding::{ShardState, ShardView, ShardingView};
-use netsplit_sim::sorting::InOrder;
 
 use super::disk::{Copy, State};
 use super::{KEEPER, Sharded};

@@ -1,8 +1,8 @@
 //! The coordinator: asks for votes, decides, and sees to it that everybody hears the verdict.
 
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{NodeId, OpId, Version};
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
 use netsplit_sim::protocol::{Answer, Ask, Context};
 use netsplit_sim::time::Time;
 use netsplit_watch_macro::watched;

@@ -1,10 +1,10 @@
 //! What survives a crash: the data, and the log of both roles.
 
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::durable::Kept;
 use netsplit_sim::durable_parts;
 use netsplit_sim::history::{Many, QueryId};
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::ordered::OrderedSet;
 use netsplit_sim::protocol::{Answer, Ask, Request};
 use netsplit_sim::time::Time;
 

@@ -1,8 +1,8 @@
 //! A participant: promises, holds the keys, and waits for the verdict.
 
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::history::{Call, QueryId};
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::ordered::OrderedSet;
 use netsplit_sim::protocol::{Answer, Ask, Context, Request};
 use netsplit_watch_macro::watched;
 

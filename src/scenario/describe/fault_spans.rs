@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Endpoint;
 use netsplit_sim::sites::Together;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use crate::describe::texts;

@@ -1,6 +1,7 @@
 //! Makes new scenarios from templates, and changes existing ones so that they stay valid.
 
 mod flaws;
+pub mod parts;
 pub mod random_faults;
 pub(crate) mod relocate;
 pub(crate) mod resize;

@@ -2,8 +2,8 @@
 //! any other step.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::fault_plan::FaultPlan;
-use netsplit_sim::fault_plan::wear::Wear;
+use netsplit_sim::faults::plan::FaultPlan;
+use netsplit_sim::faults::random_failures::Wear;
 use netsplit_sim::time::{Span, Time};
 
 use crate::build::script::ScriptState;

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::Path;
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::problem::Problem;
 

@@ -2,9 +2,9 @@
 //!
 //! Events caused by a timer have no owner: heartbeats, gossip, and batched messages.
 
+use netsplit_sim::collections::tail::Tail;
 use netsplit_sim::history::QueryId;
 use netsplit_sim::ids::{EventId, OpId};
-use netsplit_sim::tail::Tail;
 use netsplit_sim::trace::{Event, EventKind};
 
 /// The cause of an event.

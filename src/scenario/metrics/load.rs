@@ -5,7 +5,7 @@
 //! none.
 
 use netsplit_sim::cluster::{Cluster, Extent};
-use netsplit_sim::tail::Tail;
+use netsplit_sim::collections::tail::Tail;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 

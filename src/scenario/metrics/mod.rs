@@ -26,10 +26,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::Replicas;
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::{Call, CallKind, History, Operation, Outcome, QueryId};
 use netsplit_sim::ids::{ClientId, Key, NodeId, Version};
-use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 

@@ -1,6 +1,6 @@
 //! Measures the utilisation of nodes, their queue lengths, and the waiting times of messages.
 //!
-//! The input is the record of the nodes' work ([`netsplit_sim::activity`]). A node starts messages in arrival order, as
+//! The input is the record of the nodes' work ([`netsplit_sim::observe::activity`]). A node starts messages in arrival order, as
 //! many at a time as it has workers. A message first *waits*, and is then *served*; the sum is its response time. With
 //! random arrivals, exponential service times and one worker (the M/M/1 queue), the response time is 1 / (1 - load) times
 //! the service time. Network delay is not included. Waiting for the disk counts as work of the node but not of any
@@ -10,8 +10,8 @@
 
 use std::collections::VecDeque;
 
-use netsplit_sim::activity::{Activity, What};
 use netsplit_sim::ids::NodeId;
+use netsplit_sim::observe::activity::{Activity, What};
 use netsplit_sim::time::Time;
 
 /// A count, and the time from which it applies.
@@ -293,9 +293,9 @@ impl NodeWork {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use netsplit_sim::activity::{Gathered, Step};
+    use netsplit_sim::collections::tail::Tail;
     use netsplit_sim::ids::ClientId;
-    use netsplit_sim::tail::Tail;
+    use netsplit_sim::observe::activity::{Gathered, Step};
     use netsplit_sim::time::Span;
 
     const NODE: NodeId = NodeId(0);

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::frame::{Frame, Status};
 use netsplit_sim::history::History;
 use netsplit_sim::ids::{Key, NodeId, OpId};
 use netsplit_sim::protocol::{Contract, Needs};
 use netsplit_sim::sharding::{Shard, ShardId, ShardMap, ShardState, ShardView, ShardingView};
-use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{Event, EventKind};
 

@@ -1,7 +1,7 @@
 //! The steps of a scenario's script: an action and the time at which it is applied.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::time::{Span, Time};
 

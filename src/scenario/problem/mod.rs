@@ -4,7 +4,7 @@ pub(crate) mod texts;
 
 use std::fmt;
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 /// A mistake in a file, a link, a scenario or a user's action.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 
 use netsplit_protocols::SOURCES;
+use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{EndpointKind, EventId, NodeId};
-use netsplit_sim::sorting::gathered;
+use netsplit_sim::observe::watch::{self, Mark, Source};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
-use netsplit_sim::watch::{self, Mark, Source};
 
 use super::Session;
 

@@ -1,8 +1,8 @@
 //! Finds the faults in a run that exceed what the protocol's contract tolerates.
 
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::nodes::Nodes;
 use netsplit_sim::protocol::{Contract, Fault, Promise, Survives, Tolerance};
 
 use super::Session;

@@ -19,15 +19,15 @@ mod storage;
 mod texts;
 pub(crate) mod undo;
 
-use netsplit_checkers::linearizable::Point;
+use netsplit_checkers::linearizability::Point;
 use netsplit_checkers::milestones::{self, Milestones};
 use netsplit_checkers::{Checker, Live, Replicas, Verdict, Witness};
 use netsplit_protocols::Entry;
 use netsplit_protocols::profile::{Profile, Purpose};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::{Cluster, Progress};
-use netsplit_sim::fault_plan::FaultPlan;
-use netsplit_sim::fault_plan::wear::Wear;
+use netsplit_sim::faults::plan::FaultPlan;
+use netsplit_sim::faults::random_failures::Wear;
 use netsplit_sim::frame::{Frame, Inspection};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::{About, Promise};

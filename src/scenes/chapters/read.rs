@@ -9,7 +9,7 @@ use netsplit_scenario::format::files::{FileProblem, with_file_name};
 use netsplit_scenario::format::toml_tree;
 use netsplit_scenario::format::tree::{Value, field, text_field};
 use netsplit_scenario::problem::{Problem, did_you_mean, one_of};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::{Book, Card, Chapter, Section, texts};
 use crate::scene::Stage;

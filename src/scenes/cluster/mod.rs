@@ -18,8 +18,8 @@ use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::{Problem, Scenario, Session};
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::{Span, Time};
 
 use crate::dialogue::{Dialogue, Press};

@@ -1,6 +1,7 @@
 //! Takes the measures of a diagram scene's run. `docs/author/write-a-diagram-scene.md` lists those that only these scenes have.
 
-use netsplit_checkers::{Input, Observations, Verdict, sequential};
+use netsplit_checkers::models::sequential;
+use netsplit_checkers::{Input, Observations, Verdict};
 use netsplit_diagram::draw::tree::Trees;
 use netsplit_diagram::timestamps::{Stamped, stamp, vector};
 use netsplit_diagram::{Recorder, Recording, View};
@@ -9,9 +10,9 @@ use netsplit_scenario::claims::condition::Measure;
 use netsplit_scenario::claims::measure::Window;
 use netsplit_scenario::claims::template::Value;
 use netsplit_scenario::model::Step;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{CallKind, Operation, Outcome};
-use netsplit_sim::milestone::{Milestone, Reached, SnapshotStep};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::observe::milestone::{Milestone, Reached, SnapshotStep};
 
 use super::setup::Setup;
 

@@ -14,7 +14,7 @@ use netsplit_scenario::format::files::{FileProblem, read_folder};
 use netsplit_scenario::format::text;
 use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::problem::{Problem, did_you_mean};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::texts;
 

@@ -10,7 +10,7 @@ use netsplit_scenario::claims::condition::{Condition, Measure};
 use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::names::Names;
-use netsplit_sim::fault_plan::wear::Wear;
+use netsplit_sim::faults::random_failures::Wear;
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::Span;

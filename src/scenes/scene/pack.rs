@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use netsplit_scenario::format::files::{FileProblem, read_folder, with_file_name};
 use netsplit_scenario::format::tree::{Tree, Value, text_field};
 use netsplit_scenario::format::{plain, toml_tree};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use crate::scene::{Scene, Stage, read, validate};
 use crate::theatre::bundle::{self, START_PAGE};

@@ -13,7 +13,7 @@ use netsplit_scenario::model::StepAction;
 use netsplit_scenario::model::limits;
 use netsplit_scenario::model::names::Names;
 use netsplit_scenario::problem::{Problem, one_of};
-use netsplit_sim::fault_plan::wear::{Breakdowns, Wear};
+use netsplit_sim::faults::random_failures::{Breakdowns, Wear};
 use netsplit_sim::ids::{ClientId, Endpoint, NodeId};
 use netsplit_sim::setup::Position;
 use netsplit_sim::time::{Span, Time};

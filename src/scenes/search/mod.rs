@@ -14,7 +14,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 pub use entry::{Entry, Field, read, write};
 use words::{is_stop_word, normalised, pieces, stem, words};

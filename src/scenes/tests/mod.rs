@@ -17,9 +17,9 @@ use netsplit_scenario::format::tree::Tree;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Session, link};
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Outcome;
 use netsplit_sim::ids::{ClientId, Key, NodeId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use crate::dialogue::Press;

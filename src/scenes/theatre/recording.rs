@@ -1,9 +1,9 @@
 //! The recording of a run, as plain data: a list of snapshots with each shop's seats, each person's last response, and
 //! the messages in flight. Drawings and facts read only this, and never the run itself.
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::frame::Status;
 use netsplit_sim::ids::{ClientId, Endpoint, MessageId, NodeId};
-use netsplit_sim::nodes::Nodes;
 use netsplit_sim::time::Time;
 
 use crate::scene::Pace;

@@ -6,15 +6,15 @@ use super::Cluster;
 use super::clients::fresh_value;
 use super::messages::{Flight, Stage};
 use crate::action::Action;
-use crate::activity::What;
+use crate::collections::sorting::InOrder;
 use crate::ids::{Endpoint, EventId, MessageId, NodeId, SiteId};
-use crate::ledger::How;
 use crate::node::{Clock, Work};
+use crate::observe::activity::What;
+use crate::observe::lost_writes::How;
 use crate::protocol::Effects;
 use crate::queue::Due;
 use crate::replicas::Task;
 use crate::sites::Together;
-use crate::sorting::InOrder;
 use crate::time::Span;
 use crate::trace::{DropCause, EventKind};
 

@@ -6,16 +6,16 @@ use std::rc::Rc;
 
 use super::Cluster;
 use super::messages::{CLIENT_MESSAGE_BYTES, FURTHER_REQUEST_BYTES, Payload};
-use crate::activity::Gathered;
 use crate::client::{Kept, Start};
+use crate::collections::sorting::InOrder;
 use crate::history::{Call, History, Many, Operation, Outcome, Query, QueryId, ValuesId};
 use crate::ids::{ClientId, Endpoint, EventId, NodeId, OpId, Value, Version};
+use crate::observe::activity::Gathered;
 use crate::protocol::{Answer, Ask, Ballot, Label, Request, Token, Told, Weighed};
 use crate::queue::Due;
 use crate::reasons;
 use crate::revision::Fix;
 use crate::setup::Pace;
-use crate::sorting::InOrder;
 use crate::time::Span;
 use crate::trace::{EventKind, REQUEST};
 

@@ -1,14 +1,14 @@
-//! Arms the edits of [`crate::edit`], and applies them to messages and timers.
+//! Arms the edits of [`crate::faults::edit`], and applies them to messages and timers.
 //!
 //! An action comes after every event of its instant, but an edit also counts what was sent or set at that instant. Otherwise
 //! nothing could edit the timers that the nodes set when the run starts.
 
 use super::Cluster;
 use super::messages::{Flight, Stage};
-use crate::edit::{Armed, MessageEdit, Messages, Timers, namesakes};
+use crate::collections::sorting::InOrder;
+use crate::faults::edit::{Armed, MessageEdit, Messages, Timers, namesakes};
 use crate::ids::MessageId;
 use crate::queue::Due;
-use crate::sorting::InOrder;
 use crate::time::Span;
 use crate::trace::{DropCause, EventKind};
 

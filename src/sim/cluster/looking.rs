@@ -4,10 +4,10 @@ use std::mem::take;
 
 use super::messages::{Payload, Stage};
 use super::{Cluster, State};
+use crate::collections::sorting::InOrder;
 use crate::frame::{ClientFrame, FlightFrame, Frame, Inspection, LinkFrame, NodeFrame, ReplicaView, Status};
 use crate::ids::{ClientId, Endpoint, NodeId};
 use crate::protocol::Answer;
-use crate::sorting::InOrder;
 use crate::time::Time;
 
 impl Cluster {

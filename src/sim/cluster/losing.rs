@@ -1,10 +1,10 @@
-//! Finds out which acknowledged writes are lost: [`crate::ledger`] says what that means.
+//! Finds out which acknowledged writes are lost: [`crate::observe::lost_writes`] says what that means.
 
 use super::Cluster;
 use super::messages::{Payload, Stage};
 use crate::history::Outcome;
 use crate::ids::{EventId, NodeId, OpId};
-use crate::ledger::{How, Loss, Missing, Overwrite, Written};
+use crate::observe::lost_writes::{How, Loss, Missing, Overwrite, Written};
 use crate::trace::EventKind;
 
 impl Cluster {

@@ -3,11 +3,11 @@
 use std::hash::Hash;
 
 use super::Cluster;
-use crate::activity::What;
-use crate::edit::{Fate, Messages};
+use crate::faults::edit::{Fate, Messages};
 use crate::ids::{Endpoint, EndpointKind, EventId, MessageId, NodeId, OpId};
 use crate::network::Passage;
 use crate::node::Work;
+use crate::observe::activity::What;
 use crate::protocol::{Answer, Ask, Label, Request, Token, Told};
 use crate::queue::Due;
 use crate::replicas::MessageSlot;

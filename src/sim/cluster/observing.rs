@@ -3,11 +3,11 @@
 
 use super::Cluster;
 use super::messages::{Payload, Stage};
-use crate::caption::{Caption, Lane};
 use crate::frame::{ReplicaView, Status};
 use crate::ids::{Key, MessageId, NodeId, OpId};
+use crate::observe::caption::{Caption, Lane};
+use crate::observe::stamp::Stamp;
 use crate::protocol::{Answer, TimerId};
-use crate::stamp::Stamp;
 use crate::time::Time;
 
 #[derive(Clone, Debug, PartialEq)]

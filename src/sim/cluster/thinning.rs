@@ -1,8 +1,8 @@
 //! Makes room in the record of a long run: see [`crate::trace`]. The run itself and its hash stay the same.
 
 use super::{Checkpoint, Cluster};
+use crate::collections::sorting::InOrder;
 use crate::ids::EventId;
-use crate::sorting::InOrder;
 use crate::time::Time;
 use crate::trace::{Event, EventKind};
 
@@ -17,7 +17,7 @@ pub struct Extent {
     /// Nothing in it is later.
     pub at: Time,
     pub events: usize,
-    /// Of [`crate::activity::Activity::nodes`].
+    /// Of [`crate::observe::activity::Activity::nodes`].
     pub steps: usize,
 }
 

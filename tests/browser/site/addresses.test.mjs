@@ -56,7 +56,7 @@ test('each old form of address arrives at the same content', { concurrency: 2 },
 });
 
 journey('an old assignment link opens its assignment', async () => {
-  const link = readFileSync(new URL('../../../src/cli/fixtures/old-task.txt', import.meta.url), 'utf8').split('\n')[0];
+  const link = readFileSync(new URL('../../../src/cli/commands/grade/fixtures/old-task.txt', import.meta.url), 'utf8').split('\n')[0];
   const page = await openPage(site.browser, link.replace('https://your.host/', site.url));
   await page.waitForSelector('[data-run-hash]');
   assert.ok(page.url().startsWith(`${site.url}lab/#/task/`));

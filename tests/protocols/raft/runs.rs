@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use netsplit_protocols::raft::{Flaw, Raft, Role, contract, note};
 use netsplit_sim::action::Action;
 use netsplit_sim::cluster::Cluster;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::ReplicaView;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::protocol::{Promise, Protocol, Survives};

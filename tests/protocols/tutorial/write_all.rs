@@ -11,7 +11,7 @@ use netsplit_sim::durable_parts;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{NodeId, OpId, Value, Version};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Context, Label, Protocol, Request};
 use netsplit_sim::time::Span;
 use netsplit_watch_macro::watched;

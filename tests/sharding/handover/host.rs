@@ -12,7 +12,7 @@ use netsplit_protocols::portable::{Parcels, Portable};
 use netsplit_sim::durable::Durable;
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::ids::{Key, NodeId, OpId, Value};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Context, InnerEffects, Label, Protocol, Request, Token};
 
 /// Seals what runs here, for good.

@@ -6,7 +6,7 @@ use netsplit_protocols::{
 use netsplit_sim::frame::{Inspection, ReplicaView};
 use netsplit_sim::history::{Call, CallKind};
 use netsplit_sim::ids::{NodeId, Value, Version};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Ask, Context, Contract, Label, Protocol, Request};
 
 use super::{Bug, bug};

@@ -8,7 +8,7 @@ use netsplit_sim::ids::Key;
 
 use crate::formats::jepsen::{ANOTHER_VALUE, ONLY_KEY};
 use crate::formats::{Name, Spelling, Unsayable, log, unsayable};
-use crate::observation::{Call, Observation, Observations, Outcome, Session};
+use crate::history::observation::{Call, Observation, Observations, Outcome, Session};
 use crate::texts::files as texts;
 
 pub(in crate::formats) fn write(observations: &Observations) -> Result<String, Unsayable> {

@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 use clojure_reader::edn::Edn;
 
 use super::{Event, Function, Kind, inner, name, untagged};
+use crate::formats::jsonl::Problem;
 use crate::formats::{Builder, Name};
-use crate::jsonl::Problem;
 use crate::texts::files as texts;
 
 /// Tells each event its key, and leaves the value alone.

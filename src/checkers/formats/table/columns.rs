@@ -3,7 +3,7 @@
 use super::letters;
 use super::rows::Row;
 use super::times::Clock;
-use crate::jsonl::Problem;
+use crate::formats::jsonl::Problem;
 use crate::texts::files as texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The parameter sweep panel: one or two settings vary over several values, each with several seeds. The chart fills in as runs
 //! finish.
 
-use netsplit_experiments::knob::Knob;
+use netsplit_experiments::sweep_parameter::Knob;
 use netsplit_lab::charts::formula_plot::{self, Plot};
 use netsplit_lab::jobs::sweep::presets::{self, Preset};
 use netsplit_lab::jobs::sweep::{ParameterSweep, SweepRuns};

@@ -2,11 +2,11 @@
 
 use netsplit_checkers::VerdictKind;
 use netsplit_experiments::sweep::Outcome;
-use netsplit_experiments::work::Report;
 use netsplit_lab::charts::chart::Form;
 use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::shell::To;
+use netsplit_lab::worker::Report;
 use netsplit_lab::{Lab, playback};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;

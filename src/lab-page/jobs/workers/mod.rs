@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, Uint8Array};
-use netsplit_experiments::work::{Report, Task, report_of, task_bytes};
 use netsplit_lab::page::job_queue::JobQueue;
+use netsplit_lab::worker::{Report, Task, report_of, task_bytes};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{MessageEvent, Worker};

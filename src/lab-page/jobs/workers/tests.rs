@@ -1,12 +1,12 @@
 //! Tests the tasks that are sent to workers, including workers that fail to start.
 
 use netsplit_experiments::literature::HEADINGS;
-use netsplit_experiments::work::Task;
 use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::side::Side;
 use netsplit_lab::share::files;
 use netsplit_lab::shell::To;
+use netsplit_lab::worker::Task;
 use netsplit_lab::{Effect, Lab};
 
 use crate::shell::tests::driver::Driver;
@@ -71,7 +71,7 @@ fn other_tasks_are_retried_immediately() {
 fn the_run_is_written_for_other_tools() {
     let (mut lab, mut workers) = (fresh(), TestWorkers::default());
     play(&mut lab, 200);
-    for (form, _) in netsplit_experiments::files::forms() {
+    for (form, _) in netsplit_experiments::history_check::forms() {
         workers.take(lab.dispatch(To::A, &|lab, side| {
             files::export(&lab.workspace.runs[side], form, &mut lab.workspace.out);
         }));
@@ -85,6 +85,6 @@ fn the_run_is_written_for_other_tools() {
         files::export(&lab.workspace.runs[side], "jsonl", &mut lab.workspace.out);
     }));
     workers.all(&mut lab);
-    let seen = netsplit_checkers::jsonl::read(&workers.saved[1].1).expect("it is a history");
+    let seen = netsplit_checkers::formats::jsonl::read(&workers.saved[1].1).expect("it is a history");
     assert_eq!(seen.operations.len(), lab.run(Side::A).session.cluster().history().operations.len());
 }

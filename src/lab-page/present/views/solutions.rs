@@ -1,6 +1,6 @@
 //! Three solutions to an assignment, side by side: their nodes and, after the reveal, the metrics of their runs.
 
-use netsplit_experiments::assignment::contrast::{Solution, solution};
+use netsplit_gradebook::assignment::contrast::{Solution, solution};
 
 use super::texts;
 use crate::widgets::prelude::*;

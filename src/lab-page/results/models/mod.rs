@@ -3,8 +3,8 @@
 
 use netsplit_checkers::VerdictKind;
 use netsplit_checkers::models::{Availability, MODELS, Model};
-use netsplit_experiments::files;
-use netsplit_experiments::work::Judgement;
+use netsplit_experiments::history_check;
+use netsplit_experiments::history_check::Judgement;
 use netsplit_lab::playback;
 use netsplit_lab::results::models::Models;
 
@@ -185,7 +185,7 @@ fn card(models: &Models, model: &Model, handle: &Handle) -> Html {
 }
 
 fn tiny(model: &Model, found: Option<&Judgement>) -> Html {
-    let (sessions, drawn) = files::drawn(&model.observations());
+    let (sessions, drawn) = history_check::drawn(&model.observations());
     let timeline = Timeline::of(&TINY, &sessions, &drawn.iter().collect::<Vec<_>>());
     let sentence = found.map_or("", |found| &found.sentence).to_owned();
     let bars = drawn.iter().enumerate().map(|(number, drawn)| {

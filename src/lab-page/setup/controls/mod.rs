@@ -3,7 +3,7 @@
 mod faults;
 mod row;
 
-use netsplit_experiments::assignment::Part;
+use netsplit_gradebook::assignment::Part;
 use netsplit_lab::setup::controls::{Control, Entry, Field};
 use netsplit_lab::setup::settings::{self, Settings};
 use netsplit_lab::setup::sharding::scheme_control;

@@ -6,7 +6,6 @@ mod hooks;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use netsplit_experiments::work::{Bench, Task};
 use netsplit_lab::geometry::Size;
 use netsplit_lab::page::job_queue::JobQueue;
 use netsplit_lab::page::outbox::Tone;
@@ -14,6 +13,7 @@ use netsplit_lab::page::panels::Panel;
 use netsplit_lab::run::selection::Target;
 use netsplit_lab::shell::To;
 use netsplit_lab::views::selected_write;
+use netsplit_lab::worker::{Task, Worker};
 use netsplit_lab::workspace::locks::Lock;
 use netsplit_lab::{Effect, Lab, Preferences, Side, compare, examples, playback};
 use netsplit_scenario::format::text;
@@ -87,7 +87,7 @@ pub(crate) fn play(lab: &mut Lab, frames: u32) {
 /// Fake workers that run their tasks synchronously.
 #[derive(Default)]
 pub(crate) struct TestWorkers {
-    benches: BTreeMap<JobQueue, Bench>,
+    benches: BTreeMap<JobQueue, Worker>,
     pub(crate) tasks: Vec<Task>,
     /// The name and content of each saved file.
     pub(crate) saved: Vec<(String, String)>,
@@ -113,9 +113,9 @@ impl TestWorkers {
     /// Each busy worker does one slice. Returns whether any was busy.
     pub(crate) fn slice(&mut self, lab: &mut Lab) -> bool {
         let busy: Vec<JobQueue> =
-            self.benches.iter().filter(|(_, bench)| bench.is_busy()).map(|(queue, _)| *queue).collect();
+            self.benches.iter().filter(|(_, worker)| worker.is_busy()).map(|(queue, _)| *queue).collect();
         for queue in &busy {
-            let reports = self.benches.get_mut(queue).map(Bench::work).unwrap_or_default();
+            let reports = self.benches.get_mut(queue).map(Worker::work).unwrap_or_default();
             for report in reports {
                 let hear = |lab: &mut Lab, _| lab.on_report(*queue, report.clone());
                 let effects = lab.dispatch(To::A, &hear);

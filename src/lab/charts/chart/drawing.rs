@@ -1,7 +1,7 @@
 //! Lays out a chart in pixels for a given width, as paths and texts that both the page and saved files draw. Also finds the
 //! point under the pointer.
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 use std::fmt::Write;
 
 use super::{Chart, Form, Place, Plot, Series};

@@ -2,8 +2,8 @@
 
 mod replays;
 
-use netsplit_experiments::hunt::Found;
-use netsplit_experiments::work::Bench;
+use crate::worker::Worker;
+use netsplit_experiments::fault_search::Found;
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::time::Time;
@@ -29,7 +29,7 @@ fn lab(example: &str) -> Lab {
 
 /// Runs the workers in turn, the last one first, for at most this many slices each.
 fn work(lab: &mut Lab, slices: usize) {
-    let mut benches: [Bench; WORKERS as usize] = Default::default();
+    let mut benches: [Worker; WORKERS as usize] = Default::default();
     for _ in 0..slices {
         for effect in lab.workspace.out.take_effects() {
             match effect {

@@ -4,9 +4,9 @@ pub mod presets;
 #[cfg(test)]
 mod tests;
 
-use netsplit_experiments::knob::{self, Knob};
+use crate::worker::{Report, Task};
 use netsplit_experiments::sweep::{self, Axis, Plan, Results, Sweep};
-use netsplit_experiments::work::{Report, Task};
+use netsplit_experiments::sweep_parameter::{self, Knob};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::time::Time;
 
@@ -160,7 +160,7 @@ impl ParameterSweep {
     /// Lists the scenario's parameters and metrics, and replaces any chosen ones that it doesn't have.
     fn list_choices(&mut self) {
         let Some(scenario) = self.scenario() else { return };
-        (self.knobs, self.measures) = (knob::knobs(scenario), sweep::measures(scenario));
+        (self.knobs, self.measures) = (sweep_parameter::knobs(scenario), sweep::measures(scenario));
         if self.find(&self.knob).is_none() {
             self.choose_knob(self.knobs.first().map(|knob| knob.id.clone()).unwrap_or_default());
         }

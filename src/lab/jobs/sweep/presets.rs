@@ -1,6 +1,6 @@
 //! Ready-made sweeps. Each one runs on the lab's nodes and network, under the protocol that has its parameter.
 
-use netsplit_experiments::assignment::judge::settled;
+use netsplit_scenario::edit::parts::settled;
 use netsplit_scenario::model::StepAction;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;

@@ -7,7 +7,7 @@ use netsplit_scenario::model::ParameterValue;
 use netsplit_sim::frame::{NodeFrame, Status};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, Key, NodeId, OpId};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::time::{Span, Time};
 

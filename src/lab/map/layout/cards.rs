@@ -1,8 +1,8 @@
 //! The site cards that hold a site's nodes, and the layout that keeps them from overlapping.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{Endpoint, SiteId};
 use netsplit_sim::setup::Position;
-use netsplit_sim::sorting::InOrder;
 
 use crate::geometry::{Point, Rect, Size, View};
 

@@ -2,11 +2,11 @@
 
 use netsplit_scenario::model::cities::{CITIES, TYPICAL_STRETCH};
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{LinkFrame, Status};
 use netsplit_sim::ids::{NodeId, SiteId};
 use netsplit_sim::setup::LinkQuality;
 use netsplit_sim::sites::Together;
-use netsplit_sim::sorting::InOrder;
 
 use super::model::{Command, Item, Menu};
 use super::texts;

@@ -1,8 +1,8 @@
 //! The links on the map, their labels, and the round trip that limits writes.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::LinkFrame;
 use netsplit_sim::ids::Endpoint;
-use netsplit_sim::sorting::InOrder;
 
 use super::{Cut, shown_links, texts};
 use crate::geometry::{Curve, Line, Point, Rect, place_labels};

@@ -4,11 +4,11 @@
 //! estimate.
 
 use netsplit_protocols::profile::{Coordinator, WriteQuorum};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{ClientFrame, NodeFrame, Status};
 use netsplit_sim::ids::{Endpoint, Key, NodeId};
 use netsplit_sim::protocol::Range;
 use netsplit_sim::setup::{Mix, Pace};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::Map;

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::{Scenario, Session};
 use netsplit_scenes::scene::Stage;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 
 use super::*;
 use crate::present::STORED;

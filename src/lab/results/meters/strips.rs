@@ -7,8 +7,8 @@ use std::fmt::Write;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::metrics::meters::{DEADLINE, Request, Window};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::ClientId;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use super::numbers::{Count, Headline, Number};

@@ -6,10 +6,10 @@ use netsplit_scenario::metrics::meters::Window;
 use netsplit_scenario::model::{Client, StepAction};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{ClientId, NodeId};
 use netsplit_sim::setup::{Mix, Pace};
 use netsplit_sim::sites::Together;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::{Span, Time};
 
 use super::texts;

@@ -1,6 +1,6 @@
 //! The pace and the captions of a replay that leads up to a violated guarantee. They follow the bars of its explanation.
 
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

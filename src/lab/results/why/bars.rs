@@ -1,9 +1,9 @@
 //! Lays out the bars of an explanation. They begin and end in the right order, but not to scale: a partition lasts a thousand
 //! times longer than a read.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{Call, Operation, Outcome};
 use netsplit_sim::ids::{Endpoint, NodeId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 
 use super::texts;

@@ -1,7 +1,7 @@
 //! Finds the faults that a violation depends on, by replaying the run without each of them.
 
 use netsplit_checkers::Verdict;
-use netsplit_experiments::hunt::is_blow;
+use netsplit_experiments::fault_search::is_blow;
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::cluster::Progress;
 use netsplit_sim::time::Time;

@@ -2,10 +2,10 @@
 
 use netsplit_checkers::Witness;
 use netsplit_scenario::metrics::lost_writes::is_acknowledged;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{Key, NodeId, Value};
 use netsplit_sim::protocol::Promise;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, RESPONSE};
 

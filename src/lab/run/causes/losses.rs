@@ -1,10 +1,10 @@
 //! Finds out why an acknowledged write was lost, or is about to be.
 
 use netsplit_scenario::metrics::lost_writes::{LossCause, LostWrite};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::{NodeId, OpId};
-use netsplit_sim::ledger::How;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::observe::lost_writes::How;
 use netsplit_sim::time::Time;
 
 use super::texts;

@@ -4,7 +4,7 @@ use netsplit_scenario::describe::Phrasing;
 use netsplit_scenario::describe::fault_spans::{Fault as Kind, fault_spans};
 use netsplit_scenario::model::{Overrides, Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::sites::Together;
 use netsplit_sim::time::{Span, Time};

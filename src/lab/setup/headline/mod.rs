@@ -6,7 +6,7 @@ mod replication;
 mod sharding;
 pub(crate) mod texts;
 
-use netsplit_experiments::assignment;
+use netsplit_gradebook::assignment;
 use netsplit_scenario::Scenario;
 
 use crate::examples;

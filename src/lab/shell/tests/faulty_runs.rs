@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::frame::{EntryView, NodeFrame};
 use netsplit_sim::ids::NodeId;
 use netsplit_sim::protocol::Fault;

@@ -10,8 +10,8 @@ pub mod highlight;
 use netsplit_scenario::model::Lock;
 use netsplit_scenario::session::code_trace::{self, CodeTrace, TracedFunction, handler};
 use netsplit_sim::ids::EventId;
+use netsplit_sim::observe::watch::digest;
 use netsplit_sim::trace::Event;
-use netsplit_sim::watch::digest;
 
 use super::texts;
 use crate::page::outbox::Tone;

@@ -5,9 +5,9 @@ mod focus;
 pub mod log;
 pub mod values;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{Column, Fact, Inspection, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId};
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Span;
 
 use super::replicas::log::Logs;

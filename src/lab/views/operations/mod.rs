@@ -5,10 +5,11 @@
 pub mod bars;
 pub mod card;
 
-use netsplit_checkers::{Verdict, Witness, linearizable};
+use netsplit_checkers::linearizability;
+use netsplit_checkers::{Verdict, Witness};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{History, Operation};
 use netsplit_sim::ids::OpId;
-use netsplit_sim::sorting::InOrder;
 
 use crate::page::outbox::Outbox;
 use crate::run::Run;
@@ -81,7 +82,7 @@ impl Operations {
         self.broken.clear();
         self.linearizable = None;
         for (name, verdict) in session.check_results() {
-            if *name == linearizable::CHECKER.name && !matches!(verdict, Verdict::Unknown(_)) {
+            if *name == linearizability::CHECKER.name && !matches!(verdict, Verdict::Unknown(_)) {
                 self.linearizable = Some(*verdict == Verdict::Holds);
             }
             if let Verdict::Broken(witness) = verdict {

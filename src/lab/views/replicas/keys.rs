@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::frame::{KeyView, NodeFrame, Status};
 use netsplit_sim::ids::{Key, NodeId, OpId, Version};
 use netsplit_sim::sharding::ShardMap;
-use netsplit_sim::sorting::InOrder;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 

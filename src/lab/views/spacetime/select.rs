@@ -2,9 +2,9 @@
 
 use netsplit_diagram::draw::Cone;
 use netsplit_diagram::record::Message;
+use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::collections::tail::Tail;
 use netsplit_sim::ids::{Endpoint, EndpointKind, EventId};
-use netsplit_sim::sorting::InOrder;
-use netsplit_sim::tail::Tail;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, Trace};
 

@@ -7,7 +7,7 @@ use netsplit_scenario::Session;
 use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Lock, StepAction};
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::ids::{ClientId, NodeId};
 
 use super::select::Move;

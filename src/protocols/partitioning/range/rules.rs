@@ -12,8 +12,8 @@
 //! end.
 
 use netsplit_sim::action::Reshape;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Key;
-use netsplit_sim::sorting::InOrder;
 
 use super::by_hand;
 use crate::partitioning::blocks::{self, Piece};

@@ -9,8 +9,8 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedSet;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ordered::OrderedSet;
 
 use super::dots::{Actor, Dot, Vector};
 

@@ -5,9 +5,9 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::NodeId;
-use netsplit_sim::ledger::Name;
-use netsplit_sim::ordered::OrderedMap;
+use netsplit_sim::observe::lost_writes::Name;
 
 /// A node with one life of its disk. A node that lost its disk may not reuse numbers, so it becomes another actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -8,8 +8,8 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::Value;
-use netsplit_sim::ordered::OrderedMap;
 
 use super::Crdt;
 use super::context::Context;

@@ -1,8 +1,8 @@
 //! The multi-value register (RR-7506, specification 10; Dynamo, SOSP 2007, section 4.4): writes that did not
 //! know of each other are all kept, as **siblings**, until a write that has seen them replaces them.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{OpId, Value};
-use netsplit_sim::sorting::InOrder;
 use netsplit_watch_macro::watched;
 
 use super::Crdt;

@@ -5,8 +5,8 @@
 //! It deviates in one thing: a removal takes a dot too, without an entry, so that the context alone shows whether a
 //! copy lacks something.
 
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::Value;
-use netsplit_sim::sorting::InOrder;
 use netsplit_watch_macro::watched;
 
 use super::Crdt;

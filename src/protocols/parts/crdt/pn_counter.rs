@@ -4,8 +4,8 @@
 
 use netsplit_watch_macro::watched;
 
+use netsplit_sim::collections::ordered::OrderedMap;
 use netsplit_sim::ids::{OpId, Value, Version};
-use netsplit_sim::ordered::OrderedMap;
 
 use super::Crdt;
 use super::dots::{Actor, Dot, Vector};

@@ -1,7 +1,7 @@
 //! Converts the steps that edit a message or a timer. They name its kind, and the simulator needs the kind's number.
 
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::{MessageEdit, Messages, Timers};
+use netsplit_sim::faults::edit::{MessageEdit, Messages, Timers};
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::{About, Kind};
 use netsplit_sim::time::Span;

@@ -2,9 +2,9 @@
 
 use netsplit_protocols::partitioning::Layout;
 use netsplit_sim::action::Action;
-use netsplit_sim::edit::{Messages, Timers};
+use netsplit_sim::collections::sorting::gathered;
+use netsplit_sim::faults::edit::{Messages, Timers};
 use netsplit_sim::protocol::{About, Parameter};
-use netsplit_sim::sorting::gathered;
 
 use super::ScriptState;
 use crate::build::sharding;

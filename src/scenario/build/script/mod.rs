@@ -15,10 +15,10 @@ use netsplit_protocols::partitioning::Layout;
 use netsplit_protocols::parts::regions;
 use netsplit_protocols::sharded::with_layer;
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::gathered;
 use netsplit_sim::ids::{Endpoint, NodeId};
 use netsplit_sim::protocol::About;
 use netsplit_sim::setup::{LinkQuality, Setup};
-use netsplit_sim::sorting::gathered;
 use netsplit_sim::time::Time;
 
 use crate::build::validate::Validator;

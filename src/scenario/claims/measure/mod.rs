@@ -44,10 +44,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::Verdict;
 use netsplit_sim::action::Action;
+use netsplit_sim::collections::sorting::{InOrder, gathered};
 use netsplit_sim::history::{Call, CallKind, Operation, Outcome};
 use netsplit_sim::ids::{ClientId, Endpoint, Key, NodeId, OpId};
 use netsplit_sim::setup::light;
-use netsplit_sim::sorting::{InOrder, gathered};
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{Event, EventKind};
 

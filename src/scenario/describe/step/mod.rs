@@ -5,7 +5,7 @@ mod settings;
 mod texts;
 
 use netsplit_sim::action::{Action, Reshape};
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{Endpoint, NodeId, SiteId, Value};
 use netsplit_sim::protocol::About;

@@ -1,7 +1,7 @@
 //! Reads the steps of the script.
 
 use netsplit_sim::action::{Action, Lie, Reshape};
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, SiteId, Value};
 use netsplit_sim::setup::Pace;

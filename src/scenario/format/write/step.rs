@@ -1,7 +1,7 @@
 //! Writes the steps of the script.
 
 use netsplit_sim::action::{Action, Lie, Reshape};
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::{Call, Many};
 use netsplit_sim::ids::{Endpoint, Key, MessageId, NodeId, Value};
 use netsplit_sim::sites::Together;

@@ -2,10 +2,10 @@
 
 use netsplit_checkers::Witness;
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::ordered::OrderedSet;
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::ids::{EventId, NodeId, OpId};
-use netsplit_sim::ledger::How;
-use netsplit_sim::ordered::OrderedSet;
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::observe::lost_writes::How;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 

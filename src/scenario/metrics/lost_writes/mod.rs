@@ -1,6 +1,6 @@
 //! Finds the acknowledged writes that were lost.
 //!
-//! A write was **discarded** if no replica is left from which it could come back ([`netsplit_sim::ledger`]), or if a
+//! A write was **discarded** if no replica is left from which it could come back ([`netsplit_sim::observe::lost_writes`]), or if a
 //! replica kept an older value with a newer timestamp instead.
 //!
 //! A write was **overwritten** if a concurrent write replaced it without having seen it. That happens under
@@ -12,12 +12,12 @@ mod explanation;
 mod texts;
 
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::node_set::Nodes;
+use netsplit_sim::collections::ordered::{OrderedMap, OrderedSet};
+use netsplit_sim::collections::sorting::InOrder;
 use netsplit_sim::history::{History, Operation, Outcome};
 use netsplit_sim::ids::{EventId, NodeId, OpId};
-use netsplit_sim::ledger::{How, Loss, Overwrite};
-use netsplit_sim::nodes::Nodes;
-use netsplit_sim::ordered::{OrderedMap, OrderedSet};
-use netsplit_sim::sorting::InOrder;
+use netsplit_sim::observe::lost_writes::{How, Loss, Overwrite};
 use netsplit_sim::time::Time;
 
 use crate::model::names::Names;

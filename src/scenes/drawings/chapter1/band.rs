@@ -2,8 +2,8 @@
 //! chair; the first node is the conductor, who is always there. Below, a hundred evenings are dark where the music began
 //! late.
 
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::ids::{ClientId, NodeId};
-use netsplit_sim::nodes::Nodes;
 
 use crate::drawings::props::bystander;
 use crate::drawings::props::calendar::{self, Row};

@@ -1,11 +1,11 @@
 //! Counts the requests and waiting times of anonymous clients, as the trace grows.
 
 use netsplit_scenario::model::Node;
-use netsplit_sim::activity::What;
 use netsplit_sim::cluster::Cluster;
+use netsplit_sim::collections::node_set::Nodes;
 use netsplit_sim::history::Operation;
 use netsplit_sim::ids::OpId;
-use netsplit_sim::nodes::Nodes;
+use netsplit_sim::observe::activity::What;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::EventKind;
 

@@ -4,7 +4,7 @@ use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Scenario, Session, build};
 use netsplit_sim::action::Action;
-use netsplit_sim::fault_plan::{FaultPlan, FaultRate};
+use netsplit_sim::faults::plan::{FaultPlan, FaultRate};
 use netsplit_sim::protocol::Fault;
 use netsplit_sim::time::{Span, Time};
 use netsplit_test_seeds::scaled;

@@ -9,7 +9,7 @@ use netsplit_scenario::model::{
     StepAction,
 };
 use netsplit_sim::action::{Action, Lie};
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, Value};
 use netsplit_sim::protocol::{About, Parameter};

@@ -11,7 +11,7 @@ use netsplit_sim::cluster::Cluster;
 use netsplit_sim::frame::{Frame, Inspection, KeyView, ReplicaView};
 use netsplit_sim::history::Call;
 use netsplit_sim::ids::{ClientId, Endpoint, Key, MessageId, NodeId, OpId, Value, Version};
-use netsplit_sim::ledger::Written;
+use netsplit_sim::observe::lost_writes::Written;
 use netsplit_sim::protocol::{About, Answer, Command, Context, Kind, Label, Protocol, Request};
 use netsplit_sim::setup::Pace;
 use netsplit_sim::time::Time;

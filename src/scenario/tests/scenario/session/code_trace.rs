@@ -5,9 +5,9 @@ use netsplit_scenario::session::code_trace::{handled_event, handler, source};
 use netsplit_scenario::{Scenario, Session};
 use netsplit_sim::action::Action;
 use netsplit_sim::ids::{EventId, NodeId};
+use netsplit_sim::observe::watch::digest;
 use netsplit_sim::time::Time;
 use netsplit_sim::trace::{EventKind, REQUEST};
-use netsplit_sim::watch::digest;
 
 fn text(path: &str) -> String {
     let path = format!("{}/../protocols/{path}", env!("CARGO_MANIFEST_DIR"));

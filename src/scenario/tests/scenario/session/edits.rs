@@ -3,7 +3,7 @@
 use netsplit_scenario::format::text;
 use netsplit_scenario::model::{Step, StepAction};
 use netsplit_scenario::{Scenario, Session, describe};
-use netsplit_sim::edit::MessageEdit;
+use netsplit_sim::faults::edit::MessageEdit;
 use netsplit_sim::time::{Span, Time};
 use netsplit_sim::trace::{DropCause, EventKind};
 

@@ -4,7 +4,7 @@ use netsplit_scenario::metrics::{Quantity, Series};
 use netsplit_scenario::model::{Client, Node, ParameterValue, Step, StepAction};
 use netsplit_scenario::{Metrics, Scenario, Session};
 use netsplit_sim::action::Action;
-use netsplit_sim::fault_plan::wear::{Breakdowns, Wear, at_least};
+use netsplit_sim::faults::random_failures::{Breakdowns, Wear, at_least};
 use netsplit_sim::history::{Call, CallKind};
 use netsplit_sim::ids::{ClientId, Key, NodeId};
 use netsplit_sim::setup::{Mix, Pace, Position};

@@ -1,0 +1,359 @@
+//! How witnesses speak of values, operations and times.
+
+use netsplit_sim::ids::{Key, NodeId, Value};
+use netsplit_sim::time::Time;
+
+use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::texts;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Words<'a> {
+    pub(crate) observations: &'a Observations,
+    /// What happened after this event is left out, so that a sentence stays as it is while the history grows.
+    until: u64,
+}
+
+/// How much of a long text is shown, in characters.
+const TEXT_SHOWN: usize = 24;
+/// A longer list is cut to a quarter of this.
+const VALUES_SHOWN: usize = 40;
+
+impl<'a> Words<'a> {
+    pub(crate) fn of(observations: &'a Observations) -> Self {
+        Self::until(observations, u64::MAX)
+    }
+
+    pub(crate) fn until(observations: &'a Observations, until: u64) -> Self {
+        Self { observations, until }
+    }
+
+    /// `c1`
+    pub(crate) fn session(self, operation: &Observation) -> String {
+        self.observations.session_name(operation.session).into_owned()
+    }
+
+    /// `k1`
+    pub(crate) fn key(self, key: Key) -> String {
+        let name = self.observations.key_name(key);
+        // A bare number or an empty name would read like something else.
+        let bare = name.chars().next().is_none_or(|first| first.is_ascii_digit());
+        if bare { texts::key_called(name) } else { name.into_owned() }
+    }
+
+    /// `v7`, or `nothing`; `7` for a key that is added to
+    pub(crate) fn value(self, key: Key, value: Option<Value>) -> String {
+        let Some(value) = value else { return self.first(key) };
+        if self.is_forged(value) {
+            return texts::forged(value.0 - Value::forged(NodeId(0)).0 + 1);
+        }
+        if self.is_added_to(key)
+            && let Some(number) = self.observations.number(value)
+        {
+            return number.to_string();
+        }
+        let name = self.observations.value_name(value);
+        if self.observations.texts.contains(&value) {
+            return texts::text_value(name);
+        }
+        let is_alike = |text: &Value| *text != value && self.observations.value_name(*text) == name;
+        if self.observations.texts.iter().any(is_alike) {
+            let is_number = name.parse::<i64>().is_ok();
+            return if is_number { texts::number_value(name) } else { texts::word_value(name) };
+        }
+        if self.observations.values.is_empty() || name.parse::<i64>().is_ok() {
+            return name.into_owned();
+        }
+        let length = name.chars().count();
+        if length <= TEXT_SHOWN {
+            return texts::quoted(name);
+        }
+        // The end of a text that grows tells more than its beginning.
+        texts::quoted_end(name.chars().skip(length - TEXT_SHOWN).collect::<String>())
+    }
+
+    /// The write before `until` of a value that looks like this one and is another: of the number 0 in place of the text “0”.
+    pub(crate) fn write_of_alike(self, reader: &Observation, value: Value) -> Option<String> {
+        let name = self.observations.value_name(value);
+        let writes = self.observations.operations.iter();
+        let writes = writes.filter(|one| one.key == reader.key && one.invoked <= self.until);
+        let mut written = writes.filter_map(|one| Some((one, one.call.writes()??)));
+        let (write, _) = written.find(|(_, other)| {
+            *other != value
+                && self.observations.value_name(*other) == name
+                && (self.observations.texts.contains(&value) || self.observations.texts.contains(other))
+        })?;
+        Some(self.operation(write))
+    }
+
+    fn first(self, key: Key) -> String {
+        let is_built = || self.observations.operations.iter().any(|one| one.key == key && one.call.builds());
+        match &self.observations.first {
+            Some(first) if !is_built() => first.clone(),
+            _ => texts::NOTHING.into(),
+        }
+    }
+
+    /// The value that an operation of a recorded history found and that nobody can have written before; and the updates of
+    /// its key until then.
+    fn unwritten(self, reader: &Observation) -> Option<(Value, Vec<&'a Observation>)> {
+        let value = reader.found().flatten()?;
+        // A run of our own is recorded rightly, and begins with nothing.
+        if self.observations.values.is_empty() {
+            return None;
+        }
+        let returned = reader.returned.filter(|_| !self.observations.untimed);
+        let until = self.until.min(returned.unwrap_or(u64::MAX));
+        let operations = self.observations.operations.iter();
+        let updates = operations.filter(|one| one.key == reader.key && one.call.is_update());
+        let updates: Vec<&Observation> = updates.filter(|one| one.invoked <= until).collect();
+        let writes = |one: &&Observation| one.may_update() && one.call.writes() == Some(Some(value));
+        let is_written = updates.iter().any(|one| one.call.builds() || writes(one));
+        (!is_written).then_some((value, updates))
+    }
+
+    /// That a write was recorded as failed, if somebody saw its value all the same.
+    pub(crate) fn recorded_as_failed(self, reader: &Observation) -> Option<String> {
+        let (value, updates) = self.unwritten(reader)?;
+        let failed = updates.into_iter().find(|one| one.call.writes() == Some(Some(value)))?;
+        Some(texts::files::recorded_as_failed(self.operation(failed)))
+    }
+
+    /// How a recording may have come to show a value that nobody had written: a write of it is recorded as failed, or it was
+    /// there from the beginning. Empty if neither can be.
+    pub(crate) fn perhaps(self, reader: &Observation) -> String {
+        if let Some(failed) = self.recorded_as_failed(reader) {
+            return texts::files::also(failed);
+        }
+        let Some((value, updates)) = self.unwritten(reader) else { return String::new() };
+        let is_replaced =
+            updates.iter().any(|one| one.outcome == Outcome::Done && one.returned < Some(reader.invoked));
+        if is_replaced || self.observations.first.is_some() {
+            return String::new();
+        }
+        let (key, shown) = (self.key(reader.key), self.value(reader.key, Some(value)));
+        texts::files::perhaps_first(shown, key, self.observations.value_name(value))
+    }
+
+    /// `v3 and v7`, `an empty set` if there are none
+    pub(crate) fn values(self, key: Key, values: &[Value]) -> String {
+        let names = |values: &[Value]| {
+            values.iter().map(|&value| self.value(key, Some(value))).collect::<Vec<_>>().join(", ")
+        };
+        match values {
+            [] => texts::EMPTY_SET.into(),
+            [_] => names(values),
+            many if many.len() > VALUES_SHOWN => {
+                let (shown, more) = many.split_at(VALUES_SHOWN / 4);
+                texts::and_more(names(shown), more.len())
+            }
+            [rest @ .., last] => texts::and(names(rest), self.value(key, Some(*last))),
+        }
+    }
+
+    /// What a replica holds: `v3`, `v3 and v7`, or `nothing`
+    pub(crate) fn held(self, key: Key, values: &[Value]) -> String {
+        if values.is_empty() { texts::NOTHING.into() } else { self.values(key, values) }
+    }
+
+    /// Whether a node that lied made this value up.
+    pub(crate) fn is_forged(self, value: Value) -> bool {
+        self.observations.values.is_empty() && value.is_forged()
+    }
+
+    fn is_added_to(self, key: Key) -> bool {
+        let mut operations = self.observations.operations.iter();
+        operations.any(|operation| {
+            operation.key == key && operation.invoked <= self.until && matches!(operation.call, Call::Add(_))
+        })
+    }
+
+    /// `write`
+    fn kind(operation: &Observation) -> &'static str {
+        match operation.call {
+            Call::Read => texts::READ,
+            Call::Write(_) => texts::WRITE,
+            Call::Cas { .. } => texts::CAS,
+            Call::Append(_) => texts::APPEND,
+            Call::Add(_) => texts::ADDITION,
+            Call::Insert(_) => texts::INSERTION,
+            Call::Remove(_) => texts::REMOVAL,
+        }
+    }
+
+    /// `write of v7`
+    pub(crate) fn call(self, operation: &Observation) -> String {
+        let value = |value| self.value(operation.key, value);
+        let of = |what: String| texts::of(Self::kind(operation), what);
+        match operation.call {
+            Call::Read => texts::READ.into(),
+            call if self.observations.is_delete(call) => texts::files::DELETE.into(),
+            Call::Cas { from, to } => texts::cas_of(value(from), value(to)),
+            Call::Write(to) | Call::Append(to) => of(value(to)),
+            Call::Add(amount) => of(amount.to_string()),
+            Call::Insert(element) | Call::Remove(element) => of(value(Some(element))),
+        }
+    }
+
+    /// `write of v7 to k1`
+    pub(crate) fn call_on_key(self, operation: &Observation) -> String {
+        let (call, key) = (self.call(operation), self.key(operation.key));
+        match operation.call {
+            Call::Read => texts::of(call, key),
+            delete if self.observations.is_delete(delete) => texts::of(call, key),
+            Call::Cas { .. } => texts::on(call, key),
+            Call::Write(_) | Call::Append(_) | Call::Add(_) => texts::to(call, key),
+            Call::Insert(_) => texts::into(call, key),
+            Call::Remove(_) => texts::from(call, key),
+        }
+    }
+
+    /// `c1's write of v7`
+    pub(crate) fn operation(self, operation: &Observation) -> String {
+        texts::by(self.session(operation), self.call(operation))
+    }
+
+    /// `c1's write of v7 to k1`
+    pub(crate) fn operation_on_key(self, operation: &Observation) -> String {
+        texts::by(self.session(operation), self.call_on_key(operation))
+    }
+
+    /// `c1's write of v7 was acknowledged (10.0 to 12.0 ms)`
+    pub(crate) fn whole(self, operation: &Observation) -> String {
+        let answered = format!("{} {}", self.operation(operation), self.answer(operation));
+        texts::in_brackets(answered, self.interval(operation))
+    }
+
+    /// `c1's write`
+    pub(crate) fn short(self, operation: &Observation) -> String {
+        texts::by(self.session(operation), Self::kind(operation))
+    }
+
+    /// `c1's read of k1`
+    pub(crate) fn short_on_key(self, operation: &Observation) -> String {
+        let (short, key) = (self.short(operation), self.key(operation.key));
+        if operation.call == Call::Read { texts::of(short, key) } else { texts::on(short, key) }
+    }
+
+    /// `returned v7`, `was acknowledged`, …
+    pub(crate) fn answer(self, operation: &Observation) -> String {
+        match operation.outcome {
+            Outcome::Read(value) => texts::returned(self.value(operation.key, value)),
+            Outcome::Values(id) => {
+                texts::returned(self.values(operation.key, self.observations.values_of(id)))
+            }
+            Outcome::Done if matches!(operation.call, Call::Cas { .. }) => texts::SUCCEEDED.into(),
+            Outcome::Done => texts::ACKNOWLEDGED.into(),
+            Outcome::NotSwapped => texts::FAILED.into(),
+            Outcome::Refused => texts::REFUSED.into(),
+            Outcome::Unknown => texts::UNKNOWN_OUTCOME.into(),
+            Outcome::Pending => texts::PENDING.into(),
+        }
+    }
+
+    /// `returned v7` for a read, `found v7` for a compare-and-set
+    pub(crate) fn found(operation: &Observation, value: String) -> String {
+        if operation.call == Call::Read { texts::returned(value) } else { texts::found(value) }
+    }
+
+    /// `the older value v3`, or `nothing`
+    pub(crate) fn older(self, key: Key, value: Option<Value>) -> String {
+        match value {
+            None => self.first(key),
+            Some(_) => texts::older_value(self.value(key, value)),
+        }
+    }
+
+    /// What a read returned, of which all is older: `the older value v3`, `the older values v3 and v4`, `nothing`
+    pub(crate) fn all_older(self, read: &Observation) -> String {
+        match read.outcome {
+            Outcome::Values(id) => match self.observations.values_of(id) {
+                values @ [_, _, ..] => texts::older_values(self.values(read.key, values)),
+                one => self.older(read.key, one.first().copied()),
+            },
+            Outcome::Read(value) => self.older(read.key, value),
+            _ => texts::NOTHING.into(),
+        }
+    }
+
+    /// `c2's read of k1 began 40.0 ms after c1's write of v7 was acknowledged`
+    pub(crate) fn began_after(self, update: &Observation, read: &Observation) -> String {
+        texts::began_after(self.short_on_key(read), self.gap(update, read), self.operation(update))
+    }
+
+    /// `40.0 ms after`, from the return of one operation to the call of another.
+    pub(crate) fn gap(self, returned: &Observation, called: &Observation) -> String {
+        if self.observations.clock {
+            return match milliseconds(Time(called.invoked_at.since(returned.returned_at).0)).as_str() {
+                "0.0" => texts::JUST_AFTER.into(),
+                ms => texts::ms_after(ms),
+            };
+        }
+        match called.invoked.saturating_sub(returned.returned.unwrap_or(called.invoked)) {
+            1 => texts::ONE_EVENT_AFTER.into(),
+            events => texts::events_after(events),
+        }
+    }
+
+    /// `at 12.0 ms`, the return of an operation.
+    pub(crate) fn return_of(self, operation: &Observation) -> String {
+        if self.observations.clock {
+            return texts::at_ms(milliseconds(operation.returned_at));
+        }
+        operation.returned.map_or_else(String::new, texts::at_event)
+    }
+
+    /// `10.0 to 12.0 ms`, from the call to the return of an operation.
+    pub(crate) fn interval(self, operation: &Observation) -> String {
+        if self.observations.clock {
+            return texts::from_to_ms(
+                milliseconds(operation.invoked_at),
+                milliseconds(operation.returned_at),
+            );
+        }
+        match operation.returned {
+            Some(returned) => texts::from_to_events(operation.invoked, returned),
+            None => texts::from_event(operation.invoked),
+        }
+    }
+}
+
+/// Milliseconds with one decimal, rounded; by integers, so that it is equal on every machine.
+pub(crate) fn milliseconds(time: Time) -> String {
+    let tenths = time.0 / 100_000 + u64::from(time.0 % 100_000 >= 50_000);
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn milliseconds_have_one_decimal() {
+        assert_eq!(milliseconds(Time(40_000_000)), "40.0");
+        assert_eq!(milliseconds(Time(1_949_999)), "1.9");
+        assert_eq!(milliseconds(Time(1_950_000)), "2.0");
+        assert_eq!(milliseconds(Time(u64::MAX)), "18446744073709.6");
+    }
+
+    #[test]
+    fn of_many_values_a_few_are_named() {
+        let (observations, values) = (Observations::default(), (1..=41).map(Value).collect::<Vec<_>>());
+        let words = Words::of(&observations);
+        assert!(words.values(Key(0), &values[1..]).ends_with(", v40 and v41"));
+        assert_eq!(words.values(Key(0), &values), "v1, v2, v3, v4, v5, v6, v7, v8, v9, v10 and 31 more");
+    }
+
+    #[test]
+    fn long_texts_show_their_end() {
+        let observations = Observations {
+            values: vec!["12".into(), "short".into(), "a text that is far too long to be shown".into()],
+            ..Observations::default()
+        };
+        let words = Words::of(&observations);
+        assert_eq!(words.value(Key(0), Some(Value(0))), "12");
+        assert_eq!(words.value(Key(0), Some(Value(1))), "“short”");
+        assert_eq!(words.value(Key(0), Some(Value(2))), "“…far too long to be shown”");
+        assert_eq!(words.value(Key(0), None), "nothing");
+        assert_eq!(words.key(Key(0)), "k1");
+    }
+}

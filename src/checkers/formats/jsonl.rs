@@ -1,0 +1,291 @@
+//! Histories as text: one operation a line, as a JSON object, or a list of them. The same form serves for
+//! histories of other systems, of which the clients were recorded, and for those of our own runs.
+//!
+//! ```text
+//! {"process":0, "f":"write", "key":"x", "value":3, "out":null, "call":0, "return":4, "ok":true}
+//! ```
+//!
+//! - `process` is the session, a whole number. `key` is a text. `f` is `read`, `write`, `delete` or `cas`; or `append` for a text that
+//!   grows, `add` for a number that is added to, `insert` and `remove` for a set. A key is only one of these three.
+//! - `value` is the argument: a whole number or a text, `[from, to]` for a compare-and-set, `null` for a read. What is written
+//!   may also be `null`, which is the same as the empty text: the value that every key begins with. A key that holds nothing is
+//!   the number 0 to `add`, and an empty set.
+//! - `call` and `return` are event numbers or instants; `return` is `null` if it never returned. Operations may stand in any
+//!   order, and two events with one number are in no order.
+//! - `ok` is `true` if the outcome is known; `out` is then what a read returned: a value, or a list of different values, which
+//!   are the elements of a set or siblings; an update needs none. `false` says for a compare-and-set that it found another
+//!   value, for anything else that it surely had no effect. `null` says that it may have taken effect or not, or may yet.
+//!
+//! - `call_ns` and `return_ns`, nanoseconds, may say when that was. If every operation has them, the history has a clock.
+//!
+//! - `query`, a whole number, is the same for operations that were asked for together.
+//!
+//! - `final` is `true` for a read made at the end of a test, after the system had time to settle.
+//!
+//! Other fields are ignored, and so are empty lines. The reader is total: every text gives either a
+//! history or the first [`Problem`], with its line, its field and what was expected there.
+
+use std::fmt::{self, Write};
+
+use netsplit_sim::ids::Value;
+use netsplit_sim::time::Time;
+use serde_json::{Map, Value as Json, json};
+
+use crate::formats::{Builder, Format, Name, Spelling, Unsayable, items, json, unjudged, unsayable};
+use crate::history::observation::{Call, Observations, Outcome};
+use crate::texts::files as texts;
+
+pub const BYTES_LIMIT: usize = 1 << 30;
+pub const OPERATIONS_LIMIT: usize = 4_000_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The line, from 1.
+    pub line: usize,
+    /// The field; empty if it is about the whole line.
+    pub field: &'static str,
+    pub expected: String,
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.field {
+            "" => f.write_str(&texts::in_line(self.line, &self.expected)),
+            field => f.write_str(&texts::in_field(self.line, field, &self.expected)),
+        }
+    }
+}
+
+impl std::error::Error for Problem {}
+
+pub fn read(text: &str) -> Result<Observations, Problem> {
+    json::read_leniently(text, |text| {
+        let mut reader = Reader { builder: Builder::new(text)?, clock: true };
+        items::each(text, |line, rest| {
+            let (object, after) = json::object(line, rest)?;
+            reader.builder.line = line;
+            reader.operation(&object)?;
+            Ok(after)
+        })?;
+        Ok(reader.builder.finish(reader.clock))
+    })
+}
+
+pub fn write(observations: &Observations) -> Result<String, Unsayable> {
+    let mut spelling = Spelling::of(observations);
+    let mut text = String::new();
+    for operation in &observations.operations {
+        let mut value = |value| spelling.value(value).map(|name| name.map_or(Json::Null, json));
+        let (f, argument) = match operation.call {
+            Call::Read => ("read", Json::Null),
+            Call::Write(to) => ("write", value(to)?),
+            Call::Cas { from, to } => ("cas", json!([value(from)?, value(to)?])),
+            Call::Append(None) => ("append", json!("")),
+            Call::Append(end) => ("append", value(end)?),
+            Call::Add(amount) => ("add", json!(amount)),
+            Call::Insert(element) => ("insert", value(Some(element))?),
+            Call::Remove(element) => ("remove", value(Some(element))?),
+        };
+        let is_cas = matches!(operation.call, Call::Cas { .. });
+        let (out, ok) = match operation.outcome {
+            Outcome::Pending | Outcome::Unknown => (Json::Null, Json::Null),
+            Outcome::Read(seen) => (value(seen)?, json!(true)),
+            Outcome::Values(id) => {
+                let values = observations.values_of(id).iter();
+                (values.map(|&seen| value(Some(seen))).collect::<Result<_, _>>()?, json!(true))
+            }
+            Outcome::Done => (if is_cas { json!(true) } else { Json::Null }, json!(true)),
+            Outcome::NotSwapped => (json!(false), json!(false)),
+            Outcome::Refused if is_cas => {
+                return unsayable(texts::refused_cas(operation.id.0));
+            }
+            Outcome::Refused => (Json::Null, json!(false)),
+        };
+        let key = json!(observations.key_name(operation.key));
+        spelling.key(operation.key, true)?;
+        // Writing to a string can't fail.
+        let _ = write!(
+            text,
+            "{{\"process\": {}, \"f\": \"{f}\", \"key\": {key}, \"value\": {argument}, \"out\": {out}, \"call\": {}, \
+             \"return\": {}, \"ok\": {ok}",
+            spelling.process(operation.session),
+            operation.invoked,
+            json!(operation.returned),
+        );
+        if let Some(query) = operation.query {
+            let _ = write!(text, ", \"query\": {query}");
+        }
+        if operation.is_final {
+            text.push_str(", \"final\": true");
+        }
+        if observations.clock {
+            let returned = operation.returned.map(|_| operation.returned_at.0);
+            let (called, returned) = (operation.invoked_at.0, json!(returned));
+            let _ = write!(text, ", \"call_ns\": {called}, \"return_ns\": {returned}");
+        }
+        text.push_str("}\n");
+    }
+    Ok(text)
+}
+
+fn json(name: Name) -> Json {
+    match name {
+        Name::Number(number) => number.into(),
+        Name::Text(text) | Name::Word(text) => text.into(),
+    }
+}
+
+type Field<T> = Result<T, Problem>;
+
+struct Reader {
+    builder: Builder,
+    /// Whether every operation so far told its times.
+    clock: bool,
+}
+
+impl Reader {
+    fn expected<T>(&self, field: &'static str, expected: impl Into<String>) -> Field<T> {
+        self.builder.expected(field, expected)
+    }
+
+    fn operation(&mut self, object: &Map<String, Json>) -> Field<()> {
+        let field = |name: &'static str| match object.get(name) {
+            Some(value) => Ok(value),
+            None => self.expected(name, texts::MISSING_FIELD),
+        };
+        self.refuse_other_kinds(object)?;
+        let Some(process) = field("process")?.as_i64() else {
+            return self.expected("process", texts::WHOLE_NUMBER);
+        };
+        let Some(key) = field("key")?.as_str() else { return self.expected("key", texts::TEXT) };
+        let f = field("f")?.as_str().unwrap_or_default().trim().to_lowercase();
+        let value = if matches!(&*f, "delete" | "del") { &Json::Null } else { field("value")? };
+        let is_read = f == "read";
+        let out = if is_read { field("out")? } else { &Json::Null };
+        let (call, returned, ok) = (field("call")?, field("return")?, field("ok")?);
+        let Some(invoked) = call.as_u64() else { return self.expected("call", texts::WHOLE_FROM_0) };
+        let returned = match returned {
+            Json::Null => None,
+            number if number.is_u64() => number.as_u64(),
+            _ => return self.expected("return", texts::WHOLE_FROM_0_OR_NULL),
+        };
+        if returned.is_some_and(|returned| returned < invoked) {
+            return self.expected("return", texts::after_the_call(invoked));
+        }
+        let call = self.call(&f, value)?;
+        let key = self.builder.key(Name::Text(key.to_owned()));
+        let mut operation = *self.builder.call(Name::Number(process), key, call, invoked)?;
+        operation.outcome = self.outcome(call, returned, ok, out)?;
+        operation.returned = returned;
+        operation.query = match object.get("query") {
+            None | Some(Json::Null) => None,
+            Some(query) => match query.as_u64().and_then(|query| u32::try_from(query).ok()) {
+                None => return self.expected("query", texts::WHOLE_FROM_0),
+                query => query,
+            },
+        };
+        operation.is_final = match object.get("final") {
+            None | Some(Json::Null) => false,
+            Some(Json::Bool(is_final)) => *is_final && is_read,
+            Some(_) => return self.expected("final", texts::OK_VALUES),
+        };
+        let time = |name: &'static str| match object.get(name) {
+            None | Some(Json::Null) => Ok(None),
+            Some(time) if time.is_u64() => Ok(time.as_u64().map(Time)),
+            Some(_) => self.expected(name, texts::NANOSECONDS),
+        };
+        let (called_at, returned_at) = (time("call_ns")?, time("return_ns")?);
+        self.clock &= called_at.is_some() && (returned_at.is_some() || returned.is_none());
+        operation.invoked_at = called_at.unwrap_or_default();
+        operation.returned_at = returned_at.filter(|_| returned.is_some()).unwrap_or_default();
+        self.builder.observations.operations[operation.id.index()] = operation;
+        Ok(())
+    }
+
+    /// A missing field would be a misleading complaint about an object that is something else altogether.
+    fn refuse_other_kinds(&self, object: &Map<String, Json>) -> Field<()> {
+        let (f, example) = (object.get("f"), || Format::JsonLines.example());
+        let first_step = object.get("value").and_then(|steps| steps.get(0)?.get(0)?.as_str());
+        if f.and_then(Json::as_str).is_some_and(unjudged::is_transaction)
+            || first_step.is_some_and(unjudged::is_step)
+        {
+            self.expected("", texts::NO_TRANSACTIONS)
+        } else if f.is_some() || object.contains_key("process") {
+            Ok(())
+        } else if json::is_from_etcd(object) {
+            self.expected("", texts::not_etcd_report(example()))
+        } else {
+            self.expected("", texts::json_operation(example()))
+        }
+    }
+
+    fn call(&mut self, f: &str, value: &Json) -> Field<Call> {
+        match f {
+            "read" if value.is_null() => Ok(Call::Read),
+            "read" => self.expected("value", texts::NULL_FOR_READ),
+            "write" | "delete" | "del" => Ok(Call::Write(self.value("value", value)?)),
+            "cas" => match value.as_array().map(Vec::as_slice) {
+                Some([from, to]) => {
+                    Ok(Call::Cas { from: self.value("value", from)?, to: self.value("value", to)? })
+                }
+                _ => self.expected("value", texts::PAIR_FOR_CAS),
+            },
+            "append" if value.is_string() => Ok(Call::Append(self.value("value", value)?)),
+            "append" => self.expected("value", texts::TEXT_FOR_APPEND),
+            "add" => match value.as_i64() {
+                Some(amount) => Ok(Call::Add(amount)),
+                None => self.expected("value", texts::WHOLE_63_BITS_FOR_ADD),
+            },
+            "insert" => Ok(Call::Insert(self.element(value)?)),
+            "remove" => Ok(Call::Remove(self.element(value)?)),
+            other => self.expected("f", unjudged::instead_of(other, texts::JSON_CALLS)),
+        }
+    }
+
+    fn element(&mut self, value: &Json) -> Field<Value> {
+        match self.value("value", value)? {
+            Some(element) => Ok(element),
+            None => self.expected("value", texts::ELEMENT),
+        }
+    }
+
+    fn outcome(&mut self, call: Call, returned: Option<u64>, ok: &Json, out: &Json) -> Field<Outcome> {
+        match (ok, returned) {
+            (Json::Null, None) => Ok(Outcome::Pending),
+            (Json::Null, Some(_)) => Ok(Outcome::Unknown),
+            (Json::Bool(_), None) => self.expected("ok", texts::NULL_IF_PENDING),
+            (Json::Bool(true), _) if call == Call::Read => match out {
+                Json::Array(several) => self.several(several),
+                _ => Ok(Outcome::Read(self.value("out", out)?)),
+            },
+            (Json::Bool(true), _) => Ok(Outcome::Done),
+            (Json::Bool(false), _) if matches!(call, Call::Cas { .. }) => Ok(Outcome::NotSwapped),
+            (Json::Bool(false), _) => Ok(Outcome::Refused),
+            _ => self.expected("ok", texts::OK_VALUES),
+        }
+    }
+
+    fn several(&mut self, several: &[Json]) -> Field<Outcome> {
+        let mut values = Vec::with_capacity(several.len());
+        for value in several {
+            match self.value("out", value)? {
+                Some(value) => values.push(value),
+                None => return self.expected("out", texts::NUMBERS_AND_TEXTS),
+            }
+        }
+        Ok(self.builder.several(values))
+    }
+
+    fn value(&mut self, field: &'static str, value: &Json) -> Field<Option<Value>> {
+        let name = match value {
+            Json::Null => return Ok(None),
+            Json::String(text) => Name::Text(text.clone()),
+            Json::Number(number) => match number.as_i64() {
+                Some(number) => Name::Number(number),
+                None => return self.expected(field, texts::WHOLE_63_BITS),
+            },
+            _ => return self.expected(field, texts::NUMBER_TEXT_OR_NULL),
+        };
+        Ok(self.builder.value(name))
+    }
+}

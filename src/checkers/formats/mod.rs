@@ -1,0 +1,243 @@
+//! Histories in the words of other people's tools, in and out.
+//!
+//! - **JSON lines**: one operation a line ([`crate::formats::jsonl`]). It says everything but the node.
+//! - **Jepsen's events**, one for each call and each return ([`jepsen`]): in EDN, as in the `history.edn` of a Jepsen test; as JSON;
+//!   or as its console log and `history.txt`, which have no times. Porcupine has such logs of etcd in its tests.
+//! - **Porcupine's key-value logs**: texts by key with get, put and append. No times, no unknown outcomes.
+//! - **Tables** with a header ([`table`]): one operation a row, with or without times.
+//! - **Textbook notation** ([`textbook`]): `P1: W(x)a R(y)NIL`, without times.
+//!
+//! The readers are total: every text gives a history or the first [`Problem`], with its line, its field and what was
+//! expected there. The writers say all or nothing: what a form has no words for is a sentence and not a changed
+//! history. In all of the forms that are written sessions are numbers and not names, and only the order of the events is kept where
+//! there are no numbers for them. [`fit()`] makes a history sayable without changing whether it is linearizable, and tells
+//! what it had to leave out.
+
+mod absent;
+mod builder;
+mod clojure;
+mod console;
+mod edn;
+mod fit;
+mod instants;
+mod invisible;
+pub(crate) mod items;
+mod jepsen;
+pub(crate) mod json;
+pub mod jsonl;
+mod kv;
+mod log;
+mod spelling;
+mod table;
+mod textbook;
+mod tidy;
+pub(crate) mod unjudged;
+mod untimed;
+
+use std::fmt;
+
+pub use crate::formats::jsonl::Problem;
+use crate::history::observation::Observations;
+use crate::texts::files as texts;
+pub(crate) use builder::{Builder, Name};
+pub use fit::{Fitted, fit};
+pub use invisible::hidden_character;
+pub use json::json_mistake;
+pub(crate) use spelling::Spelling;
+pub use table::{Columns, Sought};
+pub use tidy::tidy;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Format {
+    JsonLines,
+    JepsenEdn,
+    /// What Jepsen prints, of which Porcupine reads what is about one register of whole numbers.
+    PorcupineEtcd,
+    /// The key-value logs among Porcupine's tests.
+    PorcupineKv,
+    JepsenJson,
+    Table,
+    Textbook,
+}
+
+impl Format {
+    pub const ALL: [Self; 7] = [
+        Self::JsonLines,
+        Self::JepsenEdn,
+        Self::PorcupineEtcd,
+        Self::PorcupineKv,
+        Self::JepsenJson,
+        Self::Table,
+        Self::Textbook,
+    ];
+    /// Those that are written too.
+    pub const WRITTEN: [Self; 4] = [Self::JsonLines, Self::JepsenEdn, Self::PorcupineEtcd, Self::PorcupineKv];
+
+    /// The name on the command line.
+    pub fn name(self) -> &'static str {
+        self.about()[0]
+    }
+
+    pub fn title(self) -> &'static str {
+        self.about()[1]
+    }
+
+    /// The ending of a file's name.
+    pub fn extension(self) -> &'static str {
+        self.about()[2]
+    }
+
+    /// What it looks like: a whole line, and of a table the header too.
+    pub fn example(self) -> &'static str {
+        self.about()[3]
+    }
+
+    #[rustfmt::skip]
+    fn about(self) -> [&'static str; 4] {
+        match self {
+            Self::JsonLines => ["jsonl", texts::JSON_LINES, "jsonl", r#"{"process":0,"f":"write","key":"x","value":3,"call":0,"return":4,"ok":true}"#],
+            Self::JepsenEdn => ["edn", texts::JEPSEN_EDN, "edn", "{:type :invoke, :f :write, :value 3, :process 0, :time 10, :index 0}"],
+            Self::PorcupineEtcd => ["porcupine-etcd", texts::JEPSEN_LOG, "log", "INFO  jepsen.util - 0 :invoke :write 3"],
+            Self::PorcupineKv => ["porcupine-kv", texts::PORCUPINE_KV, "txt", r#"{:process 0, :type :invoke, :f :put, :key "x", :value "3"}"#],
+            Self::JepsenJson => ["jepsen-json", texts::JEPSEN_JSON, "json", r#"{"type":"invoke","f":"write","value":3,"process":0,"time":10,"index":0}"#],
+            Self::Table => ["csv", texts::TABLE, "csv",
+                "client,start,end,op,key,value,result\nweb-1,2026-12-14T09:30:00.100Z,2026-12-14T09:30:00.112Z,write,x,3,ok"],
+            Self::Textbook => ["textbook", texts::TEXTBOOK, "txt", "P1: W(x)a R(y)NIL\nP2: W(y)b R(x)NIL"],
+        }
+    }
+
+    pub fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|format| format.name() == name)
+    }
+}
+
+/// What a form has no words for, as a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unsayable(pub String);
+
+impl fmt::Display for Unsayable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for Unsayable {}
+
+pub(crate) fn unsayable<T>(why: impl Into<String>) -> Result<T, Unsayable> {
+    Err(Unsayable(why.into()))
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Reading<'a> {
+    /// If it is `None`, the text tells.
+    pub format: Option<Format>,
+    /// Which columns of a table are which, such as `client=who,start=from` or `client=#1,start=#2`; empty where their names say it.
+    pub columns: &'a str,
+    /// The value that registers begin with; empty for nothing.
+    pub initial: &'a str,
+}
+
+/// Reads a history in whatever form it has.
+pub fn open(text: &str, reading: Reading<'_>) -> Result<(Format, Observations), Problem> {
+    let told = reading.format.or_else(|| (!reading.columns.is_empty()).then_some(Format::Table));
+    let Some(format) = told.or_else(|| detect(text)) else {
+        let known = Format::ALL.map(Format::title).join(", ");
+        let expected = texts::a_history(known);
+        return Err(Problem { line: 1, field: "", expected });
+    };
+    let seen = match format {
+        Format::Table => table::read(&tidy(text), reading.columns),
+        _ => read(format, text),
+    };
+    let mut seen = seen.map_err(|problem| match format {
+        Format::JsonLines | Format::JepsenJson | Format::JepsenEdn => with_hidden_character(problem, text),
+        _ => problem,
+    })?;
+    let is_written = |name: &str| {
+        let mut written = seen.operations.iter().filter_map(|operation| operation.call.writes()?);
+        written.any(|value| seen.value_name(value) == name)
+    };
+    match reading.initial {
+        "" if format == Format::Textbook && textbook::starts_at_zero(&seen) => {
+            seen.begin_with("0");
+            seen.notes.push(texts::STARTS_AT_ZERO.to_owned());
+        }
+        "" => {}
+        nothing if absent::is_spelling(nothing) && !is_written(nothing) => {}
+        initial => seen.begin_with(initial),
+    }
+    Ok((format, seen))
+}
+
+/// A line may look right and still be wrong.
+fn with_hidden_character(problem: Problem, text: &str) -> Problem {
+    match tidy(text).lines().nth(problem.line - 1).and_then(hidden_character) {
+        Some(character) => Problem { expected: texts::and_hidden(&problem.expected, character), ..problem },
+        None => problem,
+    }
+}
+
+/// The columns of a text that is a table, with those that `told` says which they are: see [`Reading::columns`].
+pub fn columns(text: &str, told: &str) -> Option<Columns> {
+    let is_table = !told.is_empty() || detect(text) == Some(Format::Table);
+    is_table.then(|| table::columns(&tidy(text), told).ok().flatten()).flatten()
+}
+
+/// Whether JSON or a table, which may be anything, looks like a history.
+pub fn is_history(text: &str) -> bool {
+    match detect(text) {
+        Some(Format::Table) => columns(text, "").is_some_and(|columns| columns.missing().is_none()),
+        Some(Format::JsonLines | Format::JepsenJson) => json::tells_a_call(&tidy(text)),
+        Some(Format::Textbook) => true,
+        _ => false,
+    }
+}
+
+/// The format that a text seems to have, by how it begins. An empty text is an empty history in JSON lines.
+pub fn detect(text: &str) -> Option<Format> {
+    let text = &*tidy(text);
+    let begin = items::skip(text);
+    let first = begin.lines().next().unwrap_or_default();
+    // A log may begin with anything, but what begins with a bracket is most likely no log.
+    let looked_at = if begin.starts_with(['{', '[', '(', '#']) { 100 } else { usize::MAX };
+    if console::is_line(first) || text.lines().take(looked_at).any(console::is_event) {
+        return Some(Format::PorcupineEtcd);
+    }
+    let is_listed = begin.starts_with(['[', '(']);
+    let item = if is_listed { items::skip(&begin[1..]) } else { begin };
+    match item.chars().next() {
+        None => Some(Format::JsonLines),
+        Some('{') if items::skip(&item[1..]).starts_with('"') => {
+            Some(if json::is_event(item) { Format::JepsenJson } else { Format::JsonLines })
+        }
+        Some('{') if kv::is_line(first) => Some(Format::PorcupineKv),
+        Some('#') if textbook::is_textbook(text) => Some(Format::Textbook),
+        Some('{' | '#') => Some(Format::JepsenEdn),
+        Some(_) if is_listed => Some(Format::JepsenEdn),
+        Some(_) if !table::has_header(text) && textbook::is_textbook(text) => Some(Format::Textbook),
+        Some(_) => table::is_table(text).then_some(Format::Table),
+    }
+}
+
+pub fn read(format: Format, text: &str) -> Result<Observations, Problem> {
+    let text = &*tidy(text);
+    match format {
+        Format::JsonLines => crate::formats::jsonl::read(text),
+        Format::JepsenEdn | Format::PorcupineKv => edn::read(text),
+        Format::PorcupineEtcd => console::read(text),
+        Format::JepsenJson => json::read(text),
+        Format::Table => table::read(text, ""),
+        Format::Textbook => textbook::read(text),
+    }
+}
+
+pub fn write(format: Format, observations: &Observations) -> Result<String, Unsayable> {
+    match format {
+        _ if observations.untimed => unsayable(texts::WITHOUT_TIMES),
+        Format::JsonLines => crate::formats::jsonl::write(observations),
+        Format::JepsenEdn => edn::write(observations),
+        Format::PorcupineEtcd => console::write(observations),
+        Format::PorcupineKv => kv::write(observations),
+        Format::JepsenJson | Format::Table | Format::Textbook => unsayable(texts::only_read(format.title())),
+    }
+}

@@ -1,0 +1,151 @@
+//! One session's view: an order of the writes that explains everything that the session itself saw.
+//!
+//! Other sessions may see other orders. All views share a part: for PRAM the session order of each session, for causal memory
+//! the causal order. From there a view grows (Bouajjani and others call it happens-before, `HB`): if a read of the session
+//! comes after one write and returned the value of another, the first write was the older one. That is inferred until nothing
+//! new follows. The view is bad if it has a cycle (**CyclicHB**), or if a read that returned what the key begins with comes
+//! after a write to it (**WriteHBInitRead**). If the view explains the last operation of a session, it explains all before it.
+//!
+//! That is exact because a session does one thing after another: in that order, each read finds its write last among all
+//! that come before it. Operations that a session had open at once are in no order. Then the order of their returns is
+//! tried, and if it doesn't fit, others.
+
+use crate::models::causality::order::{Edges, Order};
+use crate::models::causality::origins::{Origin, Steps};
+use crate::models::causality::patterns::{self, BadPattern, Older};
+use crate::models::causality::{Graph, NodeIndex};
+
+/// What is wrong with the view of a session that starts from these edges.
+pub(crate) fn view(
+    graph: &Graph<'_>,
+    origins: &[Origin],
+    mut edges: Edges,
+    session: u32,
+    steps: &mut Steps,
+) -> Option<BadPattern> {
+    if steps.are_spent() {
+        return None;
+    }
+    let reads: Vec<NodeIndex> = graph.sessions[session as usize]
+        .iter()
+        .copied()
+        .filter(|&index| {
+            graph.node(index).is_sure() && matches!(origins[index as usize], Origin::First | Origin::Write(_))
+        })
+        .collect();
+    let view = View { graph, origins, reads: &reads, session };
+    let order = match view.saturate(&mut edges, steps) {
+        Ok(order) => order,
+        Err(bad) => return Some(bad),
+    };
+    let sorted = view.sorted(&order);
+    if sorted.windows(2).all(|pair| order.is_before(graph, pair[0], pair[1])) {
+        return None;
+    }
+    let inferred = edges.len();
+    for pair in sorted.windows(2) {
+        edges.infer(pair[0], pair[1], None);
+    }
+    if view.saturate(&mut edges, steps).is_ok() {
+        return None;
+    }
+    edges.truncate(inferred);
+    view.search(&mut edges, &order, steps)
+}
+
+struct View<'a> {
+    graph: &'a Graph<'a>,
+    origins: &'a [Origin],
+    /// The reads of the session, in the order of their calls.
+    reads: &'a [NodeIndex],
+    session: u32,
+}
+
+impl View<'_> {
+    fn saturate(&self, edges: &mut Edges, steps: &mut Steps) -> Result<Order, BadPattern> {
+        let graph = self.graph;
+        loop {
+            let order = Order::of(graph, edges, steps).map_err(|cycle| BadPattern::NoOrder {
+                session: Some(self.session),
+                cycle,
+                edges: Box::new(edges.clone()),
+            })?;
+            let known = edges.len();
+            for &read in self.reads {
+                let mut writes = graph.last_writes(graph.node(read).key, order.clock(read));
+                if let Origin::Write(from) = self.origins[read as usize] {
+                    for older in writes {
+                        if older != from && !order.is_before(graph, older, from) {
+                            edges.infer(older, from, Some(read));
+                        }
+                    }
+                } else if let Some(newer) = writes.next() {
+                    let edges = Box::new(edges.clone());
+                    return Err(BadPattern::Older(Older { read, from: None, newer, edges }));
+                }
+            }
+            if edges.len() == known {
+                return Ok(order);
+            }
+            if steps.are_spent() {
+                return Ok(order);
+            }
+        }
+    }
+
+    /// The reads in an order that keeps all edges.
+    fn sorted(&self, order: &Order) -> Vec<NodeIndex> {
+        let mut sorted = self.reads.to_vec();
+        sorted.sort_by_key(|&read| order.rank[read as usize]);
+        sorted
+    }
+
+    /// Tries the orders of reads that were open at once, one pair after another.
+    fn search(&self, edges: &mut Edges, order: &Order, steps: &mut Steps) -> Option<BadPattern> {
+        let sorted = self.sorted(order);
+        let pair = sorted.windows(2).find(|pair| !order.is_before(self.graph, pair[0], pair[1]))?;
+        let known = edges.len();
+        let mut bads = Vec::new();
+        for (earlier, later) in [(pair[0], pair[1]), (pair[1], pair[0])] {
+            if steps.are_spent() {
+                return None;
+            }
+            edges.infer(earlier, later, None);
+            let found = match self.saturate(edges, steps) {
+                Ok(order) => self.search(edges, &order, steps),
+                Err(bad) => Some(bad),
+            };
+            edges.truncate(known);
+            match found {
+                None => return None,
+                Some(found) => bads.push(Box::new(found)),
+            }
+        }
+        let [first, second] = <[_; 2]>::try_from(bads).ok()?;
+        Some(BadPattern::Either(first, second))
+    }
+}
+
+/// Everything that CC asks for, and a view for each session that starts from the causal order: causal memory.
+pub(crate) fn memory(graph: &Graph<'_>, origins: &[Origin], steps: &mut Steps) -> Option<BadPattern> {
+    let (_, edges, _) = match patterns::causal(graph, origins, steps) {
+        Ok(causal) => causal,
+        Err(bad) => return Some(bad),
+    };
+    (0..graph.sessions.len() as u32).find_map(|session| view(graph, origins, edges.clone(), session, steps))
+}
+
+/// A view for one session that starts from the session order of all writes and its own reads: PRAM.
+pub(crate) fn pram(
+    graph: &Graph<'_>,
+    origins: &[Origin],
+    session: u32,
+    steps: &mut Steps,
+) -> Option<BadPattern> {
+    let own = |index: NodeIndex| graph.node(index).session == session && graph.node(index).is_sure();
+    let active: Vec<bool> = (0..graph.nodes.len() as NodeIndex).map(own).collect();
+    if let Some(index) = patterns::nowhere(origins, &active) {
+        return Some(BadPattern::Nowhere(index));
+    }
+    view(graph, origins, Edges::of(origins, own), session, steps)
+}

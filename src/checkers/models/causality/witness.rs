@@ -1,0 +1,313 @@
+//! How a weak model is broken, in one sentence.
+
+use std::collections::BTreeSet;
+
+use crate::explain::witness_text::Words;
+use crate::history::observation::Outcome;
+use crate::models::causality::order::{Edges, shorten};
+use crate::models::causality::origins::{Origin, Violation};
+use crate::models::causality::patterns::{self, BadPattern, Older};
+use crate::models::causality::{Graph, NodeIndex, Sees};
+use crate::texts;
+use crate::verdict::Witness;
+use netsplit_sim::collections::sorting::InOrder;
+
+/// How many operations a sentence names at most.
+const NAMED: usize = 6;
+/// How many writes are tried for the shortest proof.
+const TRIED: usize = 40;
+
+/// The witness of a violation; the answer at `event` made it certain.
+pub(super) fn witness(graph: &Graph<'_>, violation: &Violation, event: Option<u64>) -> Witness {
+    let explainer = Explainer { graph, violation, words: Words::of(graph.observations) };
+    let (mut involved, sentence) = explainer.explain(&violation.bad);
+    explainer.add_readers(&mut involved);
+    let sentence = if violation.is_one_of_several { texts::with_the_likeliest(sentence) } else { sentence };
+    let operations = involved.iter().map(|&index| graph.node(index).operation).collect();
+    let mut all = graph.observations.operations.iter();
+    let last = all.find(|operation| operation.returned.is_some() && operation.returned == event);
+    Witness::new(graph.observations, last, operations, sentence)
+}
+
+struct Explainer<'a> {
+    graph: &'a Graph<'a>,
+    violation: &'a Violation,
+    words: Words<'a>,
+}
+
+type Explained = (BTreeSet<NodeIndex>, String);
+
+impl Explainer<'_> {
+    fn explain(&self, bad: &BadPattern) -> Explained {
+        match bad {
+            BadPattern::Nowhere(index) => (BTreeSet::from([*index]), self.nowhere(*index)),
+            BadPattern::Cycle(cycle) => self.cycle(cycle),
+            BadPattern::Older(older) => self.older(older),
+            BadPattern::NoOrder { session, cycle, edges } => self.no_order(*session, cycle, edges),
+            BadPattern::Either(first, second) => {
+                let (mut involved, sentence) = self.explain(first);
+                involved.extend(self.explain(second).0);
+                (involved, sentence)
+            }
+        }
+    }
+
+    /// An operation of unknown outcome took effect only if somebody read what it wrote. Those reads are part of the proof.
+    fn add_readers(&self, involved: &mut BTreeSet<NodeIndex>) {
+        let mut open: Vec<NodeIndex> = involved.iter().copied().collect();
+        let active = patterns::active(self.graph, &self.violation.origins);
+        while let Some(index) = open.pop() {
+            if self.graph.node(index).is_sure() {
+                continue;
+            }
+            let saw = |&other: &NodeIndex| active[other as usize] && self.reads_from(other, index);
+            let readers: Vec<NodeIndex> = self.graph.all().filter(saw).collect();
+            if readers.iter().any(|reader| involved.contains(reader) && self.graph.node(*reader).is_sure()) {
+                continue;
+            }
+            let sure = readers.iter().find(|&&reader| self.graph.node(reader).is_sure());
+            if let Some(&reader) = sure.or(readers.first())
+                && involved.insert(reader)
+            {
+                open.push(reader);
+            }
+        }
+    }
+
+    fn reads_from(&self, reader: NodeIndex, writer: NodeIndex) -> bool {
+        self.violation.origins[reader as usize] == Origin::Write(writer)
+    }
+
+    /// `c3's read of x`
+    fn short(&self, index: NodeIndex) -> String {
+        self.words.short_on_key(self.graph.operation(index))
+    }
+
+    /// `c3's write of v1 to x`
+    fn operation(&self, index: NodeIndex) -> String {
+        self.words.operation_on_key(self.graph.operation(index))
+    }
+
+    /// `returned v1`
+    fn found(&self, index: NodeIndex) -> String {
+        let operation = self.graph.operation(index);
+        match self.graph.node(index).sees {
+            Sees::Value(value) if operation.outcome == Outcome::Done => {
+                texts::found(self.words.value(operation.key, value))
+            }
+            Sees::Value(_) | Sees::Not(_) if self.graph.node(index).is_sure() => self.words.answer(operation),
+            _ => texts::TOOK_EFFECT.into(),
+        }
+    }
+
+    /// `c3's read of x returned v1`
+    fn answered(&self, index: NodeIndex) -> String {
+        format!("{} {}", self.short(index), self.found(index))
+    }
+
+    /// `v1`, what a write left behind
+    fn value(&self, write: NodeIndex) -> String {
+        let value = self.graph.node(write).writes.flatten();
+        self.words.value(self.graph.operation(write).key, value)
+    }
+
+    fn session(&self, index: NodeIndex) -> String {
+        self.words.session(self.graph.operation(index))
+    }
+
+    fn nowhere(&self, index: NodeIndex) -> String {
+        let node = self.graph.node(index);
+        if !node.is_sure() {
+            let saw = |&other: &NodeIndex| self.graph.node(other).is_sure() && self.reads_from(other, index);
+            let reader = self.graph.all().find(saw);
+            let reader = reader.map_or_else(|| texts::SOMEBODY.into(), |reader| self.short(reader));
+            return texts::impossible_effect(reader, self.operation(index));
+        }
+        match node.sees {
+            Sees::Not(_) => texts::failed_alone(self.operation(index)),
+            _ => {
+                let perhaps = self.words.perhaps(self.graph.operation(index));
+                texts::which_nobody_wrote(self.answered(index)) + &perhaps
+            }
+        }
+    }
+
+    fn cycle(&self, cycle: &[NodeIndex]) -> Explained {
+        let cycle = &self.shortened(cycle)[..];
+        let first = (0..cycle.len()).min_by_key(|&step| cycle[step]).unwrap_or(0);
+        let operation = |step: usize| {
+            let index = cycle[(first + step) % cycle.len()];
+            match self.graph.node(index).sees {
+                Sees::Nothing => self.operation(index),
+                _ => texts::which(self.operation(index), self.found(index)),
+            }
+        };
+        let operations: Vec<String> = (0..cycle.len().min(NAMED)).map(operation).collect();
+        let more = if cycle.len() > NAMED { texts::AND_SO_ON } else { "" };
+        let sentence = texts::effect_before_cause(operations.join("; ")) + more;
+        (cycle.iter().copied().collect(), sentence)
+    }
+
+    /// A cycle without what stands between two operations of one session.
+    fn shortened(&self, cycle: &[NodeIndex]) -> Vec<NodeIndex> {
+        let mut cycle = cycle.to_vec();
+        // Begins where the cycle goes from one session to another: that operation stays.
+        let crosses = |&step: &usize| {
+            let before = cycle[(step + cycle.len() - 1) % cycle.len()];
+            !self.graph.is_in_session_before(before, cycle[step])
+        };
+        let start = (0..cycle.len()).find(crosses).unwrap_or(0);
+        cycle.rotate_left(start);
+        shorten(self.graph, &mut cycle);
+        cycle
+    }
+
+    fn older(&self, older: &Older) -> Explained {
+        let Older { read, from, .. } = *older;
+        let (newer, path) = self.nearest(older);
+        let mut involved: BTreeSet<NodeIndex> = path.iter().copied().collect();
+        involved.extend([read, newer]);
+        let why = from.map(|from| {
+            let path = older.edges.path(self.graph, from, newer, older.edges.len()).unwrap_or_default();
+            involved.extend(path.iter().copied());
+            involved.insert(from);
+            self.why_newer(from, newer, &path)
+        });
+        let (reader, still) = (self.short(read), self.still(older));
+        if self.graph.is_in_session_before(newer, read) {
+            let (session, write) = (self.session(read), self.words.call(self.graph.operation(newer)));
+            let after = texts::came_after(reader, texts::own(session, write));
+            let after = why.map_or(after.clone(), |why| texts::comma(after, why));
+            return (involved, texts::and_still(after, still));
+        }
+        let known = match path.as_slice() {
+            [_, saw, ..]
+                if older.edges.from(*saw) == Some(newer)
+                    && self.graph.node(*saw).session == self.graph.node(read).session =>
+            {
+                let answered = self.answered(*saw);
+                why.map_or(answered.clone(), |why| texts::comma(answered, why))
+            }
+            path => {
+                let known = self.known(path, newer);
+                let known = known.unwrap_or_else(|| texts::came_after(&reader, self.operation(newer)));
+                why.map_or(known.clone(), |why| texts::in_brackets(known, why))
+            }
+        };
+        (involved, texts::and_then(known, reader, still))
+    }
+
+    /// `c3's read of y returned v3, which c2 wrote after v2 of x`
+    fn known(&self, path: &[NodeIndex], newer: NodeIndex) -> Option<String> {
+        let session = self.graph.node(*path.last()?).session;
+        let entered = path.windows(2).position(|pair| {
+            self.graph.node(pair[0]).session != session && self.graph.node(pair[1]).session == session
+        })?;
+        let (write, saw) = (path[entered], path[entered + 1]);
+        let key = self.words.key(self.graph.operation(newer).key);
+        let (value, writer) = (texts::of(self.value(newer), key), self.session(write));
+        let how = match &path[..=entered] {
+            [_, _] => texts::wrote_after(writer, value),
+            [_, read, _] if self.graph.node(*read).sees != Sees::Nothing => {
+                texts::wrote_after_reading(writer, value)
+            }
+            path => came_after(value, path),
+        };
+        let found =
+            if self.graph.node(saw).is_sure() { self.found(saw) } else { texts::found(self.value(write)) };
+        Some(texts::comma(format!("{} {found}", self.short(saw)), how))
+    }
+
+    /// `which c2 wrote after reading v1`
+    fn why_newer(&self, from: NodeIndex, newer: NodeIndex, path: &[NodeIndex]) -> String {
+        let (writer, old) = (self.session(newer), self.value(from));
+        match path {
+            [_, _] if self.graph.node(newer).sees != Sees::Nothing && self.reads_from(newer, from) => {
+                texts::put_in_place_of(writer, old)
+            }
+            [_, _] => texts::wrote_after(writer, old),
+            [_, read, _] if self.reads_from(*read, from) => texts::wrote_after_reading(writer, old),
+            path => came_after(old, path),
+        }
+    }
+
+    /// Of all writes that prove it, the one that takes the fewest words, and the path from there to the read.
+    fn nearest(&self, older: &Older) -> (NodeIndex, Vec<NodeIndex>) {
+        let graph = self.graph;
+        let key = graph.node(older.read).key;
+        // This search only shortens the sentence: the writes called last before the answer are enough.
+        let mut writers: Vec<NodeIndex> = graph.all_writers(key).collect();
+        writers.retain(|&writer| graph.node(writer).invoked < graph.node(older.read).returned);
+        writers.put_in_order_by_key(|&writer| std::cmp::Reverse(graph.node(writer).invoked));
+        let candidates = writers.into_iter().take(TRIED).filter_map(|newer| {
+            if Some(newer) == older.from || newer == older.read {
+                return None;
+            }
+            let path = older.edges.path(graph, newer, older.read, older.edges.len())?;
+            let proof = match older.from {
+                None => 0,
+                Some(from) => older.edges.path(graph, from, newer, older.edges.len())?.len(),
+            };
+            Some((path.len() + proof, newer, path))
+        });
+        let best = candidates.min_by_key(|&(length, newer, _)| (length, newer));
+        best.map(|(_, newer, path)| (newer, path)).unwrap_or_else(|| {
+            let path = older.edges.path(graph, older.newer, older.read, older.edges.len());
+            (older.newer, path.unwrap_or_else(|| vec![older.newer, older.read]))
+        })
+    }
+
+    /// `returned the older value v1`
+    fn still(&self, older: &Older) -> String {
+        let operation = self.graph.operation(older.read);
+        match self.graph.node(older.read).sees {
+            Sees::Value(value) => Words::found(operation, self.words.older(operation.key, value)),
+            _ => texts::FAILED_AS_IF_OLDER.into(),
+        }
+    }
+
+    fn no_order(&self, session: Option<u32>, cycle: &[NodeIndex], edges: &Edges) -> Explained {
+        let graph = self.graph;
+        let cycle = &self.shortened(cycle)[..];
+        // Everything that the cycle rests on: the edges along it, and what those were inferred from.
+        let (mut involved, mut reads) = (BTreeSet::new(), BTreeSet::new());
+        let mut open: Vec<(NodeIndex, NodeIndex)> =
+            (0..cycle.len()).map(|step| (cycle[step], cycle[(step + 1) % cycle.len()])).collect();
+        let mut proven = BTreeSet::new();
+        while let Some((earlier, later)) = open.pop() {
+            if !proven.insert((earlier, later)) {
+                continue;
+            }
+            involved.extend([earlier, later]);
+            let is_plain = graph.is_in_session_before(earlier, later) || edges.from(later) == Some(earlier);
+            let inferred = edges.inferred(later).filter(|(_, edge)| edge.earlier == earlier);
+            let Some((first, edge)) = inferred.min_by_key(|&(number, _)| number).filter(|_| !is_plain) else {
+                continue;
+            };
+            let Some(read) = edge.read else { continue };
+            reads.insert(read);
+            open.push((later, read));
+            if let Some(path) = edges.path(graph, earlier, read, first) {
+                open.extend(path.windows(2).map(|pair| (pair[0], pair[1])));
+            }
+        }
+        let told: Vec<String> = reads.iter().take(NAMED).map(|&read| self.answered(read)).collect();
+        let told = match reads.len().saturating_sub(NAMED) {
+            0 => told.join("; "),
+            more => texts::and_more(told.join("; ") + ",", more),
+        };
+        let first = session.and_then(|session| graph.sessions[session as usize].first());
+        let sentence = match first {
+            None => texts::no_shared_order(told),
+            Some(&first) => texts::no_order_for(self.session(first), told),
+        };
+        (involved, sentence)
+    }
+}
+
+fn came_after(value: String, path: &[NodeIndex]) -> String {
+    match path.len().saturating_sub(2) {
+        1 => texts::came_after_with_one(value),
+        between => texts::came_after_with(value, between),
+    }
+}

@@ -1,0 +1,128 @@
+//! What a cluster at rest proves: it is whole and quiet, and what its replicas hold now is what is left.
+
+use netsplit_sim::ids::{Key, OpId, Value};
+
+use crate::explain::witness_text::Words;
+use crate::history::observation::{Observation, Observations};
+use crate::history::replicas::{Replica, Replicas};
+use crate::history::writes::{Change, KeyWrites, Sums, Writes};
+use crate::linearizability::sums::can_make;
+use crate::texts;
+use crate::verdict::Witness;
+
+#[derive(Clone, Copy)]
+pub(super) struct AtRest<'a> {
+    pub(super) observations: &'a Observations,
+    pub(super) writes: &'a Writes,
+    pub(super) replicas: &'a Replicas,
+}
+
+impl AtRest<'_> {
+    fn words(&self) -> Words<'_> {
+        Words::of(self.observations)
+    }
+
+    fn holders(&self, key: Key) -> impl Iterator<Item = &Replica> {
+        self.replicas.replicas.iter().filter(move |replica| replica.is_holder(key))
+    }
+
+    fn witness(&self, key: Key, operations: Vec<OpId>, sentence: String) -> Witness {
+        let nodes = self.holders(key).map(|replica| replica.node).collect();
+        Witness { nodes, ..Witness::new(self.observations, None, operations, sentence) }
+    }
+
+    fn operation(&self, operation: OpId) -> &Observation {
+        &self.observations.operations[operation.index()]
+    }
+
+    /// `c1's write of v7 to k1, sent to n1, was acknowledged at 30.0 ms`
+    fn acknowledged(&self, operation: &Observation) -> String {
+        let words = self.words();
+        let sent = operation.node.map_or_else(String::new, |node| {
+            let replica = self.replicas.replicas.iter().find(|replica| replica.node == node);
+            replica.map_or_else(String::new, |replica| texts::sent_to(replica.name()))
+        });
+        texts::acknowledged_when(words.operation_on_key(operation), sent, words.return_of(operation))
+    }
+
+    /// An acknowledged write that no replica holds, or anything that may be newer.
+    pub(super) fn lost_write(&self, key: Key, write: OpId) -> Option<Witness> {
+        let write = self.operation(write);
+        let is_older = |value: Option<Value>| {
+            self.writes.origin(key, value).is_some_and(|origin| origin.is_before(write.invoked))
+        };
+        let holds_older = |replica: &Replica| match replica.values_of(key) {
+            [] => is_older(None),
+            values => values.iter().all(|value| is_older(value.live())),
+        };
+        let first = self.holders(key).next().filter(|_| self.holders(key).all(holds_older))?;
+        let held = self.words().held(key, first.values_of(key));
+        let sentence = texts::lost_at_rest(self.acknowledged(write), first.name(), held);
+        Some(self.witness(key, vec![write.id], sentence))
+    }
+
+    /// A number that is not what the acknowledged additions make, whichever of the others counted. Replicas that
+    /// differ are for the convergence checker.
+    pub(super) fn wrong_number(&self, key: Key, sums: &Sums) -> Option<Witness> {
+        let first = self.holders(key).next()?;
+        let values = first.values_of(key);
+        if !self.holders(key).all(|replica| replica.values_of(key) == values) {
+            return None;
+        }
+        let number = match values {
+            [] => 0,
+            [value] => self.observations.number(*value)?,
+            _ => return None,
+        };
+        let parts: Vec<i64> = sums.open.values().copied().collect();
+        let over = i128::from(number) - sums.acknowledged;
+        if can_make(over, &parts) {
+            return None;
+        }
+        let (most, least) = (
+            parts.iter().filter(|&&part| part > 0).map(|&part| i128::from(part)).sum::<i128>(),
+            parts.iter().filter(|&&part| part < 0).map(|&part| i128::from(part)).sum::<i128>(),
+        );
+        // Too little of what only grows was lost, and too much of it counted twice. Where amounts of both signs are
+        // about, either may be either.
+        let what = match (over > most, over < least, sums.up, sums.down) {
+            (true, _, _, 0) => texts::counted_twice(over - most),
+            (_, true, _, 0) => texts::is_missing(least - over),
+            (true, _, 0, _) => texts::is_missing(most - over),
+            (_, true, 0, _) => texts::counted_twice(over - least),
+            _ => texts::MISSING_OR_TWICE.into(),
+        };
+        let key_name = self.words().key(key);
+        let sentence = texts::wrong_at_rest(key_name, sums.acknowledged, first.name(), number, what);
+        let sentence = if parts.is_empty() { sentence } else { texts::whichever_counted(sentence) };
+        Some(self.witness(key, sums.sure.clone(), sentence))
+    }
+
+    /// An element that is gone though nobody asked to remove it, or that is there though it was inserted only
+    /// once and removed after.
+    pub(super) fn wrong_element(&self, key: Key, writes: &KeyWrites) -> Option<Witness> {
+        let words = self.words();
+        writes.elements().find_map(|(value, element)| {
+            let holds = |replica: &Replica| replica.values_of(key).binary_search(&value).is_ok();
+            let first = self.holders(key).next()?;
+            let mut insertions = element.insertions.iter();
+            let kept =
+                insertions.find(|insertion| insertion.is_done() && element.is_kept_from(insertion.invoked));
+            if let Some(insertion) = kept.filter(|_| !self.holders(key).any(holds)) {
+                let acknowledged = self.acknowledged(self.operation(insertion.operation));
+                let sentence = texts::never_removed(texts::gone_at_rest(acknowledged));
+                return Some(self.witness(key, vec![insertion.operation], sentence));
+            }
+            let [insertion] = element.insertions[..] else { return None };
+            let removed = |removal: &&Change| removal.is_done() && insertion.is_done_before(removal.invoked);
+            let removal = self.operation(element.removals.iter().find(removed)?.operation);
+            if !self.holders(key).all(holds) {
+                return None;
+            }
+            let removed = texts::removed(words.operation(removal), words.return_of(removal));
+            let inserted = texts::inserted(words.value(key, Some(value)), words.key(key));
+            let sentence = texts::back_at_rest(inserted, removed, first.name());
+            Some(self.witness(key, vec![insertion.operation, removal.id], sentence))
+        })
+    }
+}

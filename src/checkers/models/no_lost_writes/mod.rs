@@ -1,0 +1,268 @@
+//! No acknowledged write is lost (durability, as clients experience it).
+//!
+//! A read that misses a write proves little: the write may be late. So a write to a register counts as lost in two cases only.
+//!
+//! **The replicas prove it.** The cluster is whole and at rest ([`Replicas::settled`]), a write was acknowledged, and every
+//! replica holds values that are surely older (see `writes`), or nothing. Whatever replaced the write would be held, or be
+//! older itself. This happens when a primary that was cut off acknowledges a write, and later takes over a history that ends
+//! earlier.
+//!
+//! **The clients can't tell it from lost.** A write was acknowledged; every other write of its key was surely in effect
+//! before it was called, so none replaced it; a read that began after the acknowledgement returned an older value; and
+//! neither a read nor a live replica has shown the write since. If it turns up again it was late, and the verdict is
+//! withdrawn. If it is replaced before anybody has seen it again, the answer is unknown.
+//!
+//! **What this can't see.** Two primaries each acknowledge writes, and one history wins. If the winner's last write to the key
+//! was called after the loser's, or overlaps it, it may have replaced it: a register promises no more. [`crate::linearizability`]
+//! catches such runs if a read on one side missed what was acknowledged on the other. In a store with siblings, a write beside
+//! its rivals is not lost, and one that a later write replaced without having seen it is not known to be.
+//!
+//! **Numbers and sets** of a cluster are judged at rest. A number must be the sum of the acknowledged additions and of some
+//! of those without a known outcome. An element that was inserted and can't have been removed since must be there; one that
+//! was inserted only once, and then removed, must not.
+//!
+//! **Where nothing is known of the replicas** the readers have to do, for texts that grow as well (`by_readers`): what was
+//! acknowledged and is missing in a read, and in all later ones, is lost.
+
+mod at_rest;
+mod by_readers;
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::ids::{Key, OpId, Value};
+
+use crate::explain::witness_text::Words;
+use crate::history::events::Event;
+use crate::history::observation::{Call, Observation, Observations, Outcome};
+use crate::history::replicas::{Replica, Replicas};
+use crate::history::writes::{KeyKind, KeyWrites, Writes};
+use crate::texts;
+use crate::verdict::{Verdict, Witness};
+use crate::{Checker, Input};
+use at_rest::AtRest;
+use by_readers::Finding;
+
+pub const CHECKER: Checker = Checker {
+    name: "no-lost-writes",
+    title: texts::NO_LOST_WRITES,
+    explanation: texts::NO_LOST_WRITES_MEANS,
+    check,
+};
+
+fn check(input: &Input<'_>, _budget: u64) -> Verdict {
+    let mut whole = NoLostWrites::default();
+    let writes = Writes::follow(input.observations, |writes, event| {
+        whole.event(input.observations, writes, event);
+    });
+    whole.verdict(input.observations, &writes, input.replicas)
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct NoLostWrites {
+    keys: BTreeMap<Key, Updates>,
+}
+
+/// The last updates of a key.
+#[derive(Clone, Debug, Default)]
+struct Updates {
+    /// The updates since the last one known to have replaced the others, in the order of their calls.
+    recent: Vec<Update>,
+    /// The acknowledged update that was called last.
+    acknowledged: Option<OpId>,
+    /// Updates that were missed and then replaced.
+    replaced: Vec<Miss>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Update {
+    operation: OpId,
+    /// Whether all updates before it were surely in effect when it was called.
+    alone: bool,
+    /// The first read that missed it, unless somebody saw it since.
+    missed: Option<Miss>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Miss {
+    write: OpId,
+    read: OpId,
+    event: u64,
+}
+
+impl NoLostWrites {
+    /// Takes note of an event that `writes` knows already; events come in order.
+    pub(crate) fn event(&mut self, observations: &Observations, writes: &Writes, event: Event) {
+        let operation = &observations.operations[event.operation.index()];
+        let is_register = |writes: &&KeyWrites| writes.kind() == KeyKind::Register;
+        let Some(written) = writes.key(operation.key).filter(is_register) else { return };
+        let updates = self.keys.entry(operation.key).or_default();
+        match (operation.call, operation.outcome) {
+            (Call::Read, Outcome::Read(_) | Outcome::Values(_)) if event.returns => {
+                let values: Vec<Option<Value>> = observations.values_read(operation).collect();
+                values.iter().for_each(|&value| updates.saw(observations, value));
+                updates.read(observations, written, operation, &values, event.number);
+            }
+            (Call::Read, _) => {}
+            _ if !event.returns => {
+                let alone = written.is_settled_but(operation.id);
+                updates.recent.push(Update { operation: operation.id, alone, missed: None });
+            }
+            (call, Outcome::Done) => {
+                if let Call::Cas { from, .. } = call {
+                    updates.saw(observations, from);
+                }
+                updates.replaced_by(operation.id);
+                let newest = updates
+                    .acknowledged
+                    .is_none_or(|other| observations.operations[other.index()].invoked < operation.invoked);
+                if newest {
+                    updates.acknowledged = Some(operation.id);
+                }
+            }
+            (_, Outcome::Refused | Outcome::NotSwapped) => {
+                updates.recent.retain(|update| update.operation != operation.id);
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) fn verdict(
+        &self,
+        observations: &Observations,
+        writes: &Writes,
+        replicas: Option<&Replicas>,
+    ) -> Verdict {
+        let words = Words::of(observations);
+        let settled = replicas.filter(|replicas| replicas.settled && !replicas.replicas.is_empty());
+        let at_rest = settled.map(|replicas| AtRest { observations, writes, replicas });
+        if let Some(lost) = at_rest.and_then(|at_rest| self.lost_at_rest(writes, at_rest)) {
+            return Verdict::Broken(lost);
+        }
+        let holds = |miss: &Miss, live: bool| {
+            let write = &observations.operations[miss.write.index()];
+            let held = |replica: &&Replica| {
+                let values = replica.values_of(write.key);
+                let has = |written: Option<Value>| {
+                    values.contains(&written.unwrap_or(Value::TOMBSTONE))
+                        || written.is_none() && values.is_empty() && replica.is_holder(write.key)
+                };
+                replica.live == live && write.call.writes().is_some_and(has)
+            };
+            replicas.and_then(|replicas| replicas.replicas.iter().find(held))
+        };
+        let lasts = self.registers(writes).filter_map(|(_, updates)| updates.recent.last()?.missed);
+        let missing = lasts.filter(|miss| holds(miss, true).is_none()).min_by_key(|miss| miss.event);
+        let Some(miss) = missing else {
+            let finding =
+                if replicas.is_none() { by_readers::finding(observations, writes) } else { Finding::Kept };
+            if let Finding::Lost(witness) = finding {
+                return Verdict::Broken(witness);
+            }
+            let shown =
+                |op: OpId| replicas.is_some_and(|r| r.shown.get(op.index()).copied().unwrap_or(false));
+            let unclear =
+                self.unclear(words, writes, |miss| holds(miss, true).is_some() || shown(miss.write));
+            return match (unclear, finding) {
+                (Verdict::Holds, Finding::Unclear(why)) => Verdict::unknown(why),
+                (Verdict::Holds, _) if replicas.is_some() => not_followed(words, writes),
+                (unclear, _) => unclear,
+            };
+        };
+        let (write, read) = miss.operations(observations);
+        let returned = texts::returned(words.all_older(read));
+        let sentence = texts::and_returned(words.began_after(write, read), returned);
+        if let Some(down) = holds(&miss, false) {
+            return Verdict::unknown(texts::only_down(sentence, down.name()));
+        }
+        let mut operations = vec![miss.write, miss.read];
+        let older = observations.values_read(read);
+        operations.extend(older.filter_map(|value| writes.origin(read.key, value)?.writer));
+        let sentence = texts::not_seen_since(sentence);
+        Verdict::Broken(Witness::new(observations, Some(read), operations, sentence))
+    }
+
+    fn registers(&self, writes: &Writes) -> impl Iterator<Item = (Key, &Updates)> {
+        let registers = self.keys.iter().filter(|(key, _)| writes.kind(**key) == KeyKind::Register);
+        registers.map(|(&key, updates)| (key, updates))
+    }
+
+    fn lost_at_rest(&self, writes: &Writes, at_rest: AtRest<'_>) -> Option<Witness> {
+        writes.keys().find_map(|(key, written)| match written.kind() {
+            KeyKind::Register => at_rest.lost_write(key, self.keys.get(&key)?.acknowledged?),
+            KeyKind::Number => at_rest.wrong_number(key, &written.sums),
+            KeyKind::Set => at_rest.wrong_element(key, written),
+            KeyKind::Text | KeyKind::Mixed => None,
+        })
+    }
+
+    /// Nothing is surely lost, but something may be.
+    fn unclear(&self, words: Words<'_>, writes: &Writes, held: impl Fn(&Miss) -> bool) -> Verdict {
+        let replaced = self.registers(writes).flat_map(|(_, updates)| {
+            let recent = updates.recent.split_last().map_or(&[][..], |(_, replaced)| replaced);
+            updates.replaced.iter().copied().chain(recent.iter().filter_map(|update| update.missed))
+        });
+        let first = replaced.filter(|miss| !held(miss)).min_by_key(|miss| miss.event);
+        if let Some(miss) = first {
+            let (write, read) = miss.operations(words.observations);
+            let (read, write) = (words.short_on_key(read), words.operation(write));
+            return Verdict::unknown(texts::late_or_lost(texts::missed_and_replaced(read, write)));
+        }
+        Verdict::Holds
+    }
+}
+
+/// What the replicas don't tell either.
+fn not_followed(words: Words<'_>, writes: &Writes) -> Verdict {
+    let unclear = writes.keys().find(|(_, written)| matches!(written.kind(), KeyKind::Text | KeyKind::Mixed));
+    unclear.map_or(Verdict::Holds, |(key, written)| {
+        Verdict::unknown(match written.kind() {
+            KeyKind::Text => texts::text_hides_its_writes(words.key(key)),
+            _ => texts::mixture_hides_its_writes(words.key(key)),
+        })
+    })
+}
+
+impl Miss {
+    fn operations(self, observations: &Observations) -> (&Observation, &Observation) {
+        let operation = |id: OpId| &observations.operations[id.index()];
+        (operation(self.write), operation(self.read))
+    }
+}
+
+impl Updates {
+    /// Somebody saw a value: its writes are not lost.
+    fn saw(&mut self, observations: &Observations, value: Option<Value>) {
+        let writes = |operation: OpId| observations.operations[operation.index()].call.writes();
+        self.replaced.retain(|miss| writes(miss.write) != Some(value));
+        for update in self.recent.iter_mut().filter(|update| writes(update.operation) == Some(value)) {
+            update.missed = None;
+        }
+    }
+
+    fn read(
+        &mut self,
+        observations: &Observations,
+        writes: &KeyWrites,
+        read: &Observation,
+        values: &[Option<Value>],
+        event: u64,
+    ) {
+        let Some(update) = self.recent.last_mut().filter(|update| update.alone) else { return };
+        let write = &observations.operations[update.operation.index()];
+        let acknowledged =
+            write.outcome == Outcome::Done && write.returned.is_some_and(|at| at < read.invoked);
+        let is_older = |&value: &Option<Value>| {
+            writes.origin(value).is_some_and(|origin| origin.is_before(write.invoked))
+        };
+        if acknowledged && values.iter().all(is_older) {
+            update.missed.get_or_insert(Miss { write: write.id, read: read.id, event });
+        }
+    }
+
+    /// An update was acknowledged: those called before it will not be seen again, if it was the last.
+    fn replaced_by(&mut self, operation: OpId) {
+        let Some(place) = self.recent.iter().position(|update| update.operation == operation) else { return };
+        let before = self.recent.drain(..place);
+        self.replaced.extend(before.filter_map(|update| update.missed));
+    }
+}

@@ -1,0 +1,24 @@
+//! The checkers against known verdicts, against a checker that tries everything, and against each other.
+
+mod brute_force;
+mod cases;
+mod causal;
+mod counters_and_sets;
+mod files;
+mod final_reads;
+mod following;
+mod foreign;
+mod formats;
+mod guarantees;
+mod lattice;
+mod oracle;
+mod orders;
+mod planted;
+mod read_atomic;
+mod recordings;
+mod sequential;
+mod several;
+mod shards;
+mod staleness;
+mod untimed;
+mod user_files;

@@ -1,0 +1,257 @@
+//! What `netsplit run` fails on, and what it tells of a long run.
+
+use netsplit_scenario::format::text;
+
+use super::*;
+use crate::tests::{SCENARIO, json, netsplit, perform, with_files};
+
+/// A backup that is behind breaks no promise where nobody promised more, and neither does a wiped disk, which the
+/// contract excludes.
+#[test]
+fn a_test_can_fail_on_a_promise_or_on_one_verdict() {
+    let read = |name: &str| {
+        let (acks, step) = match name {
+            "late.toml" => ("0\nreads = \"any\"", "cut\"\nbetween = [\"n1\", \"n3\"]\n"),
+            "forced.toml" => (
+                "0\nreads = \"any\"",
+                "cut\"\nbetween = [\"n1\", \"n3\"]\n\
+                 [[script]]\nat_ms = 1500\naction = \"command\"\nnode = \"n3\"\ncommand = \"force\"\n\
+                 [[script]]\nat_ms = 2000\naction = \"heal-all\"\n",
+            ),
+            _ => (
+                "1",
+                "wipe\"\nnode = \"n1\"\n[[script]]\nat_ms = 1500\naction = \"restart\"\nnode = \"n1\"\n",
+            ),
+        };
+        let scenario = SCENARIO.replace("\"quorum\"", &format!("\"primary-backup\"\nacks = {acks}"));
+        let reader = "[[clients]]\nname = \"c2\"\nhome = \"n3\"\nmix = { read = 1 }\n\
+                      pace = { kind = \"closed\", think_ms = 5 }\n";
+        let (start, _) = scenario.split_once("[[script]]").expect("it has one");
+        Ok(Some(format!("{start}{reader}[[script]]\nat_ms = 1000\naction = \"{step}")))
+    };
+    let codes = |file: &str| {
+        ["broken", "linearizable", "promised", "no-lost-writes"].map(|on| {
+            perform(&["run", file, "--until", "3s", "--fail-on", on].map(str::to_owned), &read).code
+        })
+    };
+    assert_eq!(codes("late.toml"), [1, 1, 0, 0]);
+    assert_eq!(codes("forced.toml"), [1, 1, 0, 1]);
+    assert_eq!(codes("wiped.toml"), [1, 1, 0, 1]);
+    let is_promised = |until: &str| {
+        let reply = perform(&["run", "wiped.toml", "--json", "--until", until].map(str::to_owned), &read);
+        serde_json::from_str::<Value>(&reply.out).expect("JSON")["verdicts"][0]["promised"].as_bool()
+    };
+    assert_eq!([is_promised("900ms"), is_promised("3s")], [Some(true), Some(false)]);
+}
+
+#[test]
+fn a_long_script_is_shortened_to_what_matters() {
+    let step = |at: u32, rest: &str| format!("[[script]]\nat_ms = {at}\naction = {rest}\n");
+    let writes: String = (0..7).map(|i| step(510 + i, "\"write\"\nclient = \"c1\"\nkey = 1")).collect();
+    let scenario =
+        SCENARIO.to_owned() + &writes + &step(600, "\"crash\"\nnode = \"n1\"") + &step(700, "\"heal-all\"");
+    let words = ["run", "long.toml", "--until", "1s"].map(str::to_owned);
+    let reply = perform(&words, &|_| Ok(Some(scenario.clone())));
+    let (_, done) = reply.out.split_once("Script\n").expect("it tells");
+    let done: Vec<&str> = done.lines().take(7).map(str::trim_start).collect();
+    let write = |at| format!("{at}.00 ms  asked c1 to write to k1");
+    let expected = [
+        "500.00 ms  isolated n3",
+        &write(510),
+        &write(511),
+        &write(512),
+        "600.00 ms  crashed n1",
+        "700.00 ms  healed every link",
+        "and 4 more: --events lists them all",
+    ];
+    assert_eq!(done, expected);
+}
+
+/// The looks at who leads miss nobody: asked at every event, the nodes say the same.
+#[test]
+fn every_change_of_the_leader_is_told() {
+    let mut changes = 0;
+    for file in std::fs::read_dir("../../tests/goldens").expect("the folder").flatten() {
+        if file.path().extension().is_none_or(|end| end != "toml") {
+            continue;
+        }
+        let scenario = std::fs::read_to_string(file.path()).expect("text");
+        let mut session = Session::new(text::parse(&scenario).expect("valid")).expect("valid");
+        let until = Time(3_000_000_000);
+        let (mut frame, mut leaders) = (Frame::default(), Vec::<(Time, Vec<String>)>::new());
+        while session.advance(until, 1) == Progress::OutOfBudget {
+            session.frame(&mut frame);
+            let leads = frame.nodes.iter().filter(|node| node.replica.leads && node.status != Status::Down);
+            let now: Vec<String> =
+                leads.map(|node| session.scenario().nodes[node.id.index()].name.clone()).collect();
+            leaders.pop_if(|(since, _)| *since == session.now());
+            if leaders.last().map_or(!now.is_empty(), |(_, before)| *before != now) {
+                leaders.push((session.now(), now));
+            }
+        }
+        let told: String = leaders
+            .iter()
+            .map(|(at, who)| {
+                let who = if who.is_empty() { "none".to_owned() } else { who.join(" and ") };
+                format!("{:>12}  {who}\n", units::playhead(*at))
+            })
+            .collect();
+        let words = ["run", "a", "--until", "3s"].map(str::to_owned);
+        let out = perform(&words, &|_| Ok(Some(scenario.clone()))).out;
+        assert!(
+            told.is_empty() || out.contains(&format!("\nLeaders\n{told}\n")),
+            "{:?}\n{told}{out}",
+            file.path()
+        );
+        changes += leaders.len();
+    }
+    assert!(changes > 20, "{changes}");
+}
+
+/// No correct protocol violates its own guarantees, so this case needs a made-up result.
+#[test]
+fn a_violated_guarantee_fails_on_promised() {
+    let witness = netsplit_checkers::Witness {
+        operations: Vec::new(),
+        nodes: Vec::new(),
+        event: None,
+        at: None,
+        sentence: String::new(),
+    };
+    for on in ["promised", "guaranteed"] {
+        assert!(is_failure(on, "linearizable", &Verdict::Broken(witness.clone()), true));
+        assert!(!is_failure(on, "linearizable", &Verdict::Holds, true));
+    }
+}
+
+#[test]
+fn a_run_is_measured_and_checked() {
+    let reply = netsplit(&["run", "a.toml", "--json"]);
+    assert_eq!(reply.code, 0);
+    let report = json(&reply);
+    assert_eq!((&report["time_ns"], &report["seed"]), (&10_000_000_000u64.into(), &3.into()));
+    assert_eq!(report["hash"].as_str().map(str::len), Some(16));
+    assert!(report["metrics"]["write.p50_ms"].as_f64().expect("measured") > 3.0);
+    assert_eq!(report["metrics"]["availability"], 1, "whole numbers are written as such");
+    assert_eq!((&report["netsplit"], &report["form"]), (&env!("CARGO_PKG_VERSION").into(), &1.into()));
+    assert_eq!(report["metrics"]["cas.p50_ms"], Value::Null);
+    let verdict = &report["verdicts"][0];
+    assert_eq!((&verdict["name"], &verdict["state"]), (&"linearizable".into(), &"holds".into()));
+    assert_eq!(netsplit(&["run", "a.toml", "--json"]), reply);
+    let other = json(&netsplit(&["run", "a.toml", "--json", "--seed", "4", "--until", "1.5s"]));
+    assert_ne!(other["hash"], report["hash"]);
+    assert_eq!(other["time_ns"], 1_500_000_000u64);
+}
+
+#[test]
+fn a_run_for_people_is_one_screen() {
+    let reply = netsplit(&["run", "a.toml", "--until", "1s"]);
+    assert_eq!((reply.code, reply.error.as_str()), (0, ""));
+    let start = "A cut\nLeaderless quorums: 3 nodes, 1 client; seed 3, 1.000 s; run ";
+    assert!(reply.out.starts_with(start), "{}", reply.out);
+    assert!(reply.out.contains("\nScript\n   500.00 ms  isolated n3\n"), "{}", reply.out);
+    assert!(!reply.out.contains("Leaders"), "nobody leads there: {}", reply.out);
+    assert!(reply.out.lines().count() <= 40 && reply.out.lines().all(|line| line.chars().count() <= 80));
+    let line = reply.out.lines().find(|line| line.contains("  Availability ")).expect("a line");
+    assert!(line.contains("100.00  %"), "{line}");
+    let words = |line: &str| line.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
+    assert!(reply.out.lines().any(|line| words(line) == ["linearizable", "holds"]));
+    assert!(reply.out.lines().all(|line| line.trim_end() == line));
+}
+
+#[test]
+fn a_run_tells_who_led_and_its_story() {
+    let read = |name: &str| Ok((name == "raft.toml").then(|| SCENARIO.replace("quorum", "raft")));
+    let run = |more: &[&str]| {
+        let words = [&["run", "raft.toml", "--until", "2s"], more].concat();
+        perform(&words.into_iter().map(str::to_owned).collect::<Vec<_>>(), &read).out
+    };
+    let (_, leaders) =
+        run(&[]).split_once("\nLeaders\n").map(|(a, b)| (a.to_owned(), b.to_owned())).expect("it tells");
+    assert!(leaders.lines().next().is_some_and(|line| line.contains(" ms  n")), "{leaders}");
+    let all = run(&["--metrics"]);
+    assert!(all.contains("\n  write.c1.p999_ms ") && all.contains("isolated n3"), "{all}");
+    let story = run(&["--events"]);
+    assert!(story.contains("   500.00 ms  the script isolated n3\n"), "{story}");
+    assert!(story.contains("  c1 asked n") && !story.contains(" handled "), "{story}");
+}
+
+#[test]
+fn a_step_that_finds_nothing_to_do_says_so() {
+    let steps = "[[script]]\nat_ms = 600\naction = \"drop-message\"\nmessage = 1000000\n\
+                 [[script]]\nat_ms = 700\naction = \"restart\"\nnode = \"n1\"\n";
+    let read = |name: &str| Ok((name == "idle.toml").then(|| format!("{SCENARIO}{steps}")));
+    let run = |more: &[&str]| {
+        let words = [&["run", "idle.toml", "--until", "1s"], more].concat();
+        perform(&words.into_iter().map(str::to_owned).collect::<Vec<_>>(), &read).out
+    };
+    let done = "isolated n3\n   600.00 ms  tried to drop message 1000000, which wasn’t in flight\n   700.00 ms  tried to restart n1, which was already running\n";
+    assert!(run(&[]).contains(done), "{}", run(&[]));
+    assert!(
+        run(&["--events"]).contains("  the script tried to drop message 1000000, which wasn’t in flight\n")
+    );
+}
+
+#[test]
+fn a_test_can_fail_on_a_verdict() {
+    let stale = include_str!("../../../../tests/goldens/quorum-new-then-old.toml");
+    let read = |name: &str| Ok((name == "stale.toml").then(|| stale.to_owned()));
+    let run = |more: &str| {
+        let line = format!("run stale.toml {more}");
+        perform(&line.split_whitespace().map(str::to_owned).collect::<Vec<_>>(), &read)
+    };
+    let report = json(&run("--json"));
+    let broken = &report["verdicts"][0];
+    assert_eq!((&broken["name"], &broken["state"]), (&"linearizable".into(), &"broken".into()));
+    let witness = broken["witness"].as_array().expect("a list");
+    let told = |one: &Value| (one["client"].clone(), one["key"].clone(), one["found"].clone());
+    assert!(witness.iter().any(|one| told(one) == ("first".into(), "k1".into(), 1.into())), "{broken}");
+    assert!(witness.iter().any(|one| told(one) == ("second".into(), "k1".into(), Value::Null)), "{broken}");
+    assert_eq!((run("").code, run("--fail-on broken").code, run("--fail-on unknown").code), (0, 1, 1));
+    assert_eq!(netsplit(&["run", "a.toml", "--fail-on", "broken"]).code, 0);
+    assert_eq!((run("--fail-on violated").code, run("--fail-on guaranteed").code), (1, 0));
+}
+
+#[test]
+fn a_step_that_names_the_leader_is_reported_with_its_node_or_as_skipped() {
+    let step = |at: &str, rest: &str| format!("[[script]]\nat = \"{at}\"\naction = {rest}\n");
+    let (start, _) = SCENARIO.split_once("[[script]]").expect("it has a script");
+    let scenario = start.replace("quorum", "primary-backup")
+        + &step("1s", "\"crash\"\nnode = \"leader\"")
+        + &step("2s", "\"pause\"\nnode = \"leader\"");
+    let run = |more: &str| with_files(&["run", "a", "--until", "3s", more], &[("a", &scenario)]);
+    let steps =
+        "1.000 s  crashed leader n1\n     2.000 s  skipped “Pause the leader”, because there was no leader\n";
+    assert!(run("--metrics").out.contains(steps), "{}", run("--metrics").out);
+    assert_eq!(json(&run("--json"))["skipped_steps"], json!([2]));
+}
+
+#[test]
+fn broadcast_and_paxos_have_results_of_their_own() {
+    let command = |protocol: &str, line: &str| {
+        let scenario = format!(
+            "protocol = {{ {protocol} }}\n\
+             nodes = [{{ name = 'n1' }}, {{ name = 'n2', x_km = 900 }}, {{ name = 'n3', y_km = 900 }}]\n\
+             clients = [{{ name = 'c1', home = 'n1' }}, {{ name = 'c2', home = 'n2' }}]"
+        );
+        let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+        let reply = perform(&words, &|_| Ok(Some(scenario.clone())));
+        (reply.code, reply.out + &reply.error)
+    };
+    for (correct, flaw, result) in [
+        ("name = 'paxos'", "ignores-accepted", "agreement"),
+        ("name = 'broadcast', delivery = 'total'", "skips-gaps", "delivery-order"),
+        ("name = 'broadcast'", "skips-maximum", "clock-condition"),
+    ] {
+        let (code, text) = command(correct, &format!("run a.toml --until 2s --fail-on {result}"));
+        assert!(code == 0 && text.contains(result), "{text}");
+        let hunt = format!("hunt a.toml --break {result} --runs 30");
+        assert_eq!(command(correct, &hunt).0, 0, "{result}");
+        let (code, text) = command(&format!("{correct}, flaw = '{flaw}'"), &hunt);
+        assert_eq!(code, 1, "{text}");
+        assert!(!command("name = 'raft'", "run a.toml --until 1s").1.contains(result));
+    }
+    let unordered = "name = 'broadcast', delivery = 'immediate'";
+    let fails = |on| command(unordered, &format!("run a.toml --until 5s --fail-on {on}")).0;
+    assert_eq!(["delivery-order", "guaranteed"].map(fails), [1, 0]);
+}

@@ -1,0 +1,190 @@
+//! The goals that a lecturer can choose from, their measurements in words, and the check of a custom goal.
+//!
+//! A link stores only a goal's condition. Its [`Kind`] is recognised from that text, so a kind's condition must never change.
+
+mod texts;
+
+use netsplit_scenario::claims::condition::Condition;
+use netsplit_scenario::claims::measure::Window;
+use netsplit_scenario::describe::units;
+use netsplit_scenario::problem::did_you_mean;
+use netsplit_scenario::{Scenario, Session};
+use netsplit_sim::history::CallKind;
+use netsplit_sim::time::Time;
+
+use super::judge::MEASURED;
+use super::{Goal, Trial};
+
+/// The place of the limit in a kind's condition and description.
+const LIMIT: &str = "{}";
+/// The page waits for the run that checks a goal.
+const CHECK_EVENTS: u64 = 100_000;
+
+#[derive(Debug, PartialEq)]
+pub struct Kind {
+    /// Its name in the list.
+    pub title: &'static str,
+    says: &'static str,
+    condition: &'static str,
+    trial: Trial,
+    pub limit: Option<Limit>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Limit {
+    pub default: f64,
+    /// `%`, `ms`, or empty for a count.
+    pub unit: &'static str,
+}
+
+const fn kind([title, says, condition]: [&'static str; 3], trial: Trial) -> Kind {
+    Kind { title, says, condition, trial, limit: None }
+}
+
+const fn limited([title, says, condition]: [&'static str; 3], default: f64, unit: &'static str) -> Kind {
+    Kind { title, says, condition, trial: Trial::Calm, limit: Some(Limit { default, unit }) }
+}
+
+// A latency goal also requires success, because a cluster that fails its slow requests would look fast.
+#[rustfmt::skip]
+pub static KINDS: [Kind; 15] = [
+    kind(["No lost or overwritten writes", "No acknowledged write is lost or overwritten", "thrown_away_writes + overwritten_writes = 0"], Trial::AnyMachine),
+    kind(["No lost writes (last write may win)", "No acknowledged write is lost", "thrown_away_writes = 0"], Trial::AnyMachine),
+    kind(["Writes continue", "At least one client can still write", "write.success_share > 0"], Trial::AnyMachine),
+    kind(["Reads continue", "At least one client can still read", "read.success_share > 0"], Trial::AnyMachine),
+    limited(["Write availability", "At least {}% of writes succeed", "write.success_share >= {} / 100"], 99.0, "%"),
+    limited(["Read availability", "At least {}% of reads succeed", "read.success_share >= {} / 100"], 99.0, "%"),
+    limited(["Write latency, 99th percentile", "Over 98% of writes succeed, and 99% of those take under {} ms", "write.p99_ms < {} and write.success_share > 0.98"], 150.0, "ms"),
+    limited(["Write latency, median", "Over 98% of writes succeed, and half of those take under {} ms", "write.p50_ms < {} and write.success_share > 0.98"], 100.0, "ms"),
+    limited(["Read latency, 99th percentile", "Over 98% of reads succeed, and 99% of those take under {} ms", "read.p99_ms < {} and read.success_share > 0.98"], 50.0, "ms"),
+    limited(["Read latency, median", "Over 98% of reads succeed, and half of those take under {} ms", "read.p50_ms < {} and read.success_share > 0.98"], 20.0, "ms"),
+    limited(["Stale reads", "At most {}% of reads are stale", "read.stale_share <= {} / 100"], 1.0, "%"),
+    kind(["Linearizability", "Reads and writes are linearizable", "not broken.linearizable"], Trial::AnyMachine),
+    kind(["Read your writes", "Every client sees its own writes", "not broken.read-your-writes-by-clock"], Trial::AnyMachine),
+    kind(["Monotonic reads", "No client reads an older value after a newer one", "not broken.monotonic-reads-by-clock"], Trial::AnyMachine),
+    limited(["Messages per operation", "An operation costs at most {} messages on average", "messages_per_operation <= {}"], 10.0, ""),
+];
+
+/// The goals of a new assignment, which pull against each other.
+pub(super) static DEFAULTS: [&Kind; 3] = [&KINDS[0], &KINDS[2], &KINDS[6]];
+
+impl Kind {
+    pub fn default_goal(&self) -> Goal {
+        self.goal(self.limit.map_or(0.0, |limit| limit.default), self.trial)
+    }
+
+    /// The limit is rounded to two decimals, and kept in its unit's range.
+    pub fn goal(&self, limit: f64, trial: Trial) -> Goal {
+        let most = if self.limit.is_some_and(|limit| limit.unit == "%") { 100.0 } else { 100_000.0 };
+        // Adding zero turns −0 into 0, which a condition can hold.
+        let limit = ((limit.max(0.0).min(most) * 100.0).round() / 100.0 + 0.0).to_string();
+        let [says, condition] = [self.says, self.condition].map(|text| text.replace(LIMIT, &limit));
+        Goal { says, trial, condition }
+    }
+}
+
+impl Goal {
+    /// Its kind and its limit, which is 0 if the kind has none. `None` for a custom goal.
+    pub fn kind(&self) -> Option<(&'static Kind, f64)> {
+        KINDS.iter().find_map(|kind| match kind.condition.split_once(LIMIT) {
+            Some((before, after)) => {
+                let limit = self.condition.strip_prefix(before)?.strip_suffix(after)?;
+                Some((kind, limit.parse().ok().filter(|limit: &f64| limit.is_finite())?))
+            }
+            None => (kind.condition == self.condition).then_some((kind, 0.0)),
+        })
+    }
+
+    /// The exact requirement, if the lecturer has described a listed goal in other words.
+    pub fn requirement(&self) -> Option<String> {
+        let (kind, limit) = self.kind()?;
+        Some(kind.goal(limit, self.trial).says).filter(|says| *says != self.says)
+    }
+
+    /// A measured value and the limit, as fractions of a bar's length. `None` if the goal has no limit.
+    pub fn gauge(&self, value: f64) -> Option<(f64, f64)> {
+        let (kind, limit) = self.kind()?;
+        if kind.limit?.unit == "%" {
+            return Some((value, limit / 100.0));
+        }
+        let length = 1.1 * value.max(limit).max(f64::MIN_POSITIVE);
+        Some((value / length, limit / length))
+    }
+
+    /// Whether a value of the first measure is closer to failing than another. For a custom goal, that is unknown.
+    pub(super) fn is_worse(&self, value: Option<f64>, other: Option<f64>) -> bool {
+        let wants_more =
+            |kind: &Kind| kind.condition.split(' ').nth(1).is_some_and(|sign| sign.starts_with('>'));
+        self.kind().is_some_and(|(kind, _)| if wants_more(kind) { value < other } else { value > other })
+    }
+}
+
+/// Refuses a goal that no cluster could meet because it is mistyped, or because its metric doesn't apply to this workload.
+pub fn check(goal: &Goal, start: &Scenario) -> Result<(), String> {
+    if goal.says.trim().is_empty() {
+        return Err(texts::NO_DESCRIPTION.to_owned());
+    }
+    let condition = Condition::parse(&goal.condition).map_err(texts::bad_condition)?;
+    let mut names = Vec::new();
+    condition.measures(&mut |measure| names.push(measure.to_string()));
+    if names.is_empty() {
+        return Err(texts::NO_METRIC.to_owned());
+    }
+    let mut session = Session::new(start.clone()).map_err(|_| super::texts::CANT_START)?;
+    session.advance(MEASURED[0], CHECK_EVENTS);
+    let known = known_names(&mut session);
+    for name in names {
+        let operations = &session.cluster().history().operations;
+        let is_unused = |kind: CallKind| operations.iter().all(|operation| operation.call.kind() != kind);
+        if let Some((kind, _)) = split_call(&name).filter(|(kind, _)| is_unused(*kind)) {
+            return Err(texts::no_calls(kind.name()));
+        }
+        let value = Window::since(&mut session, Time::ZERO).value(&name).and_then(|value| value.number());
+        if value.is_none() && !known.contains(&name) {
+            let near = did_you_mean(&name, known.iter().map(String::as_str));
+            return Err(texts::unknown_metric(&name, if near.is_empty() { "." } else { &near }));
+        }
+    }
+    Ok(())
+}
+
+/// The measures that exist even if the starting cluster gives them no value.
+fn known_names(session: &mut Session) -> Vec<String> {
+    let mut names: Vec<String> = session.possible_metrics().into_iter().map(|metric| metric.name).collect();
+    names.extend(session.check_results().iter().map(|(name, _)| format!("broken.{name}")));
+    names.extend(["write.success_share", "read.success_share", "read.stale_share"].map(str::to_owned));
+    names
+}
+
+/// Splits a name such as `write.p99_ms`.
+fn split_call(name: &str) -> Option<(CallKind, &str)> {
+    let (calls, statistic) = name.split_once('.')?;
+    Some((CallKind::ALL.into_iter().find(|kind| kind.name() == calls)?, statistic))
+}
+
+/// A measure and its value in words, such as “stale reads: 4%”.
+pub(super) fn reading(name: &str, value: Option<f64>, session: &Session) -> String {
+    let checker = name.strip_prefix("broken.").and_then(netsplit_checkers::find);
+    let (label, unit) = match (name, split_call(name), checker) {
+        (.., Some(checker)) => (checker.title.to_owned(), "check"),
+        ("thrown_away_writes", ..) => (texts::LOST_WRITES.to_owned(), ""),
+        ("overwritten_writes", ..) => (texts::OVERWRITTEN_WRITES.to_owned(), ""),
+        ("read.stale_share", ..) => (texts::STALE_READS.to_owned(), "share"),
+        (_, Some((kind, "success_share")), _) => (texts::successful(kind.name()), "share"),
+        (_, Some((kind, "p50_ms")), _) => (texts::of_calls(texts::MEDIAN, kind.name()), "ms"),
+        (_, Some((kind, "p99_ms")), _) => (texts::of_calls(texts::P99, kind.name()), "ms"),
+        _ => match session.possible_metrics().into_iter().find(|metric| metric.name == name) {
+            Some(metric) => (metric.title, metric.unit),
+            None => (name.replace(['.', '_'], " "), name.rsplit('_').next().unwrap_or_default()),
+        },
+    };
+    let value = match (value, unit) {
+        (None, _) => texts::NOT_MEASURED.to_owned(),
+        (Some(value), "check") => if value > 0.0 { texts::VIOLATED } else { texts::HOLDS }.to_owned(),
+        (Some(value), "share") => units::percent(value),
+        (Some(value), "ms") => units::ms(value),
+        (Some(value), _) if value.fract() == 0.0 => units::grouped(value),
+        (Some(value), _) => units::three_digits(value),
+    };
+    texts::reading(label, value)
+}

@@ -1,0 +1,202 @@
+//! Marks for a class: who solved the task and how, grouped by their ways, and as a table for the gradebook.
+
+use std::cmp::Reverse;
+
+use netsplit_scenario::edit::parts::settled;
+use netsplit_scenario::model::ParameterValue;
+use netsplit_scenario::{Scenario, link};
+use netsplit_scenes::diagram::puzzle::Puzzle;
+use netsplit_sim::collections::sorting::InOrder;
+use netsplit_sim::time::Time;
+use serde::{Deserialize, Serialize};
+
+use super::guessing::{GUESSES, TRIES, guess};
+use super::judge::{Reached, admitted, judge, solves};
+use super::texts;
+use super::token::Token;
+use super::{Assignment, Terms, open, puzzles};
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Mark {
+    pub name: String,
+    /// Of the run that was handed in; empty if it can't be read.
+    pub link: String,
+    /// Such as `Raft` and `2 in London`.
+    pub way: Vec<String>,
+    pub judged: Result<Vec<Reached>, String>,
+}
+
+/// Judges each cluster once, however many hand it in.
+pub struct Marker {
+    terms: Terms,
+    start: Scenario,
+    puzzle: Option<Puzzle>,
+    wants_check: bool,
+    known: Vec<(Scenario, Result<Vec<Reached>, String>)>,
+    /// The latest guess that reached the most goals, and how many.
+    best: (Scenario, usize),
+}
+
+impl Marker {
+    pub fn new(assignment: Assignment) -> Result<Self, String> {
+        let puzzle = assignment.puzzle().map(puzzles::open).transpose()?;
+        let Assignment { terms, start, wants_check } = assignment;
+        let start = match &puzzle {
+            Some(puzzle) => puzzle.start().scenario().clone(),
+            None => open(&start)?,
+        };
+        Ok(Self { best: (start.clone(), 0), start, puzzle, terms, wants_check, known: Vec::new() })
+    }
+
+    pub fn mark(&mut self, token: &Token) -> Mark {
+        let name = token.name.clone();
+        match open(&token.link) {
+            Ok(run) if token.is_edited(self.wants_check) => {
+                Mark { name, link: link_of(run), way: Vec::new(), judged: Err(texts::EDITED.to_owned()) }
+            }
+            Ok(run) => self.mark_run(name, run),
+            Err(why) => {
+                Mark { name, link: String::new(), way: Vec::new(), judged: Err(texts::cant_be_replayed(why)) }
+            }
+        }
+    }
+
+    /// To be called with one number after the other. `None` once the guesses are through and the task is solved, or
+    /// the search has given up.
+    pub fn mark_guess(&mut self, number: u16) -> Option<Mark> {
+        if number >= if self.best.1 == self.terms.goals.len().max(1) { GUESSES } else { TRIES } {
+            return None;
+        }
+        let own = guess(&self.terms, &self.start, &self.best.0, number);
+        let mark = self.mark_run(String::new(), own.clone());
+        if mark.judged.is_ok() && mark.reached() >= self.best.1 {
+            self.best = (own, mark.reached());
+        }
+        Some(mark)
+    }
+
+    fn mark_run(&mut self, name: String, run: Scenario) -> Mark {
+        let link = link_of(run.clone());
+        if let Some(puzzle) = &self.puzzle {
+            let (way, judged) = (puzzles::way(&self.start, &run), puzzles::judge(&self.terms, puzzle, &run));
+            return Mark { name, link, way, judged };
+        }
+        let own = match admitted(&self.terms, &self.start, run) {
+            Ok(own) => own,
+            Err(why) => return Mark { name, link, way: Vec::new(), judged: Err(why) },
+        };
+        let place = self.known.iter().position(|(known, _)| *known == own).unwrap_or_else(|| {
+            self.known.push((own.clone(), judge(&self.terms, &own)));
+            self.known.len() - 1
+        });
+        Mark { name, link, way: way(&own), judged: self.known[place].1.clone() }
+    }
+}
+
+fn link_of(scenario: Scenario) -> String {
+    link::encode(&link::SharedRun { scenario, until: Time::ZERO, hash: None }).unwrap_or_default()
+}
+
+/// The protocol of a solution, and its choices. Times are tuning.
+pub(super) fn idea(own: &Scenario) -> Vec<String> {
+    let mut idea: Vec<String> = netsplit_protocols::find(&own.protocol.name)
+        .map(|entry| (entry.about)().title.to_owned())
+        .into_iter()
+        .collect();
+    idea.extend(own.protocol.parameters.iter().filter_map(|(id, value)| match value {
+        ParameterValue::Count(count) => Some(format!("{id} = {count}")),
+        ParameterValue::Choice(choice) => Some(format!("{id} = {choice}")),
+        ParameterValue::Time(_) => None,
+    }));
+    idea
+}
+
+/// Its idea and its placement.
+fn way(own: &Scenario) -> Vec<String> {
+    let mut way = idea(own);
+    let sites = own.site_ids().map(|site| (own.nodes_at(site).count(), &own.sites[site.index()].name));
+    way.extend(sites.filter(|(count, _)| *count > 0).map(|(count, name)| texts::nodes_in(count, name)));
+    way.extend(
+        own.sites
+            .is_empty()
+            .then(|| netsplit_scenario::describe::units::count(own.nodes.len() as u64, texts::NODE)),
+    );
+    way
+}
+
+impl Mark {
+    pub fn is_solved(&self) -> bool {
+        solves(&self.judged)
+    }
+
+    /// Whether the token was cut or edited, so that the student's work is unknown.
+    pub fn is_damaged(&self) -> bool {
+        self.link.is_empty() || self.judged.as_ref().is_err_and(|why| why == texts::EDITED)
+    }
+
+    /// How many goals.
+    pub fn reached(&self) -> usize {
+        self.judged.iter().flatten().filter(|goal| goal.holds).count()
+    }
+
+    /// The numbers of the goals that it didn't reach, from 1.
+    pub fn missed(&self) -> impl Iterator<Item = usize> {
+        (1..).zip(self.judged.iter().flatten()).filter(|(_, goal)| !goal.holds).map(|(number, _)| number)
+    }
+
+    /// The link of its cluster alone, without a title or a note in which a student may have signed it.
+    pub fn nameless(&self) -> Option<String> {
+        Some(link_of(Scenario { title: String::new(), ..settled(open(&self.link).ok()?, false) }))
+    }
+
+    /// How it was solved or tried, or why it doesn't count.
+    pub fn how(&self) -> String {
+        self.judged.as_ref().map_or_else(Clone::clone, |_| self.way.join(", "))
+    }
+}
+
+/// Solutions first, and the most common first.
+pub fn by_way(marks: &[Mark]) -> Vec<Vec<&Mark>> {
+    let mut ways: Vec<Vec<&Mark>> = Vec::new();
+    for mark in marks {
+        match ways.iter_mut().find(|way| way[0].missed().eq(mark.missed()) && way[0].how() == mark.how()) {
+            Some(way) => way.push(mark),
+            None => ways.push(vec![mark]),
+        }
+    }
+    ways.put_in_order_by_key(|way| (!way[0].is_solved(), Reverse(way.len())));
+    ways
+}
+
+/// The most common solution, and twice the one that is least like those chosen before.
+pub fn most_different(marks: &[Mark]) -> Vec<&Mark> {
+    let mut left: Vec<&Mark> =
+        by_way(marks).into_iter().map(|way| way[0]).filter(|mark| mark.is_solved()).collect();
+    let only = |one: &Mark, other: &Mark| one.way.iter().filter(|part| !other.way.contains(part)).count();
+    let mut chosen: Vec<&Mark> = Vec::new();
+    for _ in 0..3 {
+        let apart = |place: &usize| {
+            Reverse(chosen.iter().map(|one| only(one, left[*place]) + only(left[*place], one)).min())
+        };
+        let Some(place) = (0..left.len()).min_by_key(apart) else { break };
+        chosen.push(left.remove(place));
+    }
+    chosen
+}
+
+pub fn csv(marks: &[Mark]) -> String {
+    // Names come from strangers, and a spreadsheet would run a formula.
+    let cell = |text: &str| {
+        let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+        format!("\"{guard}{}\"", text.replace('"', "\"\""))
+    };
+    let mut out = "name,solved,goals_reached,how,same_run_as,link\n".to_owned();
+    for (place, mark) in marks.iter().enumerate() {
+        let reached = mark.reached();
+        let same = marks[..place].iter().find(|other| !mark.link.is_empty() && other.link == mark.link);
+        let [name, how, same] =
+            [mark.name.as_str(), &mark.how(), same.map_or("", |other| &other.name)].map(cell);
+        out += &format!("{name},{},{reached},{how},{same},{}\n", u8::from(mark.is_solved()), mark.link);
+    }
+    out
+}

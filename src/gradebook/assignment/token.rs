@@ -1,0 +1,97 @@
+//! What a student hands in. Form 1 is `netsplit:1:NAME:LINK:`, and form 2 goes on with check letters and a colon.
+//! An explanation may follow, as `why.TEXT:`. The letters don't cover it, so a cut explanation doesn't cost the grade.
+//!
+//! The letters bind the name to the run, so they show an edit. They are no secret: any page makes them for any name.
+
+use std::fmt;
+use std::hash::Hasher;
+
+use netsplit_scenario::link::{percent_decoded, percent_encoded};
+use netsplit_sim::digest::Digest;
+use serde::{Deserialize, Serialize};
+
+use super::WORDS;
+use super::texts;
+
+pub const BEGINS: &str = "netsplit:";
+/// Begins the part that holds the explanation.
+pub const WHY: &str = "why.";
+/// The most characters of an explanation.
+pub const EXPLANATION: usize = 500;
+const LETTERS: usize = 8;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Token {
+    pub name: String,
+    pub link: String,
+    /// As they came; `None` in form 1.
+    check: Option<String>,
+    pub explanation: String,
+}
+
+impl Token {
+    pub fn new(name: &str, link: &str) -> Self {
+        let token = Self { name: tidy(name.trim()), link: link.to_owned(), ..Self::default() };
+        Self { check: Some(token.letters()), ..token }
+    }
+
+    #[must_use]
+    pub fn explained(self, explanation: &str) -> Self {
+        Self { explanation: one_line(explanation), ..self }
+    }
+
+    /// Every token in a text: a paste, mails, or the export of a course's site. Lines may be wrapped.
+    pub fn all_in(text: &str) -> Result<Vec<Self>, String> {
+        let one = |rest: &str| {
+            let mut parts = rest.split(':');
+            let form = parts.next().filter(|form| matches!(*form, "1" | "2"))?;
+            let name: String = parts.next().unwrap_or_default().split_whitespace().collect();
+            let link = parts.next().unwrap_or_default().to_owned();
+            let check = parts.next().unwrap_or_default().chars().filter(char::is_ascii_alphanumeric);
+            let check = (form == "2").then(|| check.take(LETTERS).collect());
+            let why = parts.next().filter(|_| form == "2").and_then(|part| part.strip_prefix(WHY));
+            let is_kept = |letter: &char| letter.is_ascii_alphanumeric() || "-_.%+".contains(*letter);
+            let why: String = why.unwrap_or_default().chars().filter(is_kept).collect();
+            let explanation = one_line(&percent_decoded(&why.replace('+', " ")));
+            Some(Self { name: tidy(&percent_decoded(&name)), link, check, explanation })
+        };
+        let all: Vec<Self> = text.split(BEGINS).skip(1).filter_map(one).collect();
+        if all.is_empty() { Err(texts::NO_TOKENS.to_owned()) } else { Ok(all) }
+    }
+
+    pub(super) fn is_edited(&self, wants_check: bool) -> bool {
+        self.check.as_ref().map_or(wants_check, |check| *check != self.letters())
+    }
+
+    /// Tokens that were handed in depend on this, so it belongs to form 2.
+    fn letters(&self) -> String {
+        // Not what a mail program adds when it wraps and quotes lines.
+        let link = self.link.bytes().filter(u8::is_ascii_alphanumeric);
+        let mut digest = Digest::default();
+        self.name.bytes().chain([0]).chain(link).for_each(|byte| digest.word(byte.into()));
+        format!("{:0LETTERS$x}", digest.finish() as u32)
+    }
+}
+
+impl fmt::Display for Token {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (name, link) = (percent_encoded(&self.name), &self.link);
+        let why = percent_encoded(&self.explanation).replace("%20", "+");
+        match &self.check {
+            Some(check) if !why.is_empty() => write!(out, "{BEGINS}2:{name}:{link}:{check}:{WHY}{why}:"),
+            Some(check) => write!(out, "{BEGINS}2:{name}:{link}:{check}:"),
+            None => write!(out, "{BEGINS}1:{name}:{link}:"),
+        }
+    }
+}
+
+fn tidy(name: &str) -> String {
+    name.chars().filter(|letter| !letter.is_control()).take(WORDS.1).collect()
+}
+
+fn one_line(text: &str) -> String {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let line: String =
+        words.join(" ").chars().filter(|letter| !letter.is_control()).take(EXPLANATION).collect();
+    line.trim_end().to_owned()
+}

@@ -1,0 +1,8 @@
+//! Records and labels that describe a run without influencing it.
+
+pub mod activity;
+pub mod caption;
+pub mod lost_writes;
+pub mod milestone;
+pub mod stamp;
+pub mod watch;
