@@ -1,5 +1,5 @@
-//! Writes the tables of `docs/use/scenario-file.md` from what the parser asks for, and holds the page to them. After a change of the
-//! format: `UPDATE=1 cargo test -p netsplit-tests scenario_file`.
+//! Generates the manual's tables of scenario fields, protocols and sharding schemes, and checks that its pages
+//! have them. After a change to any of these, run `UPDATE=1 cargo test -p netsplit-tests scenario_file`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -282,6 +282,52 @@ fn parameters(of: &[Parameter]) -> String {
     rows
 }
 
+/// A section for each protocol, with its parameters, flaws and commands.
+fn protocol_sections() -> String {
+    let mut protocols = String::new();
+    for entry in netsplit_protocols::ALL {
+        let mut about = (entry.about)();
+        about.parameters.retain(|parameter| !parameter.is_flaw());
+        let _ = writeln!(protocols, "## {}: `name = \"{}\"`\n\n{}\n", about.title, about.id, about.summary);
+        if !about.parameters.is_empty() {
+            let _ = writeln!(protocols, "{}", parameters(&about.parameters));
+        }
+        protocols.push_str("| `flaw` | [deliberate flaw](#deliberate-flaws) | effect |\n|---|---|---|\n");
+        for flaw in entry.profile().flaws {
+            let _ = writeln!(protocols, "| `\"{}\"` | {} | {} |", flaw.id, flaw.title, flaw.explanation);
+        }
+        if !about.commands.is_empty() {
+            protocols.push('\n');
+        }
+        for command in &about.commands {
+            let _ = writeln!(protocols, "- `command = \"{}\"`: {}", command.id, command.summary);
+        }
+        protocols.push('\n');
+    }
+    protocols
+}
+
+/// Checks that a page in `docs/use` has each part between the comments with its name, and no other generated
+/// part. With `UPDATE`, writes the parts instead.
+fn check_page(file: &str, parts: &[(&str, String)]) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/use").join(file);
+    let page = std::fs::read_to_string(&path).expect("the page is there");
+    let mut written = page.clone();
+    for (name, part) in parts {
+        let (begin, end) = (format!("<!-- {name} -->\n"), format!("<!-- end of {name} -->"));
+        let from =
+            written.find(&begin).unwrap_or_else(|| panic!("{file} has no place for {name}")) + begin.len();
+        let to = from + written[from..].find(&end).expect("the place ends");
+        written.replace_range(from..to, &format!("{}\n", part.trim_end()));
+    }
+    assert_eq!(page.matches("<!-- end of ").count(), parts.len(), "{file} has a part that isn't generated");
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(&path, written).expect("it can be written");
+    } else {
+        assert!(page == written, "docs/use/{file} differs from the code: run this with UPDATE=1");
+    }
+}
+
 #[test]
 fn the_manual_tells_what_the_parser_asks_for() {
     let tree = toml_tree::read(EVERYTHING).expect("it is TOML");
@@ -299,7 +345,7 @@ fn the_manual_tells_what_the_parser_asks_for() {
 
     let tables =
         ["protocol", "partitioning", "network", "sites", "nodes", "links", "clients", "script", "bookmarks"];
-    let mut parts = BTreeMap::from([
+    let fields = [
         ("top", manual.fields(&[""], &tables)),
         ("network", manual.fields(&["network"], &["jitter"])),
         ("jitter", manual.kinds(EVERYTHING, "jitter")),
@@ -310,56 +356,22 @@ fn the_manual_tells_what_the_parser_asks_for() {
         ("keys", manual.kinds(EVERYTHING, "keys")),
         ("mix", manual.fields(&["clients[1].mix"], &[])),
         ("bookmarks", manual.fields(&["bookmarks[1]"], &[])),
-        ("blocks", manual.fields(&["partitioning.blocks[1]"], &[])),
         ("actions", manual.actions(&scenario)),
-    ]);
-    let mut protocols = String::new();
-    for entry in netsplit_protocols::ALL {
-        let mut about = (entry.about)();
-        about.parameters.retain(|parameter| !parameter.is_flaw());
-        let _ = writeln!(protocols, "### {}: `name = \"{}\"`\n\n{}\n", about.title, about.id, about.summary);
-        if !about.parameters.is_empty() {
-            let _ = writeln!(protocols, "{}", parameters(&about.parameters));
-        }
-        protocols.push_str("| `flaw` | [deliberate flaw](#deliberate-flaws) | effect |\n|---|---|---|\n");
-        for flaw in entry.profile().flaws {
-            let _ = writeln!(protocols, "| `\"{}\"` | {} | {} |", flaw.id, flaw.title, flaw.explanation);
-        }
-        if !about.commands.is_empty() {
-            protocols.push('\n');
-        }
-        for command in &about.commands {
-            let _ = writeln!(protocols, "- `command = \"{}\"`: {}", command.id, command.summary);
-        }
-        protocols.push('\n');
-    }
-    parts.insert("protocols", protocols);
+    ];
     let mut schemes = String::from("| `scheme` | meaning | extra fields |\n|---|---|---|\n");
     for about in partitioning::ALL.iter().map(|entry| (entry.about)()) {
         let own: Vec<String> =
             about.parameters.iter().map(|one| format!("`{}`: {}", one.id, one.summary)).collect();
         let _ = writeln!(schemes, "| `{}` | {} | {} |", about.id, about.summary, own.join("<br>"));
     }
-    parts.insert("schemes", schemes);
-    parts.insert("splitting", parameters(&partitioning::layout::parameters()));
+    let sharding = [
+        ("schemes", schemes),
+        ("splitting", parameters(&partitioning::layout::parameters())),
+        ("blocks", manual.fields(&["partitioning.blocks[1]"], &[])),
+    ];
     assert!(manual.missing.is_empty(), "no words for {:#?}", manual.missing);
 
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/use/scenario-file.md");
-    let page = std::fs::read_to_string(&path).expect("the page is there");
-    let mut written = page.clone();
-    for (name, part) in &parts {
-        let (begin, end) = (format!("<!-- {name} -->\n"), format!("<!-- end of {name} -->"));
-        let from =
-            written.find(&begin).unwrap_or_else(|| panic!("the page has no place for {name}")) + begin.len();
-        let to = from + written[from..].find(&end).expect("the place ends");
-        written.replace_range(from..to, &format!("{}\n", part.trim_end()));
-    }
-    if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&path, written).expect("it can be written");
-    } else {
-        assert!(
-            page == written,
-            "docs/use/scenario-file.md is not what the parser asks for: run this with UPDATE=1"
-        );
-    }
+    check_page("scenario-file.md", &fields);
+    check_page("protocols.md", &[("protocols", protocol_sections())]);
+    check_page("sharding-schemes.md", &sharding);
 }
